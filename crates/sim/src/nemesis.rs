@@ -25,7 +25,7 @@ pub struct Nemesis {
     /// Bit set of the enabled fault kinds.
     faults: u32,
     /// The process that has just crashed and that the next command restarts.
-    reboots: Option<ProcessId>,
+    restart_next: Option<ProcessId>,
 }
 
 impl Nemesis {
@@ -42,7 +42,7 @@ impl Nemesis {
             random: Pcg32::seed_from_u64(seed),
             values: ["ash", "elm", "oak", "yew"].map(Arc::from),
             faults: u32::MAX,
-            reboots: None,
+            restart_next: None,
         }
     }
 
@@ -54,7 +54,7 @@ impl Nemesis {
     }
 
     /// Returns whether this kind of command is enabled. Proposals and commands that undo a fault always are.
-    fn has(&self, command: &Command) -> bool {
+    fn is_enabled(&self, command: &Command) -> bool {
         let kind = match command {
             Command::Crash { .. } => 0,
             Command::Timeout { .. } => 1,
@@ -135,7 +135,7 @@ impl Nemesis {
     /// Returns a random command that the cluster can execute now, or that waits for its message to be sent. No crash
     /// loses durable state, unless the cluster has a broken rule.
     pub fn command(&mut self, cluster: &Cluster) -> Command {
-        if let Some(process) = self.reboots.take() {
+        if let Some(process) = self.restart_next.take() {
             let command = Command::Restart { process };
             if cluster.check(&command).is_ok() {
                 return command;
@@ -143,7 +143,7 @@ impl Nemesis {
         }
         loop {
             let command = self.any_command(cluster);
-            if !self.has(&command) {
+            if !self.is_enabled(&command) {
                 continue;
             }
             match cluster.check(&command) {
@@ -161,7 +161,7 @@ impl Nemesis {
             35..47 => {
                 // Half of all crashes are followed by an immediate restart.
                 let moment = self.between(0, 1) == 0;
-                self.reboots = Some(process).filter(|_| moment);
+                self.restart_next = Some(process).filter(|_| moment);
                 let amnesia = Amnesia::NONE;
                 Command::Crash { process, amnesia }
             }

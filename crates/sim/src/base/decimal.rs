@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_agrees_with_the_standard_library() {
+    fn parsing_agrees_with_the_standard_library() {
         for count in -100_000..100_000 {
             let number = f64::from(count) / 100.0;
             assert_eq!(decimal(&number.to_string()), Some(number));

@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn two_sets_may_differ_in_one_process_alone() {
+    fn comparison_can_ignore_one_process() {
         let set = |ids: &[u16]| -> ProcessSet { ids.iter().map(|&id| ProcessId(id)).collect() };
         let mut large = set(&[1, 64, 130]);
         assert!(large.is_equal_but_for(&set(&[1, 130]), ProcessId(64)));
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn equality_ignores_room_that_is_kept() {
+    fn equality_ignores_spare_capacity() {
         let mut grown: ProcessSet = [ProcessId(200)].into_iter().collect();
         grown.clear();
         assert!(grown.is_empty());

@@ -58,7 +58,7 @@ impl Quorum {
         match self {
             Quorum::Size(need) => *need,
             Quorum::Weight { .. } => {
-                let some = self.within(acceptors);
+                let some = self.find_within(acceptors);
                 some.map_or(acceptors.len(), |some| some.len())
             }
             Quorum::Sets(sets) => sets.iter().map(ProcessSet::len).min().unwrap_or(0),
@@ -66,7 +66,7 @@ impl Quorum {
     }
 
     /// Returns a quorum that is a subset of `members`, if there is one. The heaviest acceptors are picked first.
-    fn within(&self, members: &ProcessSet) -> Option<ProcessSet> {
+    fn find_within(&self, members: &ProcessSet) -> Option<ProcessSet> {
         if let Quorum::Sets(sets) = self {
             let mut sets = sets.iter();
             return sets
@@ -290,10 +290,10 @@ impl Quorums {
         match (&self.promises, &self.votes) {
             (Quorum::Sets(sets), votes) => sets
                 .iter()
-                .find_map(|set| Some((set.clone(), votes.within(&others(set))?))),
+                .find_map(|set| Some((set.clone(), votes.find_within(&others(set))?))),
             (promises, Quorum::Sets(sets)) => sets
                 .iter()
-                .find_map(|set| Some((promises.within(&others(set))?, set.clone()))),
+                .find_map(|set| Some((promises.find_within(&others(set))?, set.clone()))),
             // If the sizes add up to more than the number of acceptors, any two quorums overlap.
             (Quorum::Size(one), Quorum::Size(two)) => {
                 let apart = u32::from(*one) + u32::from(*two) <= u32::from(self.acceptors.len());
@@ -303,13 +303,13 @@ impl Quorums {
                     (promises, all.take(usize::from(*two)).collect())
                 })
             }
-            (promises, votes) => self.weighed_apart(promises, votes, others),
+            (promises, votes) => self.disjoint_by_weight(promises, votes, others),
         }
     }
 
     /// Finds disjoint quorums when acceptors have weights. For each total weight that suffices for phase 1, it checks
     /// whether the remaining acceptors form a phase-2 quorum.
-    fn weighed_apart(
+    fn disjoint_by_weight(
         &self,
         promises: &Quorum,
         votes: &Quorum,
@@ -331,7 +331,7 @@ impl Quorums {
             }
         }
         let enough = weighing.into_iter().skip(usize::from(need)).flatten();
-        let mut enough = enough.filter_map(|set| Some((votes.within(&others(&set))?, set)));
+        let mut enough = enough.filter_map(|set| Some((votes.find_within(&others(&set))?, set)));
         enough.next().map(|(votes, promises)| (promises, votes))
     }
 }
@@ -369,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn flexible_quorums_intersect_exactly_when_they_overfill_the_cluster() {
+    fn quorums_intersect_if_their_sizes_exceed_the_number_of_acceptors() {
         let intersect = |a, b| Quorums::sized(acceptors(4), a, b).unwrap().intersect();
         assert!(intersect(3, 2));
         assert!(intersect(4, 1));
@@ -396,7 +396,7 @@ mod tests {
     }
 
     #[test]
-    fn a_grid_meets_row_by_column_and_two_rows_are_apart() {
+    fn grid_rows_intersect_columns_but_not_each_other() {
         let rows = || sets(&[&[0, 1], &[2, 3]]);
         let columns = sets(&[&[0, 2], &[1, 3]]);
         let grid = Quorums::new(acceptors(4), rows(), columns).unwrap();
@@ -410,7 +410,7 @@ mod tests {
     }
 
     #[test]
-    fn who_weighs_more_counts_for_more() {
+    fn weighted_quorums_count_weight_instead_of_acceptors() {
         let weighed = |need| Quorum::Weight {
             need,
             weights: vec![(ProcessId(0), 3)],

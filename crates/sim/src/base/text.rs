@@ -6,17 +6,17 @@
 
 /// Escapes a text for display, and keeps its line breaks.
 pub fn visible(text: &str) -> String {
-    show(text, usize::MAX, '\n')
+    escape(text, usize::MAX, '\n')
 }
 
 /// Escapes a text for display on one line. If it is longer than `limit` characters, it is cut and ends with an
 /// ellipsis.
 pub fn shorten(text: &str, limit: usize) -> String {
-    show(text, limit, ' ')
+    escape(text, limit, ' ')
 }
 
 /// Escapes a text, cuts it to `limit` characters, and replaces each line break with `end_of_line`.
-fn show(text: &str, limit: usize, end_of_line: char) -> String {
+fn escape(text: &str, limit: usize, end_of_line: char) -> String {
     let mut shown = String::new();
     let mut count = 0;
     // The byte offset at which the ellipsis goes if the text turns out to be too long.
@@ -27,7 +27,7 @@ fn show(text: &str, limit: usize, end_of_line: char) -> String {
         match c {
             '\n' => shown.push(end_of_line),
             '\r' | '\t' | '\u{2028}' | '\u{2029}' => shown.push(' '),
-            _ if c.is_control() || is_unseen(c) && !joins(before, c) => {
+            _ if c.is_control() || is_invisible(c) && !is_needed_modifier(before, c) => {
                 shown.extend(c.escape_unicode());
             }
             _ => shown.push(c),
@@ -49,8 +49,8 @@ fn show(text: &str, limit: usize, end_of_line: char) -> String {
         before = Some(c);
     }
     // The Unicode blocks of right-to-left scripts.
-    let turned = |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}');
-    if shown.contains(turned) {
+    let is_right_to_left = |c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}');
+    if shown.contains(is_right_to_left) {
         shown = format!("\u{2068}{shown}\u{2069}");
     }
     shown
@@ -72,7 +72,7 @@ pub fn shorten_name(name: &str, limit: usize) -> String {
 
 /// Returns whether a character is invisible or changes the writing direction. This covers Unicode 16's
 /// `Default_Ignorable_Code_Point` (DerivedCoreProperties.txt), the annotation marks, and the Braille blank.
-fn is_unseen(c: char) -> bool {
+fn is_invisible(c: char) -> bool {
     matches!(c,
         '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
         | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}'
@@ -83,35 +83,35 @@ fn is_unseen(c: char) -> bool {
 
 /// Returns whether `c` is a joiner or variation selector in a position where a script or an emoji needs it: after a
 /// visible non-Latin character, or in a keycap or emoji sequence.
-fn joins(before: Option<char>, c: char) -> bool {
+fn is_needed_modifier(before: Option<char>, c: char) -> bool {
     // These characters only modify the preceding one. Anywhere else they would be invisible.
     let form = matches!(c, '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}');
-    form && before.is_some_and(|before| before > '\u{24f}' && !is_unseen(before))
+    form && before.is_some_and(|before| before > '\u{24f}' && !is_invisible(before))
         || c == '\u{200d}' && matches!(before, Some('\u{fe0f}'))
         || c == '\u{fe0f}' && matches!(before, Some('0'..='9' | '#' | '*' | '©' | '®'))
 }
 
 /// Returns whether a text has no visible character.
-fn is_unseen_whole(text: &str) -> bool {
+fn is_all_invisible(text: &str) -> bool {
     text.chars()
-        .all(|c| c.is_whitespace() || c.is_control() || is_unseen(c))
+        .all(|c| c.is_whitespace() || c.is_control() || is_invisible(c))
 }
 
 /// Returns whether a text is suitable as a name: it has a visible character and needs no escaping.
 pub fn is_showable(text: &str) -> bool {
     let mut before = None;
-    let odd = |c: char| {
-        let odd = c.is_control() || is_unseen(c) && !joins(before, c);
+    let needs_escape = |c: char| {
+        let needs_escape = c.is_control() || is_invisible(c) && !is_needed_modifier(before, c);
         before = Some(c);
-        odd || matches!(c, '\u{2028}' | '\u{2029}')
+        needs_escape || matches!(c, '\u{2028}' | '\u{2029}')
     };
-    !is_unseen_whole(text) && !text.chars().any(odd)
+    !is_all_invisible(text) && !text.chars().any(needs_escape)
 }
 
 /// Returns whether a text consists only of whitespace, control characters and zero-width marks.
 #[doc(hidden)]
 pub fn is_blank(text: &str) -> bool {
-    // This list is shorter than that of `is_unseen`, because existing links and saved sessions contain some of the
+    // This list is shorter than that of `is_invisible`, because existing links and saved sessions contain some of the
     // other characters and must still open.
     let is_mark = |c| matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}');
     text.chars()
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_value_is_cut_at_a_character_and_says_so() {
+    fn long_value_is_cut_at_a_character_boundary_with_an_ellipsis() {
         assert_eq!(shorten("Hello", 5), "Hello");
         assert_eq!(shorten("Hello!", 5), "Hell…");
         assert_eq!(shorten("żółwżółw", 4), "żół…");
@@ -158,13 +158,13 @@ mod tests {
     }
 
     #[test]
-    fn a_value_stays_on_its_line() {
+    fn shorten_replaces_line_breaks_with_spaces() {
         assert_eq!(shorten("a\nb\tc\u{2028}d", 10), "a b c d");
         assert_eq!(visible("a\nb\tc"), "a\nb c");
     }
 
     #[test]
-    fn what_is_not_seen_is_shown_as_its_number() {
+    fn invisible_characters_are_escaped() {
         for (text, shown) in [
             ("A\u{202e}evil", "A\\u{202e}evil"),
             ("\u{3164}", "\\u{3164}"),
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn what_scripts_and_emoji_need_stays() {
+    fn joiners_in_scripts_and_emoji_are_not_escaped() {
         for text in [
             "👩\u{200d}🚀",
             "❤\u{fe0f}\u{200d}🔥",
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_is_as_long_as_it_is_and_never_cut() {
+    fn escape_counts_with_its_full_length_and_is_never_cut() {
         assert_eq!(shorten("ab\u{202e}", 10), "ab\\u{202e}");
         assert_eq!(shorten("ab\u{202e}", 9), "ab…");
         assert_eq!(shorten("\u{202e}", 3), "…");
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_cannot_turn_around_what_stands_beside_it() {
+    fn right_to_left_text_cannot_reorder_its_surroundings() {
         assert_eq!(shorten("\u{202e}abc", 12), "\\u{202e}abc");
         assert_eq!(shorten("שלום", 10), "\u{2068}שלום\u{2069}");
         assert_eq!(shorten("𞤀𞤁", 10), "\u{2068}𞤀𞤁\u{2069}");

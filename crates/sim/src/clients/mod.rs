@@ -39,7 +39,7 @@
 //! visited states from Lowe, *Testing for linearizability* (2017).
 
 mod answer;
-mod order;
+mod search;
 mod verdict;
 
 use std::sync::Arc;
@@ -50,7 +50,7 @@ use crate::simulation::Cluster;
 
 pub use answer::Answer;
 #[doc(hidden)]
-pub use order::{Operation, check as check_operations};
+pub use search::{Operation, check as check_operations};
 pub use verdict::Linearizability;
 
 /// The commands that clients sent and the replies that they received, in the order of their first requests.
@@ -149,7 +149,7 @@ impl History {
                 });
             }
         }
-        let (verdict, wrong) = order::check(&operations);
+        let (verdict, wrong) = search::check(&operations);
         (Self { commands, wrong }, verdict)
     }
 }

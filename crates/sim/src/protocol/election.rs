@@ -32,7 +32,7 @@ pub(super) fn start<M>(waits_for: Option<Unfinished>, context: &mut Context<M>) 
 }
 
 /// Switches or restarts a server's timer after a step.
-pub(super) fn keep<M>(pulse: Pulse, context: &mut Context<M>) {
+pub(super) fn after_step<M>(pulse: Pulse, context: &mut Context<M>) {
     let was_leading = context.is_running(HEARTBEAT);
     if matches!(pulse, Pulse::Leads | Pulse::Hears) {
         context.reset_backoff();
@@ -40,7 +40,7 @@ pub(super) fn keep<M>(pulse: Pulse, context: &mut Context<M>) {
     match pulse {
         Pulse::Leads if was_leading => {}
         // A new leader announces itself at once.
-        Pulse::Leads => beat_after(0, context),
+        Pulse::Leads => schedule_heartbeat(0, context),
         Pulse::Waits if !was_leading => {}
         Pulse::Stops => {
             context.cancel_timer(HEARTBEAT);
@@ -51,14 +51,14 @@ pub(super) fn keep<M>(pulse: Pulse, context: &mut Context<M>) {
 }
 
 /// Handles a timer that has fired: it was either a leader's heartbeat or a real timeout.
-pub(super) fn expire<M>(left: Unfinished, context: &mut Context<M>) {
+pub(super) fn after_timer<M>(left: Unfinished, context: &mut Context<M>) {
     match (left, context.heartbeat()) {
-        (Unfinished::Heartbeat, Some(every)) => beat_after(every, context),
+        (Unfinished::Heartbeat, Some(every)) => schedule_heartbeat(every, context),
         _ => context.timed_out(left),
     }
 }
 
-fn beat_after<M>(delay: u64, context: &mut Context<M>) {
+fn schedule_heartbeat<M>(delay: u64, context: &mut Context<M>) {
     context.cancel_timer(TimerName::RETRY);
     context.set_timer(HEARTBEAT, delay);
 }

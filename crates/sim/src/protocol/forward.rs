@@ -41,9 +41,9 @@ macro_rules! wrap {
 wrap!(AnyConfig: Config, AnyNode: Node, AnyMessage: Message, AnyStep: Step, AnyObserver: Observer);
 
 /// Presents a run's [`AnyNode`]s as the nodes of one specific protocol.
-struct Inner<'a, T>(&'a dyn Nodes<AnyNode>, fn(&AnyNode) -> Option<&T>);
+struct ProtocolNodes<'a, T>(&'a dyn Nodes<AnyNode>, fn(&AnyNode) -> Option<&T>);
 
-impl<T> Nodes<T> for Inner<'_, T> {
+impl<T> Nodes<T> for ProtocolNodes<'_, T> {
     fn get(&self, index: usize) -> Option<One<'_, T>> {
         let One { node, joined, up } = self.0.get(index)?;
         // This always succeeds, because all nodes of a run belong to the same protocol.
@@ -202,15 +202,15 @@ impl Protocol for Any {
         match (observer, config, step) {
             (AnyObserver::Single(observer), AnyConfig::Single(config), AnyStep::Single(step)) => {
                 // The nodes are wrapped rather than copied, because this runs at every step.
-                let nodes = Inner(nodes, AnyNode::single);
+                let nodes = ProtocolNodes(nodes, AnyNode::single);
                 Single::saw_step(observer, config, &nodes, process, step)
             }
             (AnyObserver::Naive(observer), AnyConfig::Naive(config), AnyStep::Naive(step)) => {
-                let nodes = Inner(nodes, AnyNode::naive);
+                let nodes = ProtocolNodes(nodes, AnyNode::naive);
                 Naive::saw_step(observer, config, &nodes, process, step)
             }
             (AnyObserver::Multi(observer), AnyConfig::Multi(config), AnyStep::Multi(step)) => {
-                let nodes = Inner(nodes, AnyNode::multi);
+                let nodes = ProtocolNodes(nodes, AnyNode::multi);
                 Multi::saw_step(observer, config, &nodes, process, step)
             }
             _ => Seen::default(),
@@ -271,12 +271,12 @@ impl Protocol for Any {
     ) -> Option<Obstacle> {
         match (observer, config) {
             (AnyObserver::Single(observer), AnyConfig::Single(config)) => {
-                let nodes = Inner(nodes, AnyNode::single);
+                let nodes = ProtocolNodes(nodes, AnyNode::single);
                 let sent = inner(under_way, |message| message.single().copied());
                 Single::obstacle(observer, config, &nodes, &sent)
             }
             (AnyObserver::Naive(observer), AnyConfig::Naive(config)) => {
-                let nodes = Inner(nodes, AnyNode::naive);
+                let nodes = ProtocolNodes(nodes, AnyNode::naive);
                 let sent = inner(under_way, |message| match *message {
                     AnyMessage::Naive(message) => Some(message),
                     _ => None,
@@ -284,7 +284,7 @@ impl Protocol for Any {
                 Naive::obstacle(observer, config, &nodes, &sent)
             }
             (AnyObserver::Multi(observer), AnyConfig::Multi(config)) => {
-                let nodes = Inner(nodes, AnyNode::multi);
+                let nodes = ProtocolNodes(nodes, AnyNode::multi);
                 // Multi-Paxos does not look at the messages in flight.
                 Multi::obstacle(observer, config, &nodes, &[])
             }

@@ -211,7 +211,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_invariant_has_a_name_of_its_own_and_is_found_by_it() {
+    fn every_invariant_has_a_unique_name_a_meaning_and_a_source() {
         for invariant in Invariant::ALL {
             assert_eq!(Invariant::named(invariant.name()), Some(invariant));
             assert!(invariant.meaning().ends_with('.'), "{}", invariant.name());
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_invariants_add_up() {
+    fn invariant_sets_support_union_and_difference() {
         let one = InvariantSet::unless(false, Invariant::Agreement);
         let both = one.union(InvariantSet::unless(false, Invariant::AcceptIsSafe));
         assert_eq!(

@@ -31,7 +31,7 @@ pub struct Membership {
     /// The configurations, ordered by first slot. Never empty.
     configurations: Vec<Configuration>,
     /// The number of chosen slots that have been scanned for changes.
-    read: u32,
+    scanned: u32,
     /// The commands that are membership changes, with their meaning.
     changes: Vec<(Value, Change)>,
 }
@@ -41,7 +41,7 @@ impl Membership {
         Self {
             window,
             configurations: vec![Configuration { from: 1, quorums }],
-            read: 0,
+            scanned: 0,
             changes: Vec::new(),
         }
     }
@@ -53,52 +53,52 @@ impl Membership {
 
     /// Returns the last slot whose configuration is known.
     pub fn horizon(&self) -> u32 {
-        self.read.saturating_add(self.window)
+        self.scanned.saturating_add(self.window)
     }
 
-    fn place_of(&self, slot: u32) -> usize {
+    fn index_of(&self, slot: u32) -> usize {
         let place = self.configurations.iter().rposition(|its| its.from <= slot);
         place.unwrap_or(0)
     }
 
     /// Returns the configuration of a slot. Beyond the [horizon](Self::horizon), this is only the latest known one.
     pub fn at(&self, slot: u32) -> &Configuration {
-        &self.configurations[self.place_of(slot)]
+        &self.configurations[self.index_of(slot)]
     }
 
     /// Returns the predecessor of a slot's configuration, or the first configuration if there is no predecessor.
     pub(super) fn before(&self, slot: u32) -> &Configuration {
-        &self.configurations[self.place_of(slot).saturating_sub(1)]
+        &self.configurations[self.index_of(slot).saturating_sub(1)]
     }
 
     /// Returns the last slot of a slot's configuration, if the next configuration is known.
     pub(super) fn end_of(&self, slot: u32) -> Option<u32> {
-        let next = self.configurations.get(self.place_of(slot) + 1);
+        let next = self.configurations.get(self.index_of(slot) + 1);
         next.map(|next| next.from - 1)
     }
 
     /// Returns the configuration of the first slot that is not chosen.
     pub fn current(&self) -> &Configuration {
-        self.at(self.read + 1)
+        self.at(self.scanned + 1)
     }
 
     /// Returns the latest configuration if it is chosen but has not taken effect yet.
     pub fn upcoming(&self) -> Option<&Configuration> {
         self.configurations
             .last()
-            .filter(|last| last.from > self.read + 1)
+            .filter(|last| last.from > self.scanned + 1)
     }
 
     /// Returns whether a server was a member in an earlier configuration, but is not in that of `slot`.
     pub fn has_left(&self, server: ProcessId, slot: u32) -> bool {
-        let (earlier, rest) = self.configurations.split_at(self.place_of(slot));
+        let (earlier, rest) = self.configurations.split_at(self.index_of(slot));
         !rest[0].quorums.is_acceptor(server)
             && earlier.iter().any(|its| its.quorums.is_acceptor(server))
     }
 
     /// Returns whether a server is a former member.
     pub fn is_removed(&self, server: ProcessId) -> bool {
-        self.has_left(server, self.read + 1)
+        self.has_left(server, self.scanned + 1)
     }
 
     /// Returns whether a command is a membership change.
@@ -118,7 +118,7 @@ impl Membership {
     }
 
     /// Returns the members after a change. A former member never returns, because it may have lost its disk.
-    pub(crate) fn after(&self, change: &Change) -> ProcessSet {
+    pub(crate) fn members_after(&self, change: &Change) -> ProcessSet {
         let mut members = self.at(u32::MAX).quorums.acceptors().clone();
         for &server in change
             .add
@@ -138,7 +138,7 @@ impl Membership {
         let Some((_, change)) = self.changes.iter().find(|(known, _)| *known == command) else {
             return;
         };
-        let members = self.after(change);
+        let members = self.members_after(change);
         if !members.is_empty() && members != *self.at(u32::MAX).quorums.acceptors() {
             let quorums = Quorums::majority(members);
             self.configurations.push(Configuration { from, quorums });
@@ -146,9 +146,9 @@ impl Membership {
     }
 
     /// Scans the newly chosen slots for changes, up to the first gap.
-    pub(super) fn follow(&mut self, chosen: &dyn Fn(u32) -> Option<Value>) {
-        while let Some(command) = chosen(self.read + 1) {
-            self.read += 1;
+    pub(super) fn scan_chosen(&mut self, chosen: &dyn Fn(u32) -> Option<Value>) {
+        while let Some(command) = chosen(self.scanned + 1) {
+            self.scanned += 1;
             self.apply(command, self.horizon());
         }
     }
@@ -175,7 +175,7 @@ mod tests {
                 },
             );
         }
-        membership.follow(&|slot| log.get(slot as usize - 1).copied().map(Value));
+        membership.scan_chosen(&|slot| log.get(slot as usize - 1).copied().map(Value));
         assert_eq!(membership.horizon(), log.len() as u32 + 3);
         let all = membership.configurations().iter();
         all.map(|its| {

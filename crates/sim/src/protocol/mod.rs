@@ -283,7 +283,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         context: &mut Context<Self::Message>,
     ) {
         match Self::pulse(node, step) {
-            Some(pulse) => election::keep(pulse, context),
+            Some(pulse) => election::after_step(pulse, context),
             None => context.retry(Self::timer(step)),
         }
     }
@@ -300,7 +300,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
     ) -> Tried<Self::Step> {
         let left = Self::unfinished(node).ok_or(CannotTry::NothingToTry)?;
         let step = Self::retry(config, node)?;
-        election::expire(left, context);
+        election::after_timer(left, context);
         Ok(step)
     }
 

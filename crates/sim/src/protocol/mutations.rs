@@ -333,7 +333,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_rule_has_a_name_of_its_own_and_is_found_by_it() {
+    fn every_mutation_has_a_unique_name_a_meaning_and_a_source() {
         for mutation in Mutation::ALL {
             assert_eq!(Mutation::named(mutation.name()), Some(mutation));
             assert!(mutation.meaning().ends_with('.'), "{}", mutation.name());
@@ -347,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_broken_unless_somebody_asks() {
+    fn set_contains_only_the_given_mutations() {
         assert_eq!(Mutations::default(), Mutations::NONE);
         assert_eq!(Mutations::NONE.iter().count(), 0);
         let two = Mutations::of([Mutation::AnyVote, Mutation::SharedBallots]);
@@ -362,7 +362,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_storage_adds_up() {
+    fn amnesia_mutations_combine() {
         assert_eq!(Mutations::NONE.amnesia(), Amnesia::NONE);
         let both = [Mutation::AmnesiaPromise, Mutation::AmnesiaVote];
         assert_eq!(Mutations::of(both).amnesia(), Amnesia::ALL);

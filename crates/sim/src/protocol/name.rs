@@ -112,8 +112,8 @@ impl ProtocolName {
     /// # Errors
     /// Returns the first mutation that it does not support.
     pub fn check(self, mutations: Mutations) -> Result<(), NoSuchRule> {
-        let foreign = |mutation: &Mutation| !self.has_rule_of(*mutation);
-        match mutations.iter().find(foreign) {
+        let is_unsupported = |mutation: &Mutation| !self.has_rule_of(*mutation);
+        match mutations.iter().find(is_unsupported) {
             Some(mutation) => Err(NoSuchRule {
                 mutation,
                 protocol: self,

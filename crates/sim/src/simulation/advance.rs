@@ -26,13 +26,13 @@ impl<P: Protocol> Cluster<P> {
     /// A command that cannot be executed changes nothing and produces [`Fact::Refused`]. A command that names a message
     /// that has not been sent yet produces [`Fact::Waits`], and runs once the message is sent.
     pub fn apply(&mut self, command: Command, events: &mut Vec<Event<P>>) {
-        self.count_act(&command);
+        self.count_action(&command);
         self.take_from_script(&command);
-        self.follow(command, events);
+        self.run_command(command, events);
     }
 
     /// Executes a command at the current instant, or records why it waits or is refused.
-    fn follow(&mut self, command: Command, events: &mut Vec<Event<P>>) {
+    fn run_command(&mut self, command: Command, events: &mut Vec<Event<P>>) {
         match self.execute(&command, events) {
             Ok(()) => {}
             // A script may name a message before it is sent, so this is not an error.
@@ -47,7 +47,7 @@ impl<P: Protocol> Cluster<P> {
         }
         // The command may have sent a message for which other commands were waiting.
         self.run_ready_commands(events);
-        self.deliver_own(events);
+        self.deliver_loopback(events);
     }
 
     /// Advances to the next delivery, timer or scheduled command, and processes it. Returns `false` if nothing is
@@ -90,7 +90,7 @@ impl<P: Protocol> Cluster<P> {
             }
             Next::Command => {
                 if let Some((_, command)) = self.script.pop_first() {
-                    self.follow(command, events);
+                    self.run_command(command, events);
                 }
             }
             Next::Asked => {
@@ -131,7 +131,7 @@ impl<P: Protocol> Cluster<P> {
         };
         earlier(self.timers.keys().next().copied(), Next::Timer);
         earlier(
-            self.script.first().map(|&(due, _)| self.turn(due)),
+            self.script.first().map(|&(due, _)| self.script_due(due)),
             Next::Command,
         );
         // A command from `schedule_after` goes first in its instant once enough events have happened, and otherwise
@@ -148,7 +148,7 @@ impl<P: Protocol> Cluster<P> {
     /// in, so the commands always run in time.
     pub(super) fn run_ready_commands(&mut self, events: &mut Vec<Event<P>>) {
         while let Some(command) = self.waiting.pop_ready() {
-            self.count_act(&command);
+            self.count_action(&command);
             // The command may have become impossible while it waited.
             if let Err(why) = self.execute(&command, events) {
                 self.record(events, Fact::Refused { command, why });
@@ -174,13 +174,13 @@ impl<P: Protocol> Cluster<P> {
         // One message can cause several steps: a vote goes to both the proposer and the learner of a process.
         let message = envelope.message.clone();
         self.record(events, Fact::Delivered(envelope));
-        self.show_clock(to);
+        self.update_clock(to);
         for turn in 0.. {
             let node = &mut self.processes[usize::from(to.0)].node;
             let received = P::receive(&self.setup.protocol, node, from, &message, turn);
             let Some(received) = received else { return };
-            self.spend(received.looks);
-            self.did(to, received.step, events);
+            self.charge(received.looks);
+            self.process_step(to, received.step, events);
         }
     }
 }

@@ -404,7 +404,7 @@ mod tests {
     const GONE: ProcessId = ProcessId(2);
 
     #[test]
-    fn a_command_follows_the_ids_when_a_process_leaves() {
+    fn deleting_a_process_renumbers_the_ids_in_a_command() {
         let partition = |groups: &[&[u16]]| Command::Partition {
             groups: groups
                 .iter()
@@ -435,7 +435,7 @@ mod tests {
     }
 
     #[test]
-    fn a_command_says_to_which_link_and_to_which_processes_it_is_done() {
+    fn command_returns_its_link_and_processes() {
         let [p, a] = [ProcessId(0), ProcessId(1)];
         let link = Link::one_way(p, a);
         let slow = Command::Link { link, delay: None };

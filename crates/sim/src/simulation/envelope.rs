@@ -101,14 +101,14 @@ impl<M> Envelope<M> {
     }
 
     /// Holds the message at its current position.
-    pub(super) fn stop(&mut self, now: Millis) {
+    pub(super) fn pause(&mut self, now: Millis) {
         self.moved = self.progress(now);
         self.since = now;
         self.held = true;
     }
 
     /// Releases the message, which continues from its current position.
-    pub(super) fn go_on(&mut self, now: Millis) {
+    pub(super) fn resume(&mut self, now: Millis) {
         // The remaining delay is what it was when the message was held.
         self.arrives = now.after(self.arrives.since(self.since));
         self.since = now;
@@ -131,7 +131,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_moves_evenly_stands_while_held_and_never_jumps() {
+    fn progress_is_linear_pauses_while_held_and_never_jumps() {
         let mut envelope = Envelope {
             id: MessageId(0),
             from: ProcessId(0),
@@ -148,9 +148,9 @@ mod tests {
         assert_eq!(envelope.progress(Millis(50)), 0, "not before it left");
         assert_eq!(envelope.progress(Millis(125)), 250_000);
         assert_eq!(envelope.progress(Millis(900)), 1_000_000);
-        envelope.stop(Millis(150));
+        envelope.pause(Millis(150));
         assert_eq!(envelope.progress(Millis(900)), 500_000);
-        envelope.go_on(Millis(1_000));
+        envelope.resume(Millis(1_000));
         assert_eq!(envelope.progress(Millis(1_000)), 500_000);
         assert_eq!(envelope.arrives, Millis(1_050), "with what was left");
         envelope.slow_down(Millis(1_025), Millis(75));

@@ -17,7 +17,7 @@ impl<P: Protocol> Cluster<P> {
     /// # Errors
     /// Returns the reason for refusing it. [`Refusal::MessageNotSent`] means that the command would wait instead.
     pub fn check(&self, command: &Command) -> Result<(), Refusal> {
-        let of_time = matches!(
+        let changes_timing = matches!(
             command,
             Command::Hold { .. }
                 | Command::Release { .. }
@@ -25,14 +25,14 @@ impl<P: Protocol> Cluster<P> {
                 | Command::Network { .. }
                 | Command::Link { .. }
         );
-        require(!self.network.hand || !of_time, Refusal::InHand)?;
+        require(!self.network.hand || !changes_timing, Refusal::InHand)?;
         match *command {
             Command::Propose { process, ref value } => {
                 self.proposer_up(process)?;
                 require(!is_blank(value), Refusal::EmptyValue)
             }
             Command::Timeout { process }
-                if self.network.hand && P::has_timer(&self.known(process)?.node) =>
+                if self.network.hand && P::has_timer(&self.joined_process(process)?.node) =>
             {
                 Ok(())
             }
@@ -40,15 +40,17 @@ impl<P: Protocol> Cluster<P> {
                 let unfinished = P::unfinished(&self.proposer_up(process)?.node);
                 require(unfinished.is_some(), Refusal::NothingToRetry)
             }
-            Command::Crash { process, .. } => require(self.known(process)?.up, Refusal::Down),
-            Command::Restart { process } => require(!self.known(process)?.up, Refusal::Up),
+            Command::Crash { process, .. } => {
+                require(self.joined_process(process)?.up, Refusal::Down)
+            }
+            Command::Restart { process } => require(!self.joined_process(process)?.up, Refusal::Up),
             Command::Join { process } => self.check_join(process),
             Command::Reconfigure {
                 process,
                 ref change,
             } => self.check_change(process, change).map(drop),
             Command::Clock { process, speed } => {
-                let clock = self.known(process)?.clock;
+                let clock = self.joined_process(process)?.clock;
                 require(self.setup.extensions.lease.is_some(), Refusal::NoLeases)?;
                 require(speed <= 100, Refusal::FastClock)?;
                 require(speed != clock.speed, Refusal::NoChange)
@@ -68,27 +70,27 @@ impl<P: Protocol> Cluster<P> {
             Command::Heal { link: None } => require(self.links.any_cut(), Refusal::NotCut),
             Command::Partition { ref groups } => {
                 for &id in groups.iter().flatten() {
-                    self.known(id)?;
+                    self.joined_process(id)?;
                 }
                 // Compute the new links, to refuse a partition that changes nothing.
                 let links = self.partition(groups);
                 require(!links.same_cuts(&self.links), Refusal::NoChange)
             }
             Command::Drop { message } | Command::Duplicate { message } => {
-                self.check_foreign(message).map(drop)
+                self.find_in_network(message).map(drop)
             }
             // A process's message to itself is allowed here, because it arrives at this instant anyway.
             Command::Deliver { message } => self.find(message).map(drop),
             Command::Delay { message, by } => {
-                self.check_foreign(message)?;
+                self.find_in_network(message)?;
                 require(by > 0, Refusal::NoChange)
             }
             Command::Hold {
                 message: Some(message),
-            } => require(!self.check_foreign(message)?.held, Refusal::AlreadyHeld),
+            } => require(!self.find_in_network(message)?.held, Refusal::AlreadyHeld),
             Command::Release {
                 message: Some(message),
-            } => require(self.check_foreign(message)?.held, Refusal::NotHeld),
+            } => require(self.find_in_network(message)?.held, Refusal::NotHeld),
             Command::Hold { message: None } => {
                 // Even while all messages are held, some may have been released individually.
                 let loose = self.in_flight().any(|it| !Self::is_local(it.from, it.to));
@@ -119,9 +121,9 @@ impl<P: Protocol> Cluster<P> {
     ) -> Result<(), Refusal> {
         // Charge for the lookup before the check, because it costs the same if the message is not found.
         if command.message().is_some() {
-            let looks = self.transit.name();
+            let looks = self.transit.enable_index();
             // Indexing a message takes much longer than scanning it.
-            self.spend(looks * 64);
+            self.charge(looks * 64);
         }
         // Nothing has changed so far, so a refused command has no effect.
         self.check(command)?;
@@ -142,7 +144,7 @@ impl<P: Protocol> Cluster<P> {
                     (!self.network.hand).then_some(self.now.0),
                 );
                 if let Some(step) = P::on_restart(&self.setup.protocol, node) {
-                    self.did(process, step, events);
+                    self.process_step(process, step, events);
                 }
                 self.start(process, events);
             }
@@ -169,7 +171,7 @@ impl<P: Protocol> Cluster<P> {
                 self.record(events, Fact::Healed { link });
             }
             Command::Partition { ref groups } => {
-                self.spend_on(groups);
+                self.charge_partition(groups);
                 self.links = self.partition(groups);
                 // The event keeps the groups as they were given, for its sentence and for replays.
                 let groups = groups.clone();
@@ -184,7 +186,7 @@ impl<P: Protocol> Cluster<P> {
                 // The original continues unchanged, and the duplicate gets a new random delay.
                 let envelope = self.find(message)?.clone();
                 let delay = self.draw_delay(envelope.from, envelope.to);
-                self.copy(envelope, delay, true, events);
+                self.duplicate(envelope, delay, true, events);
             }
             Command::Hold { message } => self.hold(message, events)?,
             Command::Release { message } => self.release(message, events)?,
@@ -220,14 +222,14 @@ impl<P: Protocol> Cluster<P> {
         }
         let text = self.text(value).clone();
         P::saw_notice(&mut self.observer, &Notice::Text(value, text.clone()));
-        self.show_clock(process);
+        self.update_clock(process);
         let machine = &mut self.processes[usize::from(process.0)];
         let step = P::propose_text(&self.setup.protocol, &mut machine.node, value, &text)?;
         // A new proposal is not a retry, so the backoff starts over.
         machine.retries = 0;
         // Tell the observer before the step, or it would report the value as never proposed.
         P::saw_proposal(&mut self.observer, value);
-        self.did(process, step, events);
+        self.process_step(process, step, events);
         Ok(())
     }
 
@@ -302,7 +304,7 @@ impl<P: Protocol> Cluster<P> {
         };
         for id in meant {
             let mut envelope = self.take(Selector::Id(id))?;
-            envelope.stop(self.now);
+            envelope.pause(self.now);
             let order = self.next_order();
             self.transit.put(envelope.clone(), order);
             self.record(events, Fact::Held { envelope });
@@ -325,7 +327,7 @@ impl<P: Protocol> Cluster<P> {
         };
         for id in meant {
             let mut envelope = self.take(Selector::Id(id))?;
-            envelope.go_on(self.now);
+            envelope.resume(self.now);
             let order = self.next_order();
             self.transit.put(envelope.clone(), order);
             self.record(events, Fact::Released { envelope });
@@ -345,9 +347,9 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Charges the cost of a partition: a pass over all processes, and one set operation per group and member.
-    fn spend_on(&mut self, groups: &[Vec<ProcessId>]) {
+    fn charge_partition(&mut self, groups: &[Vec<ProcessId>]) {
         let (all, members) = (self.processes.len(), groups.iter().map(Vec::len));
-        self.spend(16 * all + (16 + all / 8) * (groups.len() + members.sum::<usize>()));
+        self.charge(16 * all + (16 + all / 8) * (groups.len() + members.sum::<usize>()));
     }
 
     /// Checks that a process exists and has not joined. Every other command needs a process that has joined.
@@ -358,7 +360,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Returns a process, or the refusal if it does not exist or has not joined.
-    fn known(&self, id: ProcessId) -> Result<&Process<P>, Refusal> {
+    fn joined_process(&self, id: ProcessId) -> Result<&Process<P>, Refusal> {
         let process = self.processes.get(usize::from(id.0));
         let process = process.ok_or(Refusal::UnknownProcess)?;
         require(process.joined, Refusal::NotJoined)?;
@@ -367,20 +369,20 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns a process, or the refusal if it is not a running proposer or client.
     pub(super) fn proposer_up(&self, id: ProcessId) -> Result<&Process<P>, Refusal> {
-        let process = self.known(id)?;
+        let process = self.joined_process(id)?;
         require(self.roles(id).can_be_asked(), Refusal::NotAProposer)?;
         require(process.up, Refusal::Down)?;
         Ok(process)
     }
 
     fn check_link(&self, link: Link) -> Result<(), Refusal> {
-        self.known(link.from)?;
-        self.known(link.to)?;
+        self.joined_process(link.from)?;
+        self.joined_process(link.to)?;
         require(link.from != link.to, Refusal::SameProcess)
     }
 
     /// Returns the selected message if it travels through the network. Faults cannot affect any other message.
-    fn check_foreign(&self, message: Selector) -> Result<&Envelope<P::Message>, Refusal> {
+    fn find_in_network(&self, message: Selector) -> Result<&Envelope<P::Message>, Refusal> {
         if let Selector::Nth(nth) = message {
             // Check this before the lookup. Otherwise the command would wait for the message, only to be refused then.
             require(!Self::is_local(nth.from, nth.to), Refusal::OwnMessage)?;
@@ -395,8 +397,8 @@ impl<P: Protocol> Cluster<P> {
 
     fn find(&self, message: Selector) -> Result<&Envelope<P::Message>, Refusal> {
         if let Selector::Nth(nth) = message {
-            self.known(nth.from)?;
-            self.known(nth.to)?;
+            self.joined_process(nth.from)?;
+            self.joined_process(nth.to)?;
         }
         match message {
             Selector::Id(id) if id.0 >= self.next_message => Err(Refusal::NoSuchMessage),

@@ -14,7 +14,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Tells a process the time, before one of its handlers runs.
-    pub(super) fn show_clock(&mut self, id: ProcessId) {
+    pub(super) fn update_clock(&mut self, id: ProcessId) {
         let process = &mut self.processes[usize::from(id.0)];
         let now = (!self.network.hand).then_some(self.now.0);
         P::set_time(&mut process.node, &self.observer, now);

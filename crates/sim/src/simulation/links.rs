@@ -126,7 +126,7 @@ mod tests {
     const B: ProcessId = ProcessId(2);
 
     #[test]
-    fn a_link_is_cut_and_healed_in_each_direction_by_itself() {
+    fn each_direction_of_a_link_is_cut_and_healed_separately() {
         let mut links = Links::default();
         links.cut(Link::both_ways(P, A));
         links.heal(Link::one_way(A, P));
@@ -135,11 +135,14 @@ mod tests {
         assert_eq!(cuts.collect::<Vec<Vec<_>>>(), [vec![A], vec![]]);
         links.heal(Link::both_ways(P, A));
         assert!(!links.any_cut());
-        assert!(links.same_cuts(&Links::default()), "an empty set is not a cut");
+        assert!(
+            links.same_cuts(&Links::default()),
+            "an empty set is not a cut"
+        );
     }
 
     #[test]
-    fn groups_decide_about_every_link_and_may_overlap() {
+    fn partition_replaces_earlier_cuts_and_groups_may_overlap() {
         let mut before = Links::default();
         before.cut(Link::both_ways(P, A));
         let links = before.partition(&[vec![P, A], vec![A, B]], &first(4));
@@ -149,7 +152,10 @@ mod tests {
             links.is_cut(ProcessId(3), P),
             "a process in no group is isolated"
         );
-        assert!(!links.is_cut(ProcessId(3), ProcessId(3)), "it reaches itself");
+        assert!(
+            !links.is_cut(ProcessId(3), ProcessId(3)),
+            "it reaches itself"
+        );
     }
 
     fn first(count: u16) -> Vec<ProcessId> {
@@ -157,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_makes_as_many_sets_as_there_are_kinds_of_processes() {
+    fn members_of_a_group_share_one_set() {
         let groups: Vec<Vec<_>> = [0..400, 400..900]
             .map(|ids| ids.map(ProcessId).collect())
             .into();
@@ -169,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_is_what_its_links_are_cut_one_by_one() {
+    fn partition_equals_cutting_its_links_one_by_one() {
         let mut one_by_one = Links::default();
         for (from, to) in [(0, 1), (0, 2), (1, 2)] {
             one_by_one.cut(Link::both_ways(ProcessId(from), ProcessId(to)));
@@ -183,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_has_a_delay_of_its_own_until_it_is_taken_back() {
+    fn link_delay_can_be_set_and_reset() {
         let slow = DelayRange::new(500, 600).unwrap();
         let mut links = Links::default();
         links.set_delay(Link::one_way(P, A), Some(slow));

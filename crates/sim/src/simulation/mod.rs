@@ -52,54 +52,54 @@
 //! the state of each. A run follows only one schedule; the model checker explores all of them.
 
 mod advance;
-mod by_hand;
 mod chaos;
 mod clock;
+mod cluster;
 mod command;
+mod custom_quorums;
 mod envelope;
 mod event;
 mod execute;
-mod known;
 mod leases;
 mod links;
+mod local_view;
+mod manual_delivery;
 mod network;
 mod observe;
-mod plan;
-mod post;
 mod process;
+mod queue;
 mod quorum_text;
 mod reconfigure;
 mod replicated_log;
 mod rng;
 mod schedule;
+mod sending;
+mod sentences;
 mod setup;
 mod setup_error;
 #[cfg(test)]
 mod tests;
 mod timers;
 mod transit;
-mod uneven;
+mod violations;
 mod waiting;
-mod watch;
-mod words;
 mod workload;
-mod world;
 
 pub use command::{Command, Nth, Refusal, Selector};
+pub use custom_quorums::{SET_LIMIT, Uneven, WEIGHT_LIMIT};
 pub use envelope::{Envelope, MessageId, Millis};
 pub use event::{Event, Fact, LossReason, Stored};
 pub use network::{Chance, DelayRange, Link, Network, NetworkChange};
-pub use plan::Asked;
 pub use process::Process;
+pub use queue::Asked;
 pub use quorum_text::{read_quorums, read_shape, write_quorums};
+pub use sentences::{Names, refusal, shorten_value};
 pub use setup::{Backoff, ProcessSpec, Retry, Setup, as_read, is_name};
 pub use setup_error::{ExtensionError, NAME_LIMIT, PROCESS_LIMIT, SetupError, WINDOW_LIMIT};
-pub use uneven::{SET_LIMIT, Uneven, WEIGHT_LIMIT};
-pub use watch::Failure;
-pub use words::{Names, refusal, shorten_value};
+pub use violations::Failure;
 
 #[doc(hidden)]
 pub use crate::base::is_blank;
 pub use crate::base::{Phrase, Roles, Token, shorten, shorten_name, visible};
 pub use crate::protocol::{Obstacle, PrepareTo};
-pub use world::Cluster;
+pub use cluster::Cluster;

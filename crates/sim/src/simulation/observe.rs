@@ -6,14 +6,14 @@
 use crate::base::ProcessId;
 use crate::protocol::{Invariant, InvariantSet, Protocol, Seen};
 
-use super::process::All;
-use super::watch::Failure;
+use super::process::AllNodes;
+use super::violations::Failure;
 use super::{Cluster, Event, Fact};
 
 impl<P: Protocol> Cluster<P> {
     /// Turns off the invariant checks, to measure the simulator's raw speed. No violation is reported afterward.
     pub fn unwatched(mut self) -> Self {
-        self.watch = None;
+        self.violations = None;
         P::unwatch(&mut self.observer);
         self
     }
@@ -25,8 +25,8 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns when an invariant was first violated, or `None` if it still holds.
     pub fn failure(&self, invariant: Invariant) -> Option<Failure> {
-        let watch = self.watch.as_ref()?;
-        watch.failures[invariant as usize]
+        let violations = self.violations.as_ref()?;
+        violations.failures[invariant as usize]
     }
 
     /// Iterates over the protocol's invariants, each with its first violation, if any.
@@ -37,7 +37,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Shows a step to the observer, and returns what the step chose and violated.
     pub(super) fn observe(&mut self, process: ProcessId, step: &P::Step) -> Seen {
-        let nodes = All(&self.processes);
+        let nodes = AllNodes(&self.processes);
         P::saw_step(
             &mut self.observer,
             &self.setup.protocol,
@@ -51,13 +51,13 @@ impl<P: Protocol> Cluster<P> {
     pub(super) fn observe_loss(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
         let node = &self.processes[usize::from(process.0)].node;
         let seen = P::saw_loss(&mut self.observer, &self.setup.protocol, process, node);
-        self.note(seen, events);
+        self.record_findings(seen, events);
     }
 
     /// Records the observer's findings as events.
-    pub(super) fn note(&mut self, seen: Seen, events: &mut Vec<Event<P>>) {
+    pub(super) fn record_findings(&mut self, seen: Seen, events: &mut Vec<Event<P>>) {
         // The observer's work counts toward the cost of the run.
-        seen.looks.into_iter().for_each(|looks| self.spend(looks));
+        seen.looks.into_iter().for_each(|looks| self.charge(looks));
         if let Some(choice) = seen.chosen {
             let chosen = Fact::Chosen {
                 slot: choice.slot,
@@ -69,14 +69,14 @@ impl<P: Protocol> Cluster<P> {
         }
         // This follows the choice, because the latest event counts as the cause of a violation, and the choice may be
         // it.
-        self.report(seen.broken, events);
+        self.record_violations(seen.broken, events);
         for configuration in seen.configurations {
             self.announce(configuration, events);
         }
     }
 
     /// Records the invariants that the latest event violated for the first time.
-    fn report(&mut self, broken: InvariantSet, events: &mut Vec<Event<P>>) {
+    fn record_violations(&mut self, broken: InvariantSet, events: &mut Vec<Event<P>>) {
         if broken.is_empty() {
             return;
         }
@@ -84,12 +84,14 @@ impl<P: Protocol> Cluster<P> {
             at: self.now,
             event: self.recorded.saturating_sub(1),
         };
-        let Some(watch) = &mut self.watch else { return };
+        let Some(violations) = &mut self.violations else {
+            return;
+        };
         // Report only the first violation of each invariant, because that is the one that explains the failure.
-        let new = broken.without(watch.broken);
-        watch.broken = watch.broken.union(new);
+        let new = broken.without(violations.broken);
+        violations.broken = violations.broken.union(new);
         for invariant in new.iter() {
-            watch.failures[invariant as usize] = Some(failure);
+            violations.failures[invariant as usize] = Some(failure);
         }
         for invariant in new.iter() {
             self.record(events, Fact::Violated { invariant });

@@ -73,9 +73,9 @@ impl<P: Protocol> Process<P> {
 }
 
 /// Presents a cluster's processes to the observer as [`Nodes`].
-pub(super) struct All<'a, P: Protocol>(pub(super) &'a [Process<P>]);
+pub(super) struct AllNodes<'a, P: Protocol>(pub(super) &'a [Process<P>]);
 
-impl<P: Protocol> Nodes<P::Node> for All<'_, P> {
+impl<P: Protocol> Nodes<P::Node> for AllNodes<'_, P> {
     fn get(&self, index: usize) -> Option<One<'_, P::Node>> {
         let process = self.0.get(index)?;
         Some(One {

@@ -4,7 +4,7 @@
 
 use crate::base::{ProcessId, ProcessSet};
 
-use super::uneven::SET_LIMIT;
+use super::custom_quorums::SET_LIMIT;
 
 /// Looks up an acceptor by name.
 type Find<'a> = &'a dyn Fn(&str) -> Option<ProcessId>;
@@ -22,7 +22,7 @@ pub fn read_quorums(text: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     for alternative in text.split('|') {
         let mut some = vec![ProcessSet::new()];
         for part in alternative.split('+') {
-            let parts = part_of(part.trim(), find)?;
+            let parts = parse_group(part.trim(), find)?;
             let both = some.iter().flat_map(|one| {
                 parts
                     .iter()
@@ -39,7 +39,7 @@ pub fn read_quorums(text: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
 }
 
 /// Parses one group. `2 of A,B,C` gives all subsets of that size, and `A,B,C` gives the whole set.
-fn part_of(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
+fn parse_group(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     let (size, names) = match part.split_once(" of ") {
         Some((size, names)) if size.trim().parse::<usize>().is_ok() => {
             (size.trim().parse().ok(), names)
@@ -64,11 +64,11 @@ fn part_of(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
         let count = members.len();
         return Err(format!("{part:?} asks for {size} of {count} acceptors"));
     }
-    Ok(some_of(&members, size))
+    Ok(subsets(&members, size))
 }
 
 /// Returns the subsets of `members` that have this size. It stops just above `SET_LIMIT`.
-fn some_of(members: &[ProcessId], size: usize) -> Vec<ProcessSet> {
+fn subsets(members: &[ProcessId], size: usize) -> Vec<ProcessSet> {
     let mut sets = vec![Vec::new()];
     for place in 0..size {
         let longer = sets.iter().flat_map(|set: &Vec<usize>| {
@@ -123,7 +123,7 @@ pub fn write_quorums(sets: &[ProcessSet], name: &dyn Fn(ProcessId) -> String) ->
         let names: Vec<String> = members.iter().map(|id| name(*id)).collect();
         names.join(", ")
     };
-    let sets_say = || {
+    let listed = || {
         let sets = sets
             .iter()
             .map(|set| names(&set.iter().collect::<Vec<_>>()));
@@ -136,12 +136,16 @@ pub fn write_quorums(sets: &[ProcessSet], name: &dyn Fn(ProcessId) -> String) ->
                 true => names(members),
                 false => format!("{size} of {}", names(members)),
             });
-        let says = parts.collect::<Vec<_>>().join(" + ");
+        let grouped = parts.collect::<Vec<_>>().join(" + ");
         // With only a few sets, listing them can be shorter.
-        let sets = sets_say();
-        return if sets.len() < says.len() { sets } else { says };
+        let sets = listed();
+        return if sets.len() < grouped.len() {
+            sets
+        } else {
+            grouped
+        };
     }
-    sets_say()
+    listed()
 }
 
 /// Returns `(size, members)` for each group, if the sets are exactly the ways to pick `size` members from every group.
@@ -171,7 +175,7 @@ fn groups(sets: &[ProcessSet]) -> Option<Vec<(usize, Vec<ProcessId>)>> {
         (size, group)
     });
     let groups: Vec<_> = groups.collect();
-    let ways = |(size, group): &(usize, Vec<ProcessId>)| some_of(group, *size).len();
+    let ways = |(size, group): &(usize, Vec<ProcessId>)| subsets(group, *size).len();
     // Check that the groups account for all of the sets.
     let fits = groups.iter().all(|(size, _)| *size > 0)
         && groups.iter().map(ways).product::<usize>() == sets.len();
@@ -191,13 +195,13 @@ mod tests {
         "ABCDEF"[usize::from(id.0)..][..1].to_owned()
     }
 
-    fn again(text: &str) -> (usize, String) {
+    fn round_trip(text: &str) -> (usize, String) {
         let sets = read_quorums(text, &find).unwrap();
         (sets.len(), write_quorums(&sets, &name))
     }
 
     #[test]
-    fn what_is_read_is_written_as_short_as_it_can_be_said() {
+    fn quorums_round_trip_through_their_shortest_text() {
         for (text, count, written) in [
             ("A,B|C,D", 2, "A, B | C, D"),
             ("A , B", 1, "A, B"),
@@ -207,13 +211,13 @@ mod tests {
             ("1 of A,B + 1 of C,D", 4, "1 of A, B + 1 of C, D"),
             ("A,B | C", 2, "A, B | C"),
         ] {
-            assert_eq!(again(text), (count, written.into()), "{text}");
-            assert_eq!(again(written), (count, written.into()), "{text}");
+            assert_eq!(round_trip(text), (count, written.into()), "{text}");
+            assert_eq!(round_trip(written), (count, written.into()), "{text}");
         }
     }
 
     #[test]
-    fn shapes_say_both_phases() {
+    fn shapes_define_both_phases() {
         let shape = |text: &str| {
             let both = read_shape(text, &find).unwrap();
             both.map(|sets| write_quorums(&sets, &name))
@@ -229,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_named() {
+    fn parse_errors_name_the_problem() {
         let wrong = |text: &str| read_quorums(text, &find).unwrap_err();
         assert_eq!(wrong("A,Z"), "\"Z\" is not an acceptor");
         assert_eq!(wrong("A,|B"), "\"A,\" has an empty name");

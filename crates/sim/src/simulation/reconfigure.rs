@@ -71,9 +71,9 @@ impl<P: Protocol> Cluster<P> {
             require(!all.is_removed(server), Refusal::ReusedName)?;
             require(!members.is_acceptor(server), Refusal::AlreadyAMember)?;
         }
-        let after = all.after(change);
-        require(!after.is_empty(), Refusal::EmptyConfiguration)?;
-        require(after != *members.acceptors(), Refusal::NoChange)?;
+        let members_after = all.members_after(change);
+        require(!members_after.is_empty(), Refusal::EmptyConfiguration)?;
+        require(members_after != *members.acceptors(), Refusal::NoChange)?;
         self.server_for_change(asked)
     }
 
@@ -139,7 +139,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Gives a notice to the observer and to every process, including those that have not joined yet.
     pub(super) fn notify_all(&mut self, notice: &Notice) {
-        self.spend(16 * self.processes.len());
+        self.charge(16 * self.processes.len());
         P::saw_notice(&mut self.observer, notice);
         for process in &mut self.processes {
             P::notify(&self.setup.protocol, &mut process.node, notice);

@@ -56,10 +56,10 @@ impl Cluster {
     /// Returns the acceptors whose votes decide a slot in a ballot. Under a broken rule, they may differ from the
     /// slot's configuration.
     pub(crate) fn voters_in(&self, slot: u32, ballot: Ballot) -> &Quorums {
-        let stray = self
+        let voter_override = self
             .log_observer()
-            .and_then(|observer| observer.stray_voters(slot, ballot));
-        stray.unwrap_or_else(|| self.quorums_in(slot))
+            .and_then(|observer| observer.overridden_voters(slot, ballot));
+        voter_override.unwrap_or_else(|| self.quorums_in(slot))
     }
 
     /// Returns whether two different commands are chosen in a slot.

@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn a_chance_is_kept_and_never_and_always_are_meant() {
+    fn frequency_matches_the_probability() {
         let mut rng = Rng::new(1);
         let mut count = |chance: u32| {
             let chance = Chance::per_million_of(chance).unwrap();
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn every_question_costs_one_draw_whatever_the_answer() {
+    fn every_call_takes_exactly_one_draw() {
         let mut one = Rng::new(9);
         let mut two = one.clone();
         one.between(5, 5);

@@ -14,11 +14,11 @@ impl<P: Protocol> Cluster<P> {
     pub fn schedule_all(&mut self, commands: impl IntoIterator<Item = (Millis, Command)>) {
         for (at, command) in commands {
             let due = (at.max(self.now), self.next_order());
-            self.script.rest_mut().push((due, command));
+            self.script.remaining_mut().push((due, command));
         }
-        if !self.script.left().is_sorted_by_key(|(due, _)| due) {
+        if !self.script.remaining().is_sorted_by_key(|(due, _)| due) {
             self.script
-                .rest_mut()
+                .remaining_mut()
                 .sort_by_cached_key(|((at, order), _)| (at.0, *order));
         }
     }
@@ -31,6 +31,6 @@ impl<P: Protocol> Cluster<P> {
         // These commands run in the order of scheduling, so their times must not decrease.
         let last = self.asked.last().map_or(self.now, |last| last.at);
         asked.at = asked.at.max(last);
-        self.asked.rest_mut().push(asked);
+        self.asked.remaining_mut().push(asked);
     }
 }

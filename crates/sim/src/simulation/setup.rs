@@ -7,8 +7,8 @@ use crate::protocol::{
     AnyMutation, Extensions, Mutations, Parameters, PrepareTo, ProtocolName, multi,
 };
 
+use super::custom_quorums::Uneven;
 use super::setup_error::{ExtensionError, NAME_LIMIT, PROCESS_LIMIT, SetupError, WINDOW_LIMIT};
-use super::uneven::Uneven;
 use super::{Millis, Network};
 
 /// Everything that determines how a run starts. The acceptors and their quorums are the *configuration*, which is fixed
@@ -142,7 +142,7 @@ pub fn as_read(name: &str) -> String {
 
 /// Returns whether a setup may contain this name. This is more lenient than `is_name`, so that existing links and saved
 /// sessions still open. Invisible characters are escaped for display.
-fn was_name(name: &str) -> bool {
+fn is_allowed_stored_name(name: &str) -> bool {
     let length = name.chars().count();
     !is_blank(name) && length <= NAME_LIMIT && !name.chars().any(char::is_control)
 }
@@ -278,7 +278,7 @@ impl Setup {
         let mut names = std::collections::BTreeSet::new();
         for (index, ProcessSpec { name, roles }) in self.processes.iter().enumerate() {
             // Use the lenient check, because existing links and files have names that `is_name` rejects.
-            if !was_name(name) {
+            if !is_allowed_stored_name(name) {
                 return Err(SetupError::Name { index });
             }
             if !names.insert(name) {
@@ -395,7 +395,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_is_like_another_whatever_its_names_and_delays_are() {
+    fn is_like_ignores_names_and_network_but_not_roles_or_rules() {
         let one = setup(&["A", "B", "C"]);
         let mut other = setup(&["X", "Y", "Z"]);
         other.seed = 9;
@@ -416,7 +416,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sound_setup_is_accepted_and_one_without_processes_too() {
+    fn valid_and_empty_setups_are_accepted() {
         assert_eq!(setup(&["A", "B", "C"]).validate(), Ok(()));
         assert_eq!(setup(&[]).validate(), Ok(()));
         let longest = "x".repeat(NAME_LIMIT);
@@ -468,14 +468,14 @@ mod tests {
             error(&hasty),
             "retry.timeout is 0 but must be at least 1 ms"
         );
-        let mut beats = setup(&["A"]);
-        beats.heartbeat = Some(Millis(100));
-        assert_eq!(error(&beats), "heartbeat requires multi-paxos");
-        beats.protocol = ProtocolName::MultiPaxos;
-        assert_eq!(beats.validate(), Ok(()));
-        beats.retry.timeout = Millis(100);
+        let mut heartbeats = setup(&["A"]);
+        heartbeats.heartbeat = Some(Millis(100));
+        assert_eq!(error(&heartbeats), "heartbeat requires multi-paxos");
+        heartbeats.protocol = ProtocolName::MultiPaxos;
+        assert_eq!(heartbeats.validate(), Ok(()));
+        heartbeats.retry.timeout = Millis(100);
         assert_eq!(
-            error(&beats),
+            error(&heartbeats),
             "heartbeat is 100 but must be at least 1 and less than retry.timeout (100)"
         );
         assert_eq!(Network::with_delay(8, 9).unwrap().delay(), (8, 9));
@@ -486,7 +486,7 @@ mod tests {
     }
 
     #[test]
-    fn the_limits_are_kept() {
+    fn process_and_name_limits_are_enforced() {
         let names: Vec<String> = (0..=PROCESS_LIMIT).map(|n| n.to_string()).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         assert_eq!(setup(&names[..PROCESS_LIMIT]).validate(), Ok(()));

@@ -9,11 +9,11 @@ use super::workload::PAUSE;
 use super::{Backoff, Cluster, Command, Event, Fact, Millis, Refusal};
 
 /// The maximum number of times that the range of the random backoff doubles.
-const DOUBLINGS: u32 = 6;
+const MAX_DOUBLINGS: u32 = 6;
 
 impl<P: Protocol> Cluster<P> {
     /// Calls a handler of a process, and returns its result and the effects that it requested.
-    pub(super) fn handle<T>(
+    pub(super) fn call_handler<T>(
         &mut self,
         process: ProcessId,
         handler: impl FnOnce(&P::Config, &mut P::Node, &mut Context<P::Message>) -> T,
@@ -25,18 +25,18 @@ impl<P: Protocol> Cluster<P> {
         (result, context.into_effects())
     }
 
-    /// Applies a handler's effects in order. `by_hand` says that a command fired the timer, if one fired.
+    /// Applies a handler's effects in order. `by_command` says that a command fired the timer, if one fired.
     pub(super) fn apply_effects(
         &mut self,
         process: ProcessId,
         effects: Vec<Effect<P::Message>>,
-        by_hand: bool,
+        by_command: bool,
         events: &mut Vec<Event<P>>,
     ) {
         for effect in effects {
             match effect {
                 Effect::Send(to, message) if self.process(to).is_some() => {
-                    self.post(process, to, message, events)
+                    self.send_to(process, to, message, events)
                 }
                 Effect::Send(..) | Effect::Retry(Timing::Unchanged) => {}
                 Effect::SetTimer(name, after) => self.set_timer(process, name, Millis(after)),
@@ -56,7 +56,7 @@ impl<P: Protocol> Cluster<P> {
                     self.pause_client(process);
                 }
                 Effect::Retry(Timing::Hopeless(ballot)) => {
-                    self.give_up_early(process, ballot, events)
+                    self.back_off_early(process, ballot, events)
                 }
                 Effect::RetryAtRandom => self.start_retry(process, Backoff::Random),
                 Effect::ResetBackoff => self.process_mut(process).retries = 0,
@@ -68,7 +68,7 @@ impl<P: Protocol> Cluster<P> {
                         Fact::TimedOut {
                             process,
                             left,
-                            by_hand,
+                            by_hand: by_command,
                         },
                     );
                 }
@@ -78,7 +78,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Runs the start handler of a process that has started, restarted or joined.
     pub(super) fn start(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
-        let ((), effects) = self.handle(process, P::on_start);
+        let ((), effects) = self.call_handler(process, P::on_start);
         self.apply_effects(process, effects, false, events);
         self.pause_client(process);
     }
@@ -104,16 +104,16 @@ impl<P: Protocol> Cluster<P> {
         &mut self,
         process: ProcessId,
         name: TimerName,
-        by_hand: bool,
+        by_command: bool,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
-        self.show_clock(process);
-        let (step, effects) = self.handle(process, |config, node, context| {
+        self.update_clock(process);
+        let (step, effects) = self.call_handler(process, |config, node, context| {
             P::on_timer(config, node, name, context)
         });
         let step = step?;
-        self.apply_effects(process, effects, by_hand, events);
-        self.did(process, step, events);
+        self.apply_effects(process, effects, by_command, events);
+        self.process_step(process, step, events);
         Ok(())
     }
 
@@ -145,7 +145,7 @@ impl<P: Protocol> Cluster<P> {
 
     fn start_retry(&mut self, process: ProcessId, backoff: Backoff) {
         // Always drawn, so that changing the backoff does not change the message delays that follow.
-        let extra = self.draw_extra(process);
+        let extra = self.draw_backoff(process);
         let timeout = self.setup.retry.timeout;
         match backoff {
             Backoff::None => self.cancel_timer(process, TimerName::RETRY),
@@ -156,8 +156,8 @@ impl<P: Protocol> Cluster<P> {
 
     /// Shortens the retry timer when too many acceptors have refused a ballot. This happens once per ballot, and only
     /// with random backoff, because a fixed wait would make two proposers retry together again.
-    fn give_up_early(&mut self, process: ProcessId, ballot: Ballot, events: &mut Vec<Event<P>>) {
-        let extra = self.draw_extra(process);
+    fn back_off_early(&mut self, process: ProcessId, ballot: Ballot, events: &mut Vec<Event<P>>) {
+        let extra = self.draw_backoff(process);
         let until = self.now.after(extra);
         let is_random = self.setup.retry.backoff == Backoff::Random;
         let machine = self.process_mut(process);
@@ -176,12 +176,12 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Draws the random part of the backoff. Its limit starts at one timeout, and doubles with each retry.
-    fn draw_extra(&mut self, process: ProcessId) -> Millis {
+    fn draw_backoff(&mut self, process: ProcessId) -> Millis {
         let retries = self.process_mut(process).retries;
         let timeout = self.setup.retry.timeout.0;
         // Two proposers that keep interrupting each other wait longer and longer, until one finishes before the other
         // retries.
-        let longest = timeout.saturating_mul(1 << retries.min(DOUBLINGS));
+        let longest = timeout.saturating_mul(1 << retries.min(MAX_DOUBLINGS));
         let longest = u32::try_from(longest).unwrap_or(u32::MAX);
         Millis(u64::from(self.rng.between(0, longest)))
     }

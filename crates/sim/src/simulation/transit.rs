@@ -12,7 +12,7 @@ use super::{Envelope, MessageId, Millis, Nth, Refusal, Selector};
 pub(super) type Due = (Millis, u64);
 
 /// With up to this many messages, searching them is faster than maintaining an index.
-const FEW: usize = 96;
+const MAX_SCAN: usize = 96;
 
 /// The number of messages sent, indexed by kind.
 type Counts = [u32; Kind::ALL.len()];
@@ -25,7 +25,7 @@ pub(super) struct Transit<M> {
     /// The message counts, indexed by sender and then by receiver.
     sent: Vec<Vec<Counts>>,
     /// Whether a command has ever selected a message.
-    is_named: bool,
+    was_selected: bool,
     /// The index, which exists only while there are many messages and a command has selected one. Clones share it until
     /// one of them changes.
     index: Option<Arc<Index>>,
@@ -35,7 +35,7 @@ pub(super) struct Transit<M> {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Index {
     moving: BTreeMap<MessageId, Due>,
-    named: BTreeSet<(ProcessId, ProcessId, Kind, u32, MessageId)>,
+    by_nth: BTreeSet<(ProcessId, ProcessId, Kind, u32, MessageId)>,
 }
 
 impl Index {
@@ -44,12 +44,12 @@ impl Index {
             let due = (envelope.arrives, order);
             self.moving.insert(envelope.id, due);
         }
-        self.named.insert(name(envelope));
+        self.by_nth.insert(index_key(envelope));
     }
 
     fn remove(&mut self, envelope: &Envelope<impl HasKind>) {
         self.moving.remove(&envelope.id);
-        self.named.remove(&name(envelope));
+        self.by_nth.remove(&index_key(envelope));
     }
 
     /// Returns the id of the oldest remaining message among an original and its duplicates.
@@ -62,13 +62,13 @@ impl Index {
         } = which;
         // Duplicates have the same `Nth` and a higher id, so the oldest is first in the range.
         let all = |id| (from, to, kind, nth, MessageId(id));
-        let mut found = self.named.range(all(0)..=all(u64::MAX));
-        found.next().map(|name| name.4)
+        let mut found = self.by_nth.range(all(0)..=all(u64::MAX));
+        found.next().map(|key| key.4)
     }
 }
 
 /// Returns a message's key in the index: the fields of its [`Nth`], followed by its id.
-fn name<M: HasKind>(envelope: &Envelope<M>) -> (ProcessId, ProcessId, Kind, u32, MessageId) {
+fn index_key<M: HasKind>(envelope: &Envelope<M>) -> (ProcessId, ProcessId, Kind, u32, MessageId) {
     let &Envelope { from, to, nth, .. } = envelope;
     (from, to, envelope.message.kind(), nth, envelope.id)
 }
@@ -79,7 +79,7 @@ impl<M: HasKind + Clone> Transit<M> {
             moving: BTreeMap::new(),
             held: BTreeMap::new(),
             sent: vec![Vec::new(); processes],
-            is_named: false,
+            was_selected: false,
             index: None,
         }
     }
@@ -138,8 +138,8 @@ impl<M: HasKind + Clone> Transit<M> {
 
     /// Allows the index to be built, because a command is about to select a message. Returns the cost: the number of
     /// messages on the first call, and 0 afterward.
-    pub(super) fn name(&mut self) -> usize {
-        if std::mem::replace(&mut self.is_named, true) {
+    pub(super) fn enable_index(&mut self) -> usize {
+        if std::mem::replace(&mut self.was_selected, true) {
             return 0;
         }
         self.update_index();
@@ -150,8 +150,8 @@ impl<M: HasKind + Clone> Transit<M> {
     #[inline]
     fn update_index(&mut self) {
         match self.index {
-            None if self.is_named && self.len() > FEW => self.build_index(),
-            Some(_) if self.len() < FEW / 2 => self.index = None,
+            None if self.was_selected && self.len() > MAX_SCAN => self.build_index(),
+            Some(_) if self.len() < MAX_SCAN / 2 => self.index = None,
             _ => {}
         }
     }
@@ -196,19 +196,19 @@ impl<M: HasKind + Clone> Transit<M> {
         if let Some(index) = &self.index {
             return self.find_id(index.oldest(which)?);
         }
-        let is_meant = |envelope: &&Envelope<M>| {
+        let is_match = |envelope: &&Envelope<M>| {
             (envelope.nth, envelope.from, envelope.to) == (which.nth, which.from, which.to)
                 && envelope.message.kind() == which.kind
         };
         let all = self.moving.values().chain(self.held.values());
         // Compare ids rather than arrival times, because a duplicate may overtake its original.
-        all.filter(is_meant).min_by_key(|envelope| envelope.id)
+        all.filter(is_match).min_by_key(|envelope| envelope.id)
     }
 
     /// Removes and returns a message.
     pub(super) fn take(&mut self, id: MessageId) -> Option<Envelope<M>> {
         // One removal is often followed by more, so the index is worth building.
-        self.name();
+        self.enable_index();
         let envelope = match (self.held.remove(&id), &self.index) {
             (Some(held), _) => held,
             (None, Some(index)) => self.moving.remove(index.moving.get(&id)?)?,
@@ -224,8 +224,8 @@ impl<M: HasKind + Clone> Transit<M> {
     }
 
     /// Removes all messages except those from `sender`.
-    pub(super) fn keep_those_of(&mut self, sender: ProcessId) {
-        (self.is_named, self.index) = (false, None);
+    pub(super) fn retain_sent_by(&mut self, sender: ProcessId) {
+        (self.was_selected, self.index) = (false, None);
         self.moving.retain(|_, envelope| envelope.from == sender);
         self.held.retain(|_, envelope| envelope.from == sender);
     }
@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn the_index_finds_what_looking_at_all_finds() {
+    fn index_agrees_with_a_scan() {
         let mut looked = 0;
         for seed in 0..6 {
             let mut cluster = Cluster::new(&Nemesis::setup(seed, 2, 30, 1)).unwrap();
@@ -295,7 +295,7 @@ mod tests {
                 if let Some(index) = &cluster.transit.index {
                     looked += cluster.transit.len();
                     assert_eq!(index.moving.len(), cluster.transit.moving.len());
-                    assert_eq!(index.named.len(), cluster.transit.len());
+                    assert_eq!(index.by_nth.len(), cluster.transit.len());
                 }
             }
         }
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn all_that_is_held_at_once_is_found_through_the_index() {
+    fn holding_many_messages_builds_the_index() {
         let mut cluster = Cluster::new(&Nemesis::setup(0, 1, 100, 1)).unwrap();
         let (process, value, mut events) = (ProcessId(0), "Hello".into(), Vec::new());
         cluster.apply(Command::Propose { process, value }, &mut events);

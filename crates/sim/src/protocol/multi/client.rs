@@ -103,17 +103,17 @@ impl Client {
     pub fn next(&mut self, servers: &[ProcessId]) -> Option<ClientStep> {
         match self.waits {
             true => None,
-            false => self.ask(false, servers),
+            false => self.send_request(false, servers),
         }
     }
 
     /// Sends the current command again, to the next server.
     pub fn retry(&mut self, servers: &[ProcessId]) -> Option<ClientStep> {
         self.server += 1;
-        self.ask(true, servers)
+        self.send_request(true, servers)
     }
 
-    fn ask(&mut self, again: bool, servers: &[ProcessId]) -> Option<ClientStep> {
+    fn send_request(&mut self, again: bool, servers: &[ProcessId]) -> Option<ClientStep> {
         let command = *self.wanted.front()?;
         self.server %= servers.len().max(1);
         let of = *servers.get(self.server)?;
@@ -146,7 +146,7 @@ impl Client {
     }
 
     /// Switches to a new list of servers. The client stays with its server if that is still listed.
-    pub(super) fn relist(&mut self, old: &[ProcessId], new: &[ProcessId]) {
+    pub(super) fn update_servers(&mut self, old: &[ProcessId], new: &[ProcessId]) {
         let place = new
             .iter()
             .position(|server| Some(server) == old.get(self.server));

@@ -61,7 +61,7 @@ impl Leader {
         let heartbeats = self.heartbeats.as_ref()?;
         Some(match self.phase {
             Phase::Idle => Unfinished::Leader,
-            Phase::Leading { .. } if !heartbeats.is_impatient() => Unfinished::Heartbeat,
+            Phase::Leading { .. } if !heartbeats.has_stalled() => Unfinished::Heartbeat,
             Phase::Preparing { ballot, .. } | Phase::Leading { ballot, .. } => {
                 Unfinished::Ballot(ballot)
             }
@@ -70,18 +70,18 @@ impl Leader {
 
     /// Handles a timeout. A leader sends a heartbeat, unless its log has stalled for too long. In every other case, the
     /// server starts a new ballot.
-    pub(super) fn time_is_over(&mut self, chosen: u32, mutations: Mutations) -> Option<LeaderStep> {
+    pub(super) fn on_timeout(&mut self, chosen: u32, mutations: Mutations) -> Option<LeaderStep> {
         match (&self.phase, &mut self.heartbeats) {
             (
                 Phase::Leading {
                     ballot, first, log, ..
                 },
                 Some(heartbeats),
-            ) if !heartbeats.is_impatient() => {
+            ) if !heartbeats.has_stalled() => {
                 let is_open = first + log.len() as u32 > chosen + 1;
-                let stands_still = is_open && heartbeats.chosen == chosen;
-                heartbeats.in_vain = if stands_still {
-                    heartbeats.in_vain + 1
+                let is_stalled = is_open && heartbeats.chosen == chosen;
+                heartbeats.without_progress = if is_stalled {
+                    heartbeats.without_progress + 1
                 } else {
                     0
                 };
@@ -90,16 +90,16 @@ impl Leader {
                 Some(LeaderStep::Beat { ballot, chosen })
             }
             // For a stalled leader, `Accept`s or votes may have been lost. The new ballot proposes those slots again.
-            _ => self.begin(self.waiting.first().copied(), chosen, mutations),
+            _ => self.start_ballot(self.waiting.first().copied(), chosen, mutations),
         }
     }
 
     /// Steps down if this server leads but has heard of a higher ballot. Without heartbeats this does nothing, because
     /// the server could not tell whether the other leader is alive.
-    pub(super) fn gives_way(&mut self) {
+    pub(super) fn step_down_if_outdone(&mut self) {
         let leads = matches!(self.phase, Phase::Leading { .. });
-        let gives_way = leads && self.is_outdone();
-        if let Some(heartbeats) = self.heartbeats.as_mut().filter(|_| gives_way) {
+        let steps_down = leads && self.is_outdone();
+        if let Some(heartbeats) = self.heartbeats.as_mut().filter(|_| steps_down) {
             heartbeats.forget();
             self.phase = Phase::Idle;
         }
@@ -109,18 +109,18 @@ impl Leader {
     pub(super) fn on_heartbeat(&mut self, ballot: Ballot) -> Option<LeaderStep> {
         let highest = self.heard_of.max(self.ballot());
         let heartbeats = self.heartbeats.as_mut()?;
-        heartbeats.passes_on = false;
+        heartbeats.must_forward = false;
         if let Some(higher) = highest.filter(|higher| *higher > ballot) {
             return Some(LeaderStep::Unheeded { ballot, higher });
         }
         let is_new = heartbeats.follows != Some(ballot);
         heartbeats.follows = Some(ballot);
-        heartbeats.in_vain += 1;
+        heartbeats.without_progress += 1;
         // Forward the waiting commands to a new leader, which has not seen them. Repeat this after a timeout, because
         // they may have been lost.
-        if is_new || self.waiting.is_empty() || heartbeats.is_impatient() {
-            heartbeats.in_vain = 0;
-            heartbeats.passes_on = true;
+        if is_new || self.waiting.is_empty() || heartbeats.has_stalled() {
+            heartbeats.without_progress = 0;
+            heartbeats.must_forward = true;
         }
         self.heard_of = Some(ballot);
         self.phase = Phase::Idle;
@@ -128,16 +128,16 @@ impl Leader {
     }
 
     /// Returns the commands to forward to the leader in response to the latest heartbeat.
-    pub(super) fn to_pass_on(&self) -> &[Value] {
+    pub(super) fn commands_to_forward(&self) -> &[Value] {
         match &self.heartbeats {
-            Some(heartbeats) if heartbeats.passes_on => &self.waiting,
+            Some(heartbeats) if heartbeats.must_forward => &self.waiting,
             _ => &[],
         }
     }
 
     /// Forwards a command to the leader `to`. The command stays in `waiting` until it is executed, because its sender
     /// may never retry.
-    pub(super) fn pass_on(&mut self, command: Value, to: ProcessId) -> LeaderStep {
+    pub(super) fn forward(&mut self, command: Value, to: ProcessId) -> LeaderStep {
         if !self.waiting.contains(&command) {
             self.waiting.push(command);
         }

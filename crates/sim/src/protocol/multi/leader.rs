@@ -143,9 +143,9 @@ impl Leader {
     }
 
     /// Stops waiting for the matching commands, without replying to them.
-    pub(super) fn give_up(&mut self, is_meant: &dyn Fn(Value) -> bool) {
-        self.waiting.retain(|command| !is_meant(*command));
-        self.clients.retain(|(command, _)| !is_meant(*command));
+    pub(super) fn stop_waiting(&mut self, is_match: &dyn Fn(Value) -> bool) {
+        self.waiting.retain(|command| !is_match(*command));
+        self.clients.retain(|(command, _)| !is_match(*command));
     }
 
     /// Returns the commands that await a reply, in order of arrival.
@@ -167,10 +167,10 @@ impl Leader {
             self.waiting.push(command);
         }
         if self.is_outdone() {
-            return self.begin(Some(command), chosen, mutations);
+            return self.start_ballot(Some(command), chosen, mutations);
         }
         match &mut self.phase {
-            Phase::Idle => self.begin(Some(command), chosen, mutations),
+            Phase::Idle => self.start_ballot(Some(command), chosen, mutations),
             Phase::Preparing { ballot, .. } => Some(LeaderStep::Queued {
                 ballot: *ballot,
                 command,
@@ -197,7 +197,7 @@ impl Leader {
                 }
                 // Mark this entry as sent, so that `next` continues after it.
                 *sent = (*sent).max(place + 1);
-                self.ask(place, chosen)
+                self.propose_entry(place, chosen)
             }
         }
     }
@@ -216,7 +216,7 @@ impl Leader {
     /// Starts a new ballot if a command still awaits a reply.
     pub fn retry(&mut self, chosen: u32, mutations: Mutations) -> Option<LeaderStep> {
         let command = *self.waiting.first()?;
-        self.begin(Some(command), chosen, mutations)
+        self.start_ballot(Some(command), chosen, mutations)
     }
 
     /// Returns the current ballot if any command still awaits a reply.
@@ -225,7 +225,7 @@ impl Leader {
     }
 
     /// Starts a ballot above every ballot that this server has used or heard of. Returns `None` if no round is left.
-    pub(super) fn begin(
+    pub(super) fn start_ballot(
         &mut self,
         command: Option<Value>,
         chosen: u32,
@@ -245,28 +245,28 @@ impl Leader {
             },
             chosen + 1,
         );
-        let nobody = ProcessSet::new;
+        let empty = ProcessSet::new;
         if mutations.has(Mutation::NoPhase1) {
             let log = self.waiting.iter().map(|command| Entry::own(*command));
             self.phase = Phase::Leading {
                 ballot,
-                promised_by: nobody(),
+                promised_by: empty(),
                 promises: Vec::new(),
                 first: from,
                 log: log.collect(),
                 sent: 1,
-                refused_by: nobody(),
+                refused_by: empty(),
             };
             // If there is no command to propose, send a heartbeat instead.
-            let asks = self.ask(0, chosen);
-            return asks.or(Some(LeaderStep::Beat { ballot, chosen }));
+            let proposal = self.propose_entry(0, chosen);
+            return proposal.or(Some(LeaderStep::Beat { ballot, chosen }));
         }
         self.phase = Phase::Preparing {
             ballot,
             from,
             promises: Vec::new(),
-            promised_by: nobody(),
-            refused_by: nobody(),
+            promised_by: empty(),
+            refused_by: empty(),
         };
         Some(LeaderStep::Began {
             ballot,
@@ -366,11 +366,11 @@ impl Leader {
             return None;
         }
         *sent += 1;
-        self.ask(place, chosen)
+        self.propose_entry(place, chosen)
     }
 
     /// Returns the step that proposes the entry at index `place` of the log, unless that slot is left open.
-    fn ask(&self, place: usize, chosen: u32) -> Option<LeaderStep> {
+    fn propose_entry(&self, place: usize, chosen: u32) -> Option<LeaderStep> {
         let Phase::Leading {
             ballot, first, log, ..
         } = &self.phase
@@ -484,7 +484,7 @@ mod tests {
     }
 
     #[test]
-    fn one_quorum_speaks_for_all_slots_unless_that_rule_is_broken() {
+    fn late_promise_changes_the_plan_only_if_leaders_mix_views() {
         let own = (1, Value(5));
         assert_eq!(sent(Mutations::default()), [own]);
         let mixed = sent(Mutations::of([Mutation::LeaderMixesViews]));

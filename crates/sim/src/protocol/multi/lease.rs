@@ -34,7 +34,7 @@
 //! [`LeaseTerms::clock_error`] during a lease, it can serve a stale read. The log itself stays safe. After a leader
 //! fails, no successor can be elected until the grants have expired. Followers never answer reads.
 
-mod words;
+mod sentences;
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Value};
 use crate::protocol::{Countdown, ExtensionRule, LeaseTerms};
@@ -52,12 +52,12 @@ pub struct Lease {
     reads: Vec<Value>,
     /// The holder of the latest grant by this server's acceptor, and the grant's last millisecond. Durable.
     granted: Option<(ProcessId, u64)>,
-    held: Held,
+    received: ReceivedGrants,
 }
 
 /// The grants that a leader has received for its ballot. Volatile.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Held {
+struct ReceivedGrants {
     ballot: Option<Ballot>,
     /// The last slot that the leader's promises reported.
     reported: u32,
@@ -168,7 +168,7 @@ impl Lease {
             clock: 0,
             reads: Vec::new(),
             granted: None,
-            held: Held::default(),
+            received: ReceivedGrants::default(),
         }
     }
 
@@ -183,8 +183,8 @@ impl Lease {
 
     /// Returns the remaining milliseconds of this server's lease for `ballot` at the time `clock`, if it holds one.
     pub fn left(&self, ballot: Ballot, clock: u64) -> Option<u64> {
-        let left = self.held.until.saturating_sub(clock);
-        (self.held.ballot == Some(ballot) && left > 0).then_some(left)
+        let left = self.received.until.saturating_sub(clock);
+        (self.received.ballot == Some(ballot) && left > 0).then_some(left)
     }
 
     pub(super) fn define_read(&mut self, command: Value) {
@@ -198,7 +198,7 @@ impl Lease {
     }
 
     /// Returns the running grant that forbids this server's acceptor to serve `proposer`, if any.
-    pub(super) fn binding(&self, config: &Config, proposer: ProcessId) -> Option<Countdown> {
+    pub(super) fn blocking_grant(&self, config: &Config, proposer: ProcessId) -> Option<Countdown> {
         let grant = self.grant(self.clock);
         grant.filter(|grant| {
             grant.holder != proposer && !config.breaks(ExtensionRule::PromiseIgnoresLease)
@@ -207,7 +207,7 @@ impl Lease {
 
     /// Returns the step that ignores a message of this ballot, if a running grant requires that.
     pub(super) fn refusal(&self, config: &Config, ballot: Ballot) -> Option<LeaseStep> {
-        let grant = self.binding(config, ballot.proposer)?;
+        let grant = self.blocking_grant(config, ballot.proposer)?;
         Some(LeaseStep::Bound {
             ballot: Some(ballot),
             grant,
@@ -216,10 +216,10 @@ impl Lease {
 
     /// Resets the lease when this server becomes leader. It has no grants for the new ballot yet.
     pub(super) fn on_elected(&mut self, ballot: Ballot, reported: u32) {
-        self.held = Held {
+        self.received = ReceivedGrants {
             ballot: Some(ballot),
             reported,
-            ..Held::default()
+            ..ReceivedGrants::default()
         };
     }
 
@@ -259,16 +259,17 @@ impl Lease {
         asked: u64,
     ) -> LeaseStep {
         let had_lease = self.left(ballot, self.clock).is_some();
-        let held = &mut self.held;
-        if held.ballot == Some(ballot) && quorums.is_acceptor(from) {
-            held.grants
+        let received = &mut self.received;
+        if received.ballot == Some(ballot) && quorums.is_acceptor(from) {
+            received
+                .grants
                 .retain(|&(granter, earlier)| granter != from || earlier > asked);
-            if held.grants.iter().all(|(granter, _)| *granter != from) {
-                held.grants.push((from, asked));
+            if received.grants.iter().all(|(granter, _)| *granter != from) {
+                received.grants.push((from, asked));
             }
-            let granters = held.grants.iter().filter(|(_, its)| *its >= asked);
+            let granters = received.grants.iter().filter(|(_, its)| *its >= asked);
             let granters: ProcessSet = granters.map(|(granter, _)| *granter).collect();
-            if held.since < Some(asked) && quorums.votes().is_filled_by(&granters) {
+            if received.since < Some(asked) && quorums.votes().is_filled_by(&granters) {
                 let start = if config.breaks(ExtensionRule::CountsFromTheAnswer) {
                     self.clock
                 } else {
@@ -279,7 +280,7 @@ impl Lease {
                 } else {
                     self.terms.clock_error
                 };
-                (held.since, held.until) =
+                (received.since, received.until) =
                     (Some(asked), start + u64::from(self.terms.duration - guard));
             }
         }
@@ -291,12 +292,12 @@ impl Lease {
 
     /// Returns the last slot that this leader's promises reported.
     pub(super) fn reported(&self) -> u32 {
-        self.held.reported
+        self.received.reported
     }
 
     /// Handles a crash, which ends the lease that this server holds. Its own grant survives unless the disk is lost.
     pub(super) fn forget(&mut self, config: &Config, loses_disk: bool) {
-        self.held = Held::default();
+        self.received = ReceivedGrants::default();
         if loses_disk || config.breaks(ExtensionRule::RestartForgetsGrant) {
             self.granted = None;
         }

@@ -35,7 +35,7 @@
 //! [`Membership`] computes the configurations from the log. This file has a server's state, and decides whose promises
 //! and votes it counts. `node/changes.rs` has the handlers.
 
-mod words;
+mod sentences;
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Value, Vote};
 use crate::protocol::{ExtensionRule, Membership};
@@ -56,9 +56,9 @@ pub struct Member {
     /// Whether its ballot has ended with its configuration, so that it has to start the next one.
     pub(super) is_switching: bool,
     /// The number of catch-up requests that it has sent. This selects the server to ask next.
-    pub(super) asked: usize,
+    pub(super) catch_up_count: usize,
     /// Whether it sent a catch-up request at its last timeout, instead of starting a ballot.
-    pub(super) has_looked: bool,
+    pub(super) skipped_retry: bool,
 }
 
 /// A step that occurs only when the membership can change.
@@ -99,8 +99,8 @@ impl Member {
             former: Vec::new(),
             has_left: false,
             is_switching: false,
-            asked: 0,
-            has_looked: false,
+            catch_up_count: 0,
+            skipped_retry: false,
         }
     }
 
@@ -110,7 +110,7 @@ impl Member {
     }
 
     /// Stores a newly announced list of servers, and returns the previous list.
-    pub(super) fn relist(&mut self, servers: Vec<ProcessId>) -> Vec<ProcessId> {
+    pub(super) fn update_servers(&mut self, servers: Vec<ProcessId>) -> Vec<ProcessId> {
         let old = std::mem::replace(&mut self.servers, servers);
         self.former
             .extend(old.iter().filter(|id| !self.servers.contains(id)));

@@ -72,10 +72,10 @@ mod property;
 mod protocol;
 mod replica;
 mod results;
+mod sentences;
 mod step;
 mod store;
 mod summary;
-mod words;
 
 pub use acceptor::{Acceptor, AcceptorStep};
 pub use client::{Client, ClientStep};

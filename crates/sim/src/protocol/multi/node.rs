@@ -41,7 +41,7 @@ impl Node {
 
     /// Tells the leader role about the ballots that the other roles have seen: the acceptor's promise, and the ballot
     /// of a vote in `message`. The leader steps down if one of them is higher than its own.
-    pub(super) fn compare_notes(&mut self, message: Option<&Message>) {
+    pub(super) fn share_ballots_with_leader(&mut self, message: Option<&Message>) {
         let Some(leader) = &mut self.leader else {
             return;
         };
@@ -51,7 +51,7 @@ impl Node {
             Some(Message::Tell { vote, .. }) => leader.hears_of(Some(vote.ballot)),
             _ => {}
         }
-        leader.gives_way();
+        leader.step_down_if_outdone();
     }
 
     /// Estimates the memory of this node's log, in bytes. It grows throughout a run.
@@ -72,7 +72,7 @@ impl Node {
 
     /// Takes the next step that an earlier one made possible: proposes a slot, replies to a client, executes a slot, or
     /// switches to the next configuration.
-    pub(super) fn go_on(&mut self, config: &Config) -> Option<Step> {
+    pub(super) fn follow_up_step(&mut self, config: &Config) -> Option<Step> {
         self.follow_membership(config);
         let (chosen, may_reply) = (self.chosen(), self.may_reply(config));
         if let Some(leader) = &mut self.leader {
@@ -82,7 +82,7 @@ impl Node {
             let replica = self.replica.as_ref()?;
             let is_done = |command| replica.may_answer(command, config.mutations);
             if !may_reply {
-                leader.give_up(&is_done);
+                leader.stop_waiting(&is_done);
             } else if let Some(step) = leader.answer(replica.done().len() as u32, is_done) {
                 return Some(Step::Leader(step));
             }
@@ -133,7 +133,7 @@ impl Node {
         }
         // With heartbeats, forwarding cannot get stuck: this server will notice if the leader fails.
         if let Some(to) = leader.other_leader().filter(|_| leader.has_heartbeats()) {
-            return Ok(Step::Leader(leader.pass_on(command, to)));
+            return Ok(Step::Leader(leader.forward(command, to)));
         }
         let step = leader.on_request(command, chosen, config.mutations);
         step.map(Step::Leader).ok_or(CannotTry::OutOfRounds)
@@ -141,7 +141,7 @@ impl Node {
 
     /// Handles a `Request` message. A follower forwards it to the leader. Without heartbeats, a retry may mean that the
     /// leader has failed, so the server then tries to lead.
-    fn on_client(
+    fn on_client_request(
         &mut self,
         config: &Config,
         command: Value,
@@ -162,7 +162,7 @@ impl Node {
     }
 
     /// Passes a message to the role that it is for, and returns the first step that it causes.
-    pub(super) fn hear_first(
+    pub(super) fn first_step(
         &mut self,
         config: &Config,
         from: ProcessId,
@@ -243,7 +243,7 @@ impl Node {
                 command,
                 again,
                 ..
-            } => return self.on_client(config, command, client, again),
+            } => return self.on_client_request(config, command, client, again),
             Message::Reply { command, after, .. } => {
                 let (client, servers) = self.client_and_servers(config)?;
                 Step::Client(client.on_reply(from, command, after, servers))
@@ -270,18 +270,18 @@ impl Node {
     /// Handles a server's timeout: sends a heartbeat, starts a ballot, or asks for missing slots.
     pub(super) fn on_timeout(&mut self, config: &Config) -> Tried<Step> {
         if !self.may_lead() && !self.leader.as_ref().is_some_and(Leader::leads) {
-            return self.ask_around().ok_or(CannotTry::NothingToTry);
+            return self.request_missing_slots().ok_or(CannotTry::NothingToTry);
         }
         if let Some(step) = self
             .wait_for_grant(config)
-            .or_else(|| self.look_ahead(config))
+            .or_else(|| self.catch_up_instead_of_retry(config))
         {
             return Ok(step);
         }
         let chosen = self.chosen();
         let leader = self.leader.as_mut().ok_or(CannotTry::NotAProposer)?;
         let step = match leader.has_heartbeats() {
-            true => leader.time_is_over(chosen, config.mutations),
+            true => leader.on_timeout(chosen, config.mutations),
             false if leader.waiting().is_empty() => return Err(CannotTry::NothingToTry),
             false => leader.retry(chosen, config.mutations),
         };
@@ -337,18 +337,18 @@ impl Node {
                 return leader.on_heartbeat(ballot).map(Step::Leader);
             }
             turn -= 1;
-            let commands = leader.to_pass_on();
+            let commands = leader.commands_to_forward();
             if let Some(&command) = commands.get(turn) {
-                return Some(Step::Leader(leader.pass_on(command, ballot.proposer)));
+                return Some(Step::Leader(leader.forward(command, ballot.proposer)));
             }
             turn -= commands.len();
             // The leader may answer a read without the log, and then this server would wait forever.
             if let Some(lease) = self.lease.as_ref().filter(|_| !commands.is_empty()) {
-                leader.give_up(&|command| lease.is_read(command));
+                leader.stop_waiting(&|command| lease.is_read(command));
             }
         }
         let replica = self.replica.as_mut().filter(|_| turn == 0)?;
-        let asks = replica.on_heartbeat(ballot.proposer, chosen);
-        asks.map(Step::Replica)
+        let request = replica.on_heartbeat(ballot.proposer, chosen);
+        request.map(Step::Replica)
     }
 }

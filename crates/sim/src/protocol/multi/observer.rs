@@ -20,7 +20,7 @@ pub struct Observer {
     /// The executed commands of each process, indexed by process id.
     logs: Vec<Executed>,
     /// The facts about each command, indexed by value.
-    commands: Vec<Known>,
+    commands: Vec<CommandFacts>,
     /// The highest slot whose command has had a reply.
     answered: u32,
     /// The commands of client processes, in the order of their first requests.
@@ -31,27 +31,27 @@ pub struct Observer {
     issuing: Option<(Value, bool)>,
     pub(super) results: Results,
     /// A logical clock that orders requests and replies.
-    moments: u32,
+    clock: u32,
     /// Whether the invariants are checked.
-    watches: bool,
+    checks_invariants: bool,
     /// The configurations, if the membership can change.
     pub(super) membership: Option<Box<Membership>>,
     /// The slot, ballot and acceptors of each proposal whose leader uses a different configuration than the log
     /// defines. This takes a broken rule.
-    strays: Vec<(u32, Ballot, Quorums)>,
+    voter_overrides: Vec<(u32, Ballot, Quorums)>,
 }
 
 /// The facts about one command. Slot 0 means none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Known {
+struct CommandFacts {
     /// The lowest slot in which it is chosen.
     slot: u32,
     /// Whether it has been proposed.
     issued: bool,
     /// The highest slot that had a reply when this command was first proposed. Real-time order requires a later slot.
-    behind: u32,
+    must_follow: u32,
     /// The logical time at which it was first proposed directly to a server, or 0 if it never was.
-    moment: u32,
+    proposed_at: u32,
     /// The server to which it was proposed directly, until it is answered.
     asked_at: Option<ProcessId>,
 }
@@ -101,15 +101,15 @@ impl Observer {
             direct: Vec::new(),
             issuing: None,
             results: Results::new(processes),
-            moments: 0,
-            watches: true,
+            clock: 0,
+            checks_invariants: true,
             membership: membership.map(Box::new),
-            strays: Vec::new(),
+            voter_overrides: Vec::new(),
         }
     }
 
     pub(super) fn unwatch(&mut self) {
-        self.watches = false;
+        self.checks_invariants = false;
     }
 
     /// Returns the first value that was chosen in a slot, with its ballot. Slots count from 1.
@@ -139,10 +139,10 @@ impl Observer {
         if let Some((command, is_new)) = self.issuing.take()
             && !matches!(step, Step::Client(_))
         {
-            self.moments += 1;
-            let (now, known) = (self.moments, self.known(command));
-            if known.moment == 0 {
-                (known.moment, known.asked_at) = (now, is_new.then_some(process));
+            self.clock += 1;
+            let (now, known) = (self.clock, self.known(command));
+            if known.proposed_at == 0 {
+                (known.proposed_at, known.asked_at) = (now, is_new.then_some(process));
             }
         }
         let mut seen = match *step {
@@ -152,11 +152,11 @@ impl Observer {
             Step::Replica(
                 ReplicaStep::Executed { slot, command } | ReplicaStep::Skipped { slot, command },
             ) => {
-                let again = matches!(step, Step::Replica(ReplicaStep::Executed { .. }));
-                if again {
+                let runs = matches!(step, Step::Replica(ReplicaStep::Executed { .. }));
+                if runs {
                     self.results.execute(process, command);
                 }
-                self.saw_execution(process, (slot, command), again)
+                self.saw_execution(process, (slot, command), runs)
             }
             Step::Replica(ReplicaStep::Passed { slot }) => {
                 self.saw_execution(process, (slot, NOOP), false)
@@ -174,7 +174,7 @@ impl Observer {
                 ..
             }) => {
                 self.saw_answer(process, command, after);
-                let is_fresh = executed >= self.known(command).behind;
+                let is_fresh = executed >= self.known(command).must_follow;
                 broken(InvariantSet::unless(is_fresh, Invariant::FreshReads))
             }
             Step::Client(ref step) => {
@@ -183,7 +183,7 @@ impl Observer {
             }
             _ => Seen::default(),
         };
-        if !self.watches {
+        if !self.checks_invariants {
             seen.broken = InvariantSet::EMPTY;
         }
         seen
@@ -191,10 +191,10 @@ impl Observer {
 
     /// Records that a command was proposed. Only the first proposal of a command counts for real-time order.
     pub(super) fn saw_proposal(&mut self, command: Value) {
-        let (behind, known) = (self.answered, self.known(command));
+        let (must_follow, known) = (self.answered, self.known(command));
         let is_new = !std::mem::replace(&mut known.issued, true);
         if is_new {
-            known.behind = behind;
+            known.must_follow = must_follow;
         }
         self.issuing = Some((command, is_new));
     }
@@ -202,11 +202,11 @@ impl Observer {
     /// Records a server's reply. If the command was proposed directly to a server, the reply arrives at once.
     fn saw_answer(&mut self, by: ProcessId, command: Value, after: u32) {
         let known = self.known(command);
-        let (server, asked) = (known.asked_at.take(), known.moment);
+        let (server, asked) = (known.asked_at.take(), known.proposed_at);
         if let Some(client) = server.filter(|_| self.results.request(command).is_some()) {
-            self.moments += 1;
+            self.clock += 1;
             let told = Some(Told {
-                at: self.moments,
+                at: self.clock,
                 by,
                 after,
             });
@@ -241,8 +241,8 @@ impl Observer {
     }
 
     /// Returns the acceptors that a ballot's leader counts in a slot, if they differ from the slot's configuration.
-    pub(crate) fn stray_voters(&self, slot: u32, ballot: Ballot) -> Option<&Quorums> {
-        stray(&self.strays, slot, ballot)
+    pub(crate) fn overridden_voters(&self, slot: u32, ballot: Ballot) -> Option<&Quorums> {
+        voter_override(&self.voter_overrides, slot, ballot)
     }
 
     /// Returns the first two different commands that were chosen in a slot, if agreement is violated there.
@@ -263,13 +263,13 @@ impl Observer {
     pub(crate) fn issued_at(&self, command: Value) -> u32 {
         self.commands
             .get(command.0 as usize)
-            .map_or(0, |known| known.moment)
+            .map_or(0, |known| known.proposed_at)
     }
 
     /// Records a client's first request for a command, or its reply.
     fn saw_client(&mut self, client: ProcessId, step: &ClientStep) {
-        self.moments += 1;
-        let at = self.moments;
+        self.clock += 1;
+        let at = self.clock;
         match *step {
             ClientStep::Asked {
                 command,
@@ -292,10 +292,10 @@ impl Observer {
         }
     }
 
-    fn known(&mut self, command: Value) -> &mut Known {
+    fn known(&mut self, command: Value) -> &mut CommandFacts {
         let place = command.0 as usize;
         if self.commands.len() <= place {
-            self.commands.resize(place + 1, Known::default());
+            self.commands.resize(place + 1, CommandFacts::default());
         }
         &mut self.commands[place]
     }
@@ -308,7 +308,7 @@ impl Observer {
             .as_ref()
             .is_some_and(|all| slot > all.horizon() || all.at(slot).quorums != *voters)
         {
-            self.strays.push((slot, ballot, voters.clone()));
+            self.voter_overrides.push((slot, ballot, voters.clone()));
         }
     }
 
@@ -318,17 +318,19 @@ impl Observer {
         if self.slots.len() <= place {
             self.slots.resize_with(place + 1, Choices::default);
         }
-        let stray = stray(&self.strays, slot, vote.ballot);
+        let voter_override = voter_override(&self.voter_overrides, slot, vote.ballot);
         let governing = self
             .membership
             .as_ref()
             .map_or(&config.quorums, |all| &all.at(slot).quorums);
         let (mut chosen, moved) =
-            self.slots[place].saw_vote(process, vote, stray.unwrap_or(governing));
+            self.slots[place].saw_vote(process, vote, voter_override.unwrap_or(governing));
         let mut configurations = Vec::new();
         if let Some(all) = &mut self.membership {
             let known = all.configurations().len();
-            all.follow(&|slot| Some(self.slots.get(slot as usize - 1)?.votes().learned()?.value));
+            all.scan_chosen(&|slot| {
+                Some(self.slots.get(slot as usize - 1)?.votes().learned()?.value)
+            });
             configurations = all.configurations()[known..].to_vec();
         }
         let (mut agrees, mut in_order) = (true, true);
@@ -341,7 +343,7 @@ impl Observer {
                 } else {
                     known.slot.min(slot)
                 };
-                in_order = known.slot > known.behind;
+                in_order = known.slot > known.must_follow;
             }
             agrees = choice
                 .before
@@ -383,10 +385,14 @@ impl Observer {
     }
 }
 
-fn stray(strays: &[(u32, Ballot, Quorums)], slot: u32, ballot: Ballot) -> Option<&Quorums> {
-    let found = strays
+fn voter_override(
+    voter_overrides: &[(u32, Ballot, Quorums)],
+    slot: u32,
+    ballot: Ballot,
+) -> Option<&Quorums> {
+    let found = voter_overrides
         .iter()
-        .rfind(|stray| (stray.0, stray.1) == (slot, ballot));
+        .rfind(|voter_override| (voter_override.0, voter_override.1) == (slot, ballot));
     found.map(|(.., voters)| voters)
 }
 

@@ -13,7 +13,7 @@ use crate::protocol::{
 use super::{
     Acceptor, AcceptorStep, Client, ClientStep, Config, Leader, LeaderStep, Lease, LeaseStep,
     Member, Message, Mutations, Node, Observer, Phase, Replica, ReplicaStep, Request, Step, member,
-    summary, words,
+    sentences, summary,
 };
 
 /// The Multi-Paxos [`Protocol`].
@@ -116,8 +116,8 @@ impl Protocol for Multi {
                 node.replica.as_ref()?.tell(from, slot).map(Step::Replica)
             }
             _ if turn == 0 => {
-                let step = node.hear_first(config, from, message);
-                node.compare_notes(Some(message));
+                let step = node.first_step(config, from, message);
+                node.share_ballots_with_leader(Some(message));
                 step
             }
             // The second step: the replica compares its log with the leader's chosen prefix, and may ask for missing
@@ -129,7 +129,7 @@ impl Protocol for Multi {
                     .map(Step::Replica)
             }
             Message::Promise { .. } | Message::Accepted { .. } | Message::Tell { .. } => {
-                node.go_on(config)
+                node.follow_up_step(config)
             }
             // The second step: the client sends its next command.
             Message::Reply { .. } if turn == 1 => {
@@ -178,7 +178,7 @@ impl Protocol for Multi {
         }
         let before = node.stored()?;
         node.acceptor.as_mut()?.forget(lost);
-        node.compare_notes(None);
+        node.share_ballots_with_leader(None);
         Some((before, node.stored()?))
     }
 
@@ -228,9 +228,9 @@ impl Protocol for Multi {
                 member.membership.define(*command, change.clone())
             }
             (Notice::Members(members), _, Some(member)) => {
-                let old = member.relist(member::servers(config, members));
+                let old = member.update_servers(member::servers(config, members));
                 if let Some(client) = &mut node.client {
-                    client.relist(&old, &member.servers);
+                    client.update_servers(&old, &member.servers);
                 }
             }
             _ => {}
@@ -295,7 +295,7 @@ impl Protocol for Multi {
         if node.has_left() {
             return Some(Pulse::Stops);
         }
-        if matches!(step, Step::Replica(ReplicaStep::Asked { .. })) && node.is_looking_ahead() {
+        if matches!(step, Step::Replica(ReplicaStep::Asked { .. })) && node.is_catching_up() {
             // Restart the timeout, after which it asks the next server.
             return Some(Pulse::Hears);
         }
@@ -430,10 +430,10 @@ impl Protocol for Multi {
     }
 
     fn describe(names: &dyn Vocabulary, _: &Config, process: ProcessId, step: &Step) -> Phrase {
-        words::step(names, process, step)
+        sentences::step(names, process, step)
     }
 
     fn describe_message(names: &dyn Vocabulary, message: &Message) -> Token {
-        words::message(names, message)
+        sentences::message(names, message)
     }
 }

@@ -168,7 +168,7 @@ impl Replica {
         quorums: &Quorums,
     ) -> ReplicaStep {
         let Vote { ballot, value } = vote;
-        self.reaches(value, Progress::Voted);
+        self.advance(value, Progress::Voted);
         let Slot::Open(learner) = self.slot_mut(slot) else {
             return ReplicaStep::Unneeded { slot, vote };
         };
@@ -224,15 +224,15 @@ impl Replica {
         if chosen < from {
             return None;
         }
-        let asks = match self.lacked == from {
+        let request = match self.lacked == from {
             true => {
                 self.asked = from;
                 Some(ReplicaStep::Asked { of: leader, from })
             }
             false => self.on_chosen(leader, chosen),
         };
-        self.lacked = if asks.is_none() { from } else { 0 };
-        asks
+        self.lacked = if request.is_none() { from } else { 0 };
+        request
     }
 
     /// Returns the step that sends a slot to another replica, if that slot and all earlier ones are known to be chosen.
@@ -266,7 +266,7 @@ impl Replica {
             return Some(ReplicaStep::Passed { slot });
         }
         let before = self.has_executed(command);
-        self.reaches(command, Progress::Executed);
+        self.advance(command, Progress::Executed);
         // This check is the session table: a retried command that was chosen twice is executed only once.
         if before && !mutations.has(Mutation::NoSessions) {
             return Some(ReplicaStep::Skipped { slot, command });
@@ -312,7 +312,7 @@ impl Replica {
 
     fn learn(&mut self, slot: u32, vote: Vote) {
         *self.slot_mut(slot) = Slot::Chosen(vote, false);
-        self.reaches(vote.value, Progress::Chosen);
+        self.advance(vote.value, Progress::Chosen);
         let is_chosen = |slot: &&Slot| matches!(slot, Slot::Chosen(..));
         let more = self.slots[self.chosen as usize..]
             .iter()
@@ -335,7 +335,7 @@ impl Replica {
     }
 
     /// Raises a command's progress to at least this stage.
-    fn reaches(&mut self, command: Value, progress: Progress) {
+    fn advance(&mut self, command: Value, progress: Progress) {
         let place = command.0 as usize;
         if self.commands.len() <= place {
             self.commands.resize(place + 1, Progress::Unknown);

@@ -68,8 +68,8 @@ impl Results {
             .get(usize::from(server.0))?
             .done
             .get(..after as usize)?;
-        let latest = |is_meant: &dyn Fn(Value) -> bool| {
-            let found = done.iter().rfind(|(other, _)| is_meant(*other));
+        let latest = |is_match: &dyn Fn(Value) -> bool| {
+            let found = done.iter().rfind(|(other, _)| is_match(*other));
             found.map(|(_, result)| *result)
         };
         match self.request(command) {

@@ -104,9 +104,9 @@ impl Request {
     /// # Errors
     /// Returns the position of the first error, and what was expected there.
     pub fn parse(text: &str) -> Result<Self, NoCommand> {
-        let mut words = Words { text, at: 0 };
+        let mut words = Tokenizer { text, at: 0 };
         let (verb, column) = words.next();
-        let key = |words: &mut Words| words.key();
+        let key = |words: &mut Tokenizer| words.key();
         let request = match verb {
             "set" => Request::Set(key(&mut words)?, words.number()?),
             "get" => Request::Get(key(&mut words)?),
@@ -128,12 +128,12 @@ impl Request {
 }
 
 /// A tokenizer that splits a command at whitespace.
-struct Words<'a> {
+struct Tokenizer<'a> {
     text: &'a str,
     at: usize,
 }
 
-impl<'a> Words<'a> {
+impl<'a> Tokenizer<'a> {
     /// Returns the next word and its position, in characters from 1. At the end of the text, the word is empty.
     fn next(&mut self) -> (&'a str, usize) {
         let rest = &self.text[self.at..];
@@ -176,9 +176,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn commands_are_read_and_carried_out() {
+    fn commands_are_parsed_and_executed() {
         let mut store = Store::default();
-        for (text, told) in [
+        for (text, expected) in [
             ("get x", None),
             ("set x 1", Some(1)),
             ("add x 2", Some(3)),
@@ -189,13 +189,13 @@ mod tests {
             (" get  x ", Some(-7)),
         ] {
             let request = Request::parse(text).unwrap();
-            assert_eq!(store.apply(&request), told, "{text}");
+            assert_eq!(store.apply(&request), expected, "{text}");
         }
         assert_eq!(store.all().collect::<Vec<_>>(), [("x", -7)]);
     }
 
     #[test]
-    fn what_is_no_command_is_said_with_its_place() {
+    fn parse_error_has_its_column_and_the_expected_token() {
         for (text, column, wanted) in [
             ("", 1, "set, get, add or cas"),
             ("put x 1", 1, "set, get, add or cas"),

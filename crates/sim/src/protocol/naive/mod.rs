@@ -33,9 +33,9 @@
 //! ballot of a vote, it is [`Ballot::NONE`](crate::base::Ballot::NONE).
 
 mod node;
+mod sentences;
 mod step;
 mod summary;
-mod words;
 
 pub use node::{Config, Naive, Node, Observer, on_suggest};
 pub use step::{Message, Step};

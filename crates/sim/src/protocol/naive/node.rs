@@ -12,7 +12,7 @@ use crate::protocol::{
 };
 
 use super::step::{Message, Step};
-use super::{summary, words};
+use super::{sentences, summary};
 
 /// The first-vote [`Protocol`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub struct Observer {
     choices: Choices,
     proposed: Vec<Value>,
     /// Whether the invariants are checked.
-    watches: bool,
+    checks_invariants: bool,
 }
 
 impl Protocol for Naive {
@@ -157,7 +157,7 @@ impl Protocol for Naive {
         Observer {
             choices: Choices::default(),
             proposed: Vec::new(),
-            watches: true,
+            checks_invariants: true,
         }
     }
 
@@ -194,7 +194,7 @@ impl Protocol for Naive {
     }
 
     fn unwatch(observer: &mut Observer) {
-        observer.watches = false;
+        observer.checks_invariants = false;
     }
 
     fn remembered(_: &Observer) -> usize {
@@ -284,11 +284,11 @@ impl Protocol for Naive {
         process: ProcessId,
         step: &Step,
     ) -> Phrase {
-        words::step(names, config.audiences.acceptors.len(), process, step)
+        sentences::step(names, config.audiences.acceptors.len(), process, step)
     }
 
     fn describe_message(names: &dyn Vocabulary, message: &Message) -> Token {
-        words::message(names, message)
+        sentences::message(names, message)
     }
 }
 
@@ -380,7 +380,7 @@ impl Observer {
     }
 
     fn watched(&self, broken: InvariantSet) -> InvariantSet {
-        match self.watches {
+        match self.checks_invariants {
             true => broken,
             false => InvariantSet::EMPTY,
         }
@@ -444,7 +444,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vote_outlives_a_crash_unless_the_disk_is_lost() {
+    fn vote_survives_a_crash_unless_the_disk_is_lost() {
         let config = config();
         let mut acceptor = node(&config, Roles::ACCEPTOR);
         receive(&config, &mut acceptor, 0, Message::Suggest { value: HELLO });
@@ -459,7 +459,7 @@ mod tests {
     }
 
     #[test]
-    fn a_learner_knows_once_a_quorum_has_voted_for_one_value() {
+    fn learner_learns_once_a_quorum_has_voted_for_one_value() {
         let config = config();
         let mut learner = node(&config, Roles::LEARNER);
         let mut hear = |from, value| receive(&config, &mut learner, from, Message::Voted { value });
@@ -490,7 +490,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_does_what_is_not_its_role() {
+    fn process_ignores_input_for_roles_that_it_lacks() {
         let config = config();
         let mut learner = node(&config, Roles::LEARNER);
         assert_eq!(
@@ -506,8 +506,8 @@ mod tests {
             receive(&config, &mut proposer, 1, Message::Voted { value: HELLO }),
             None
         );
-        let asks = Naive::propose(&config, &mut proposer, HELLO);
-        assert_eq!(asks, Ok(Step::Suggested { value: HELLO }));
+        let step = Naive::propose(&config, &mut proposer, HELLO);
+        assert_eq!(step, Ok(Step::Suggested { value: HELLO }));
         assert_eq!(
             Naive::retry(&config, &mut proposer),
             Err(CannotTry::NothingToTry)

@@ -151,7 +151,7 @@ impl Acceptor {
         if let Some(promised) = self.promised
             && ballot <= promised
         {
-            return self.not_higher(ballot, promised, mutations);
+            return self.on_stale_prepare(ballot, promised, mutations);
         }
         // The reported vote tells the proposer about a value that may already be chosen.
         let report = self.report(mutations);
@@ -164,7 +164,12 @@ impl Acceptor {
     }
 
     /// Handles a `Prepare` whose ballot is not higher than the current promise.
-    fn not_higher(&self, ballot: Ballot, promised: Ballot, mutations: Mutations) -> AcceptorStep {
+    fn on_stale_prepare(
+        &self,
+        ballot: Ballot,
+        promised: Ballot,
+        mutations: Mutations,
+    ) -> AcceptorStep {
         let answers = match ballot == promised {
             true => Mutation::AnswersEqualPrepare,
             false => Mutation::AnswersAnyPrepare,
@@ -307,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn a_higher_prepare_raises_the_promise_and_says_what_stood_before() {
+    fn higher_prepare_raises_the_promise_and_records_the_previous_one() {
         let mut acceptor = Acceptor::default();
         acceptor.on_prepare(n(1), Mutations::NONE);
         assert_eq!(
@@ -399,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn a_prepare_of_the_ballot_that_it_voted_in_is_not_higher() {
+    fn prepare_after_a_vote_in_the_same_ballot_is_ignored() {
         let mut acceptor = Acceptor::default();
         acceptor.on_accept(n(3), HELLO, Mutations::NONE);
         assert_eq!(
@@ -507,7 +512,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hidden_vote_stays_with_the_acceptor() {
+    fn hidden_vote_is_stored_but_not_reported() {
         let hides = Mutations::of([Mutation::PromiseHidesVote]);
         let mut acceptor = Acceptor::default();
         acceptor.on_accept(n(1), HELLO, hides);
@@ -534,7 +539,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vote_is_reported_with_the_ballot_of_the_promise_if_one_variable_holds_both() {
+    fn promise_as_vote_ballot_reports_the_previous_promise() {
         let both = Mutations::of([Mutation::PromiseAsVoteBallot]);
         let mut acceptor = voted_in_2(both);
         let mut reported = |round| acceptor.on_prepare(n(round), both).message();
@@ -552,7 +557,7 @@ mod tests {
     }
 
     #[test]
-    fn a_prepare_that_is_not_higher_is_answered_by_variants_and_lowers_nothing() {
+    fn variants_answer_a_stale_prepare_without_lowering_the_promise() {
         let answers = [
             (Mutation::AnswersEqualPrepare, 2, 1),
             (Mutation::AnswersAnyPrepare, 1, 2),
@@ -574,7 +579,7 @@ mod tests {
     }
 
     #[test]
-    fn who_votes_only_where_it_promised_or_only_once_keeps_silent() {
+    fn mutations_that_forbid_a_vote_send_no_answer() {
         let silent = |mutation, ballot, value| {
             let mutations = Mutations::of([mutation]);
             let mut acceptor = voted_in_2(mutations);
@@ -592,7 +597,7 @@ mod tests {
     }
 
     #[test]
-    fn the_highest_vote_is_kept_when_a_lower_one_follows() {
+    fn keeps_highest_vote_does_not_store_a_lower_vote() {
         let keeps = Mutations::of([Mutation::KeepsHighestVote]);
         let mut acceptor = Acceptor::default();
         acceptor.on_accept(n(3), HELLO, keeps);
@@ -603,7 +608,7 @@ mod tests {
     }
 
     #[test]
-    fn amnesia_takes_what_it_says_and_a_lost_promise_falls_back_to_the_vote() {
+    fn amnesia_erases_its_parts_and_a_lost_promise_falls_back_to_the_vote() {
         let mut full = Acceptor::default();
         full.on_accept(n(1), HELLO, Mutations::NONE);
         full.on_prepare(n(4), Mutations::NONE);

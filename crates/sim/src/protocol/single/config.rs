@@ -30,20 +30,20 @@ impl Config {
         let shared = mutations.has(Mutation::SharedBallots);
         // With shared ballots, every proposer uses the first proposer's id.
         let first = audiences.proposers.first().copied();
-        let bears = |id| first.filter(|_| shared).unwrap_or(id);
+        let owner_of = |id| first.filter(|_| shared).unwrap_or(id);
         // A process that owns no ballots gets an empty list.
         let lists = |is_in: &dyn Fn(ProcessId, ProcessId, Roles) -> bool| {
             let ids = || (0..).map(ProcessId).zip(audiences.roles.iter().copied());
             let list = |of: ProcessId| ids().filter(move |&(id, roles)| is_in(of, id, roles));
-            let borne = |id, roles: Roles| roles.proposer && bears(id) == id;
+            let owns_ballots = |id, roles: Roles| roles.proposer && owner_of(id) == id;
             ids()
-                .map(|(id, roles)| match borne(id, roles) {
+                .map(|(id, roles)| match owns_ballots(id, roles) {
                     true => list(id).map(|(id, _)| id).collect(),
                     false => Vec::new(),
                 })
                 .collect()
         };
-        let starts = |of, id, roles: Roles| roles.proposer && bears(id) == of;
+        let starts = |of, id, roles: Roles| roles.proposer && owner_of(id) == of;
         Self {
             proposers: lists(&starts),
             proposers_and_learners: lists(&|of, id, roles| roles.learner || starts(of, id, roles)),
@@ -56,7 +56,7 @@ impl Config {
     }
 
     /// Returns the owner of this proposer's ballots: itself, or the first proposer under [`Mutation::SharedBallots`].
-    pub(super) fn ballots_of(&self, id: ProcessId) -> ProcessId {
+    pub(super) fn ballot_owner(&self, id: ProcessId) -> ProcessId {
         match self.audiences.proposers.first() {
             Some(&first) if self.mutations.has(Mutation::SharedBallots) => first,
             _ => id,
@@ -83,7 +83,7 @@ impl Config {
     }
 
     /// Returns all recipients of a ballot's `Prepare`.
-    pub(super) fn prepared(&self, ballot: Ballot) -> ProcessSet {
+    pub(super) fn prepare_recipients(&self, ballot: Ballot) -> ProcessSet {
         let recipients = (0..).map_while(|index| self.prepare_recipient(ballot, index));
         recipients.collect()
     }

@@ -333,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crash_forgets_and_a_later_ballot_teaches_again() {
+    fn crashed_learner_learns_again_from_a_later_ballot() {
         let mut learner = Learner::default();
         for from in [A, B] {
             learner.on_accepted(from, n(1), HELLO, &three(), Mutations::NONE);
@@ -347,7 +347,7 @@ mod tests {
     }
 
     #[test]
-    fn a_vote_of_an_old_ballot_says_how_many_made_room() {
+    fn moved_counts_the_tallies_shifted_by_an_old_vote() {
         let mut learner = Learner::default();
         let mut moved = |round, mutations| {
             let before = learner.tallies().len();
@@ -388,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn who_believes_the_first_vote_learns_from_it() {
+    fn one_vote_learns_needs_no_quorum() {
         let one = Mutations::of([Mutation::OneVoteLearns]);
         let mut learner = Learner::default();
         let step = learner.on_accepted(A, n(1), HELLO, &three(), one);
@@ -398,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn tallies_are_in_the_order_of_ballots_whatever_comes_first() {
+    fn tallies_are_sorted_by_ballot_regardless_of_arrival() {
         let mut learner = Learner::default();
         for round in [3, 1, 2, 3, 1] {
             learner.on_accepted(A, n(round), HELLO, &three(), Mutations::NONE);

@@ -61,7 +61,6 @@
 
 mod acceptor;
 mod config;
-mod heard;
 mod learner;
 mod message;
 mod monitor;
@@ -70,8 +69,9 @@ mod observer;
 mod obstacle;
 mod proposer;
 mod protocol;
+mod reconstruct;
+mod sentences;
 mod summary;
-mod words;
 
 pub use super::{
     Invariant, InvariantSet, Kind, Mutation, Mutations, Obstacle, PrepareTo, Tally, ballot_of,

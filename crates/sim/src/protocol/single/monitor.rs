@@ -12,7 +12,7 @@ use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Value, Vote};
 
 /// The most `Accept`s without votes that the monitor retains, so that an endless run uses bounded memory. The lowest
 /// are dropped first, because they matter only after a promise has decreased.
-const UNVOTED: usize = 1_024;
+const MAX_UNVOTED: usize = 1_024;
 
 /// Checks the invariants of single-decree Paxos, one step at a time.
 ///
@@ -25,9 +25,9 @@ pub struct Monitor {
     /// The number of distinct values that were proposed.
     proposals: u32,
     /// The record of each acceptor, indexed by process id.
-    acceptors: Vec<Seen>,
+    acceptors: Vec<AcceptorRecord>,
     /// The proposals that are not chosen but still can be, sorted by ballot and value.
-    open: Vec<Open>,
+    open: Vec<OpenProposal>,
     /// The `Accept`s that have no vote, sorted by ballot and value. Below the lowest undecided ballot, only the highest
     /// for each value is retained: an acceptor that could vote for a lower one could vote for that one too.
     unvoted: Vec<(Ballot, Value)>,
@@ -53,7 +53,7 @@ pub struct Undecided {
 
 /// The monitor's record of one acceptor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Seen {
+struct AcceptorRecord {
     promised: Option<Ballot>,
     /// The highest ballot in which it has ever voted, even if it has since lost that vote.
     voted: Option<Ballot>,
@@ -61,11 +61,11 @@ struct Seen {
 
 /// A proposal that is not chosen, but still can be.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Open {
+struct OpenProposal {
     vote: Vote,
     voted_by: ProcessSet,
     /// The acceptors that have voted for it, or still could because they have promised no higher ballot.
-    could: ProcessSet,
+    possible_voters: ProcessSet,
 }
 
 impl Monitor {
@@ -137,7 +137,7 @@ impl Monitor {
         {
             self.unvoted.insert(index, (ballot, value));
             self.forget_unvoted(undecided.lowest);
-            if self.unvoted.len() > UNVOTED {
+            if self.unvoted.len() > MAX_UNVOTED {
                 self.unvoted.remove(0);
             }
         }
@@ -177,7 +177,7 @@ impl Monitor {
         if let Ok(index) = self.unvoted.binary_search(&(vote.ballot, vote.value)) {
             self.unvoted.remove(index);
         }
-        let place = self.place_of(vote);
+        let place = self.index_in_open(vote);
         // If this vote completes a phase-2 quorum, the proposal is chosen and no longer open.
         if quorums.votes().is_filled_by(&tally.voted_by) {
             if let Ok(index) = place {
@@ -190,8 +190,8 @@ impl Monitor {
             Ok(index) => {
                 let open = &mut self.open[index];
                 open.voted_by.insert(from);
-                // Under a broken rule, an acceptor can vote although its higher promise had removed it from `could`.
-                open.could.insert(from);
+                // Under a broken rule, an acceptor can vote although its higher promise had removed it from `possible_voters`.
+                open.possible_voters.insert(from);
             }
             Err(_) => {
                 self.may_be_chosen(vote, tally.voted_by.clone(), quorums);
@@ -213,9 +213,9 @@ impl Monitor {
         // A higher promise can close proposals below it. A lower promise can reopen them, which never happens in
         // correct Paxos.
         if now > before {
-            self.pass(id, before, now, quorums);
+            self.close_passed_ballots(id, before, now, quorums);
         } else if now < before {
-            self.look_again(now, before, votes, quorums);
+            self.recompute_open(now, before, votes, quorums);
         }
         let vote = acceptor.vote().map(|vote| vote.ballot);
         InvariantSet::unless(now >= before, Invariant::PromiseNeverFalls).union(
@@ -272,7 +272,7 @@ impl Monitor {
     }
 
     /// Returns the index of a proposal in `open`, or the index at which to insert it.
-    fn place_of(&self, vote: Vote) -> Result<usize, usize> {
+    fn index_in_open(&self, vote: Vote) -> Result<usize, usize> {
         let key = (vote.ballot, vote.value);
         self.open
             .binary_search_by_key(&key, |open| (open.vote.ballot, open.vote.value))
@@ -285,8 +285,8 @@ impl Monitor {
         // A ballot is closed if the acceptors that have promised nothing higher do not form a quorum.
         let closed = |ballot| {
             let acceptors = quorums.acceptors().iter();
-            let could = acceptors.filter(|&id| self.seen(id).promised <= Some(ballot));
-            !quorums.votes().is_filled_by(&could.collect())
+            let possible_voters = acceptors.filter(|&id| self.seen(id).promised <= Some(ballot));
+            !quorums.votes().is_filled_by(&possible_voters.collect())
         };
         // If no other value was proposed, no ballot can choose one.
         !others || undecided.is_none_or(closed)
@@ -330,16 +330,22 @@ impl Monitor {
 
     /// Returns the acceptors that have voted for a proposal, or have promised no higher ballot.
     fn could_vote(&self, vote: Vote, voted_by: &ProcessSet, quorums: &Quorums) -> ProcessSet {
-        let could = quorums
+        let possible_voters = quorums
             .acceptors()
             .iter()
             .filter(|&id| voted_by.contains(id) || self.seen(id).promised <= Some(vote.ballot));
-        could.collect()
+        possible_voters.collect()
     }
 
     /// Handles a promise that rises from `from` to `to`. The acceptor will never vote in the ballots between them,
     /// which may close their proposals.
-    fn pass(&mut self, id: ProcessId, from: Option<Ballot>, to: Option<Ballot>, quorums: &Quorums) {
+    fn close_passed_ballots(
+        &mut self,
+        id: ProcessId,
+        from: Option<Ballot>,
+        to: Option<Ballot>,
+        quorums: &Quorums,
+    ) {
         // Only the ballots between the two promises change, and each acceptor passes a ballot once. This keeps the cost
         // of a step independent of the run's length.
         let first = self.open.partition_point(|o| Some(o.vote.ballot) < from);
@@ -348,22 +354,22 @@ impl Monitor {
         if behind == 0 {
             return;
         }
-        let closes = |open: &mut Open| {
+        let closes = |open: &mut OpenProposal| {
             // A vote that was already cast still counts.
             if !open.voted_by.contains(id) {
-                open.could.remove(id);
+                open.possible_voters.remove(id);
             }
-            !quorums.votes().is_filled_by(&open.could)
+            !quorums.votes().is_filled_by(&open.possible_voters)
         };
         let closed = self.open.extract_if(first..first + behind, closes);
-        for Open { vote, .. } in closed.collect::<Vec<_>>() {
+        for OpenProposal { vote, .. } in closed.collect::<Vec<_>>() {
             self.count(vote.value, -1);
         }
     }
 
     /// Recomputes the open proposals between the new promise `now` and the old, higher promise `before`. Only a broken
     /// rule or lost storage gets here. The cost depends on the number of those ballots, not on the run's length.
-    fn look_again(
+    fn recompute_open(
         &mut self,
         now: Option<Ballot>,
         before: Option<Ballot>,
@@ -376,7 +382,7 @@ impl Monitor {
         let count = count.take_while(|open| between(open.vote.ballot)).count();
         // These entries relied on the old promise. Rebuild them from the votes that were cast and the `Accept`s that
         // were sent.
-        let gone: Vec<Open> = self.open.drain(first..first + count).collect();
+        let gone: Vec<OpenProposal> = self.open.drain(first..first + count).collect();
         for open in gone {
             self.count(open.vote.value, -1);
         }
@@ -397,7 +403,7 @@ impl Monitor {
             // A chosen proposal stays chosen, even if its voters have since lost their votes.
             (!quorums.votes().is_filled_by(&open.voted_by)).then_some(open)
         });
-        let mut again: Vec<Open> = again.collect();
+        let mut again: Vec<OpenProposal> = again.collect();
         // `again` is two sorted lists, one after the other.
         again.sort_by_cached_key(|open| {
             let Vote { ballot, value } = open.vote;
@@ -414,13 +420,21 @@ impl Monitor {
     }
 
     /// Returns the entry for a proposal with these voters, if it is chosen or still can be.
-    fn candidate(&self, vote: Vote, voted_by: ProcessSet, quorums: &Quorums) -> Option<Open> {
-        let could = self.could_vote(vote, &voted_by, quorums);
-        quorums.votes().is_filled_by(&could).then_some(Open {
-            vote,
-            voted_by,
-            could,
-        })
+    fn candidate(
+        &self,
+        vote: Vote,
+        voted_by: ProcessSet,
+        quorums: &Quorums,
+    ) -> Option<OpenProposal> {
+        let possible_voters = self.could_vote(vote, &voted_by, quorums);
+        quorums
+            .votes()
+            .is_filled_by(&possible_voters)
+            .then_some(OpenProposal {
+                vote,
+                voted_by,
+                possible_voters,
+            })
     }
 
     /// Returns whether a proposal with these voters is chosen or still can be. In the second case, adds it to `open`.
@@ -430,7 +444,7 @@ impl Monitor {
         };
         // A chosen proposal belongs in `chosen` instead.
         if !quorums.votes().is_filled_by(&open.voted_by)
-            && let Err(index) = self.place_of(vote)
+            && let Err(index) = self.index_in_open(vote)
         {
             self.open.insert(index, open);
             self.count(vote.value, 1);
@@ -465,15 +479,15 @@ impl Monitor {
         }
     }
 
-    fn seen(&self, id: ProcessId) -> Seen {
+    fn seen(&self, id: ProcessId) -> AcceptorRecord {
         let seen = self.acceptors.get(usize::from(id.0));
         seen.copied().unwrap_or_default()
     }
 
-    fn seen_mut(&mut self, id: ProcessId) -> &mut Seen {
+    fn seen_mut(&mut self, id: ProcessId) -> &mut AcceptorRecord {
         let index = usize::from(id.0);
         if index >= self.acceptors.len() {
-            self.acceptors.resize(index + 1, Seen::default());
+            self.acceptors.resize(index + 1, AcceptorRecord::default());
         }
         &mut self.acceptors[index]
     }

@@ -34,24 +34,24 @@ pub(super) fn obstacle(
         Obstacle::of_proposers(nodes, |node| node.proposer.is_some())
     }?;
     // No new ballot can succeed, but one that is already in progress still might.
-    let view = View {
+    let ballots = BallotsInProgress {
         observer,
         quorums,
         nodes,
         under_way,
     };
-    (!view.may_still_be_chosen(&up)).then_some(obstacle)
+    (!ballots.may_still_be_chosen(&up)).then_some(obstacle)
 }
 
 /// The parts of the cluster's state that determine whether a ballot in progress can still succeed.
-struct View<'a> {
+struct BallotsInProgress<'a> {
     observer: &'a Observer,
     quorums: &'a Quorums,
     nodes: &'a dyn Nodes<Node>,
     under_way: &'a [Sent<Message>],
 }
 
-impl View<'_> {
+impl BallotsInProgress<'_> {
     /// Returns whether the messages that are in flight or held could complete a ballot.
     fn may_still_be_chosen(&self, up: &ProcessSet) -> bool {
         self.under_way.iter().any(|sent| match sent.message {

@@ -345,7 +345,7 @@ impl Proposer {
         let ignored = |why| ProposerStep::PromiseIgnored { ballot, why };
         let promise = Promised { from, ballot, vote };
         let ballot = self.counted_for(ballot, mutations);
-        if let Some(why) = self.foreign(from, ballot, quorums) {
+        if let Some(why) = self.reason_to_ignore(from, ballot, quorums) {
             return ignored(why);
         }
         let Phase::Preparing {
@@ -421,7 +421,7 @@ impl Proposer {
         quorums: &Quorums,
     ) -> ProposerStep {
         let ignored = |why| ProposerStep::VoteIgnored { ballot, why };
-        if let Some(why) = self.foreign(from, ballot, quorums) {
+        if let Some(why) = self.reason_to_ignore(from, ballot, quorums) {
             return ignored(why);
         }
         let (value, voted_by) = match &mut self.phase {
@@ -475,7 +475,7 @@ impl Proposer {
         let ignored = |why| ProposerStep::NackIgnored { ballot, why };
         // Even a refusal of an old ballot shows how high the next ballot must be.
         self.heard_round = self.heard_round.max(Some(promised.round));
-        if let Some(why) = self.foreign(from, ballot, quorums) {
+        if let Some(why) = self.reason_to_ignore(from, ballot, quorums) {
             return ignored(why);
         }
         // A chosen value stays chosen, whatever the acceptors promise afterward.
@@ -509,16 +509,21 @@ impl Proposer {
 
     /// Erases everything except the last round, as a crash does. That includes the proposer's own value.
     pub fn forget(&mut self, mutations: Mutations) {
-        let is_kept = !mutations.has(Mutation::ForgetfulProposer);
+        let is_durable = !mutations.has(Mutation::ForgetfulProposer);
         // Losing `heard_round` is safe. At worst, the next ballot is too low and is refused.
         *self = Self {
-            last_round: self.last_round.filter(|_| is_kept),
+            last_round: self.last_round.filter(|_| is_durable),
             ..Self::new(self.id)
         };
     }
 
     /// Returns the reason to ignore a message that is not for the current ballot or not from an acceptor.
-    fn foreign(&self, from: ProcessId, ballot: Ballot, quorums: &Quorums) -> Option<Ignored> {
+    fn reason_to_ignore(
+        &self,
+        from: ProcessId,
+        ballot: Ballot,
+        quorums: &Quorums,
+    ) -> Option<Ignored> {
         let current = self.ballot();
         // A late promise or vote for an abandoned ballot must not count toward the current one.
         if current != Some(ballot) {
@@ -544,7 +549,7 @@ fn value_of_ballot(
         return (own_value, ValueSource::Insisted { highest });
     }
     // Only a mutation picks a vote other than the highest.
-    let vote = misleading(reports, mutations).unwrap_or(highest);
+    let vote = vote_by_broken_rule(reports, mutations).unwrap_or(highest);
     // Compare ballots rather than votes: under a broken rule, two different votes can tie for the highest ballot.
     if vote.ballot < highest.ballot {
         return (vote.value, ValueSource::Misled { vote, highest });
@@ -563,7 +568,7 @@ fn higher(known: Vote, reported: Vote) -> Vote {
 }
 
 /// Returns the vote that a broken rule picks instead of the highest, if such a rule is on.
-fn misleading<Reports: Iterator<Item = Vote>>(
+fn vote_by_broken_rule<Reports: Iterator<Item = Vote>>(
     reports: impl Fn() -> Reports,
     mutations: Mutations,
 ) -> Option<Vote> {

@@ -9,7 +9,7 @@ use crate::protocol::{
 
 use super::{
     Acceptor, Audience, Config, Learner, Message, Node, Observer, Obstacle, PrepareTo, Proposer,
-    ProposerStep, Step, Tally, obstacle, summary, words,
+    ProposerStep, Step, Tally, obstacle, sentences, summary,
 };
 
 /// The single-decree Paxos [`Protocol`].
@@ -28,7 +28,7 @@ impl Protocol for Single {
     }
 
     fn node(config: &Config, id: ProcessId, roles: Roles) -> Node {
-        let ballots = config.ballots_of(id);
+        let ballots = config.ballot_owner(id);
         Node {
             proposer: roles.proposer.then(|| Proposer::new(ballots)),
             acceptor: roles.acceptor.then(Acceptor::default),
@@ -70,8 +70,8 @@ impl Protocol for Single {
                 // A process that is both proposer and learner receives the votes of all ballots, but its proposer
                 // handles only those of its own.
                 match (turn, proposes) {
-                    (0, true) => node.tell_proposer(config, from, vote),
-                    (0, false) | (1, true) => node.tell_learner(config, from, vote),
+                    (0, true) => node.proposer_on_accepted(config, from, vote),
+                    (0, false) | (1, true) => node.learner_on_accepted(config, from, vote),
                     _ => None,
                 }
             }
@@ -99,7 +99,7 @@ impl Protocol for Single {
                         proposer.on_nack(from, ballot, promised, &config.quorums, asked)
                     }
                     PrepareTo::Majority => {
-                        let asked = config.prepared(ballot);
+                        let asked = config.prepare_recipients(ballot);
                         proposer.on_nack(from, ballot, promised, &config.quorums, &asked)
                     }
                 };
@@ -235,16 +235,16 @@ impl Protocol for Single {
         process: ProcessId,
         step: &Step,
     ) -> Phrase {
-        words::step(names, config, process, step)
+        sentences::step(names, config, process, step)
     }
 
     fn describe_message(names: &dyn Vocabulary, message: &Message) -> Token {
-        words::message(names, message)
+        sentences::message(names, message)
     }
 }
 
 impl Node {
-    fn tell_proposer(
+    fn proposer_on_accepted(
         &mut self,
         config: &Config,
         from: ProcessId,
@@ -255,7 +255,7 @@ impl Node {
         Some(Step::Proposer(step).into())
     }
 
-    fn tell_learner(
+    fn learner_on_accepted(
         &mut self,
         config: &Config,
         from: ProcessId,

@@ -6,7 +6,7 @@ use crate::protocol::single::Learner;
 use crate::protocol::*;
 
 use super::super::{Cluster, Command, Event, Fact, Millis};
-use super::play;
+use super::sim;
 
 /// The first-vote protocol, except that P proposes on a timer and also sends its value straight to the learner.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,7 +96,7 @@ fn sent_by_p(events: &[Event<Timed>]) -> Vec<(u64, u16)> {
 
 #[test]
 fn a_handler_sets_and_cancels_timers_and_sends_extra_messages() {
-    let mut cluster = Cluster::<Timed>::of_protocol(&play("PAL").setup).unwrap();
+    let mut cluster = Cluster::<Timed>::of_protocol(&sim("PAL").setup).unwrap();
     let mut events = Vec::new();
     cluster.run_until(Millis(1_000), &mut events);
     assert_eq!(sent_by_p(&events), [(100, 2), (100, 1)]);
@@ -105,7 +105,7 @@ fn a_handler_sets_and_cancels_timers_and_sends_extra_messages() {
 
 #[test]
 fn a_crash_cancels_every_timer_and_a_restart_calls_on_start() {
-    let mut cluster = Cluster::<Timed>::of_protocol(&play("PAL").setup).unwrap();
+    let mut cluster = Cluster::<Timed>::of_protocol(&sim("PAL").setup).unwrap();
     let (mut events, amnesia) = (Vec::new(), Amnesia::NONE);
     cluster.apply(
         Command::Crash {

@@ -2,14 +2,14 @@
 //!
 //! This file has the fixture that they share.
 
-mod by_hand;
 mod context;
 mod faults;
+mod manual_delivery;
 mod messages;
 mod obstacles;
 mod progress;
 mod rules;
-mod words;
+mod sentences;
 
 use crate::base::ProcessId;
 use crate::protocol::{Invariant, Kind, Mutation, Mutations};
@@ -18,17 +18,17 @@ use super::*;
 
 /// A test cluster and its events. Each process is named by one letter: P, Q and R are proposers, L and M are learners,
 /// and all others are acceptors. Every message takes 50 ms.
-pub(super) struct Play {
+pub(super) struct Sim {
     setup: Setup,
     pub(super) cluster: Cluster,
     pub(super) events: Vec<Event>,
 }
 
-pub(super) fn play(names: &str) -> Play {
-    play_with(names, |_| {})
+pub(super) fn sim(names: &str) -> Sim {
+    sim_with(names, |_| {})
 }
 
-pub(super) fn play_with(names: &str, change: impl FnOnce(&mut Setup)) -> Play {
+pub(super) fn sim_with(names: &str, change: impl FnOnce(&mut Setup)) -> Sim {
     let processes = names.chars().map(|name| ProcessSpec {
         name: name.to_string().into(),
         roles: match name {
@@ -44,7 +44,7 @@ pub(super) fn play_with(names: &str, change: impl FnOnce(&mut Setup)) -> Play {
     };
     change(&mut setup);
     let cluster = Cluster::new(&setup).unwrap();
-    Play {
+    Sim {
         setup,
         cluster,
         events: Vec::new(),
@@ -55,7 +55,7 @@ pub(super) fn breaking(mutation: Mutation) -> impl FnOnce(&mut Setup) {
     move |setup| setup.mutations = Mutations::of([mutation])
 }
 
-impl Play {
+impl Sim {
     pub(super) fn id(&self, name: char) -> ProcessId {
         self.setup.id_of(&name.to_string()).unwrap()
     }
@@ -100,7 +100,7 @@ impl Play {
     }
 
     /// Removes the events recorded so far, and returns their sentences, each prefixed with its time.
-    pub(super) fn said(&mut self) -> Vec<String> {
+    pub(super) fn sentences(&mut self) -> Vec<String> {
         let names = Names::new(&self.setup, &self.cluster);
         let events = self.events.drain(..);
         events
@@ -108,9 +108,9 @@ impl Play {
             .collect()
     }
 
-    /// Like `said`, but returns only the sentences that contain `what`.
-    pub(super) fn said_of(&mut self, what: &str) -> Vec<String> {
-        let mut said = self.said();
+    /// Like `sentences`, but returns only the sentences that contain `what`.
+    pub(super) fn sentences_with(&mut self, what: &str) -> Vec<String> {
+        let mut said = self.sentences();
         said.retain(|sentence| sentence.contains(what));
         said
     }
@@ -127,7 +127,7 @@ impl Play {
     }
 
     /// Returns the names of the violated invariants.
-    pub(super) fn broken(&self) -> Vec<&'static str> {
+    pub(super) fn violated(&self) -> Vec<&'static str> {
         let broken = self.cluster.invariants();
         broken
             .filter_map(|(invariant, failure)| failure.map(|_| invariant.name()))

@@ -10,120 +10,120 @@ fn retry(backoff: Backoff) -> impl FnOnce(&mut Setup) {
 }
 
 /// Returns a cluster with two proposers, each of which starts while the other is between its two phases.
-fn duel(backoff: Backoff, seed: u64) -> Play {
-    let mut play = play_with("PQABCL", |setup| {
+fn duel(backoff: Backoff, seed: u64) -> Sim {
+    let mut sim = sim_with("PQABCL", |setup| {
         retry(backoff)(setup);
         setup.seed = seed;
     });
-    play.propose('P', "Hello");
-    play.until(80);
-    play.propose('Q', "World");
-    play
+    sim.propose('P', "Hello");
+    sim.until(80);
+    sim.propose('Q', "World");
+    sim
 }
 
 #[test]
 fn with_fixed_back_off_a_duel_never_ends() {
-    let mut play = duel(Backoff::Fixed, 1);
-    play.until(60_000);
-    assert_eq!(play.chosen(), None);
-    assert!(play.cluster.votes_cast().is_empty(), "nobody ever votes");
-    let tries = play.said_of("times out").len();
+    let mut sim = duel(Backoff::Fixed, 1);
+    sim.until(60_000);
+    assert_eq!(sim.chosen(), None);
+    assert!(sim.cluster.votes_cast().is_empty(), "nobody ever votes");
+    let tries = sim.sentences_with("times out").len();
     assert_eq!(tries, 375 + 374, "every 160 ms each");
-    assert_eq!(play.broken(), [""; 0], "a livelock is safe");
+    assert_eq!(sim.violated(), [""; 0], "a livelock is safe");
 }
 
 #[test]
 fn with_random_back_off_every_duel_ends() {
     for seed in 0..200 {
-        let mut play = duel(Backoff::Random, seed);
-        play.until(60_000);
-        assert!(play.learned('L').is_some(), "seed {seed}");
-        assert_eq!(play.cluster.next_due(), None, "no timer is left");
+        let mut sim = duel(Backoff::Random, seed);
+        sim.until(60_000);
+        assert!(sim.learned('L').is_some(), "seed {seed}");
+        assert_eq!(sim.cluster.next_due(), None, "no timer is left");
     }
 }
 
 #[test]
-fn without_a_retry_a_lost_ballot_stays_lost() {
-    let mut play = duel(Backoff::None, 1);
-    play.until(60_000);
-    assert_eq!(play.chosen(), Some("World"), "Q came last");
-    let process = play.id('P');
-    let stuck = play.cluster.process(process).unwrap();
+fn without_backoff_only_a_timeout_command_retries() {
+    let mut sim = duel(Backoff::None, 1);
+    sim.until(60_000);
+    assert_eq!(sim.chosen(), Some("World"), "Q came last");
+    let process = sim.id('P');
+    let stuck = sim.cluster.process(process).unwrap();
     assert_eq!(stuck.retries_at(), None);
-    play.said();
-    play.apply(Command::Timeout { process });
+    sim.sentences();
+    sim.apply(Command::Timeout { process });
     assert_eq!(
-        play.said()[0],
+        sim.sentences()[0],
         "60000 P abandons ballot 1.P early and tries a higher one"
     );
-    play.until(61_000);
-    let proposer = play.cluster.process(process).unwrap().node.proposer();
+    sim.until(61_000);
+    let proposer = sim.cluster.process(process).unwrap().node.proposer();
     assert_eq!(proposer.and_then(|its| its.unfinished()), None);
-    assert_eq!(play.chosen(), Some("World"));
+    assert_eq!(sim.chosen(), Some("World"));
 }
 
 #[test]
 fn a_timer_is_volatile_and_ends_with_the_ballot() {
-    let mut play = play_with("PABCL", retry(Backoff::Fixed));
-    let p = play.id('P');
-    let timer = |play: &Play| play.cluster.process(p).unwrap().retries_at();
-    play.propose('P', "Hello");
-    assert_eq!(timer(&play), Some(Millis(160)));
-    play.crash('P');
-    assert_eq!(timer(&play), None);
-    play.restart('P');
-    play.until(1_000);
-    assert_eq!(play.said_of("times out").len(), 0);
-    play.apply(Command::Link {
-        link: play.both_ways('P', 'A'),
+    let mut sim = sim_with("PABCL", retry(Backoff::Fixed));
+    let p = sim.id('P');
+    let timer = |sim: &Sim| sim.cluster.process(p).unwrap().retries_at();
+    sim.propose('P', "Hello");
+    assert_eq!(timer(&sim), Some(Millis(160)));
+    sim.crash('P');
+    assert_eq!(timer(&sim), None);
+    sim.restart('P');
+    sim.until(1_000);
+    assert_eq!(sim.sentences_with("times out").len(), 0);
+    sim.apply(Command::Link {
+        link: sim.both_ways('P', 'A'),
         delay: Some(DelayRange::new(10, 10).unwrap()),
     });
-    play.apply(Command::Link {
-        link: play.both_ways('P', 'B'),
+    sim.apply(Command::Link {
+        link: sim.both_ways('P', 'B'),
         delay: Some(DelayRange::new(10, 10).unwrap()),
     });
-    play.propose('P', "Hello");
-    assert_eq!(timer(&play), Some(Millis(1_160)));
-    play.until(1_050);
-    assert_eq!(timer(&play), None, "it knows that its value is chosen");
+    sim.propose('P', "Hello");
+    assert_eq!(timer(&sim), Some(Millis(1_160)));
+    sim.until(1_050);
+    assert_eq!(timer(&sim), None, "it knows that its value is chosen");
 }
 
 #[test]
 fn a_retry_gets_through_loss() {
-    let mut play = play_with("PABCL", |setup| {
+    let mut sim = sim_with("PABCL", |setup| {
         retry(Backoff::Fixed)(setup);
         setup.retry.timeout = Millis(300);
         setup.network.loss = Chance::per_million_of(400_000).unwrap();
     });
-    play.propose('P', "Hello");
-    play.until(60_000);
-    assert_eq!(play.chosen(), Some("Hello"));
+    sim.propose('P', "Hello");
+    sim.until(60_000);
+    assert_eq!(sim.chosen(), Some("Hello"));
 }
 
 #[test]
 fn without_nack_a_refusal_is_silent() {
-    let mut play = play_with("PQABC", |setup| setup.nack = false);
-    play.propose('Q', "World");
-    play.until(300);
-    play.said();
-    play.propose('P', "Hello");
-    play.until(1_000);
-    assert_eq!(play.said_of("Nack"), [""; 0]);
-    assert_eq!(play.chosen(), Some("World"));
+    let mut sim = sim_with("PQABC", |setup| setup.nack = false);
+    sim.propose('Q', "World");
+    sim.until(300);
+    sim.sentences();
+    sim.propose('P', "Hello");
+    sim.until(1_000);
+    assert_eq!(sim.sentences_with("Nack"), [""; 0]);
+    assert_eq!(sim.chosen(), Some("World"));
 }
 
 #[test]
 fn a_hopeless_ballot_is_given_up_early_only_with_random_back_off() {
     let gives_up = |backoff| {
-        let mut play = play_with("PQABC", |setup| {
+        let mut sim = sim_with("PQABC", |setup| {
             retry(backoff)(setup);
             setup.retry.timeout = Millis(5_000);
         });
-        play.propose('Q', "World");
-        play.until(300);
-        play.propose('P', "Hello");
-        play.until(30_000);
-        play.said_of("no longer expects a quorum for ballot 1.P:")
+        sim.propose('Q', "World");
+        sim.until(300);
+        sim.propose('P', "Hello");
+        sim.until(30_000);
+        sim.sentences_with("no longer expects a quorum for ballot 1.P:")
             .len()
     };
     assert_eq!(gives_up(Backoff::None), 0);
@@ -132,74 +132,74 @@ fn a_hopeless_ballot_is_given_up_early_only_with_random_back_off() {
 }
 
 #[test]
-fn who_asked_just_enough_gives_up_at_the_first_refusal() {
-    let mut play = play_with("PQABC", |setup| {
+fn prepare_to_a_majority_is_hopeless_after_one_refusal() {
+    let mut sim = sim_with("PQABC", |setup| {
         setup.prepare_to = PrepareTo::Majority;
         setup.network = Network::with_delay(10, 10).unwrap();
         setup.retry.timeout = Millis(5_000);
         setup.retry.backoff = Backoff::Random;
     });
-    play.propose('Q', "World");
-    play.until(5);
-    play.propose('P', "Hello");
-    play.until(25);
-    let said = play.said();
+    sim.propose('Q', "World");
+    sim.until(5);
+    sim.propose('P', "Hello");
+    sim.until(25);
+    let said = sim.sentences();
     let count = |text| said.iter().filter(|said| said.contains(text)).count();
     let gave_up = count("no longer expects a quorum for ballot 1.P");
     let why = "A and B were asked, and one is too few";
     assert_eq!((count("is still possible"), gave_up), (0, 1), "{why}");
     // Phase 2 goes to every acceptor, so one refusal still leaves a quorum.
-    let mut play = play_with("PQABC", |setup| {
+    let mut sim = sim_with("PQABC", |setup| {
         setup.prepare_to = PrepareTo::Majority;
         setup.network = Network::with_delay(10, 10).unwrap();
     });
-    play.propose('P', "Hello");
-    play.until(20);
-    play.apply(Command::Hold { message: None });
-    play.propose('Q', "World");
+    sim.propose('P', "Hello");
+    sim.until(20);
+    sim.apply(Command::Hold { message: None });
+    sim.propose('Q', "World");
     for (kind, from, to) in [(Kind::Prepare, 'Q', 'A'), (Kind::Accept, 'P', 'A')] {
-        let message = play.nth(kind, from, to, 1);
-        play.apply(Command::Deliver { message });
+        let message = sim.nth(kind, from, to, 1);
+        sim.apply(Command::Deliver { message });
     }
-    let message = play.nth(Kind::Nack, 'A', 'P', 1);
-    play.apply(Command::Deliver { message });
+    let message = sim.nth(Kind::Nack, 'A', 'P', 1);
+    sim.apply(Command::Deliver { message });
     assert_eq!(
-        play.said_of("refuses 1.P").last().unwrap(),
+        sim.sentences_with("refuses 1.P").last().unwrap(),
         "20 P hears that A refuses 1.P: it has promised 1.Q. A quorum is still possible"
     );
 }
 
 /// A and B promise, and then refuse a duplicate of the same `Prepare`. Their refusals overtake their promises.
 #[test]
-fn a_quorum_can_come_after_refusals_and_nothing_said_denies_it() {
-    let mut play = play_with("PQABC", |setup| {
+fn quorum_can_still_form_after_refusals() {
+    let mut sim = sim_with("PQABC", |setup| {
         setup.network = Network::with_delay(10, 10).unwrap();
         setup.retry.timeout = Millis(5_000);
         setup.retry.backoff = Backoff::Random;
     });
-    play.propose('P', "Hello");
+    sim.propose('P', "Hello");
     for to in ['A', 'B'] {
-        let message = play.nth(Kind::Prepare, 'P', to, 1);
-        play.apply(Command::Duplicate { message });
-        play.apply(Command::Hold {
+        let message = sim.nth(Kind::Prepare, 'P', to, 1);
+        sim.apply(Command::Duplicate { message });
+        sim.apply(Command::Hold {
             message: Some(message),
         });
     }
-    let message = play.nth(Kind::Prepare, 'P', 'C', 1);
-    play.apply(Command::Drop { message });
-    play.until(10);
+    let message = sim.nth(Kind::Prepare, 'P', 'C', 1);
+    sim.apply(Command::Drop { message });
+    sim.until(10);
     for from in ['A', 'B'] {
-        let message = Some(play.nth(Kind::Promise, from, 'P', 1));
-        play.apply(Command::Hold { message });
+        let message = Some(sim.nth(Kind::Promise, from, 'P', 1));
+        sim.apply(Command::Hold { message });
     }
-    play.propose('Q', "World");
-    play.until(20);
+    sim.propose('Q', "World");
+    sim.until(20);
     for to in ['A', 'B'] {
-        let message = play.nth(Kind::Prepare, 'P', to, 1);
-        play.apply(Command::Deliver { message });
+        let message = sim.nth(Kind::Prepare, 'P', to, 1);
+        sim.apply(Command::Deliver { message });
     }
-    play.until(30);
-    let said = play.said();
+    sim.until(30);
+    let said = sim.sentences();
     let says = |text: &str| said.iter().any(|said| said.contains(text));
     assert!(says(
         "refuses 1.P: it has promised 1.Q. Too few acceptors remain"
@@ -207,23 +207,23 @@ fn a_quorum_can_come_after_refusals_and_nothing_said_denies_it() {
     assert!(says("without one, it tries a higher ballot"));
     assert!(!says("No quorum is left"));
     for from in ['A', 'B'] {
-        let message = play.nth(Kind::Promise, from, 'P', 1);
-        play.apply(Command::Deliver { message });
+        let message = sim.nth(Kind::Promise, from, 'P', 1);
+        sim.apply(Command::Deliver { message });
     }
-    assert_eq!(play.said_of("a quorum for 1.P").len(), 1);
+    assert_eq!(sim.sentences_with("a quorum for 1.P").len(), 1);
 }
 
 #[test]
-fn a_vote_in_a_shared_ballot_comes_to_who_is_in_phase_1() {
-    let mut play = play_with("PQABC", |setup| {
+fn proposer_in_phase_1_ignores_votes_in_a_shared_ballot() {
+    let mut sim = sim_with("PQABC", |setup| {
         setup.mutations = Mutations::of([Mutation::SharedBallots]);
         setup.network = Network::with_delay(10, 10).unwrap();
     });
-    play.propose('P', "Hello");
-    play.until(25);
-    play.propose('Q', "World");
-    play.until(40);
-    let said = play.said_of("Q ignores a vote in 1.P");
+    sim.propose('P', "Hello");
+    sim.until(25);
+    sim.propose('Q', "World");
+    sim.until(40);
+    let said = sim.sentences_with("Q ignores a vote in 1.P");
     assert_eq!(said.len(), 3, "{said:?}");
     assert!(
         said[0].ends_with("another proposer sent that Accept"),
@@ -232,12 +232,12 @@ fn a_vote_in_a_shared_ballot_comes_to_who_is_in_phase_1() {
 }
 
 #[test]
-fn a_prepare_to_a_majority_goes_round() {
-    let mut play = play_with("PABCDE", |setup| setup.prepare_to = PrepareTo::Majority);
+fn prepare_to_a_majority_rotates_through_the_acceptors() {
+    let mut sim = sim_with("PABCDE", |setup| setup.prepare_to = PrepareTo::Majority);
     let mut asked = Vec::new();
     for _ in 0..3 {
-        play.propose('P', "Hello");
-        let said = play.said_of("P sends Prepare");
+        sim.propose('P', "Hello");
+        let said = sim.sentences_with("P sends Prepare");
         asked.push(
             said.iter()
                 .map(|said| said.chars().last().unwrap())
@@ -245,27 +245,27 @@ fn a_prepare_to_a_majority_goes_round() {
         );
     }
     assert_eq!(asked, ["ABC", "BCD", "CDE"]);
-    play.until(500);
-    assert_eq!(play.chosen(), Some("Hello"), "Accept goes to all");
+    sim.until(500);
+    assert_eq!(sim.chosen(), Some("Hello"), "Accept goes to all");
 }
 
 #[test]
-fn one_acceptor_that_is_down_does_not_stop_prepares_to_a_majority_for_ever() {
-    let mut play = play_with("PABCL", |setup| {
+fn prepare_to_a_majority_succeeds_despite_a_crashed_acceptor() {
+    let mut sim = sim_with("PABCL", |setup| {
         retry(Backoff::Fixed)(setup);
         setup.retry.timeout = Millis(300);
         setup.prepare_to = PrepareTo::Majority;
     });
-    play.crash('A');
-    play.propose('P', "Hello");
-    play.until(2_000);
-    assert_eq!(play.learned('L'), Some("Hello"));
+    sim.crash('A');
+    sim.propose('P', "Hello");
+    sim.until(2_000);
+    assert_eq!(sim.learned('L'), Some("Hello"));
 }
 
 /// Returns the acceptors that promise if B crashes after `after` events, at the instant when the `Prepare`s arrive.
 fn who_promises(after: u64) -> Vec<String> {
-    let mut play = play("PABC");
-    let process = play.id('B');
+    let mut sim = sim("PABC");
+    let process = sim.id('B');
     let amnesia = crate::protocol::single::Amnesia::NONE;
     let crash = Command::Crash { process, amnesia };
     let asked = Asked {
@@ -273,22 +273,22 @@ fn who_promises(after: u64) -> Vec<String> {
         after,
         command: crash,
     };
-    play.cluster.schedule_after(asked);
-    play.propose('P', "Hello");
-    play.until(60);
-    let promises = play.said_of(" promises ").into_iter();
+    sim.cluster.schedule_after(asked);
+    sim.propose('P', "Hello");
+    sim.until(60);
+    let promises = sim.sentences_with(" promises ").into_iter();
     let names = promises.map(|said| said.split(' ').nth(1).unwrap_or_default().to_string());
     names.collect()
 }
 
 #[test]
-fn what_is_asked_between_the_events_of_an_instant_comes_there() {
-    let mut play = play("PABC");
-    play.propose('P', "Hello");
-    play.until(49);
-    let before = play.cluster.recorded();
-    play.cluster.step(&mut play.events);
-    let (first, now) = (play.cluster.recorded(), play.cluster.now());
+fn schedule_after_runs_a_command_between_the_events_of_an_instant() {
+    let mut sim = sim("PABC");
+    sim.propose('P', "Hello");
+    sim.until(49);
+    let before = sim.cluster.recorded();
+    sim.cluster.step(&mut sim.events);
+    let (first, now) = (sim.cluster.recorded(), sim.cluster.now());
     assert_eq!((now, first > before + 1), (Millis(50), true));
     assert_eq!(who_promises(before), ["A", "C"]);
     assert_eq!(

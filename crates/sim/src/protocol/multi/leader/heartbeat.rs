@@ -11,11 +11,11 @@ pub struct Heartbeats {
     pub follows: Option<Ballot>,
     /// The number of heartbeats without progress. A leader counts its own since the chosen prefix last grew. A follower
     /// counts those received since it last forwarded its commands.
-    pub in_vain: u32,
+    pub without_progress: u32,
     /// The end of the chosen prefix when this server last sent a heartbeat.
     pub chosen: u32,
     /// Whether this server forwards its waiting commands in response to the latest heartbeat.
-    pub passes_on: bool,
+    pub must_forward: bool,
 }
 
 impl Heartbeats {
@@ -24,15 +24,15 @@ impl Heartbeats {
         Self {
             patience,
             follows: None,
-            in_vain: 0,
+            without_progress: 0,
             chosen: 0,
-            passes_on: false,
+            must_forward: false,
         }
     }
 
     /// Returns whether too many heartbeats have passed without progress.
-    pub fn is_impatient(&self) -> bool {
-        self.in_vain >= self.patience
+    pub fn has_stalled(&self) -> bool {
+        self.without_progress >= self.patience
     }
 
     /// Stops following any leader, and resets the counters.

@@ -71,17 +71,17 @@ pub(super) fn plan(
         let is_new = |command: &&Value| !log.iter().any(|entry| entry.value == Some(**command));
         waiting.iter().find(is_new).copied()
     };
-    let binds: Vec<Option<Vote>> = (from..=reported)
-        .map(|slot| binding(slot, from, promises, mutations))
+    let adopted: Vec<Option<Vote>> = (from..=reported)
+        .map(|slot| adopted_vote(slot, from, promises, mutations))
         .collect();
     // Only the slots before the last adopted vote can be gaps.
-    let bound = binds
+    let bound = adopted
         .iter()
         .rposition(Option::is_some)
         .map_or(0, |last| last + 1);
-    let bound = (from..).zip(binds.into_iter().take(bound));
-    for (slot, binding) in bound.skip(log.len()) {
-        log.push(match (binding, highest(slot)) {
+    let bound = (from..).zip(adopted.into_iter().take(bound));
+    for (slot, adopted_vote) in bound.skip(log.len()) {
+        log.push(match (adopted_vote, highest(slot)) {
             (Some(vote), Some(highest)) if vote.value != highest.value => Entry {
                 value: Some(vote.value),
                 source: Source::InsteadOf(highest),
@@ -118,7 +118,7 @@ pub(super) fn plan(
 }
 
 /// Returns the reported vote that the leader adopts in a slot: the highest one, unless a rule is broken.
-fn binding(slot: u32, from: u32, promises: &Promises, mutations: Mutations) -> Option<Vote> {
+fn adopted_vote(slot: u32, from: u32, promises: &Promises, mutations: Mutations) -> Option<Vote> {
     let in_slot = |votes: &Arc<[SlotVote]>| {
         let report = votes.iter().find(|report| report.slot == slot);
         report.map(|report| report.vote)

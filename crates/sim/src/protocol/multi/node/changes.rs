@@ -64,7 +64,7 @@ impl Node {
                 .filter_map(learned)
                 .for_each(|command| all.apply(command, 1));
         }
-        all.follow(&|slot| learned(replica.slots().get(slot as usize - 1)?));
+        all.scan_chosen(&|slot| learned(replica.slots().get(slot as usize - 1)?));
         let horizon = if ignores_window(config) {
             u32::MAX
         } else {
@@ -94,7 +94,7 @@ impl Node {
         if std::mem::take(&mut member.is_switching) {
             let command = leader.waiting().first().copied();
             return leader
-                .begin(command, chosen, config.mutations)
+                .start_ballot(command, chosen, config.mutations)
                 .map(Step::Leader);
         }
         let ballot = leader
@@ -110,18 +110,20 @@ impl Node {
 
     /// Sends a catch-up request instead of every second retry, if there are no heartbeats and the announced servers
     /// differ from those in this server's log. The servers that it knows may have been switched off.
-    pub(in super::super) fn look_ahead(&mut self, config: &Config) -> Option<Step> {
+    pub(in super::super) fn catch_up_instead_of_retry(&mut self, config: &Config) -> Option<Step> {
         let member = self.member.as_mut()?;
         let leader = self.leader.as_ref().filter(|its| !its.has_heartbeats())?;
         let known = servers(config, member.membership.at(u32::MAX).quorums.acceptors());
-        member.has_looked =
-            !member.has_looked && known != member.servers && !leader.waiting().is_empty();
-        member.has_looked.then(|| self.ask_around())?
+        member.skipped_retry =
+            !member.skipped_retry && known != member.servers && !leader.waiting().is_empty();
+        member.skipped_retry.then(|| self.request_missing_slots())?
     }
 
     /// Returns whether this server sent a catch-up request instead of retrying a ballot that is still unfinished.
-    pub(in super::super) fn is_looking_ahead(&self) -> bool {
-        self.member.as_ref().is_some_and(|member| member.has_looked)
+    pub(in super::super) fn is_catching_up(&self) -> bool {
+        self.member
+            .as_ref()
+            .is_some_and(|member| member.skipped_retry)
             && self
                 .leader
                 .as_ref()
@@ -129,7 +131,7 @@ impl Node {
     }
 
     /// Asks the next server in turn for missing slots, which may contain a membership change.
-    pub(in super::super) fn ask_around(&mut self) -> Option<Step> {
+    pub(in super::super) fn request_missing_slots(&mut self) -> Option<Step> {
         let from = self.chosen() + 1;
         let member = self.member.as_mut()?;
         let mut others = member.servers.clone();
@@ -140,8 +142,8 @@ impl Node {
             }
         }
         others.retain(|other| *other != member.id);
-        member.asked += 1;
-        let of = *others.get(member.asked.checked_rem(others.len())?)?;
+        member.catch_up_count += 1;
+        let of = *others.get(member.catch_up_count.checked_rem(others.len())?)?;
         Some(Step::Replica(ReplicaStep::Asked { of, from }))
     }
 

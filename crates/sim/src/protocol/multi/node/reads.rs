@@ -31,7 +31,7 @@ impl Node {
     pub(in super::super) fn wait_for_grant(&mut self, config: &Config) -> Option<Step> {
         let (lease, leader) = (self.lease.as_ref()?, self.leader.as_mut()?);
         let grant = lease
-            .binding(config, lease.id)
+            .blocking_grant(config, lease.id)
             .filter(|_| !leader.leads())?;
         leader.phase = Phase::Idle;
         Some(Step::Lease(LeaseStep::Bound {

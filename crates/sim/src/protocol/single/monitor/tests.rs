@@ -47,7 +47,7 @@ impl World {
         }
     }
 
-    fn look(&mut self, who: u16) -> InvariantSet {
+    fn check_acceptor(&mut self, who: u16) -> InvariantSet {
         let acceptor = &self.acceptors[usize::from(who)];
         let Self { votes, quorums, .. } = self;
         self.monitor
@@ -60,7 +60,7 @@ impl World {
         let vote = acceptor.vote();
         let id = ProcessId(who);
         let said = self.monitor.saw_promise(id, n(round), vote, &self.votes);
-        said.union(self.look(who))
+        said.union(self.check_acceptor(who))
     }
 
     fn vote(&mut self, who: u16, round: u32, value: Value) -> InvariantSet {
@@ -71,7 +71,7 @@ impl World {
         votes.on_accepted(id, ballot, value, quorums, Mutations::NONE);
         let vote = Vote { ballot, value };
         let cast = self.monitor.saw_vote(id, vote, votes, quorums);
-        cast.union(self.look(who))
+        cast.union(self.check_acceptor(who))
     }
 
     /// Checks an `Accept` without recording it. Every lower ballot without votes counts as undecided.
@@ -114,7 +114,7 @@ fn the_lowest_ballot_is_free_and_a_higher_one_needs_promises() {
 }
 
 #[test]
-fn a_value_that_may_still_be_chosen_binds_and_one_that_cannot_be_does_not() {
+fn other_value_is_unsafe_only_while_a_lower_ballot_can_still_choose() {
     let mut world = World::new();
     world.vote(0, 1, HELLO);
     world.promise(1, 2);
@@ -127,7 +127,7 @@ fn a_value_that_may_still_be_chosen_binds_and_one_that_cannot_be_does_not() {
 }
 
 #[test]
-fn ballots_that_are_decided_or_over_need_no_promises() {
+fn decided_or_abandoned_lower_ballots_need_no_promises() {
     let mut world = World::new();
     assert_eq!(world.send(1, HELLO, None), SAFE);
     let unsafe_ = only(Invariant::AcceptIsSafe);
@@ -142,7 +142,7 @@ fn ballots_that_are_decided_or_over_need_no_promises() {
 }
 
 #[test]
-fn of_one_value_everything_is_safe() {
+fn every_accept_is_safe_while_only_one_value_is_proposed() {
     let mut world = World::new();
     world.monitor = Monitor::new();
     world.monitor.saw_proposal(HELLO);
@@ -175,7 +175,7 @@ fn a_value_that_comes_later_is_not_safe_below_a_higher_accept() {
 }
 
 #[test]
-fn a_chosen_value_binds_for_ever_and_two_are_one_too_many() {
+fn accept_against_a_chosen_value_is_unsafe_and_can_violate_agreement() {
     let mut world = World::new();
     assert_eq!(
         world.monitor.saw_learned(HELLO),
@@ -194,20 +194,20 @@ fn a_chosen_value_binds_for_ever_and_two_are_one_too_many() {
 }
 
 #[test]
-fn two_values_in_one_ballot_are_seen_at_the_second_vote() {
+fn two_values_in_one_ballot_are_detected_at_the_second_vote() {
     let mut world = World::new();
     assert_eq!(world.vote(0, 1, WORLD), SAFE);
     assert_eq!(world.vote(1, 1, HELLO), only(Invariant::OneValuePerBallot));
 }
 
 #[test]
-fn a_value_that_nobody_proposed_is_not_valid() {
+fn unproposed_value_violates_validity() {
     let world = World::new();
     assert_eq!(world.accept(1, Value(5)), only(Invariant::Validity));
 }
 
 #[test]
-fn a_promise_that_lies_or_hides_is_seen() {
+fn promise_that_hides_or_invents_a_vote_is_detected() {
     let mut world = World::new();
     world.vote(0, 1, HELLO);
     world.vote(0, 2, HELLO);
@@ -227,12 +227,12 @@ fn a_promise_that_lies_or_hides_is_seen() {
 }
 
 #[test]
-fn a_vote_above_a_promise_excuses_none_below_it() {
+fn promise_must_report_its_last_lower_vote_even_after_a_higher_one() {
     let mut world = World::new();
     world.vote(0, 1, HELLO);
     world.vote(0, 3, HELLO);
     world.acceptors[0].forget(Amnesia::ALL);
-    world.look(0);
+    world.check_acceptor(0);
     let lie = only(Invariant::ReportedVotesWereCast);
     let reported = Some(Vote {
         ballot: n(1),
@@ -250,7 +250,7 @@ fn a_vote_above_a_promise_excuses_none_below_it() {
 }
 
 #[test]
-fn lost_storage_is_seen_and_what_was_closed_is_open_again() {
+fn lost_promise_is_detected_and_reopens_a_closed_ballot() {
     let mut world = World::new();
     world.vote(0, 1, HELLO);
     for who in 0..3 {
@@ -258,7 +258,7 @@ fn lost_storage_is_seen_and_what_was_closed_is_open_again() {
     }
     assert_eq!(world.accept(2, WORLD), SAFE);
     world.acceptors[1].forget(Amnesia::PROMISE);
-    assert_eq!(world.look(1), only(Invariant::PromiseNeverFalls));
+    assert_eq!(world.check_acceptor(1), only(Invariant::PromiseNeverFalls));
     assert_eq!(world.accept(2, WORLD), only(Invariant::AcceptIsSafe));
 }
 
@@ -283,12 +283,12 @@ fn safe_at(world: &World, round: u32, value: Value) -> bool {
 }
 
 /// The open proposals, and their number for each value.
-type Standing = (Vec<Open>, Vec<(Value, u32)>);
+type OpenProposals = (Vec<OpenProposal>, Vec<(Value, u32)>);
 
 /// Returns the open proposals twice: as the monitor maintained them, and recomputed from scratch.
-fn open_twice(world: &World) -> [Standing; 2] {
+fn maintained_and_recomputed(world: &World) -> [OpenProposals; 2] {
     let mut again = world.monitor.clone();
-    again.look_again(None, Some(n(u32::MAX)), &world.votes, &world.quorums);
+    again.recompute_open(None, Some(n(u32::MAX)), &world.votes, &world.quorums);
     [world.monitor.clone(), again].map(|mut monitor| {
         monitor.open_values.sort();
         (monitor.open, monitor.open_values)
@@ -296,7 +296,7 @@ fn open_twice(world: &World) -> [Standing; 2] {
 }
 
 #[test]
-fn it_calls_safe_what_the_specification_calls_safe() {
+fn monitor_agrees_with_safe_at_on_random_schedules() {
     // A small generator draws each schedule: promises and votes in any ballot, and an occasional lost promise. Only
     // even rounds are used, and each round has one value.
     let mut state = 1_u64;
@@ -333,11 +333,11 @@ fn it_calls_safe_what_the_specification_calls_safe() {
                     }
                     _ => {
                         world.acceptors[usize::from(who)].forget(Amnesia::PROMISE);
-                        world.look(who);
+                        world.check_acceptor(who);
                     }
                 }
-                let [kept, counted] = open_twice(&world);
-                assert_eq!(kept, counted, "{world:?}");
+                let [maintained, recomputed] = maintained_and_recomputed(&world);
+                assert_eq!(maintained, recomputed, "{world:?}");
                 for round in [2, 4, 6, 8, 10, 12] {
                     for value in [HELLO, WORLD] {
                         let monitor = world.accept(round, value) == SAFE;
@@ -353,20 +353,20 @@ fn it_calls_safe_what_the_specification_calls_safe() {
 
 /// The limit holds even while every ballot is still undecided for a proposer that has not started.
 #[test]
-fn there_is_a_limit_to_accepts_without_votes() {
+fn number_of_retained_accepts_without_votes_is_limited() {
     let mut world = World::new();
-    for round in 1..=2 * UNVOTED as u32 {
+    for round in 1..=2 * MAX_UNVOTED as u32 {
         for who in 0..3 {
             world.promise(who, round + 1);
         }
         world.send(round, Value(round % 2), None);
     }
-    assert_eq!(world.monitor.remembered(), UNVOTED);
+    assert_eq!(world.monitor.remembered(), MAX_UNVOTED);
 }
 
 /// Only the highest `Accept` without votes is retained for each value, and a decreased promise reopens it.
 #[test]
-fn accepts_without_votes_are_not_kept_for_ever() {
+fn only_the_highest_unvoted_accept_per_value_is_retained() {
     let mut world = World::new();
     for round in 1..1_000 {
         for who in 0..3 {
@@ -388,14 +388,14 @@ fn accepts_without_votes_are_not_kept_for_ever() {
     }
     for who in [0, 1] {
         world.acceptors[who].forget(Amnesia::ALL);
-        world.look(who as u16);
+        world.check_acceptor(who as u16);
     }
     let unsafe_ = only(Invariant::AcceptIsSafe);
     assert_eq!(world.send(1_000, WORLD, None), unsafe_, "998 is for HELLO");
 }
 
 #[test]
-fn a_promise_that_falls_by_little_costs_little_however_long_the_run_is() {
+fn cost_of_a_decreased_promise_depends_on_the_ballots_it_reopens() {
     for rounds in [100, 1_000] {
         let mutations = Mutations::of([Mutation::AcceptIgnoresPromise]);
         let mut world = World::of(3, mutations);
@@ -411,7 +411,7 @@ fn a_promise_that_falls_by_little_costs_little_however_long_the_run_is() {
         let looks = world.monitor.take_looks();
         assert_eq!(looks, 2 * 3, "the two ballots above, for each acceptor");
         world.acceptors[0].forget(Amnesia::ALL);
-        world.look(0);
+        world.check_acceptor(0);
         let all = 3 * (rounds as usize - 2);
         assert_eq!(
             world.monitor.take_looks(),
@@ -422,7 +422,7 @@ fn a_promise_that_falls_by_little_costs_little_however_long_the_run_is() {
 }
 
 #[test]
-fn what_is_over_is_forgotten() {
+fn closed_proposals_are_dropped() {
     let mut world = World::new();
     for round in 1..1_000 {
         world.vote(0, round, Value(round % 2));

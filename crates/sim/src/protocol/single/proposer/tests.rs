@@ -98,7 +98,7 @@ fn without_reported_votes_it_proposes_its_own_value() {
 }
 
 #[test]
-fn it_must_take_the_value_of_the_highest_vote_whoever_reports_first() {
+fn highest_reported_vote_is_adopted_in_any_order_of_promises() {
     let quorums = Quorums::sized([A, B, C].into_iter().collect(), 3, 3).unwrap();
     let mine = Value(7);
     for order in [[A, B, C], [C, B, A], [B, C, A]] {
@@ -178,7 +178,7 @@ fn a_late_promise_cannot_change_the_value_of_the_ballot() {
 }
 
 #[test]
-fn somebody_who_is_no_acceptor_counts_in_no_quorum() {
+fn non_acceptor_does_not_count_toward_a_quorum() {
     let mut proposer = preparing(HELLO);
     let why = Ignored::NotAnAcceptor;
     let ballot = n(1);
@@ -256,7 +256,7 @@ fn a_nack_makes_the_next_ballot_higher_than_the_promise() {
 }
 
 #[test]
-fn a_ballot_is_hopeless_once_those_who_did_not_refuse_are_too_few() {
+fn ballot_is_hopeless_once_refusals_leave_no_quorum() {
     let mut proposer = preparing(HELLO);
     let refuse = |proposer: &mut Proposer, from| match proposer.on_nack(
         from,
@@ -298,7 +298,7 @@ fn a_crash_loses_the_ballot_and_never_the_round() {
 }
 
 #[test]
-fn rounds_can_be_used_up_and_that_is_no_panic() {
+fn running_out_of_rounds_returns_none() {
     let mut proposer = preparing(HELLO);
     proposer.on_nack(A, n(1), other(u32::MAX), &three(), three().acceptors());
     assert_eq!(proposer.propose(HELLO), None);
@@ -328,7 +328,7 @@ fn value_with(broken: Mutation) -> (Value, ValueSource) {
 }
 
 #[test]
-fn a_broken_choice_takes_the_wrong_value_and_says_which_was_right() {
+fn broken_rule_picks_the_wrong_value_and_records_the_highest_vote() {
     let votes = |round| vote(n(round), Value(round)).unwrap();
     let highest = votes(3);
     let misled = |vote| ValueSource::Misled { vote, highest };
@@ -353,7 +353,7 @@ fn a_broken_choice_takes_the_wrong_value_and_says_which_was_right() {
 }
 
 #[test]
-fn of_two_votes_in_one_ballot_the_one_heard_first_decides() {
+fn first_of_two_votes_in_the_same_ballot_is_adopted() {
     // This needs shared ballots. Either vote would do, but the choice must be deterministic.
     for broken in [Mutation::SharedBallots, Mutation::LowestVote] {
         let mutations = Mutations::of([broken]);
@@ -398,7 +398,7 @@ fn a_promise_of_an_older_ballot_counts_only_if_that_rule_is_broken() {
 }
 
 #[test]
-fn a_promise_that_comes_twice_is_a_quorum_only_where_promises_are_counted() {
+fn duplicate_promise_is_a_quorum_only_if_messages_are_counted() {
     for (mutations, counts) in [
         (Mutations::NONE, false),
         (Mutations::of([Mutation::CountsMessages]), true),
@@ -411,7 +411,7 @@ fn a_promise_that_comes_twice_is_a_quorum_only_where_promises_are_counted() {
 }
 
 #[test]
-fn what_is_reported_most_often_decides_only_if_that_rule_is_broken() {
+fn most_reported_value_wins_only_under_most_votes() {
     let five = Quorums::majority((1..=5).map(ProcessId).collect());
     for (mutations, value) in [
         (Mutations::NONE, WORLD),
@@ -433,7 +433,7 @@ fn what_is_reported_most_often_decides_only_if_that_rule_is_broken() {
 }
 
 #[test]
-fn a_vote_for_a_value_of_somebody_else_is_not_counted() {
+fn vote_for_another_value_is_not_counted() {
     let mut proposer = accepting();
     assert_eq!(
         proposer.on_accepted(A, n(1), WORLD, &three()),
@@ -445,7 +445,7 @@ fn a_vote_for_a_value_of_somebody_else_is_not_counted() {
 }
 
 #[test]
-fn a_vote_that_is_reported_is_not_taken_for_a_chosen_value() {
+fn reported_votes_do_not_skip_phase_2() {
     let mut proposer = preparing(HELLO);
     proposer.on_promise(A, n(1), vote(other(0), WORLD), &three(), Mutations::NONE);
     proposer.on_promise(B, n(1), vote(other(0), WORLD), &three(), Mutations::NONE);

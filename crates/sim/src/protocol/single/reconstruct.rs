@@ -32,17 +32,17 @@ impl Node {
             return None;
         }
         // The messages do not reveal which acceptors have answered.
-        let nobody = ProcessSet::new();
+        let empty = ProcessSet::new();
         *proposer = proposer.in_phase(match value {
             None => Phase::Preparing {
                 ballot,
-                promised_by: nobody,
+                promised_by: empty,
                 promises: Vec::new(),
             },
             Some(value) => Phase::Accepting {
                 ballot,
                 value,
-                voted_by: nobody,
+                voted_by: empty,
             },
         });
         None
@@ -80,7 +80,7 @@ mod tests {
         }
     }
 
-    fn stranger() -> Node {
+    fn fresh_node() -> Node {
         Node {
             proposer: Some(Proposer::new(ProcessId(0))),
             acceptor: Some(Acceptor::default()),
@@ -89,8 +89,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_heard_late_changes_nothing() {
-        let mut node = stranger();
+    fn late_message_does_not_roll_back_the_reconstructed_state() {
+        let mut node = fresh_node();
         let value = Value(0);
         let (low, high) = (ballot(1), ballot(2));
         let vote = Vote { ballot: low, value };
@@ -109,9 +109,9 @@ mod tests {
             ballot: high,
             vote: Some(vote),
         };
-        let told = node.hear(&promise);
+        let step = node.hear(&promise);
         assert!(
-            matches!(told, Some(Step::Acceptor(AcceptorStep::Voted { vote: of, .. })) if of == vote)
+            matches!(step, Some(Step::Acceptor(AcceptorStep::Voted { vote: of, .. })) if of == vote)
         );
         // A late `Accepted` for the same vote must not lower the known promise.
         node.hear(&Message::Accepted { ballot: low, value });

@@ -7,7 +7,7 @@ use super::{Cluster, Envelope, Event, Fact, LossReason, MessageId, Millis};
 
 /// The random outcome of sending one message. It always takes four draws, so that changing one setting does not shift
 /// the draws for the others.
-struct Fate {
+struct Outcome {
     delay: Millis,
     lost: bool,
     duplicated: bool,
@@ -16,9 +16,14 @@ struct Fate {
 
 impl<P: Protocol> Cluster<P> {
     /// Records a step, shows it to the observer, applies its effects, and sends its messages.
-    pub(super) fn did(&mut self, process: ProcessId, step: P::Step, events: &mut Vec<Event<P>>) {
+    pub(super) fn process_step(
+        &mut self,
+        process: ProcessId,
+        step: P::Step,
+        events: &mut Vec<Event<P>>,
+    ) {
         let message = P::message(&self.setup.protocol, &step);
-        let ((), effects) = self.handle(process, |config, node, context| {
+        let ((), effects) = self.call_handler(process, |config, node, context| {
             P::on_step(config, node, &step, context)
         });
         // The observer sees the step at once, because a value is chosen when the vote is cast and not when its message
@@ -29,9 +34,9 @@ impl<P: Protocol> Cluster<P> {
         // The effects come after the step's own event, because the step is their cause.
         self.apply_effects(process, effects, false, events);
         for (client, reply) in replies {
-            self.post(process, client, reply, events);
+            self.send_to(process, client, reply, events);
         }
-        self.note(seen, events);
+        self.record_findings(seen, events);
         if let Some(message) = message {
             self.send(process, message, events);
         }
@@ -53,13 +58,13 @@ impl<P: Protocol> Cluster<P> {
             if self.processes[usize::from(to.0)].joined
                 && P::sends_to(&self.setup.protocol, sender, &message, to)
             {
-                self.post(from, to, message.clone(), events);
+                self.send_to(from, to, message.clone(), events);
             }
         }
     }
 
     /// Sends a message to one process. A message to the sender itself has no delay and no faults.
-    pub(super) fn post(
+    pub(super) fn send_to(
         &mut self,
         from: ProcessId,
         to: ProcessId,
@@ -70,10 +75,10 @@ impl<P: Protocol> Cluster<P> {
         let own = Self::is_local(from, to);
         let kind = message.kind();
         // Under manual delivery, the network causes no delays or faults.
-        let fate = if own || self.network.hand {
-            Fate::own()
+        let outcome = if own || self.network.hand {
+            Outcome::own()
         } else {
-            self.draw_fate(from, to)
+            self.draw_outcome(from, to)
         };
         // Lost messages count too, because a script cannot know which messages will arrive.
         let nth = self.transit.count(kind, from, to);
@@ -86,7 +91,7 @@ impl<P: Protocol> Cluster<P> {
             nth,
             message,
             sent: self.now,
-            arrives: self.now.after(fate.delay),
+            arrives: self.now.after(outcome.delay),
             since: self.now,
             moved: 0,
             // Under manual delivery, a message stays at its sender until a command delivers it.
@@ -97,7 +102,7 @@ impl<P: Protocol> Cluster<P> {
         // The random draws were made even if the link is cut, so cutting one link does not affect the others.
         let lost = if self.links.is_cut(from, to) {
             Some(LossReason::CutWhenSent)
-        } else if fate.lost {
+        } else if outcome.lost {
             Some(LossReason::Chance)
         } else {
             None
@@ -106,17 +111,17 @@ impl<P: Protocol> Cluster<P> {
             self.record(events, Fact::Lost { envelope, why });
             return;
         }
-        let copied = fate.duplicated.then(|| envelope.clone());
+        let copied = outcome.duplicated.then(|| envelope.clone());
         self.put(envelope, events);
         if let Some(envelope) = copied {
-            self.copy(envelope, fate.delay_of_copy, false, events);
+            self.duplicate(envelope, outcome.delay_of_copy, false, events);
         }
     }
 
     /// Puts a message in flight, or holds it at once if all messages are being held.
     fn put(&mut self, mut envelope: Envelope<P::Message>, events: &mut Vec<Event<P>>) {
         if self.network.hold && !Self::is_local(envelope.from, envelope.to) {
-            envelope.stop(self.now);
+            envelope.pause(self.now);
             let held = envelope.clone();
             self.record(events, Fact::Held { envelope: held });
         }
@@ -124,12 +129,12 @@ impl<P: Protocol> Cluster<P> {
         self.transit.put(envelope, order);
     }
 
-    /// Duplicates a message. `by_hand` says that a command asked for this.
-    pub(super) fn copy(
+    /// Duplicates a message. `by_command` says that a command asked for this.
+    pub(super) fn duplicate(
         &mut self,
         mut envelope: Envelope<P::Message>,
         delay: Millis,
-        by_hand: bool,
+        by_command: bool,
         events: &mut Vec<Event<P>>,
     ) {
         let of = envelope.id;
@@ -143,7 +148,7 @@ impl<P: Protocol> Cluster<P> {
         let copied = Fact::Duplicated {
             envelope: envelope.clone(),
             of,
-            by_hand,
+            by_hand: by_command,
         };
         self.record(events, copied);
         self.put(envelope, events);
@@ -159,8 +164,8 @@ impl<P: Protocol> Cluster<P> {
         ))
     }
 
-    fn draw_fate(&mut self, from: ProcessId, to: ProcessId) -> Fate {
-        Fate {
+    fn draw_outcome(&mut self, from: ProcessId, to: ProcessId) -> Outcome {
+        Outcome {
             // Never reorder these draws: a seed in a saved link or file would then give a different run.
             delay: self.draw_delay(from, to),
             lost: self.rng.happens(self.network.loss),
@@ -177,7 +182,7 @@ impl<P: Protocol> Cluster<P> {
     }
 }
 
-impl Fate {
+impl Outcome {
     fn own() -> Self {
         Self {
             delay: Millis(0),

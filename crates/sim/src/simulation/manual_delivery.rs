@@ -50,7 +50,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Under manual delivery, advances time by one unit if the command can be executed.
-    pub(super) fn count_act(&mut self, command: &Command) {
+    pub(super) fn count_action(&mut self, command: &Command) {
         if self.network.hand && self.check(command).is_ok() {
             self.now = self.now.after(Millis(1));
         }
@@ -58,17 +58,17 @@ impl<P: Protocol> Cluster<P> {
 
     /// Under manual delivery, removes a command from the script when the user gives it, so that it does not run twice.
     pub(super) fn take_from_script(&mut self, command: &Command) {
-        let wanted = |(_, planned): &super::plan::Scheduled| planned == command;
+        let wanted = |(_, planned): &super::queue::Scheduled| planned == command;
         if self.network.hand
-            && let Some(place) = self.script.left().iter().position(wanted)
+            && let Some(place) = self.script.remaining().iter().position(wanted)
         {
-            self.script.rest_mut().remove(place);
+            self.script.remaining_mut().remove(place);
         }
     }
 
     /// Returns when a script entry actually runs. Under manual delivery no two actions share a time, so an overdue
     /// entry runs one unit after the latest action.
-    pub(super) fn turn(&self, (at, order): Due) -> Due {
+    pub(super) fn script_due(&self, (at, order): Due) -> Due {
         let earliest = match self.network.hand && self.recorded > 0 {
             true => self.now.after(Millis(1)),
             false => Millis(0),
@@ -78,7 +78,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Under manual delivery, delivers the messages that processes have sent to themselves, as part of the current
     /// action.
-    pub(super) fn deliver_own(&mut self, events: &mut Vec<Event<P>>) {
+    pub(super) fn deliver_loopback(&mut self, events: &mut Vec<Event<P>>) {
         while self.network.hand
             && let Some(envelope) = self.transit.pop_next()
         {

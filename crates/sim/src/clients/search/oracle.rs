@@ -19,7 +19,8 @@ fn brute_force(left: &[&Operation], store: &Store, until: u32) -> bool {
             rest.iter()
                 .filter_map(|its| answer(its))
                 .all(|(at, _)| at > next.asked)
-                && answer(next).is_none_or(|(_, told)| told == Answer::Done || told == result)
+                && answer(next)
+                    .is_none_or(|(_, replied)| replied == Answer::Done || replied == result)
                 && brute_force(&rest, &store, until)
         })
 }

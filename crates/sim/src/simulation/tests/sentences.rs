@@ -4,20 +4,20 @@ use super::*;
 use crate::base::{Ballot, Round, Value};
 
 #[test]
-fn a_command_says_what_it_is_done_to() {
-    let play = play("PABC");
-    let names = Names::new(&play.setup, &play.cluster);
+fn command_description_names_its_target() {
+    let sim = sim("PABC");
+    let names = Names::new(&sim.setup, &sim.cluster);
     let says = |command: Command| names.command(&command).to_string();
-    let message = play.nth(Kind::Accept, 'P', 'A', 1);
+    let message = sim.nth(Kind::Accept, 'P', 'A', 1);
     assert_eq!(
         says(Command::Drop { message }),
         "drop the 1st accept from P to A"
     );
     let message = Some(Selector::Id(MessageId(7)));
     assert_eq!(says(Command::Hold { message }), "hold message 7");
-    let process = play.id('B');
+    let process = sim.id('B');
     assert_eq!(says(Command::Restart { process }), "restart B");
-    let link = play.both_ways('A', 'B');
+    let link = sim.both_ways('A', 'B');
     assert_eq!(says(Command::Cut { link }), "cut between A and B");
     let link = Some(link);
     assert_eq!(says(Command::Heal { link }), "heal between A and B");
@@ -25,14 +25,14 @@ fn a_command_says_what_it_is_done_to() {
 }
 
 #[test]
-fn where_there_is_little_room_values_and_owners_are_shorter() {
-    let mut play = play_with("PABC", |setup| {
+fn shortened_names_cut_values_and_ballot_owners() {
+    let mut sim = sim_with("PABC", |setup| {
         setup.processes[0].name = "proposer-number-one".into();
     });
     let process = ProcessId(0);
     let value = "abcdefghijklmnopqrstuvwxyz".into();
-    play.apply(Command::Propose { process, value });
-    let names = Names::new(&play.setup, &play.cluster);
+    sim.apply(Command::Propose { process, value });
+    let names = Names::new(&sim.setup, &sim.cluster);
     let (round, proposer) = (Round(1), process);
     let ballot = Ballot { round, proposer };
     let texts = |names: Names| (names.value_text(Value(0)), names.ballot_text(ballot));

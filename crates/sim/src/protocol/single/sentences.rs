@@ -17,11 +17,11 @@ pub(super) fn step(
     process: ProcessId,
     step: &Step,
 ) -> Phrase {
-    let words = Words { names, config };
+    let sentences = Sentences { names, config };
     match step {
-        Step::Proposer(step) => words.proposer(process, step),
-        Step::Acceptor(step) => words.acceptor(process, step),
-        Step::Learner(step) => words.learner(process, step),
+        Step::Proposer(step) => sentences.proposer(process, step),
+        Step::Acceptor(step) => sentences.acceptor(process, step),
+        Step::Learner(step) => sentences.learner(process, step),
     }
 }
 
@@ -49,12 +49,12 @@ pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
     Token::Message(Some(message.ballot()), text)
 }
 
-struct Words<'a> {
+struct Sentences<'a> {
     names: &'a dyn Vocabulary,
     config: &'a Config,
 }
 
-impl Words<'_> {
+impl Sentences<'_> {
     fn proposer(&self, process: ProcessId, step: &ProposerStep) -> Phrase {
         let me = self.names.process(process);
         match step {
@@ -70,7 +70,7 @@ impl Words<'_> {
                 need,
             } => self
                 .counted(me, "promise", *ballot, promise.from, (*have, *need))
-                .and(self.is_older(*promise, *ballot))
+                .and(self.older_promise_remark(*promise, *ballot))
                 .and(self.reported(promise.vote)),
             ProposerStep::PromiseQuorum {
                 ballot,
@@ -81,7 +81,7 @@ impl Words<'_> {
             } => phrase![me, " has promises from "]
                 .and(self.names.list(promised_by))
                 .and(phrase![", a quorum for ", self.names.ballot(*ballot)])
-                .and(self.no_quorum(promised_by, older))
+                .and(self.false_quorum_remark(promised_by, older))
                 .and(self.value_of_ballot(*ballot, *value, *source)),
             ProposerStep::PromiseIgnored { ballot, why } => {
                 let does = " ignores a promise for ";
@@ -139,7 +139,7 @@ impl Words<'_> {
     }
 
     /// Returns a remark if a promise was for an older ballot, under [`Mutation::StalePromise`].
-    fn is_older(&self, promise: Promised, ballot: Ballot) -> Phrase {
+    fn older_promise_remark(&self, promise: Promised, ballot: Ballot) -> Phrase {
         match promise.ballot == ballot {
             true => Phrase::default(),
             false => phrase![
@@ -152,7 +152,11 @@ impl Words<'_> {
 
     /// Returns a remark if these promises are not a real quorum, because some are for `older` ballots or one was
     /// counted more than once.
-    fn no_quorum(&self, promised_by: &ProcessSet, older: &[(ProcessId, Ballot)]) -> Phrase {
+    fn false_quorum_remark(
+        &self,
+        promised_by: &ProcessSet,
+        older: &[(ProcessId, Ballot)],
+    ) -> Phrase {
         if !self.config.quorums.promises().is_filled_by(promised_by) {
             return phrase![", although one was counted more than once (broken rule)"];
         }
@@ -422,7 +426,7 @@ impl Words<'_> {
                 from,
                 have,
                 need,
-            } => self.heard(me, *vote, *from, (*have, *need)),
+            } => self.vote_counted(me, *vote, *from, (*have, *need)),
             LearnerStep::Learned {
                 vote,
                 voted_by,
@@ -472,7 +476,13 @@ impl Words<'_> {
     }
 
     /// Describes a vote that a learner has counted without reaching a quorum.
-    fn heard(&self, me: Token, vote: Vote, from: ProcessId, (have, need): (u16, u16)) -> Phrase {
+    fn vote_counted(
+        &self,
+        me: Token,
+        vote: Vote,
+        from: ProcessId,
+        (have, need): (u16, u16),
+    ) -> Phrase {
         let reaches = phrase![self.names.process(from), "’s vote for "]
             .and(self.names.vote(vote))
             .and(phrase![

@@ -49,7 +49,7 @@ impl Operation {
 
     /// Returns whether `result` is consistent with the reply. A reply after the time `until` is ignored.
     fn allows(&self, result: Option<i64>, until: u32) -> bool {
-        !matches!(self.answered, Some((at, Answer::Number(told))) if at <= until && told != result)
+        !matches!(self.answered, Some((at, Answer::Number(replied))) if at <= until && replied != result)
     }
 }
 
@@ -61,12 +61,12 @@ pub fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
         return (Unchecked, None);
     }
     // Commands on different keys are independent, so each key is checked separately.
-    let mut names: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
+    let mut by_key: BTreeMap<&str, Vec<&Operation>> = BTreeMap::new();
     for operation in operations {
-        let name = names.entry(operation.request.key()).or_default();
-        name.push(operation);
+        let group = by_key.entry(operation.request.key()).or_default();
+        group.push(operation);
     }
-    let suspects: Vec<_> = names
+    let suspects: Vec<_> = by_key
         .values()
         .filter(|of_key| !log_explains(of_key, u32::MAX))
         .collect();
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn what_overlaps_may_have_come_in_any_order() {
+    fn overlapping_commands_may_take_effect_in_any_order() {
         let late = [(0, "set x 1", 1, 4, 1), (1, "get x", 2, 3, -1)];
         assert_eq!(wrong(&late), None);
         let early = [(0, "set x 1", 1, 4, 1), (1, "get x", 2, 3, 1)];
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_answered_before_somebody_asks_has_come_before() {
+    fn read_must_see_a_write_that_completed_before_it() {
         let stale = [(0, "set x 1", 1, 2, 1), (1, "get x", 3, 4, -1)];
         assert_eq!(wrong(&stale), Some(1));
         // A read of another key is unaffected.
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_reads_a_number_and_then_an_older_one() {
+    fn read_of_an_older_value_after_a_newer_one_is_a_violation() {
         let back = [
             (0, "set x 1", 1, 2, 1),
             (0, "set x 2", 3, 9, 2),
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_no_answer_may_be_done_late_or_never() {
+    fn unanswered_command_may_take_effect_late_or_never() {
         let never = [(0, "add x 1", 1, 0, 0), (1, "get x", 2, 3, -1)];
         assert_eq!(wrong(&never), None);
         let late = [
@@ -241,14 +241,14 @@ mod tests {
     }
 
     #[test]
-    fn a_command_that_is_done_twice_is_noticed() {
+    fn command_executed_twice_is_a_violation() {
         let twice = [(0, "add x 1", 1, 2, 1), (0, "get x", 3, 4, 2)];
         assert_eq!(wrong(&twice), Some(1));
     }
 
     /// Five clients send a thousand commands each. A search without the cache of visited states would not finish.
     #[test]
-    fn long_histories_are_judged_too() {
+    fn long_history_is_decided_within_the_budget() {
         let mut history = Vec::new();
         let mut number = 0;
         for round in 0..1_000 {

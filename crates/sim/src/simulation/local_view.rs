@@ -4,8 +4,8 @@ use crate::base::ProcessId;
 use crate::protocol::Protocol;
 
 use super::links::Links;
-use super::plan::Plan;
-use super::process::All;
+use super::process::AllNodes;
+use super::queue::SharedQueue;
 use super::{Cluster, Event, Fact, Process};
 
 impl<P: Protocol> Cluster<P> {
@@ -25,16 +25,16 @@ impl<P: Protocol> Cluster<P> {
         let mut known = self.clone();
         let config = known.setup.clone();
         // Every other process appears to be up, because silence does not prove a crash.
-        let strangers = (0..).map(ProcessId).zip(&self.processes);
-        let strangers = strangers.map(|(other, process)| match other == id {
+        let blank_processes = (0..).map(ProcessId).zip(&self.processes);
+        let blank_processes = blank_processes.map(|(other, process)| match other == id {
             true => process.clone(),
             false => Process {
                 joined: process.joined,
                 ..Process::new(P::node(&config.protocol, other, self.roles(other)))
             },
         });
-        let strangers: Vec<Process<P>> = strangers.collect();
-        known.processes.clone_from(&strangers);
+        let blank_processes: Vec<Process<P>> = blank_processes.collect();
+        known.processes.clone_from(&blank_processes);
         let mut steps: Vec<(ProcessId, P::Step)> = Vec::new();
         for event in events {
             match &event.fact {
@@ -46,7 +46,7 @@ impl<P: Protocol> Cluster<P> {
                 Fact::Step { process, step } if *process == id => steps.push((id, step.clone())),
                 // A crash erases what the process had heard from others. Its own steps are reflected in its storage.
                 Fact::Crashed { process, .. } if *process == id => {
-                    known.processes.clone_from(&strangers);
+                    known.processes.clone_from(&blank_processes);
                     steps.retain(|(process, _)| *process == id);
                 }
                 _ => {}
@@ -59,7 +59,7 @@ impl<P: Protocol> Cluster<P> {
         // The invariants concern the real cluster, not this partial view.
         P::unwatch(&mut known.observer);
         for (process, step) in &steps {
-            let nodes = All(&known.processes);
+            let nodes = AllNodes(&known.processes);
             P::saw_step(
                 &mut known.observer,
                 &config.protocol,
@@ -68,11 +68,11 @@ impl<P: Protocol> Cluster<P> {
                 step,
             );
         }
-        known.transit.keep_those_of(id);
+        known.transit.retain_sent_by(id);
         // No process knows the state of the links or the script.
         known.links = Links::default();
-        known.script = Plan::default();
-        known.asked = Plan::default();
+        known.script = SharedQueue::default();
+        known.asked = SharedQueue::default();
         known
     }
 }

@@ -25,7 +25,7 @@ impl<P: Protocol> Names<'_, P> {
             Fact::Lost { envelope, why } => self.travels(envelope).and(phrase![lost(*why)]),
             Fact::Duplicated {
                 envelope, by_hand, ..
-            } => self.doubled(envelope, *by_hand),
+            } => self.duplicated(envelope, *by_hand),
             Fact::Held { envelope } => self.travels(envelope).and(phrase![" is held"]),
             Fact::Released { envelope } => self.released(envelope),
             Fact::Delayed { envelope, by } => self
@@ -107,8 +107,8 @@ impl<P: Protocol> Names<'_, P> {
         ]
     }
 
-    fn doubled(&self, envelope: &Envelope<P::Message>, by_hand: bool) -> Phrase {
-        self.travels(envelope).and(phrase![if by_hand {
+    fn duplicated(&self, envelope: &Envelope<P::Message>, by_command: bool) -> Phrase {
+        self.travels(envelope).and(phrase![if by_command {
             " is duplicated"
         } else {
             " is duplicated by the network"
@@ -131,24 +131,24 @@ impl<P: Protocol> Names<'_, P> {
 
 /// Sentences about timeouts and chosen values.
 impl<P: Protocol> Names<'_, P> {
-    fn timed_out(&self, process: ProcessId, left: Unfinished, by_hand: bool) -> Phrase {
+    fn timed_out(&self, process: ProcessId, left: Unfinished, by_command: bool) -> Phrase {
         let me = self.process(process);
         let ballot = match left {
             Unfinished::Ballot(ballot) => ballot,
-            Unfinished::Leader if by_hand => {
+            Unfinished::Leader if by_command => {
                 return phrase![me, " stops waiting for a leader"];
             }
             Unfinished::Leader => return phrase![me, " times out waiting for a leader"],
             Unfinished::Heartbeat => return phrase![me, " is due to send a heartbeat"],
             Unfinished::Command(command) => {
-                let gives_up = match by_hand {
+                let gives_up = match by_command {
                     true => " stops waiting for a reply to ",
                     false => " times out waiting for a reply to ",
                 };
                 return phrase![me, gives_up, self.value(command), " and retries"];
             }
         };
-        match by_hand {
+        match by_command {
             true => phrase![
                 me,
                 " abandons ballot ",

@@ -24,9 +24,9 @@ pub struct Names<'a, P: Protocol = Any> {
     pub(super) built_in: Option<&'a Cluster>,
     values: &'a [Arc<str>],
     /// The maximum number of characters of a value.
-    pub(super) shown: usize,
+    pub(super) value_limit: usize,
     /// The maximum number of characters of the proposer's name in a ballot.
-    named: usize,
+    name_limit: usize,
 }
 
 impl<P: Protocol> Clone for Names<'_, P> {
@@ -49,7 +49,7 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         if ballot.is_none() {
             return String::new();
         }
-        let name = shorten_name(&self.name(ballot.proposer), self.named);
+        let name = shorten_name(&self.name(ballot.proposer), self.name_limit);
         format!("{}.{name}", ballot.round.0)
     }
 
@@ -61,15 +61,16 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         };
         // A membership change gets more room, so that its server names are not cut off.
         let changes = self.cluster.membership();
-        if self.shown == VALUE_SHOWN && changes.is_some_and(|all| all.is_change(value)) {
+        if self.value_limit == VALUE_SHOWN && changes.is_some_and(|all| all.is_change(value)) {
             return shorten(text, 3 * VALUE_SHOWN);
         }
-        let short = shorten(text, self.shown);
-        let is_alike = |other: &Arc<str>| other != text && shorten(other, self.shown) == short;
+        let short = shorten(text, self.value_limit);
+        let is_alike =
+            |other: &Arc<str>| other != text && shorten(other, self.value_limit) == short;
         // Values with a common prefix also show their ends. A log has too many values to compare.
         match short.ends_with('…') && self.values.len() <= 16 && self.values.iter().any(is_alike)
         {
-            true => shorten_name(text, self.shown),
+            true => shorten_name(text, self.value_limit),
             false => short,
         }
     }
@@ -114,8 +115,8 @@ impl<'a, P: Protocol> Names<'a, P> {
             cluster,
             built_in: None,
             values: cluster.values(),
-            shown: VALUE_SHOWN,
-            named: VALUE_SHOWN,
+            value_limit: VALUE_SHOWN,
+            name_limit: VALUE_SHOWN,
         }
     }
 
@@ -130,12 +131,12 @@ impl<'a, P: Protocol> Names<'a, P> {
         Self { values, ..self }
     }
 
-    /// Returns these names with values cut to `shown` characters, and the proposer's name in a ballot to half of that.
-    pub fn shortened(self, shown: usize) -> Self {
-        let named = shown / 2;
+    /// Returns these names with values cut to `value_limit` characters, and the proposer's name in a ballot to half of that.
+    pub fn shortened(self, value_limit: usize) -> Self {
+        let name_limit = value_limit / 2;
         Self {
-            shown,
-            named,
+            value_limit,
+            name_limit,
             ..self
         }
     }

@@ -11,16 +11,16 @@ use crate::protocol::{
 };
 
 use super::links::Links;
-use super::plan::{Plan, Scheduled};
-use super::process::All;
+use super::process::AllNodes;
+use super::queue::{Scheduled, SharedQueue};
 use super::rng::Rng;
 use super::transit::{Due, Transit};
+use super::violations::Violations;
 use super::waiting::Waiting;
-use super::watch::Watch;
 use super::{Asked, Command, Envelope, Event, Fact, Millis, Network, Process, Setup, SetupError};
 
 /// The number of small operations, such as examining one tally, that cost as much as one event.
-const LOOKS: u64 = 256;
+const LOOKS_PER_EVENT: u64 = 256;
 
 /// A simulated cluster: its processes, network, timers and virtual time. A clone continues independently.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,13 +37,13 @@ pub struct Cluster<P: Protocol = Any> {
     /// The protocol's global view. It sees every step as it happens, and so knows what is chosen.
     pub(super) observer: P::Observer,
     /// The violations so far, or `None` if the invariants are not checked.
-    pub(super) watch: Option<Watch>,
+    pub(super) violations: Option<Violations>,
     pub(super) rng: Rng,
     pub(super) transit: Transit<P::Message>,
     /// The commands that are scheduled for a time.
-    pub(super) script: Plan<Scheduled>,
+    pub(super) script: SharedQueue<Scheduled>,
     /// The commands that are scheduled after a number of events, in order.
-    pub(super) asked: Plan<Asked>,
+    pub(super) asked: SharedQueue<Asked>,
     /// The running timers, ordered by when they fire.
     pub(super) timers: BTreeMap<Due, (ProcessId, TimerName)>,
     /// The commands that wait for a message to be sent.
@@ -57,7 +57,7 @@ pub struct Cluster<P: Protocol = Any> {
     /// The number of events so far.
     pub(super) recorded: u64,
     /// The cost of the work that produced no event, measured in events.
-    beyond: u64,
+    extra_work: u64,
 }
 
 /// The settings that do not change during a run. Clones of a cluster share them.
@@ -153,18 +153,18 @@ impl<P: Protocol> Cluster<P> {
             values: Vec::new(),
             by_text: Vec::new(),
             observer: P::observer(&protocol),
-            watch: Some(Watch::default()),
+            violations: Some(Violations::default()),
             rng: Rng::new(setup.seed),
             transit: Transit::new(setup.processes.len()),
-            script: Plan::default(),
-            asked: Plan::default(),
+            script: SharedQueue::default(),
+            asked: SharedQueue::default(),
             timers: BTreeMap::new(),
             waiting: Waiting::default(),
             next_order: 0,
             initial_timers: 0,
             next_message: 0,
             recorded: 0,
-            beyond: 0,
+            extra_work: 0,
             setup: Arc::new(Config {
                 roles: setup.processes.iter().map(|spec| spec.roles).collect(),
                 quorums,
@@ -353,11 +353,11 @@ impl<P: Protocol> Cluster<P> {
     /// Iterates over the scheduled commands, each with its time and the entry number that [`Command::Cancel`] takes.
     /// Commands from [`Cluster::schedule_after`] come last, and have no number.
     pub fn planned(&self) -> impl Iterator<Item = (Millis, Option<u32>, &Command)> {
-        let script = self.script.left().iter();
+        let script = self.script.remaining().iter();
         let script = script.map(|&((at, order), ref command)| {
             (at, Some(entry_of(order, self.initial_timers)), command)
         });
-        let asked = self.asked.left().iter();
+        let asked = self.asked.remaining().iter();
         script.chain(asked.map(|asked| (asked.at, None, &asked.command)))
     }
 
@@ -383,7 +383,7 @@ impl<P: Protocol> Cluster<P> {
     /// Removes one script entry, or for `None` all scheduled and waiting commands.
     pub(super) fn cancel(&mut self, entry: Option<u32>, events: &mut Vec<Event<P>>) {
         let mut dropped = Vec::new();
-        self.script.rest_mut().retain(|((_, order), command)| {
+        self.script.remaining_mut().retain(|((_, order), command)| {
             let known = Some(entry_of(*order, self.initial_timers));
             let stays = entry.is_some() && known != entry;
             if !stays {
@@ -394,7 +394,7 @@ impl<P: Protocol> Cluster<P> {
         // This includes the commands that wait for a message, which may never be sent.
         if entry.is_none() {
             let asked = std::mem::take(&mut self.asked);
-            let asked = asked.left().iter().cloned();
+            let asked = asked.remaining().iter().cloned();
             dropped.extend(asked.map(|asked| (None, asked.command)));
             let waiting = std::mem::take(&mut self.waiting).into_all();
             dropped.extend(waiting.map(|command| (None, command)));
@@ -412,7 +412,7 @@ impl<P: Protocol> Cluster<P> {
     /// Returns the cost of the run so far, measured in events: the events themselves, plus any other expensive work.
     /// This predicts the cost of a replay, so budgets are based on it.
     pub fn work(&self) -> u64 {
-        self.recorded + self.beyond
+        self.recorded + self.extra_work
     }
 
     /// Returns the number of retained items that grow with a run: messages in the network, vote tallies and waiting
@@ -440,7 +440,7 @@ impl<P: Protocol> Cluster<P> {
             message: envelope.message.clone(),
         };
         let under_way: Vec<_> = self.under_way().map(sent).collect();
-        let nodes = All(&self.processes);
+        let nodes = AllNodes(&self.processes);
         P::obstacle(&self.observer, &self.setup.protocol, &nodes, &under_way)
     }
 
@@ -495,9 +495,9 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Adds `looks` small operations to the cost of the run.
-    pub(super) fn spend(&mut self, looks: usize) {
+    pub(super) fn charge(&mut self, looks: usize) {
         // Round down, because the few operations of an ordinary step are part of its event's cost.
-        self.beyond += looks as u64 / LOOKS;
+        self.extra_work += looks as u64 / LOOKS_PER_EVENT;
     }
 
     /// Appends an event at the current time.

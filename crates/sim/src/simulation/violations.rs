@@ -16,7 +16,7 @@ pub struct Failure {
 
 /// The violated invariants of a run, each with its first violation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Watch {
+pub(super) struct Violations {
     pub(super) broken: InvariantSet,
     pub(super) failures: [Option<Failure>; Invariant::ALL.len()],
 }

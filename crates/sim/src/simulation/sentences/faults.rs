@@ -102,17 +102,17 @@ impl<P: Protocol> Names<'_, P> {
 
     /// Describes a scheduled command, such as "P will propose “Hello”".
     pub fn plan(&self, command: &Command) -> Phrase {
-        self.doer(command, " will ").and(self.doing(command))
+        self.subject(command, " will ").and(self.doing(command))
     }
 
     /// Describes a command that was removed from the script.
     pub(super) fn cancelled(&self, command: &Command) -> Phrase {
-        let doer = self.doer(command, " will not ");
+        let subject = self.subject(command, " will not ");
         let dropped = phrase![": removed from the script"];
-        doer.and(self.doing(command)).and(dropped)
+        subject.and(self.doing(command)).and(dropped)
     }
 
-    fn doer(&self, command: &Command, will: &'static str) -> Phrase {
+    fn subject(&self, command: &Command, will: &'static str) -> Phrase {
         match command.process() {
             Some(process) => phrase![self.process(process), will],
             None => phrase!["The script", will],
@@ -124,7 +124,7 @@ impl<P: Protocol> Names<'_, P> {
         match command {
             Command::Propose { value, .. } => phrase![
                 "propose ",
-                Token::Value(format!("“{}”", shorten(value, self.shown)))
+                Token::Value(format!("“{}”", shorten(value, self.value_limit)))
             ],
             Command::Crash { amnesia, .. } if !amnesia.is_none() => phrase!["crash and forget"],
             Command::Crash { .. } => phrase!["crash"],
@@ -143,7 +143,7 @@ impl<P: Protocol> Names<'_, P> {
             Command::Propose { process, ref value } => phrase![
                 self.process(process),
                 " cannot propose ",
-                Token::Value(format!("“{}”", shorten(value, self.shown)))
+                Token::Value(format!("“{}”", shorten(value, self.value_limit)))
             ],
             Command::Crash { process, .. } => of_process(process, " cannot crash"),
             Command::Restart { process } => of_process(process, " cannot restart"),
@@ -199,16 +199,16 @@ impl<P: Protocol> Names<'_, P> {
         if stored.is_unharmed() {
             // A storage fault loses nothing if the storage was empty, or if the remaining state implies the erased
             // part.
-            let unharmed = if stored.before == Durable::default() {
+            let predicate = if stored.before == Durable::default() {
                 " crashes. Its storage is lost, but it was empty"
             } else if lost.promise {
                 " crashes. Its stored promise is lost, but its vote implies it"
             } else {
                 " crashes. It had no stored vote to lose"
             };
-            return phrase![me, unharmed];
+            return phrase![me, predicate];
         }
-        self.harm(process, " crashes and loses ", stored)
+        self.describe_loss(process, " crashes and loses ", stored)
     }
 
     pub(super) fn restarted(&self, process: ProcessId, stored: &Stored) -> Phrase {
@@ -218,21 +218,24 @@ impl<P: Protocol> Names<'_, P> {
         if stored.is_unharmed() {
             return phrase![self.process(process), " restarts from its stored state"];
         }
-        self.harm(process, " restarts without ", stored)
+        self.describe_loss(process, " restarts without ", stored)
     }
 
     /// Describes what a crash erased and what remains, such as "A crashes and loses its promise for 2.P; its vote for
     /// “Hello” in ballot 1.P remains".
-    fn harm(&self, process: ProcessId, does: &'static str, stored: &Stored) -> Phrase {
-        let mut harm = phrase![self.process(process), does];
+    fn describe_loss(&self, process: ProcessId, does: &'static str, stored: &Stored) -> Phrase {
+        let mut sentence = phrase![self.process(process), does];
         let promise = stored.lost_promise();
         if let Some(ballot) = promise {
-            harm.0
+            sentence
+                .0
                 .extend(["its promise for ".into(), self.ballot(ballot)]);
         }
         if let Some(vote) = stored.lost_vote() {
             let and = if promise.is_some() { " and " } else { "" };
-            harm = harm.and(phrase![and, "its vote for "]).and(self.vote(vote));
+            sentence = sentence
+                .and(phrase![and, "its vote for "])
+                .and(self.vote(vote));
         }
         // If a vote remains, the promise has fallen back to its ballot, so naming the vote is enough.
         let left = match (stored.after.vote(), stored.after.promised()) {
@@ -240,7 +243,7 @@ impl<P: Protocol> Names<'_, P> {
             (None, Some(ballot)) => phrase!["; its promise for ", self.ballot(ballot)],
             (None, None) => phrase!["; nothing"],
         };
-        harm.and(left).and(phrase![" remains"])
+        sentence.and(left).and(phrase![" remains"])
     }
 }
 

@@ -7,10 +7,10 @@ use super::{Command, Millis};
 
 /// A queue that is consumed from the front. Clones share its storage, so cloning a cluster does not copy a long script.
 #[derive(Clone, Debug)]
-pub(super) struct Plan<T> {
+pub(super) struct SharedQueue<T> {
     all: Arc<Vec<T>>,
     /// The number of items that were consumed.
-    done: usize,
+    consumed: usize,
 }
 
 /// A script entry: a command and when it is due.
@@ -31,53 +31,53 @@ pub struct Asked {
     pub command: Command,
 }
 
-impl<T> Default for Plan<T> {
+impl<T> Default for SharedQueue<T> {
     fn default() -> Self {
         let all = Arc::default();
-        Self { all, done: 0 }
+        Self { all, consumed: 0 }
     }
 }
 
 /// Two queues are equal if their remaining items are.
-impl<T: PartialEq> PartialEq for Plan<T> {
+impl<T: PartialEq> PartialEq for SharedQueue<T> {
     fn eq(&self, other: &Self) -> bool {
-        self.left() == other.left()
+        self.remaining() == other.remaining()
     }
 }
 
-impl<T: Eq> Eq for Plan<T> {}
+impl<T: Eq> Eq for SharedQueue<T> {}
 
-impl<T> Plan<T> {
+impl<T> SharedQueue<T> {
     /// Returns the remaining items, in order.
-    pub(super) fn left(&self) -> &[T] {
-        &self.all[self.done..]
+    pub(super) fn remaining(&self) -> &[T] {
+        &self.all[self.consumed..]
     }
 
     /// Returns the next item.
     pub(super) fn first(&self) -> Option<&T> {
-        self.all.get(self.done)
+        self.all.get(self.consumed)
     }
 
     /// Returns the last remaining item.
     pub(super) fn last(&self) -> Option<&T> {
-        self.left().last()
+        self.remaining().last()
     }
 }
 
-impl<T: Clone> Plan<T> {
+impl<T: Clone> SharedQueue<T> {
     /// Removes and returns the next item.
     pub(super) fn pop_first(&mut self) -> Option<T> {
         let first = self.first().cloned();
         // Advance the index instead of removing the item, so that clones keep sharing the list.
-        self.done += usize::from(first.is_some());
+        self.consumed += usize::from(first.is_some());
         first
     }
 
     /// Returns the remaining items for modification.
-    pub(super) fn rest_mut(&mut self) -> &mut Vec<T> {
+    pub(super) fn remaining_mut(&mut self) -> &mut Vec<T> {
         let all = Arc::make_mut(&mut self.all);
         // Consumed items are dropped only here, where a shared list has to be copied anyway.
-        all.drain(..std::mem::take(&mut self.done));
+        all.drain(..std::mem::take(&mut self.consumed));
         all
     }
 }
@@ -87,18 +87,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_copy_goes_its_own_way_through_the_same_list() {
-        let mut plan = Plan::default();
-        plan.rest_mut().extend([1, 2, 3]);
-        let mut copy = plan.clone();
-        assert_eq!(plan.pop_first(), Some(1));
-        assert!(Arc::ptr_eq(&plan.all, &copy.all));
-        assert_ne!(plan, copy);
+    fn clones_share_storage_but_advance_independently() {
+        let mut queue = SharedQueue::default();
+        queue.remaining_mut().extend([1, 2, 3]);
+        let mut copy = queue.clone();
+        assert_eq!(queue.pop_first(), Some(1));
+        assert!(Arc::ptr_eq(&queue.all, &copy.all));
+        assert_ne!(queue, copy);
         assert_eq!(copy.pop_first(), Some(1));
-        assert_eq!(plan, copy);
-        copy.rest_mut().push(4);
-        assert_eq!((plan.left(), copy.left()), (&[2, 3][..], &[2, 3, 4][..]));
-        assert_eq!((plan.last(), copy.last()), (Some(&3), Some(&4)));
+        assert_eq!(queue, copy);
+        copy.remaining_mut().push(4);
+        assert_eq!(
+            (queue.remaining(), copy.remaining()),
+            (&[2, 3][..], &[2, 3, 4][..])
+        );
+        assert_eq!((queue.last(), copy.last()), (Some(&3), Some(&4)));
         let all = std::iter::from_fn(|| copy.pop_first());
         assert_eq!(all.collect::<Vec<_>>(), [2, 3, 4]);
         assert_eq!(copy.first(), None);

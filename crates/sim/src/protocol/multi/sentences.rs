@@ -8,7 +8,7 @@ use super::{
 
 /// Describes a step and its reason in a sentence.
 pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> Phrase {
-    let (words, me) = (Words(names), names.process(process));
+    let (sentences, me) = (Sentences(names), names.process(process));
     let result = match *step {
         Step::Leader(LeaderStep::Answered { command, after, .. })
         | Step::Lease(LeaseStep::Read { command, after, .. }) => {
@@ -20,10 +20,10 @@ pub(super) fn step(names: &dyn Vocabulary, process: ProcessId, step: &Step) -> P
         _ => None,
     };
     let mut sentence = match step {
-        Step::Leader(step) => words.leader(me, step),
-        Step::Acceptor(step) => words.acceptor(me, step),
-        Step::Replica(step) => words.replica(me, step),
-        Step::Client(step) => words.client(me, step),
+        Step::Leader(step) => sentences.leader(me, step),
+        Step::Acceptor(step) => sentences.acceptor(me, step),
+        Step::Replica(step) => sentences.replica(me, step),
+        Step::Client(step) => sentences.client(me, step),
         Step::Member(step) => step.describe(names, me),
         Step::Lease(step) => step.describe(names, me),
     };
@@ -77,9 +77,9 @@ pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
     Token::Message(message.ballot(), text)
 }
 
-struct Words<'a>(&'a dyn Vocabulary);
+struct Sentences<'a>(&'a dyn Vocabulary);
 
-impl Words<'_> {
+impl Sentences<'_> {
     fn ballot(&self, ballot: Ballot) -> Token {
         self.0.ballot(ballot)
     }
