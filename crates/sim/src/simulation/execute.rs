@@ -17,29 +17,16 @@ impl<P: Protocol> Cluster<P> {
     /// # Errors
     /// Returns the reason for refusing it. [`Refusal::MessageNotSent`] means that the command would wait instead.
     pub fn check(&self, command: &Command) -> Result<(), Refusal> {
-        let changes_timing = matches!(
-            command,
-            Command::Hold { .. }
-                | Command::Release { .. }
-                | Command::Delay { .. }
-                | Command::Network { .. }
-                | Command::Link { .. }
-        );
-        require(!self.network.hand || !changes_timing, Refusal::InHand)?;
+        require(
+            !self.network.hand || !changes_timing(command),
+            Refusal::InHand,
+        )?;
         match *command {
             Command::Propose { process, ref value } => {
                 self.proposer_up(process)?;
                 require(!is_blank(value), Refusal::EmptyValue)
             }
-            Command::Timeout { process }
-                if self.network.hand && P::has_timer(&self.joined_process(process)?.node) =>
-            {
-                Ok(())
-            }
-            Command::Timeout { process } => {
-                let unfinished = P::unfinished(&self.proposer_up(process)?.node);
-                require(unfinished.is_some(), Refusal::NothingToRetry)
-            }
+            Command::Timeout { process } => self.check_timeout(process),
             Command::Crash { process, .. } => {
                 require(self.joined_process(process)?.up, Refusal::Down)
             }
@@ -49,12 +36,7 @@ impl<P: Protocol> Cluster<P> {
                 process,
                 ref change,
             } => self.check_change(process, change).map(drop),
-            Command::Clock { process, speed } => {
-                let clock = self.joined_process(process)?.clock;
-                require(self.setup.extensions.lease.is_some(), Refusal::NoLeases)?;
-                require(speed <= 100, Refusal::FastClock)?;
-                require(speed != clock.speed, Refusal::NoChange)
-            }
+            Command::Clock { process, speed } => self.check_clock(process, speed),
             Command::Cancel { entry } => require(self.is_planned(entry), Refusal::NotPlanned),
             Command::Cut { link } => {
                 self.check_link(link)?;
@@ -68,14 +50,7 @@ impl<P: Protocol> Cluster<P> {
                 require(cut, Refusal::NotCut)
             }
             Command::Heal { link: None } => require(self.links.any_cut(), Refusal::NotCut),
-            Command::Partition { ref groups } => {
-                for &id in groups.iter().flatten() {
-                    self.joined_process(id)?;
-                }
-                // Compute the new links, to refuse a partition that changes nothing.
-                let links = self.partition(groups);
-                require(!links.same_cuts(&self.links), Refusal::NoChange)
-            }
+            Command::Partition { ref groups } => self.check_partition(groups),
             Command::Drop { message } | Command::Duplicate { message } => {
                 self.find_in_network(message).map(drop)
             }
@@ -125,29 +100,13 @@ impl<P: Protocol> Cluster<P> {
             // Indexing a message takes much longer than scanning it.
             self.charge(looks * 64);
         }
-        // Nothing has changed so far, so a refused command has no effect.
+        // Check everything first, so that a refused command leaves the processes and the network unchanged.
         self.check(command)?;
         match *command {
             Command::Propose { process, ref value } => self.propose(process, value, events)?,
             Command::Timeout { process } => self.fire(process, TimerName::RETRY, true, events)?,
             Command::Crash { process, amnesia } => self.crash(process, amnesia, events),
-            Command::Restart { process } => {
-                let machine = self.process_mut(process);
-                machine.up = true;
-                // The event repeats what the crash left on disk, because it matters from now on.
-                let stored = machine.stored.clone();
-                self.record(events, Fact::Restarted { process, stored });
-                let node = &mut self.processes[usize::from(process.0)].node;
-                P::set_time(
-                    node,
-                    &self.observer,
-                    (!self.network.hand).then_some(self.now.0),
-                );
-                if let Some(step) = P::on_restart(&self.setup.protocol, node) {
-                    self.process_step(process, step, events);
-                }
-                self.start(process, events);
-            }
+            Command::Restart { process } => self.restart(process, events),
             Command::Join { process } => self.join(process, events),
             Command::Reconfigure {
                 process,
@@ -196,6 +155,24 @@ impl<P: Protocol> Cluster<P> {
             Command::Link { link, delay } => self.change_link(link, delay, events),
         }
         Ok(())
+    }
+
+    fn restart(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
+        let machine = self.process_mut(process);
+        machine.up = true;
+        // The event repeats what the crash left on disk, because it matters from now on.
+        let stored = machine.stored.clone();
+        self.record(events, Fact::Restarted { process, stored });
+        let node = &mut self.processes[usize::from(process.0)].node;
+        P::set_time(
+            node,
+            &self.observer,
+            (!self.network.hand).then_some(self.now.0),
+        );
+        if let Some(step) = P::on_restart(&self.setup.protocol, node) {
+            self.process_step(process, step, events);
+        }
+        self.start(process, events);
     }
 
     pub(super) fn join(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
@@ -352,6 +329,30 @@ impl<P: Protocol> Cluster<P> {
         self.charge(16 * all + (16 + all / 8) * (groups.len() + members.sum::<usize>()));
     }
 
+    fn check_timeout(&self, process: ProcessId) -> Result<(), Refusal> {
+        if self.network.hand && P::has_timer(&self.joined_process(process)?.node) {
+            return Ok(());
+        }
+        let unfinished = P::unfinished(&self.proposer_up(process)?.node);
+        require(unfinished.is_some(), Refusal::NothingToRetry)
+    }
+
+    fn check_clock(&self, process: ProcessId, speed: u8) -> Result<(), Refusal> {
+        let clock = self.joined_process(process)?.clock;
+        require(self.setup.extensions.lease.is_some(), Refusal::NoLeases)?;
+        require(speed <= 100, Refusal::FastClock)?;
+        require(speed != clock.speed, Refusal::NoChange)
+    }
+
+    fn check_partition(&self, groups: &[Vec<ProcessId>]) -> Result<(), Refusal> {
+        for &id in groups.iter().flatten() {
+            self.joined_process(id)?;
+        }
+        // Compute the new links, to refuse a partition that changes nothing.
+        let links = self.partition(groups);
+        require(!links.same_cuts(&self.links), Refusal::NoChange)
+    }
+
     /// Checks that a process exists and has not joined. Every other command needs a process that has joined.
     fn check_join(&self, id: ProcessId) -> Result<(), Refusal> {
         let process = self.processes.get(usize::from(id.0));
@@ -416,6 +417,18 @@ impl<P: Protocol> Cluster<P> {
         let there: Vec<ProcessId> = self.processes().map(|(id, _)| id).collect();
         self.links.partition(groups, &there)
     }
+}
+
+/// Returns whether a command affects when messages arrive, which has no meaning under manual delivery.
+fn changes_timing(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Hold { .. }
+            | Command::Release { .. }
+            | Command::Delay { .. }
+            | Command::Network { .. }
+            | Command::Link { .. }
+    )
 }
 
 pub(super) fn require(holds: bool, otherwise: Refusal) -> Result<(), Refusal> {

@@ -3,12 +3,14 @@
 mod changes;
 mod reads;
 
+use std::sync::Arc;
+
 use crate::base::{Ballot, Durable, ProcessId, Value, Vote};
 use crate::protocol::{CannotTry, Tried};
 
 use super::{
     Acceptor, Client, Config, Leader, LeaderStep, Lease, LeaseStep, Member, MemberStep, Message,
-    Mutation, Replica, Step,
+    Mutation, Replica, SlotVote, Step,
 };
 
 /// The state of one Multi-Paxos process, with one field per role.
@@ -193,47 +195,14 @@ impl Node {
                 Step::Acceptor(acceptor.on_accept(slot, ballot, value, mutations))
             }
             Message::Promise { ballot, ref votes } => {
-                let first = self.leader.as_ref()?.first_slot().unwrap_or(1);
-                let quorums = Member::promisers(&self.member, config, first);
-                let step = self
-                    .leader
-                    .as_mut()?
-                    .on_promise(from, ballot, votes, quorums, mutations);
-                if let (LeaderStep::Elected { reported, .. }, Some(lease)) =
-                    (&step, &mut self.lease)
-                {
-                    lease.on_elected(ballot, *reported);
-                }
-                Step::Leader(step)
+                self.on_promise(config, from, ballot, votes)?
             }
-            Message::Nack { ballot, promised } => {
-                let first = self.leader.as_ref()?.first_slot().unwrap_or(1);
-                let quorums = Member::promisers(&self.member, config, first);
-                Step::Leader(
-                    self.leader
-                        .as_mut()?
-                        .on_nack(from, ballot, promised, quorums),
-                )
-            }
+            Message::Nack { ballot, promised } => self.on_nack(config, from, ballot, promised)?,
             Message::Accepted {
                 ballot,
                 slot,
                 value,
-            } => {
-                let vote = Vote { ballot, value };
-                let voters = Member::voters(&self.member, &self.leader, config, slot, ballot);
-                let replica = self.replica.as_mut()?;
-                match voters {
-                    Some(voters) if voters.is_acceptor(from) => {
-                        Step::Replica(replica.on_accepted(from, slot, vote, voters))
-                    }
-                    _ => Step::Member(MemberStep::Uncounted {
-                        slot,
-                        vote,
-                        outsider: voters.map(|_| from),
-                    }),
-                }
-            }
+            } => self.on_accepted(config, from, slot, Vote { ballot, value })?,
             Message::Grant { ballot, asked } => return self.on_grant(config, from, ballot, asked),
             Message::Tell { slot, vote, .. } => {
                 Step::Replica(self.replica.as_mut()?.on_tell(slot, vote))
@@ -252,6 +221,60 @@ impl Node {
             Message::Ask { .. } | Message::Heartbeat { .. } | Message::Renewal { .. } => {
                 return None;
             }
+        })
+    }
+
+    /// Passes a promise to the leader role, and resets the lease if the promise elects it.
+    fn on_promise(
+        &mut self,
+        config: &Config,
+        from: ProcessId,
+        ballot: Ballot,
+        votes: &Arc<[SlotVote]>,
+    ) -> Option<Step> {
+        let leader = self.leader.as_mut()?;
+        let quorums = Member::promisers(&self.member, config, leader.first_slot().unwrap_or(1));
+        let step = leader.on_promise(from, ballot, votes, quorums, config.mutations);
+        if let (LeaderStep::Elected { reported, .. }, Some(lease)) = (&step, &mut self.lease) {
+            lease.on_elected(ballot, *reported);
+        }
+        Some(Step::Leader(step))
+    }
+
+    /// Passes a refusal to the leader role.
+    fn on_nack(
+        &mut self,
+        config: &Config,
+        from: ProcessId,
+        ballot: Ballot,
+        promised: Ballot,
+    ) -> Option<Step> {
+        let leader = self.leader.as_mut()?;
+        let quorums = Member::promisers(&self.member, config, leader.first_slot().unwrap_or(1));
+        Some(Step::Leader(
+            leader.on_nack(from, ballot, promised, quorums),
+        ))
+    }
+
+    /// Passes a vote to the replica role, if the voter is known to be in the slot's configuration.
+    fn on_accepted(
+        &mut self,
+        config: &Config,
+        from: ProcessId,
+        slot: u32,
+        vote: Vote,
+    ) -> Option<Step> {
+        let voters = Member::voters(&self.member, &self.leader, config, slot, vote.ballot);
+        let replica = self.replica.as_mut()?;
+        Some(match voters {
+            Some(voters) if voters.is_acceptor(from) => {
+                Step::Replica(replica.on_accepted(from, slot, vote, voters))
+            }
+            _ => Step::Member(MemberStep::Uncounted {
+                slot,
+                vote,
+                outsider: voters.map(|_| from),
+            }),
         })
     }
 

@@ -90,6 +90,7 @@ impl Sentences<'_> {
         phrase![self.0.value(vote.value), in_slot, self.ballot(vote.ballot)]
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn leader(&self, me: Token, step: &LeaderStep) -> Phrase {
         match step {
             LeaderStep::Began {
@@ -290,6 +291,7 @@ impl Sentences<'_> {
         }
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn acceptor(&self, me: Token, step: &AcceptorStep) -> Phrase {
         let reports = |votes: &[SlotVote]| match votes.len() {
             0 => ". It has no votes in the requested slots".into(),

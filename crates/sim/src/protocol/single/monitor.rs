@@ -190,7 +190,7 @@ impl Monitor {
             Ok(index) => {
                 let open = &mut self.open[index];
                 open.voted_by.insert(from);
-                // Under a broken rule, an acceptor can vote although its higher promise had removed it from `possible_voters`.
+                // Under a broken rule, an acceptor can vote although its higher promise had ruled that out.
                 open.possible_voters.insert(from);
             }
             Err(_) => {

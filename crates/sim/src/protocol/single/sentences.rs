@@ -298,6 +298,7 @@ impl Sentences<'_> {
         })
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm per kind of step")]
     fn acceptor(&self, process: ProcessId, step: &AcceptorStep) -> Phrase {
         let me = self.names.process(process);
         match step {

@@ -131,7 +131,8 @@ impl<'a, P: Protocol> Names<'a, P> {
         Self { values, ..self }
     }
 
-    /// Returns these names with values cut to `value_limit` characters, and the proposer's name in a ballot to half of that.
+    /// Returns these names with values cut to `value_limit` characters, and the proposer's name in a ballot to half
+    /// of that.
     pub fn shortened(self, value_limit: usize) -> Self {
         let name_limit = value_limit / 2;
         Self {
