@@ -1,12 +1,14 @@
-//! What differs between two clusters at an instant.
+//! Finds the processes and in-flight messages that differ between two runs at one instant.
 
 use crate::base::{Ballot, ProcessId, Value, Vote};
 use crate::history::Run;
 use crate::scenario::About;
 use crate::simulation::{Cluster, Envelope, Process, Setup};
 
-/// Returns which processes and which messages of each run, at its cursor, are not the same in the other.
-/// Messages are the same if they say the same from one to the other, wherever on their way they are.
+/// Returns, for each run at its cursor, the processes and messages that have no equal in the other run.
+///
+/// Two messages are equal if they have the same sender, receiver and content and both or neither are held, no matter
+/// how far they have traveled.
 pub fn differing([one, other]: [&Run; 2]) -> [Vec<About>; 2] {
     [
         Pair::new(one, other).differing(),
@@ -14,11 +16,11 @@ pub fn differing([one, other]: [&Run; 2]) -> [Vec<About>; 2] {
     ]
 }
 
-/// A cluster, and another one in which to look for the same.
+/// One direction of the comparison: looks up each process and message of `here` in `there`.
 struct Pair<'a> {
     here: &'a Cluster,
     there: &'a Cluster,
-    /// Who of the other one has the name of each process, by its number.
+    /// For each process id of `here`, the process with the same name in `there`.
     namesakes: Vec<Option<ProcessId>>,
 }
 
@@ -27,7 +29,7 @@ impl<'a> Pair<'a> {
         let (mine, others) = (&here.scenario().setup, &there.scenario().setup);
         let namesake = |id: ProcessId| {
             let name = |setup: &Setup| Some(setup.processes.get(usize::from(id.0))?.name.clone());
-            // Mostly it is the same cluster, and nobody has to be looked for.
+            // Usually both runs have the same processes, which saves the search by name.
             match name(mine) == name(others) {
                 true => Some(id),
                 false => others.id_of(&mine.spec(id).name),
@@ -57,7 +59,7 @@ impl<'a> Pair<'a> {
         all
     }
 
-    /// Whether the same can be read on two processes.
+    /// Returns whether two processes are in the same visible state.
     fn is_same(&self, one: &Process, other: &Process) -> bool {
         let stored = |process: &Process| {
             let its = process.node.acceptor();
@@ -76,7 +78,7 @@ impl<'a> Pair<'a> {
             && self.has_same_log(one, other)
     }
 
-    /// Whether two Multi-Paxos servers have voted for and executed the same commands.
+    /// Returns whether two Multi-Paxos servers have voted for and executed the same commands.
     fn has_same_log(&self, one: &Process, other: &Process) -> bool {
         fn parts(process: &Process) -> (&[Option<Vote>], &[Value]) {
             let node = process.node.multi();
@@ -96,7 +98,7 @@ impl<'a> Pair<'a> {
                 .all(|(a, b)| self.values(Some(*a), Some(*b)))
     }
 
-    /// Whether two proposers are equally far with the same.
+    /// Returns whether two proposers have the same phase, ballot, value and number of replies.
     fn is_as_far(&self, one: &Process, other: &Process) -> bool {
         let (Some(one), Some(other)) = (one.node.attempt(), other.node.attempt()) else {
             return one.node.attempt().is_some() == other.node.attempt().is_some();
@@ -125,7 +127,7 @@ impl<'a> Pair<'a> {
 
     fn ballots(&self, one: Option<Ballot>, other: Option<Ballot>) -> bool {
         match (one, other) {
-            // Where there are no ballots, they belong to nobody.
+            // In a protocol without ballots, the placeholder ballot has no proposer to compare.
             (Some(a), Some(b)) => {
                 a.round == b.round && (a.is_none() || self.is_namesake(a.proposer, b.proposer))
             }

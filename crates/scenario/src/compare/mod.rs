@@ -1,8 +1,24 @@
-//! Two runs at the same times: where they part, what differs at an instant, and how each stands.
+//! Compares two runs on one time axis, to show what a rule or a fault changes.
 //!
-//! Runs are compared by what can be read of them: by the names of processes and the texts of values. So
-//! two branches, two runs of different clusters, and a run with and without a rule are all compared in
-//! one way, and a process that is only in one of them differs.
+//! A [`Comparison`] has two [`Side`]s. They can be two branches of one run, runs of different clusters, or one run with
+//! and without a protocol rule. Each side is first played to the end of its scenario, within a work limit. The
+//! comparison then answers three questions:
+//!
+//! 1. **Where do the runs diverge?** [`Parting`] walks both event lists in parallel and finds the first pair of events
+//!    that differ in time or content.
+//! 2. **What differs right now?** [`differing()`] lists the processes and in-flight messages of each run that have no
+//!    equal in the other, at the runs' cursors.
+//! 3. **What is the outcome?** [`Standing`] sums up a run after a number of events: what is chosen, and whether an
+//!    invariant is violated.
+//!
+//! Process ids and value numbers mean nothing outside their own run, so the comparison matches processes by name and
+//! values by text. A process that exists in only one run counts as a difference.
+//!
+//! # With and without a rule
+//!
+//! [`Comparison::of_rule`] toggles one rule and replays the run with the same seed, script and user commands. The
+//! simulation is deterministic, so both sides have the same events until the rule first matters. The divergence is
+//! therefore the first step that the rule affects.
 
 mod differing;
 mod outcome;
@@ -20,26 +36,26 @@ pub use differing::differing;
 pub use outcome::Standing;
 pub use parting::Parting;
 
-/// One of the two.
+/// One of the two runs of a [`Comparison`].
 #[derive(Clone, Debug)]
 pub struct Side<P: Protocol = Any> {
-    /// The run, played to its end, or as far as its scenario goes.
+    /// The run, played until no event is pending, its scenario ends or the work limit is reached.
     pub run: Run<P>,
-    /// What it is, in a few words.
+    /// A short label, such as "With the rule".
     pub name: String,
-    /// What to expect of it; may be empty.
+    /// A phrase that describes this side, such as "promises report votes". May be empty.
     pub title: String,
     outcome: Outcome,
 }
 
 impl<P: Protocol + 'static> Side<P> {
-    /// A run under a name. What has not happened in it yet is let happen, so that its end can be seen.
+    /// Creates a side, and plays the run to its end so that its outcome is known.
     pub fn new(run: Run<P>, name: String, title: String) -> Self {
-        // What a link may cost, so that nobody is kept waiting.
+        // The work limit of a link is low enough that the user does not have to wait.
         Self::within(run, name, title, limits::LINK_EVENTS)
     }
 
-    /// The same, if what is still to happen costs no more than this.
+    /// Like [`Side::new`], but plays at most `most` events' worth of additional work.
     fn within(mut run: Run<P>, name: String, title: String, most: u64) -> Self {
         run.seek_event(usize::MAX);
         let until = run.scenario().until;
@@ -53,35 +69,35 @@ impl<P: Protocol + 'static> Side<P> {
         }
     }
 
-    /// Returns how things stand after so many events.
+    /// Returns the outcome of the run after its first `events` events.
     pub fn standing(&self, events: usize) -> Standing {
         self.outcome.after(events)
     }
 
-    /// Returns when the last thing happened.
+    /// Returns the time of the last recorded event.
     fn end(&self) -> Millis {
         let last = self.run.recorded().last();
         last.map_or(Millis(0), |event| event.at)
     }
 }
 
-/// Two runs beside each other.
+/// Two runs side by side, and the point where they diverge.
 #[derive(Clone, Debug)]
 pub struct Comparison<P: Protocol = Any> {
-    /// The left one and the right one.
+    /// The left side and the right side.
     pub sides: [Side<P>; 2],
-    /// The rule that is kept on one side and broken on the other, if that is what is compared.
+    /// The single-decree rule that the two sides differ in, if this compares a run with and without a rule.
     pub rule: Option<Mutation>,
-    /// The same for a rule of any protocol; `rule` has only those of single-decree Paxos.
+    /// Like `rule`, but for a rule of any protocol.
     pub any_rule: Option<AnyMutation>,
-    /// Where they part; `None` if the same happens in both.
+    /// The point where the runs diverge, or `None` if they have the same events.
     pub parting: Option<Parting>,
-    /// When the last thing happens in the longer one.
+    /// The time of the last event in either run.
     pub end: Millis,
 }
 
 impl<P: Protocol + 'static> Comparison<P> {
-    /// Compares two runs, or two lines of one.
+    /// Compares two runs, or two branches of one run.
     pub fn new(sides: [Side<P>; 2]) -> Self {
         let end = sides[0].end().max(sides[1].end());
         Self {
@@ -93,12 +109,12 @@ impl<P: Protocol + 'static> Comparison<P> {
         }
     }
 
-    /// Returns a moment of both in words: "120 ms", or "act 3" if the network is in hand.
+    /// Formats a time for display: "120 ms", or "act 3" in manual delivery.
     pub fn moment(&self, at: Millis) -> String {
         self.sides[0].run.cluster().moment(at)
     }
 
-    /// Returns when the last thing happened before this time, in either; the beginning if nothing did.
+    /// Returns the time of the latest event before `time` in either run, or 0 if there is none.
     pub fn moment_before(&self, time: Millis) -> Millis {
         let last = |side: &Side<P>| {
             let recorded = side.run.recorded();
@@ -109,7 +125,7 @@ impl<P: Protocol + 'static> Comparison<P> {
         times.max().unwrap_or_default()
     }
 
-    /// Returns the same with the sides swapped.
+    /// Swaps the left and the right side.
     pub fn swapped(mut self) -> Self {
         self.sides.swap(0, 1);
         if let Some(parting) = &mut self.parting {
@@ -120,18 +136,19 @@ impl<P: Protocol + 'static> Comparison<P> {
 }
 
 impl Comparison {
-    /// Compares the shown line of a run as it goes with a rule, which is on the left, and without it.
+    /// Compares the run's current branch with the rule (left) and without it (right).
     ///
     /// # Errors
-    /// If the protocol of the run has no such rule.
+    /// Fails if the run's protocol has no such rule.
     pub fn of_rule(run: &Run, rule: Mutation) -> Result<Self, SetupError> {
         Self::of_any_rule(run, rule.into())
     }
 
-    /// The same for a rule of any protocol. Where protocols share the name of a rule, the run's own is meant.
+    /// Like [`Comparison::of_rule`], for a rule of any protocol. If several protocols have a rule of this name, the
+    /// run's protocol decides.
     ///
     /// # Errors
-    /// If the protocol of the run has no such rule.
+    /// Fails if the run's protocol has no such rule.
     pub fn of_any_rule(run: &Run, rule: AnyMutation) -> Result<Self, SetupError> {
         let own = run.scenario().setup.protocol.rule_named(rule.name());
         Self::of_rule_within(run, own.unwrap_or(rule), limits::LINK_EVENTS)
@@ -154,17 +171,19 @@ impl Comparison {
         })
     }
 
-    /// Returns the single-decree rule that has the most to show in a run: see [`Comparison::most_telling`].
+    /// Like [`Comparison::most_telling`], but always returns a single-decree rule.
     pub fn telling_rule(run: &Run) -> Mutation {
         let rule = Self::most_telling(run).single();
         rule.unwrap_or(Mutation::PromiseHidesVote)
     }
 
-    /// Returns the rule that has the most to show in a run: one that is broken there, one without which something goes
-    /// wrong, or else one without which anything differs.
+    /// Returns the most instructive rule to compare a run with and without.
+    ///
+    /// In order of preference, that is a rule that the run already breaks, a rule whose removal violates an invariant,
+    /// or a rule whose removal changes any event.
     pub fn most_telling(run: &Run) -> AnyMutation {
         let setup = &run.scenario().setup;
-        // All of them are tried, so each gets a share.
+        // Every rule is tried, so each gets only a fraction of the work limit.
         let most = limits::LINK_EVENTS / 10;
         let tells = |rule: &AnyMutation| match Self::of_rule_within(run, *rule, most) {
             Ok(both) if both.sides[1].standing(usize::MAX).wrong => 3,
@@ -172,7 +191,7 @@ impl Comparison {
             Ok(_) => 1,
             Err(_) => 0,
         };
-        // `max_by_key` returns the last of equals, and the first is wanted.
+        // `max_by_key` returns the last of equal maxima, so reverse the list to get the first.
         let telling = || setup.possible_rules().into_iter().rev().max_by_key(tells);
         let rule = setup.rules().first().copied().or_else(telling);
         rule.unwrap_or(Mutation::PromiseHidesVote.into())

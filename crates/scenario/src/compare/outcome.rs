@@ -1,34 +1,34 @@
-//! How a run stands after so many events, and how it ended, in a sentence.
+//! Summarizes the outcome of a run in a sentence, after any number of its events.
 
 use crate::history::Run;
 use crate::protocol::{Invariant, Protocol};
 use crate::simulation::{Fact, Names};
 
-/// How a run stands.
+/// The outcome of a run so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Standing {
-    /// Whether something has happened that Paxos never lets happen.
+    /// Whether an invariant has been violated.
     pub wrong: bool,
     /// Whether a value is chosen.
     pub chosen: bool,
-    /// The sentence.
+    /// A summary for the user, such as "“Hello” is chosen."
     pub says: String,
 }
 
-/// All that a run comes to.
+/// The choices and violations of a whole run, from which a [`Standing`] can be computed for any prefix.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// Each choice: the number of its event, the value, and its slot if there is a replicated log.
+    /// Each choice: the index of its event, the value's text, and its slot if there is a replicated log.
     choices: Vec<(usize, String, Option<u32>)>,
-    /// The number of each event that chose a slot for the first time.
+    /// The index of each event that chose a slot for the first time.
     slots: Vec<usize>,
-    /// Each invariant that was broken, likewise.
+    /// Each violated invariant, with the index of its event.
     broken: Vec<(usize, Invariant)>,
     events: usize,
 }
 
 impl Outcome {
-    /// Of a run that has been played to its end.
+    /// Collects the outcome of a run that has been played to its end.
     pub fn of(run: &Run<impl Protocol + 'static>) -> Self {
         let names = Names::new(&run.scenario().setup, run.cluster()).knowing(run.values());
         let (mut choices, mut slots, mut broken) = (Vec::new(), Vec::new(), Vec::new());
@@ -52,12 +52,12 @@ impl Outcome {
         }
     }
 
-    /// How things stand after so many events.
+    /// Returns the outcome after the first `events` events.
     pub fn after(&self, events: usize) -> Standing {
         let so_far = || self.choices.iter().filter(|(index, ..)| *index < events);
         let broken = self.broken.iter().find(|(index, _)| *index < events);
-        // The choices of a replicated log compete only within a slot. The event before a violation of agreement is the
-        // second choice in one.
+        // In a replicated log, choices conflict only within a slot. The last choice before a violation of agreement
+        // identifies that slot.
         let disputed = self
             .broken
             .iter()
@@ -95,7 +95,7 @@ impl Outcome {
         {
             says += &format!(" Slot {gap} is a gap.");
         }
-        // Two values say themselves what is wrong.
+        // If two values are chosen, the sentence already shows the violation.
         if let (Some((_, invariant)), 0..=1) = (broken, values.len()) {
             let violated = format!("Invariant violated: {}.", invariant.name());
             says = match slots {

@@ -1,29 +1,29 @@
-//! Where two runs part.
+//! Finds the first event at which two runs diverge.
 
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::protocol::Protocol;
 use crate::simulation::{Event, Fact, Millis, Names};
 
-/// The first thing that is not the same in both.
+/// The point where two runs diverge: the first event that is not the same in both.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parting {
-    /// When it happened, in the one where it came first.
+    /// The time of the differing event, in the run where it comes first.
     pub at: Millis,
-    /// How many events are the same in both.
+    /// The index of the differing event, which is the number of events that both runs share.
     pub event: usize,
-    /// What happened then in each, in a sentence; `None` where nothing more does.
+    /// A sentence about that event in each run, or `None` for a run that has no more events.
     pub says: [Option<String>; 2],
-    /// By whose doing, if it is by somebody's.
+    /// The process that caused the differing event, if any.
     pub process: Option<ProcessId>,
 }
 
 impl Parting {
-    /// Of two runs; `None` if the same is recorded in both.
+    /// Finds where two runs diverge. Returns `None` if they have recorded the same events.
     pub fn of<P: Protocol + 'static>(one: &Run<P>, other: &Run<P>) -> Option<Self> {
         let tells = [one, other].map(Teller::new);
         let (its, others) = (one.recorded(), other.recorded());
-        // Numbers mean the same in both until something differs, if names and values do.
+        // If the runs number their processes and values alike, equal facts need not be formatted to be compared.
         let alike = tells[0].is_like(&tells[1]);
         let same = |(a, b): (&Event<P>, &Event<P>)| {
             a.at == b.at && (alike && a.fact == b.fact || tells[0].key(a) == tells[1].key(b))
@@ -38,7 +38,7 @@ impl Parting {
         let at = first.iter().flatten().map(|event| event.at).min()?;
         let process = first.iter().flatten().find_map(|event| event.fact.actor());
         let mut says = [0, 1].map(|side| first[side].map(|event| tells[side].tell(event)));
-        // A program's steps may differ only in what they send, which their sentences leave out.
+        // Two steps of a user's program may differ only in what they send, which their sentences leave out.
         if says[0] == says[1] {
             for (side, events) in [its, others].iter().enumerate() {
                 let sent = events
@@ -58,7 +58,7 @@ impl Parting {
     }
 }
 
-/// Tells the events of a run, those that lie ahead included.
+/// Turns the events of a run into sentences, including the events after its cursor.
 struct Teller<'a, P: Protocol> {
     run: &'a Run<P>,
     names: Names<'a, P>,
@@ -70,7 +70,8 @@ impl<'a, P: Protocol + 'static> Teller<'a, P> {
         Self { run, names }
     }
 
-    /// What is compared of an event. A program's sentences have line numbers, which any edit may shift.
+    /// Returns the text by which an event is compared. For a step of a user's program this is not the sentence, which
+    /// has line numbers that any edit may shift.
     fn key(&self, event: &Event<P>) -> String {
         match &event.fact {
             Fact::Step { process, step } => P::step_key(step).map(|(handler, _, effects)| {
@@ -85,7 +86,7 @@ impl<'a, P: Protocol + 'static> Teller<'a, P> {
         self.names.fact(&event.fact).to_string()
     }
 
-    /// Whether processes have the same names in the same order, and values that both know the same texts.
+    /// Returns whether both runs give the same numbers to the same process names and value texts.
     fn is_like(&self, other: &Self) -> bool {
         let names = |run: &'a Run<P>| run.scenario().setup.processes.iter().map(|spec| &spec.name);
         let mut values = self.run.values().iter().zip(other.run.values());

@@ -1,17 +1,17 @@
-//! A rule as something that is kept on one side and broken on the other.
+//! Helpers for comparing a run with and without one protocol rule.
 
 use crate::history::Run;
 use crate::protocol::{AnyMutation, Mutation};
 use crate::simulation::SetupError;
 
-/// The same run with this rule broken, or kept if it is broken there.
+/// Returns the same run with `rule` toggled: broken if the run obeys it, and restored if the run breaks it.
 pub fn toggled(run: &Run, rule: AnyMutation) -> Result<Run, SetupError> {
     let mut setup = run.scenario().setup.clone();
     setup.set_rule(rule, !setup.has_rule(rule));
     run.under_setup(setup)
 }
 
-/// What happens with a rule, and what without it, in as few words as a title has room for.
+/// Returns short titles for the run with the rule and for the run without it.
 pub fn titles(rule: AnyMutation) -> (&'static str, &'static str) {
     match rule {
         AnyMutation::Single(rule) => single_decree(rule),

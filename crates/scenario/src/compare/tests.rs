@@ -1,3 +1,5 @@
+//! Tests of comparing two runs.
+
 use std::sync::Arc;
 
 use super::*;
@@ -15,7 +17,7 @@ fn side(run: &Run) -> Side {
     Side::new(run.clone(), "a run".into(), String::new())
 }
 
-/// What the two ends say.
+/// Returns the final summary of each side.
 fn ends(comparison: &Comparison) -> [String; 2] {
     comparison
         .sides
@@ -23,7 +25,7 @@ fn ends(comparison: &Comparison) -> [String; 2] {
         .map(|side| side.standing(usize::MAX).says)
 }
 
-/// Both runs at this time, and what differs.
+/// Returns the names of the processes and messages that differ at `time`, for each side.
 fn at(comparison: &Comparison, time: Millis) -> [Vec<String>; 2] {
     let runs = comparison.sides.each_ref().map(|side| {
         let mut run = side.run.clone();
@@ -57,7 +59,7 @@ fn with_the_rule_one_value_is_chosen_and_without_it_two() {
         );
         assert!(!with.starts_with("Two"), "{id}: {with}");
         assert!(!broken.sides[0].standing(usize::MAX).wrong, "{id}");
-        // Whichever of the two the reader has, it is the same comparison.
+        // Starting from the other side gives the same comparison.
         let kept = Comparison::of_rule(&broken.sides[0].run, rule).unwrap();
         assert_eq!(kept.parting, broken.parting);
         assert_eq!(ends(&kept), ends(&broken));
@@ -135,10 +137,10 @@ fn who_is_only_on_one_side_differs_and_others_are_found_by_their_names() {
         .name
         .to_string();
     let both = Comparison::new([side(&run), side(&larger)]);
-    // And the message that only it gets.
+    // The new acceptor differs, and so does the message that is sent to it.
     let [left, right] = at(&both, Millis(0));
     assert_eq!((left.len(), right.len(), &right[0]), (0, 2, &new));
-    // The same processes in another order are the same.
+    // The order of the processes does not matter.
     let mut turned = Scenario::clone(run.scenario());
     turned.setup.processes.reverse();
     turned.places.reverse();
@@ -173,7 +175,7 @@ fn a_run_that_never_ends_is_played_to_the_end_of_its_scenario() {
     let until = built_in("duel").unwrap().until;
     assert!(both.end <= until);
     assert_eq!(ends(&both), ["No value is chosen.", "No value is chosen."]);
-    // What is compared is a copy, which a session can take in beside the original.
+    // Each side is a run of its own, so a session can hold both.
     let mut session = Session::from_run(both.sides[0].run.clone());
     session.add(both.sides[1].run.clone());
     assert_ne!(session.runs()[0].id(), session.runs()[1].id());

@@ -1,75 +1,75 @@
-//! A goal, and whether it is reached.
+//! Defines a challenge ([`Goal`]), builds its starting scenario, and checks whether an attempt solves it.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::scenario::{FIRST, LIVE, Place, Scenario, built_in};
 use crate::simulation::{Cluster, Command, Event, Millis, Network, Roles, Setup};
 
-/// A goal.
+/// A challenge: a state that the user has to bring about in a given cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Goal {
-    /// A short name.
+    /// A unique identifier, such as `one-crash`.
     pub id: &'static str,
-    /// What it is called.
+    /// The title that the user sees.
     pub title: &'static str,
-    /// What is to be brought about.
+    /// The instructions: what the user has to achieve.
     pub task: &'static str,
-    /// What helps.
+    /// A hint toward the solution.
     pub hint: &'static str,
-    /// Why a solution works.
+    /// An explanation of why a solution works.
     #[doc(hidden)]
     pub explanation: &'static str,
-    /// Who takes part.
+    /// The cluster in which the challenge starts.
     pub(super) cast: Cast,
-    /// Whether rules may be broken.
+    /// Whether the user may break protocol rules.
     pub(super) lawless: bool,
-    /// Whether no schedule does it, so that the checker is to be asked.
+    /// Whether no schedule solves the challenge, so that the user completes it by running the model checker.
     pub impossible: bool,
-    /// Whether the reader has the network in hand.
+    /// Whether the challenge uses manual delivery, in which the user picks each message that arrives.
     pub by_hand: bool,
-    /// How an attempt stands.
+    /// Checks an attempt. Returns `Ok` if it solves the challenge and `Err` if not, each with a sentence for the user.
     pub(super) reached: fn(&Attempt) -> Result<String, String>,
 }
 
-/// The cluster in which a goal starts.
+/// The cluster in which a challenge starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Cast {
-    /// That of the first lesson.
+    /// The cluster of the first lesson: one proposer, three acceptors and a learner.
     Alone,
-    /// The same with a second proposer.
+    /// The cluster of the first lesson with a second proposer.
     Duel,
     /// The live Multi-Paxos cluster.
     Live,
-    /// Three of its servers, of which the first receives two commands at once.
+    /// Three servers of the live cluster, of which the first receives two commands at once.
     Pipeline,
 }
 
-/// What was tried: the cluster as it stands, all that happened, and what the reader asked for.
+/// The user's attempt at a challenge, up to the current moment.
 pub struct Attempt<'a> {
     /// The cluster's setup.
     pub setup: &'a Setup,
-    /// The cluster.
+    /// The current state of the cluster.
     pub cluster: &'a Cluster,
-    /// What happened.
+    /// The events so far.
     pub events: &'a [&'a Event],
-    /// What the reader asked for.
+    /// The commands that the user has given so far.
     pub commands: &'a [&'a Command],
 }
 
-/// How an attempt stands, with a sentence about it.
+/// The status of an attempt at a challenge, with a sentence for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// Not there yet.
+    /// The challenge is not solved yet.
     Open(String),
-    /// Done.
+    /// The challenge is solved.
     Reached(String),
-    /// It does not count.
+    /// The attempt does not count, because it changed the cluster or broke a rule that it must obey.
     Void(&'static str),
 }
 
-/// What both proposers want, by their places in the cluster.
+/// The proposals of a challenge in manual delivery: each proposer's index in the cluster, and its value.
 const WISHES: [(usize, &str); 2] = [(0, "X"), (5, "Y")];
 
-/// Each has a name of its own.
+/// Challenges are compared by id, which is unique.
 impl PartialEq for Goal {
     fn eq(&self, other: &Self) -> bool {
         self.id == other.id
@@ -77,19 +77,18 @@ impl PartialEq for Goal {
 }
 
 impl Goal {
-    /// Where it starts.
+    /// Builds the scenario in which the challenge starts.
     fn scenario(&self) -> Scenario {
         let base = built_in(match self.cast {
             Cast::Alone | Cast::Duel => FIRST,
             Cast::Live | Cast::Pipeline => LIVE,
         });
         let mut scenario = base.expect("it is in the library");
-        // Under its own id the page would take this for the first lesson, and say at its end what
-        // was seen.
+        // With the original id, the page would mistake this for the first lesson and show that lesson's conclusion.
         scenario.id = format!("goal-{}", self.id);
         scenario.title = format!("Challenge: {}", self.title);
         scenario.summary = self.task.into();
-        // They tell of a run in which nobody interferes.
+        // The notes and expectations describe a run in which the user does not interfere.
         scenario.notes.clear();
         scenario.expect = Default::default();
         // A challenge is about one fixed cluster.
@@ -124,7 +123,7 @@ impl Goal {
             };
         }
         if self.cast == Cast::Duel {
-            // The only proposer stands in the middle: it makes room for the second one.
+            // The only proposer is vertically centered, so move it to make room for the second.
             scenario.places[0].y = 150.0;
             scenario.add(Roles::PROPOSER, Place { x: 90.0, y: 450.0 });
         }
@@ -135,18 +134,18 @@ impl Goal {
     }
 }
 
-/// A goal that somebody is after, and the cluster in which it was begun.
+/// A challenge in progress, with the setup in which it started.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StartedGoal {
-    /// The goal.
+    /// The challenge.
     pub goal: &'static Goal,
     begun: Setup,
-    /// Why nobody can reach it, once that is known.
+    /// The model checker's verdict that no schedule solves the challenge, once it has run.
     proved: Option<String>,
 }
 
 impl StartedGoal {
-    /// Goes after a goal, from where it starts.
+    /// Starts a challenge, and returns the scenario in which to attempt it.
     pub fn begin(goal: &'static Goal) -> (Self, Scenario) {
         let scenario = goal.scenario();
         let begun = scenario.setup.clone();
@@ -158,11 +157,12 @@ impl StartedGoal {
         (started, scenario)
     }
 
-    /// Every schedule of this cluster was tried, and none does it. That settles a goal which is
-    /// impossible, if it is about that cluster.
+    /// Records that the model checker found no solution in the cluster `checked`, with a sentence for the user.
+    ///
+    /// This completes an [impossible](Goal::impossible) challenge if `checked` is its cluster, and otherwise does
+    /// nothing.
     pub fn prove(&mut self, checked: &Setup, says: String) {
-        // A verdict counts only for this very cluster with all its rules: else it proves something
-        // else.
+        // A verdict about another cluster, or with a broken rule, proves nothing about this challenge.
         if self.goal.impossible
             && self.is_about(checked)
             && checked.mutations.iter().next().is_none()
@@ -171,7 +171,8 @@ impl StartedGoal {
         }
     }
 
-    /// Whether a run that comes from elsewhere is an attempt at it: with the network in hand, in the same cluster.
+    /// Returns whether a run from elsewhere counts as an attempt: the challenge and the run both use manual delivery,
+    /// in the same cluster.
     pub fn is_attempted(&self, cluster: &Cluster, setup: &Setup) -> bool {
         self.goal.by_hand && cluster.is_in_hand() && self.is_about(setup)
     }
@@ -179,7 +180,7 @@ impl StartedGoal {
     fn is_about(&self, setup: &Setup) -> bool {
         let same = |one: &Setup, other: &Setup| {
             let roles = |setup: &Setup| -> Vec<Roles> {
-                // A place that is held for somebody who may join changes nothing until then.
+                // A process that may join later changes nothing until it does.
                 let there = setup.ids().filter(|&id| !setup.late.contains(id));
                 there.map(|id| setup.spec(id).roles).collect()
             };
@@ -192,17 +193,16 @@ impl StartedGoal {
         same(setup, &self.begun)
     }
 
-    /// How an attempt stands.
+    /// Checks whether an attempt solves the challenge.
     pub fn standing(&self, attempt: &Attempt) -> Standing {
         if let Some(says) = &self.proved {
             return Standing::Reached(says.clone());
         }
-        // That an acceptor keeps what it promised and voted is a rule too, which a crash can break.
+        // A crash with amnesia also breaks a rule: acceptors must remember their promises and votes.
         let forgets = |command: &&&Command| matches!(command, Command::Crash { amnesia, .. } if *amnesia != Amnesia::NONE);
         let mut late = attempt.setup.late.iter();
         let joined = late.any(|id| attempt.cluster.process(id).is_some());
-        // With another acceptor more or a smaller quorum it would be another task, and perhaps an
-        // easier one.
+        // An extra acceptor or a smaller quorum would make it a different challenge, and perhaps an easier one.
         if joined || !self.is_about(attempt.setup) {
             return Standing::Void("The cluster has changed. Restart the challenge.");
         }
@@ -224,7 +224,7 @@ impl Attempt<'_> {
     }
 }
 
-/// Puts the network of a goal into the reader's hand, and has each proposer want a value.
+/// Switches a challenge's scenario to manual delivery, and gives each proposer a value to propose.
 fn take_in_hand(scenario: &mut Scenario) {
     scenario.setup.network = Network::in_hand();
     let ids: Vec<_> = scenario.setup.ids().collect();
@@ -239,7 +239,7 @@ fn take_in_hand(scenario: &mut Scenario) {
 }
 
 impl Attempt<'_> {
-    /// What the acceptor of this name voted for last.
+    /// Returns the value of the named acceptor's latest vote.
     pub(super) fn vote_of(&self, name: &str) -> Option<&str> {
         let process = self.cluster.process(self.setup.id_of(name)?)?;
         let vote = process.node.acceptor()?.vote()?;

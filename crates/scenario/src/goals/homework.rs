@@ -1,11 +1,12 @@
-//! Exercises as courses set them: a state to reach with the network in hand.
+//! Challenges in manual delivery, like the exercises of a course: the user picks which messages arrive, to reach a
+//! given state.
 
 use super::goal::{Cast, Goal};
 
-/// Each exercise, in the order of the course.
+/// The challenges in manual delivery, in teaching order.
 pub(super) const HOMEWORK: [Goal; 3] = [OUTVOTED, DIVIDED, COMPLETED];
 
-/// An acceptor has voted, and the other value is chosen.
+/// An acceptor votes for one value, and the other value is chosen.
 const OUTVOTED: Goal = Goal {
     id: "outvoted",
     explanation: "One vote is not a choice. Q’s quorum did not include B, so it saw no vote for X, and its promises ensure that X can no longer be chosen in P’s ballot.",
@@ -25,7 +26,7 @@ const OUTVOTED: Goal = Goal {
     },
 };
 
-/// Two votes for different values, and nothing is chosen.
+/// Two acceptors vote for different values, and nothing is chosen.
 const DIVIDED: Goal = Goal {
     id: "divided",
     explanation: "Acceptors may hold votes for different values, as long as the votes are from different ballots. The next proposer adopts the highest one that it hears of.",
@@ -51,7 +52,7 @@ const DIVIDED: Goal = Goal {
     },
 };
 
-/// A proposer that wanted something else completes what another one began.
+/// A proposer adopts another proposer's value instead of its own, and gets it chosen.
 const COMPLETED: Goal = Goal {
     id: "completed",
     explanation: "Q cannot tell whether A’s vote was part of a quorum. X might be chosen, so Q must propose it.",
@@ -83,10 +84,10 @@ mod tests {
     use crate::scenario::Scenario;
     use crate::simulation::{Cluster, Command, Names, Selector};
 
-    /// From a fresh cluster no more gestures than this.
+    /// The most actions that a solution may take.
     const GESTURES: usize = 16;
 
-    /// Lets the first thing happen whose words begin and end so: "Accept", "→ B".
+    /// Applies the first possible command whose description contains every `|`-separated part of `what`.
     fn act(cluster: &mut Cluster, scenario: &Scenario, what: &str) -> Command {
         let names = Names::new(&scenario.setup, cluster);
         let words = |command: &Command| match command {

@@ -1,4 +1,7 @@
-//! Goals: what to bring about in a cluster, and whether it has been.
+//! Challenges: tasks for the user, such as "get a value chosen that L never learns".
+//!
+//! The code calls a challenge a [`Goal`]. [`StartedGoal::begin`] returns the scenario in which the user attempts it,
+//! and [`StartedGoal::standing`] checks whether an [`Attempt`] solves it.
 
 mod goal;
 mod homework;
@@ -13,7 +16,7 @@ use homework::HOMEWORK;
 use logs::LOGS;
 use puzzles::PUZZLES;
 
-/// All goals: the puzzles, the easier ones first; the homework; and those about Multi-Paxos.
+/// All challenges: single-decree Paxos from easy to hard, then those in manual delivery, then Multi-Paxos.
 pub const GOALS: [Goal; 13] = {
     let [a, b, c, d, e, f, g] = PUZZLES;
     let [one, two, three] = HOMEWORK;

@@ -1,11 +1,11 @@
-//! The puzzles, with a network that works by itself.
+//! Challenges about single-decree Paxos in which messages are delivered automatically and the user injects faults.
 
 use crate::protocol::{Invariant, Milestone};
 use crate::simulation::{Command, Event, Fact};
 
 use super::goal::{Cast, Goal};
 
-/// Each puzzle, the easier ones first.
+/// The single-decree challenges, from easy to hard.
 pub(super) const PUZZLES: [Goal; 7] = [
     Goal {
         id: "overtake",
@@ -42,7 +42,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
                 .count();
             match attempt.cluster.obstacle() {
                 _ if attempt.chosen().is_some() => Err("A value is already chosen.".into()),
-                // Whoever loses messages as well could stop it without knowing whom it needs.
+                // By also dropping messages, the user could stop the cluster without finding the essential process.
                 _ if attempt.commands.len() > crashes => Err("Only a crash is allowed.".into()),
                 Some(why) if crashes == 1 => Ok(format!("Nothing can be chosen: {why}.")),
                 Some(_) => Err(format!("{crashes} crashes are too many: one is allowed.")),
@@ -62,11 +62,11 @@ pub(super) const PUZZLES: [Goal; 7] = [
         by_hand: false,
         reached: |attempt| {
             let cluster = attempt.cluster;
-            // Also if it has forgotten it since.
+            // Search the events, because the learner may have crashed and forgotten the value since.
             let knows = attempt.events.iter().any(|event| {
                 matches!(&event.fact, Fact::Step { step, .. } if step.milestone() == Some(Milestone::Learned))
             });
-            // As long as anything is under way or held, the news may still get through.
+            // While a message is in flight or held, the learner may still learn the value.
             let busy = cluster.next_due().is_some() || cluster.held().next().is_some();
             match attempt.chosen() {
                 None => Err("Nothing is chosen yet.".into()),
@@ -88,7 +88,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         by_hand: false,
         reached: |attempt| {
             let is_choice = |event: &&&Event| matches!(event.fact, Fact::Chosen { .. });
-            // Messages that arrive after the choice did nothing for it.
+            // Messages that arrive after the choice did not contribute to it.
             let chosen = attempt.events.iter().take_while(|event| !is_choice(event));
             let delivered = chosen
                 .filter(|event| matches!(event.fact, Fact::Delivered(_)))
@@ -138,7 +138,7 @@ pub(super) const PUZZLES: [Goal; 7] = [
         lawless: true,
         impossible: false,
         by_hand: false,
-        // The cluster counts only the first value as chosen; its monitor knows of the second.
+        // `Cluster::chosen` reports only the first value, so ask the invariant monitor about a second.
         reached: |attempt| match attempt.cluster.failure(Invariant::Agreement) {
             Some(failure) => Ok(format!(
                 "Agreement was violated at {}.",

@@ -1,4 +1,4 @@
-//! Each goal can be reached, and not by accident.
+//! Tests that each challenge can be solved, and is not solved by accident.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::protocol::{Kind, Mutation, Mutations};
@@ -26,10 +26,10 @@ fn named(id: &str) -> &'static Goal {
     GOALS.iter().find(|goal| goal.id == id).unwrap()
 }
 
-/// A goal, what is broken, and what is done when.
+/// A challenge's id, the rules to break, and the commands with their times in milliseconds.
 type Solution = (&'static str, &'static [Mutation], Vec<(u64, Command)>);
 
-/// How the goal stands after these commands at their times, once nothing is left to happen.
+/// Applies the commands at their times, plays the run to its end, and returns the challenge's status.
 fn attempt(id: &str, broken: &[Mutation], commands: &[(u64, Command)]) -> Standing {
     let goal = named(id);
     let (started, mut scenario) = StartedGoal::begin(goal);
@@ -97,7 +97,8 @@ fn each_has_a_solution_and_is_not_reached_by_doing_nothing() {
         assert!(is_reached(standing.clone()), "{id}: {standing:?}");
     }
     let solved = solutions.iter().map(|(id, ..)| *id);
-    // Those with the network in hand are solved where they are, and those about logs in `tests/logs/parity.rs`.
+    // The challenges in manual delivery are solved in their own file, and those about Multi-Paxos in
+    // `tests/logs/parity.rs`.
     let possible = GOALS
         .iter()
         .filter(|goal| !goal.impossible && !goal.by_hand && !super::LOGS.contains(goal));
@@ -194,7 +195,8 @@ fn with_one_more_it_is_another_cluster_and_without_them_again_it_is_not() {
     assert!(matches!(standing(&run), Standing::Open(_)));
 }
 
-/// How a goal stands at its start in a cluster that was changed, after a proof about another.
+/// Returns a challenge's initial status in the setup that `tried` makes, after a proof about the setup that `checked`
+/// makes.
 fn after_proof(id: &str, checked: fn(&mut Setup), tried: fn(&mut Setup)) -> Standing {
     let (mut started, mut scenario) = StartedGoal::begin(named(id));
     let mut proved = scenario.setup.clone();

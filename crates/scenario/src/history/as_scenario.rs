@@ -1,4 +1,4 @@
-//! A run as a scenario of its own, and played, for exports.
+//! Converts a run's current branch into a standalone scenario, for exports.
 
 use crate::scenario::Played;
 use crate::scenario::{Asked, Limit, PlayError, Scenario, limits};
@@ -6,7 +6,8 @@ use crate::scenario::{Asked, Limit, PlayError, Scenario, limits};
 use super::Run;
 
 impl Run {
-    /// Returns the run as a scenario, unless it has other branches, which a scenario cannot hold.
+    /// Returns the run as a scenario. Returns `None` if it has several branches, which a scenario cannot hold, or is
+    /// too long to replay.
     pub fn alone(&self) -> Option<Scenario> {
         if self.branches().len() != 1 {
             return None;
@@ -15,21 +16,22 @@ impl Run {
         Some(played.scenario().clone())
     }
 
-    /// Returns the shown line up to its end, played: its scenario has the commands of the user in
-    /// it, and gives the same events. If the line ends between two things of one instant, what is
-    /// left of that instant happens too, since a scenario ends with an instant.
+    /// Replays the current branch as a scenario that contains the user's commands and produces the same events.
     ///
-    /// What the scenario expects is what has come out, unless nobody did anything and its own
+    /// A scenario ends at a time, not at a step. If the branch ends between two steps of the same millisecond, the rest
+    /// of that millisecond is played too.
+    ///
+    /// The scenario's expectations are set to the actual outcome, unless the user gave no command and the original
     /// expectations are met.
     ///
     /// # Errors
-    /// If the run is longer than the limit; its setup is sound.
+    /// Fails if the run exceeds the work limit. The setup of a run is always valid.
     pub fn played(&self) -> Result<Played, PlayError> {
         Ok(self.played_silently()?.narrated(self.narration().cloned()))
     }
 
     fn played_silently(&self) -> Result<Played, PlayError> {
-        // As much as a session may hold.
+        // Allow as much work as a saved session may hold.
         let limit = Limit::of_events(limits::KEPT_EVENTS);
         if self.cluster().is_in_hand() {
             let played = Played::with(limit, self.acts_as_script(), Vec::new(), self.end().time)?;
@@ -40,7 +42,7 @@ impl Run {
             });
         }
         let scenario = Scenario::clone(self.scenario());
-        // The time alone does not say where among the events of its millisecond a command came.
+        // The number of earlier events orders a command among the events of its millisecond.
         let given = self.commands().map(|(at, command)| Asked {
             at: at.time,
             after: self.events_at(at) as u64,

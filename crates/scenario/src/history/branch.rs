@@ -1,4 +1,6 @@
-//! The branches of a run: every future that it has had.
+//! A branch of a run: the user's commands from the start of the run, and how far they were played.
+//!
+//! Giving a command in the past opens a new branch, so that the old future is not lost.
 
 use std::fmt;
 
@@ -7,30 +9,30 @@ use crate::simulation::{Command, shorten};
 use super::log::Log;
 use super::position::Position;
 
-/// What it costs to begin a branch, beside its processes, in events.
+/// The fixed work that replaying a branch costs, in events. Each process adds one more.
 pub(super) const BRANCH_COST: u64 = 4;
 
-/// The longest name of a branch, in characters; longer ones are shortened.
+/// The maximum length of a branch's name, in characters. Longer names are shortened.
 pub const BRANCH_NAME_LIMIT: usize = 60;
 
-/// A branch's number in its run, in the order in which they were opened, from 0.
+/// Identifies a branch within its run. Ids count from 0, in the order in which the branches were opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
 
 impl BranchId {
-    /// The highest that a link may have. A session may have one from a link and more after it, so what is
-    /// kept may have more, and there is always a number for one more branch.
+    /// The highest id that a link may contain. It is far below the limit of a session, so that the user can open more
+    /// branches after a link and still save them.
     pub(super) const LINKED: Self = Self(1_000_000);
-    /// The highest that a session may have.
+    /// The highest id that a saved session may contain. It leaves room for new branches without overflow.
     pub(super) const KEPT: Self = Self(u32::MAX / 2);
 }
 
-/// A command of the user, and where on the line it was given.
+/// A command of the user, with the position at which it was given.
 #[derive(Clone, Debug)]
 pub(super) struct Recorded {
     pub(super) at: Position,
     pub(super) command: Command,
-    /// The branch in whose past it was given, if it opened one.
+    /// The branch in whose past the command was given, if the command opened a new branch.
     pub(super) opened_from: Option<BranchId>,
 }
 
@@ -40,8 +42,7 @@ impl Recorded {
     }
 }
 
-/// One future of a run, as the commands that lead to it and how far it was played: all else
-/// follows from them.
+/// One version of a run: the user's commands and how far they were played. All events and states follow from those.
 #[derive(Clone, Debug)]
 pub struct Branch {
     pub(super) id: BranchId,
@@ -49,20 +50,20 @@ pub struct Branch {
     pub(super) parent: Option<BranchId>,
     pub(super) fork: Position,
     pub(super) end: Position,
-    /// All commands from the start of the run, those before the fork included.
+    /// All commands from the start of the run, including those before the fork.
     pub(super) commands: Log<Recorded>,
-    /// Where the user was when leaving it.
+    /// The cursor at the time when the user last left this branch.
     pub(super) left_at: Position,
-    /// What it costs to play it again, in events.
+    /// The work of replaying the branch, in events.
     pub(super) work: u64,
 }
 
-/// Why a branch cannot be shown, named or deleted.
+/// The reason why a branch cannot be switched to, renamed or deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BranchError {
     /// There is no such branch.
     Unknown(BranchId),
-    /// It is the only one.
+    /// The run's only branch cannot be deleted.
     Only(BranchId),
 }
 
@@ -93,44 +94,44 @@ impl Branch {
         }
     }
 
-    /// Its number.
+    /// Returns the branch's id within its run.
     pub fn id(&self) -> BranchId {
         self.id
     }
 
-    /// Returns the name that the user gave it.
+    /// Returns the name that the user gave the branch, if any.
     pub fn name(&self) -> Option<&str> {
         self.name.as_deref()
     }
 
-    /// Returns the branch that it left; `None` if it begins at the start of the run.
+    /// Returns the branch from which this one forked, or `None` if it has no parent.
     pub fn parent(&self) -> Option<BranchId> {
         self.parent
     }
 
-    /// Returns where it left its parent.
+    /// Returns the position at which the branch forked from its parent.
     pub fn fork(&self) -> Position {
         self.fork
     }
 
-    /// Returns how far it was played.
+    /// Returns the position up to which the branch has been played.
     pub fn end(&self) -> Position {
         self.end
     }
 
     pub(super) fn rename(&mut self, name: &str) {
-        // What a name that was shortened before is kept apart with.
+        // Strip the Unicode bidirectional isolates that `shorten` may have added to this name before.
         let name = name.trim().trim_start_matches('\u{2068}');
         let name = shorten(name.trim_end_matches('\u{2069}'), BRANCH_NAME_LIMIT);
-        // What is no character to be shown is a space now.
+        // `shorten` turns line breaks into spaces, which may now be at either end.
         let name = name.trim();
         self.name = (!name.is_empty()).then(|| name.into());
     }
 
-    /// Returns how many steps two branches have in common: up to the first command that only one of
-    /// them has there, or the end of the shorter one.
+    /// Returns the number of steps that two branches share: those before their first differing command, or all steps of
+    /// the shorter branch.
     pub(super) fn common_steps(&self, other: &Self) -> u64 {
-        // What happens between commands follows from them, so only commands have to be compared.
+        // The steps between commands are deterministic, so it is enough to compare the commands.
         let same = self.commands.common(&other.commands, Recorded::is_same);
         let own = |branch: &Self| {
             let next = branch.commands.get(same);
@@ -139,14 +140,13 @@ impl Branch {
         own(self).min(own(other))
     }
 
-    /// Returns whether these are all its commands: the first ones of another branch.
+    /// Returns whether this branch's commands are exactly the first `count` of `commands`.
     pub(super) fn has_only(&self, commands: &Log<Recorded>, count: usize) -> bool {
         self.commands.len() == count && self.commands.common(commands, Recorded::is_same) >= count
     }
 }
 
-/// Returns how many of these commands are given within so many steps: each of them is one step
-/// itself.
+/// Returns how many of the commands lie within the first `steps` steps. Each command is itself one step.
 pub(super) fn commands_before(commands: &Log<Recorded>, steps: u64) -> usize {
     commands.partition_point(commands.len(), |recorded| recorded.at.steps < steps)
 }

@@ -1,4 +1,4 @@
-//! Which run, which of its lines and which message is meant, wherever a number alone would not say it.
+//! Identifiers for runs, branches and messages that stay unambiguous across runs and branches.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -8,38 +8,37 @@ use crate::simulation::Envelope;
 
 use super::branch::BranchId;
 
-/// Which run. No other run of this program has the same, and a copy has that of its original. It
-/// means nothing outside of the program.
+/// Identifies a run within this OS process. A clone of a run has the same id. Ids are never saved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RunId(pub u64);
 
 impl RunId {
     pub(super) fn next() -> Self {
         static NEXT: AtomicU64 = AtomicU64::new(0);
-        // Only that no two are equal matters, not who is first.
+        // Ids only have to be unique, so their order across threads does not matter.
         Self(NEXT.fetch_add(1, Ordering::Relaxed))
     }
 }
 
-/// Which line of which run: as long as this stays, what is recorded only grows, or is cut short.
+/// Identifies one branch of one run. While the id stays the same, the recorded events only grow or are truncated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LineId {
     pub(super) run: RunId,
     pub(super) branch: BranchId,
 }
 
-/// What a message is, whatever became of it. Its number does not say that: on another line another
-/// message may have it.
+/// Identifies a message by its content. A message id is not enough, because another branch may give the same id to a
+/// different message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sent<M = AnyMessage> {
-    /// The message as it left.
+    /// The message as it was sent.
     pub(super) envelope: Envelope<M>,
-    /// The text of its value, if it has one.
+    /// The text of the message's value, if it has one.
     pub(super) value: Option<Arc<str>>,
 }
 
 impl<M> Sent<M> {
-    /// Returns the message as it left.
+    /// Returns the message as it was sent.
     pub fn envelope(&self) -> &Envelope<M> {
         &self.envelope
     }

@@ -1,27 +1,25 @@
-//! Full states, kept here and there, from which every other state is played again.
+//! Keyframes: periodic copies of the whole cluster, from which any other state of a run is replayed.
 
 use std::sync::Arc;
 
 use crate::protocol::{Any, Protocol};
 use crate::simulation::Cluster;
 
-/// How many keyframes a run keeps.
+/// Controls how many keyframes a run stores, which trades memory for the speed of seeking.
 ///
-/// A keyframe is a copy of the whole cluster. To seek is to copy one and to play on from it, so
-/// the distance between two of them bounds the time that a seek takes, and their sizes are most
-/// of the memory that a history takes. Both have a limit: keyframes begin `every` so many events
-/// apart; when they come to weigh more than `bytes`, every second one goes and the distance
-/// doubles. So they stay evenly spread over the whole run, the oldest part as quick to reach as
-/// the newest, and a run of twice the length has seeks of at most twice the time.
+/// A keyframe is a copy of the whole cluster. Seeking copies one and replays from there, so the distance between
+/// keyframes bounds the time of a seek. Keyframes start `every` events apart. When their total size exceeds `bytes`,
+/// every second one is dropped and the distance doubles. They thus stay evenly spread over the run, and seeking in a
+/// run of twice the length takes at most twice as long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyframePolicy {
-    /// The distance at the beginning, in events.
+    /// The initial distance between keyframes, in events.
     pub every: u32,
-    /// What all keyframes together may weigh.
+    /// The memory budget for all keyframes together.
     pub bytes: usize,
 }
 
-/// Every 1,024 events, and at most 16 MiB: `script/bench seek` measures what that gives.
+/// A keyframe every 1,024 events, in at most 16 MiB. `script/bench seek` measures the result.
 impl Default for KeyframePolicy {
     fn default() -> Self {
         Self {
@@ -31,7 +29,7 @@ impl Default for KeyframePolicy {
     }
 }
 
-/// The cluster as it was after so many steps, at the time of the last of them.
+/// A copy of the cluster directly after `steps` steps, which produced `events` events.
 #[derive(Debug)]
 pub(super) struct Keyframe<P: Protocol> {
     pub(super) steps: u64,
@@ -40,12 +38,12 @@ pub(super) struct Keyframe<P: Protocol> {
     bytes: usize,
 }
 
-/// The keyframes of a line, oldest first. The first is the start of the run and always stays.
+/// The keyframes of a branch, oldest first. The first is the start of the run and is never dropped.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframes<P: Protocol = Any> {
     frames: Vec<Arc<Keyframe<P>>>,
     policy: KeyframePolicy,
-    /// The distance that is kept now, in events.
+    /// The current distance between keyframes, in events.
     distance: usize,
     bytes: usize,
 }
@@ -61,27 +59,26 @@ impl<P: Protocol> Keyframes<P> {
         Self {
             frames: vec![Arc::new(start)],
             policy,
-            // Twice nothing is nothing: making room would never end.
+            // A distance of 0 would stay 0 when doubled, so thinning out would loop forever.
             distance: policy.every.max(1) as usize,
             bytes,
         }
     }
 
-    /// Returns the last one that is not later than so many steps.
+    /// Returns the last keyframe at or before `steps` steps.
     pub(super) fn before(&self, steps: u64) -> &Keyframe<P> {
-        // The first one has no steps, so there is always one before.
+        // The first keyframe is at step 0, so one always qualifies.
         let after = self.frames.partition_point(|frame| frame.steps <= steps);
         &self.frames[after.max(1) - 1]
     }
 
-    /// Returns whether the line has grown so far beyond the last one that another is worth its
-    /// room.
+    /// Returns whether a branch with this many events needs a new keyframe.
     pub(super) fn is_due(&self, events: usize) -> bool {
         let last = self.frames.last().map_or(0, |frame| frame.events);
         events >= last + self.distance
     }
 
-    /// Keeps this state, and drops others if that is too much.
+    /// Adds a keyframe, and thins out the list while it exceeds the memory budget.
     pub(super) fn add(&mut self, cluster: &Cluster<P>, steps: u64, events: usize, bytes: usize) {
         self.bytes += bytes;
         self.frames.push(Arc::new(Keyframe {
@@ -90,7 +87,7 @@ impl<P: Protocol> Keyframes<P> {
             cluster: cluster.clone(),
             bytes,
         }));
-        // To drop the oldest instead would make the beginning of a long run slow to reach.
+        // Dropping the oldest keyframes instead would make seeking slow near the start of a long run.
         while self.bytes > self.policy.bytes && self.frames.len() > 1 {
             self.distance = self.distance.saturating_mul(2);
             self.thin_out();
@@ -101,8 +98,7 @@ impl<P: Protocol> Keyframes<P> {
         let mut next = 0;
         let distance = self.distance;
         self.frames.retain(|frame| {
-            // From the start on, each that is far enough from the last one that stays: the first
-            // always is.
+            // Keep each keyframe that is far enough from the previously retained one. The first always stays.
             let keep = frame.events >= next;
             if keep {
                 next = frame.events + distance;
@@ -112,9 +108,8 @@ impl<P: Protocol> Keyframes<P> {
         self.count_bytes();
     }
 
-    /// Forgets those later than so many steps.
+    /// Drops the keyframes after `steps` steps.
     pub(super) fn truncate(&mut self, steps: u64) {
-        // Those beyond were of a future that is not this line's any more.
         self.frames.retain(|frame| frame.steps <= steps);
         self.count_bytes();
     }
@@ -123,12 +118,11 @@ impl<P: Protocol> Keyframes<P> {
         self.bytes = self.frames.iter().map(|frame| frame.bytes).sum();
     }
 
-    /// Returns what they weigh together.
+    /// Returns the estimated size of all keyframes.
     pub(super) fn bytes(&self) -> usize {
         self.bytes
     }
 
-    /// Returns how many there are.
     pub(super) fn len(&self) -> usize {
         self.frames.len()
     }

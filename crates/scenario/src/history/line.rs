@@ -1,4 +1,5 @@
-//! One line of events from the start of a run: what is known about it, and how it is played again.
+//! The recording of a run's current branch (its events, step boundaries and keyframes), and the function that replays a
+//! branch.
 
 use std::collections::BTreeSet;
 
@@ -11,21 +12,21 @@ use super::log::Log;
 use super::memory;
 use super::position::Position;
 
-/// How far a step went.
+/// The end of a step: its time and the event count.
 #[derive(Clone, Copy, Debug)]
 struct Mark {
     at: Millis,
-    /// How many events there were in all when it was done.
+    /// The total number of events after the step.
     events: u64,
 }
 
-/// The events of a line, the steps that brought them, and keyframes.
+/// Everything recorded about the current branch: its events, the end of each step, and keyframes.
 #[derive(Clone, Debug)]
 pub(super) struct Line<P: Protocol = Any> {
     pub(super) events: Log<Event<P>>,
     pub(super) keyframes: Keyframes<P>,
     marks: Log<Mark>,
-    /// How many commands the scenario's script has.
+    /// The number of commands in the scenario's script, for the memory estimate.
     script: usize,
 }
 
@@ -40,7 +41,7 @@ impl<P: Protocol> Line<P> {
         }
     }
 
-    /// Returns how many steps are recorded.
+    /// Returns the number of recorded steps.
     pub(super) fn steps(&self) -> u64 {
         self.marks.len() as u64
     }
@@ -49,27 +50,26 @@ impl<P: Protocol> Line<P> {
         self.marks.get(usize::try_from(steps).ok()?)
     }
 
-    /// Returns when the step after so many others was done.
+    /// Returns the time of the step that follows the first `steps` steps.
     pub(super) fn time_of_next(&self, steps: u64) -> Option<Millis> {
         self.mark(steps).map(|mark| mark.at)
     }
 
-    /// Returns how many events there were after so many steps.
+    /// Returns the number of events in the first `steps` steps.
     pub(super) fn events_at(&self, steps: u64) -> usize {
-        // The mark of a step says how things were after it; before the first there were none.
+        // There are no events before the first step.
         let last = steps.checked_sub(1).and_then(|last| self.mark(last));
         last.map_or(0, |mark| mark.events as usize)
     }
 
-    /// Returns the place directly after so many steps.
+    /// Returns the position directly after the first `steps` steps.
     pub(super) fn stop(&self, steps: u64) -> Position {
         let last = steps.checked_sub(1).and_then(|last| self.mark(last));
         let time = last.map_or(Millis(0), |mark| mark.at);
         Position { steps, time }
     }
 
-    /// Returns the place at this time, on the part of the line up to `end`: everything recorded of
-    /// that instant has happened.
+    /// Returns the position at `time`, after all recorded steps of that millisecond, but no later than `end`.
     pub(super) fn at_time(&self, time: Millis, end: Position) -> Position {
         let time = time.min(end.time);
         let steps = self
@@ -81,16 +81,16 @@ impl<P: Protocol> Line<P> {
         }
     }
 
-    /// Returns the place directly after the step that brought this event.
+    /// Returns the position directly after the step that produced the event at `index`, but no later than `end`.
     pub(super) fn at_event(&self, index: usize, end: Position) -> Position {
         let steps = self
             .marks
             .partition_point(end.steps as usize, |mark| mark.events <= index as u64);
-        // One step can bring several events, and is never shown half done.
+        // A step can produce several events, and is never shown half done.
         self.stop((steps as u64 + 1).min(end.steps))
     }
 
-    /// Records one more step, with the state that it led to; takes the events.
+    /// Records a step, given its events and the resulting cluster. Leaves `events` empty.
     pub(super) fn push(&mut self, events: &mut Vec<Event<P>>, cluster: &Cluster<P>) {
         events.drain(..).for_each(|event| self.events.push(event));
         self.marks.push(Mark {
@@ -104,18 +104,17 @@ impl<P: Protocol> Line<P> {
         }
     }
 
-    /// Forgets all that came after so many steps.
+    /// Drops everything after the first `steps` steps.
     pub(super) fn truncate(&mut self, steps: u64) {
         self.events.truncate(self.events_at(steps));
         self.marks.truncate(steps as usize);
         self.keyframes.truncate(steps);
     }
 
-    /// Returns the bytes of the line and of the state at the cursor.
+    /// Returns the estimated size of the recording plus that of `cluster`.
     pub(super) fn bytes(&self, cluster: &Cluster<P>) -> usize {
         let processes = cluster.processes().count();
-        // The pieces of a log may be shared with others; here each is counted, for the line keeps it
-        // alive.
+        // Chunks may be shared with clones of the run. They count in full, because this recording keeps them alive.
         let seen = &mut BTreeSet::new();
         let beside = |event: &Event<P>| memory::beside_event(event, processes);
         let events = self.events.bytes(seen, beside) + self.marks.bytes(seen, |_| 0);
@@ -124,11 +123,10 @@ impl<P: Protocol> Line<P> {
     }
 }
 
-/// Brings a cluster from where it is, after so many steps, to a later place of the line that has
-/// these commands. `each` sees the state after every step, and the events that it brought.
+/// Advances a cluster that has taken `steps` steps to the later position `to`, on the branch that has these commands.
+/// Calls `each` after every step with the cluster and the step's events.
 ///
-/// Nothing is decided anew: a command is given after as many steps as it was the first time and
-/// when the clock shows the same, and everything between follows from the state.
+/// Each command is applied at its recorded step and time. The steps between commands are deterministic.
 pub(super) fn replay<P: Protocol>(
     cluster: &mut Cluster<P>,
     steps: u64,
@@ -139,7 +137,7 @@ pub(super) fn replay<P: Protocol>(
     let mut events = Vec::new();
     let mut given = commands_before(commands, steps);
     for steps in steps..to.steps {
-        // A step is either a command or what happened by itself; which one is known by its number.
+        // A step is a user command if one was recorded at this step number. Otherwise the simulator takes it.
         let due = commands.get(given).filter(|next| next.at.steps == steps);
         if let Some(Recorded { at, command, .. }) = due {
             wait(cluster, at.time);
@@ -155,9 +153,10 @@ pub(super) fn replay<P: Protocol>(
     wait(cluster, to.time);
 }
 
-/// Lets the clock go on to a time before which nothing is due.
+/// Advances the cluster's clock to `time` without taking a step. No step may be due by then, unless the clock is
+/// already there.
 pub(super) fn wait<P: Protocol>(cluster: &mut Cluster<P>, time: Millis) {
-    // Also what is due at this very instant may be meant to come only after the next command.
+    // If the clock is already there, run nothing: steps due in this millisecond may belong after the next command.
     if cluster.now() < time {
         debug_assert!(cluster.next_due().is_none_or(|due| due > time));
         cluster.run_until(time, &mut Vec::new());

@@ -1,29 +1,46 @@
-//! A run as a link: all that was chosen, as text that fits into an address. A kept session has its runs
-//! as links, too, of any length.
+//! The link format: a whole run, with all its branches, as text that fits into a URL fragment.
 //!
-//! A link holds choices and no states: the cluster and its settings, the scenario's script, each
-//! branch as its commands with their places, and the moment that is shown. To open it is to play
-//! it again, so it shows what the sender saw, whatever may change about how states are stored.
+//! A link stores the *inputs* of a run and none of its states: the cluster's setup and seed, the scenario's script, the
+//! user's commands on each branch with their positions, and the cursor. Opening a link replays those inputs. The
+//! simulation is deterministic, so the receiver sees exactly what the sender saw. This keeps links short, and
+//! independent of how states are represented in memory. A saved session stores its runs in the same format, with higher
+//! limits.
 //!
 //! # The format
 //!
-//! The first character is the version: 1 for Paxos, 2 if another protocol has to be named. The rest is
-//! base64url without padding, of what `link/wire.rs` lists, and two bytes of checksum, so that what was
-//! cut off or mistyped on its way is said to be just that.
+//! ```text
+//! link = version character, base64url(payload, checksum)
+//! ```
+//!
+//! - The version is `1` for single-decree Paxos. It is `2` for any other protocol, whose payload starts with a byte
+//!   that names the protocol.
+//! - The payload is a sequence of variable-length integers, strings and lists (`link/bytes.rs`). `link/wire.rs` lists
+//!   its fields in order, and `link/command.rs` encodes commands.
+//! - The checksum has two bytes. It detects a link that was truncated or mistyped, which might otherwise open as a
+//!   different run.
+//! - The base64url encoding has no padding.
+//!
+//! To save space, most times and positions are stored as differences, each proposed value is stored once, and a branch
+//! refers to the commands that it shares with an earlier branch.
 //!
 //! # Old links keep working
 //!
-//! Whatever decides how a run goes is in its link, also where it is as in a scenario of the
-//! library, so a library that has changed since plays the same. Only what is there to be read
-//! (title, summary, notes, expectations, the end) and where nobody has moved a process may be left
-//! to the library's scenario of that id, as it is when the link is opened. The golden links of the
-//! tests hold this to account.
+//! A link contains everything that affects the course of the run, even where it matches a built-in scenario. It
+//! therefore replays the same way after the library has changed. Only presentation (title, summary, notes,
+//! expectations, end time and the places of unmoved processes) may be omitted, and is then taken from the current
+//! built-in scenario with the same id. Tests open the links of earlier releases to enforce this.
 //!
-//! # Links from strangers
+//! # Links are untrusted
 //!
-//! A link is believed in nothing. It has a limit of characters, and of what it may make to be played
-//! ([`LINK_EVENTS`](crate::scenario::limits::LINK_EVENTS)), which takes about 50 ms in a browser; all else keeps to what a scenario
-//! file may say. What is wrong is said in one sentence, and nothing of such a link is shown.
+//! Opening a link checks, in this order:
+//!
+//! 1. its length, against [`LINK_LIMIT`];
+//! 2. its version, encoding and checksum;
+//! 3. that its contents would be valid in a scenario file (`link/check.rs`);
+//! 4. that every branch can be replayed, within [`LINK_EVENTS`](crate::scenario::limits::LINK_EVENTS) of work in total,
+//!    which takes about 50 ms in a browser.
+//!
+//! Any failure rejects the whole link with a one-sentence error.
 
 mod bytes;
 mod check;
@@ -45,19 +62,18 @@ use limits::Version;
 pub use limits::LINK_PROCESSES;
 pub(super) use limits::LinkLimits;
 
-/// The most characters of a link. Browsers take far longer addresses; mail, chats and what else
-/// carries links on their way often do not.
+/// The maximum length of a link, in characters. Browsers accept much longer URLs, but mail and chat programs often do
+/// not.
 pub const LINK_LIMIT: usize = 8_000;
 
 impl<P: Protocol> Run<P> {
-    /// The run as a link: what follows the `#` of an address.
+    /// Encodes the run as a link: the text that follows the `#` in a URL.
     ///
-    /// It may be too long to be opened: [`Run::from_link`] knows.
+    /// The result may exceed the limits of [`Run::from_link`]. Call that function to find out.
     pub fn to_link(&self) -> String {
         let mut bytes = write::run(self);
         bytes.extend(checksum(&bytes));
-        // Paxos stays version 1, so that links made before there was another protocol are still the
-        // same.
+        // Single-decree Paxos uses version 1, so that its links are the same as in earlier releases.
         let version = match wire::is_version_one(self.scenario().setup.protocol) {
             true => Version::One,
             false => Version::Two,
@@ -69,14 +85,14 @@ impl<P: Protocol> Run<P> {
 }
 
 impl Run {
-    /// The run of a link.
+    /// Decodes a link and replays its run.
     ///
     /// # Errors
-    /// If it is no link of a version that is known, is damaged, says something impossible, or asks
-    /// for more than the limits: a sentence that says what is wrong.
+    /// Fails with a one-sentence message if the link has an unknown version, is damaged, describes an impossible run,
+    /// or exceeds a limit.
     pub fn from_link(link: &str) -> Result<Self, ScenarioError> {
         let wrong = |why: String| Err(ScenarioError(why));
-        // Asked first: what is too long is not even decoded.
+        // Check the length first, so that an oversized link is never decoded.
         let length = link.chars().count();
         if length > LINK_LIMIT {
             return wrong(format!(
@@ -86,7 +102,7 @@ impl Run {
         Self::from_long_link(link, &mut LinkLimits::of_links())
     }
 
-    /// The run of a link of any length.
+    /// Like [`Run::from_link`], but for a link of any length and with the given limits.
     pub(super) fn from_long_link(
         link: &str,
         limits: &mut LinkLimits,
@@ -109,7 +125,8 @@ fn narrated<P: Protocol>(
     Ok(run)
 }
 
-/// What a link says, before it has been played with a protocol that the link does not name.
+/// A decoded link that has not been replayed yet. The caller replays it with a protocol that links cannot name, such as
+/// a user's program.
 #[doc(hidden)]
 #[derive(Clone)]
 pub struct Unplayed {
@@ -118,17 +135,17 @@ pub struct Unplayed {
 }
 
 impl Unplayed {
-    /// Reads a link of any length.
+    /// Decodes a link of any length.
     pub fn of(link: &str) -> Result<Self, ScenarioError> {
         Self::read(link, &LinkLimits::of_sessions(0))
     }
 
-    /// The scenario.
+    /// Returns the link's scenario.
     pub fn scenario(&self) -> &Scenario {
         &self.choices.scenario
     }
 
-    /// The commands and the end of each branch.
+    /// Returns the commands and the end position of each branch.
     pub fn lines(&self) -> Vec<(Vec<(Position, Command)>, Position)> {
         let line = |branch: &Branch| {
             let commands = branch.commands.range(0..branch.commands.len());
@@ -140,7 +157,7 @@ impl Unplayed {
         self.choices.branches.iter().map(line).collect()
     }
 
-    /// Plays it from a new run of its scenario, if that costs no more than `work`.
+    /// Replays the link from `start`, a new run of its scenario. Fails if that takes more than `work`.
     pub fn play<P: Protocol>(self, start: &Run<P>, work: u64) -> Result<Run<P>, ScenarioError> {
         narrated(
             Run::rebuild_from(start, self.choices, &mut Playing::at_most(work)),
@@ -162,8 +179,7 @@ impl Unplayed {
             return wrong("the link is damaged: it is cut off or has invalid characters".into());
         };
         match bytes.split_last_chunk() {
-            // Mail programs cut long addresses. Without the sum half a link might open as another
-            // run.
+            // Mail programs truncate long URLs. Without the checksum, half a link might open as a different run.
             Some((said, sum)) if *sum == checksum(said) => {
                 let (choices, narration) =
                     read::choices(version, &mut bytes::Reader::new(said), limits)?;
@@ -174,7 +190,7 @@ impl Unplayed {
     }
 }
 
-/// FNV-1a, folded to two bytes.
+/// Computes the FNV-1a hash, folded to two bytes.
 fn checksum(bytes: &[u8]) -> [u8; 2] {
     let sum = bytes.iter().fold(0x811c_9dc5_u32, |sum, byte| {
         (sum ^ u32::from(*byte)).wrapping_mul(0x0100_0193)

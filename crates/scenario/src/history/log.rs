@@ -1,4 +1,4 @@
-//! A list that only grows at its end, and whose copies share what they have in common.
+//! A list whose clones share memory, and [`Events`], a borrowed view of a run's events in such a list.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -8,15 +8,13 @@ use std::sync::Arc;
 use crate::protocol::{Any, Protocol};
 use crate::simulation::Event;
 
-/// How many entries lie in one piece. The last piece of a list is its own; all others may be
-/// shared, so a copy of any list costs one pointer for each piece.
+/// The number of entries per chunk. Cloning a list copies one pointer per chunk.
 const PIECE: usize = 64;
 
-/// A list in shared pieces, of which all but the last are full.
+/// A list that grows and shrinks at its end, stored in reference-counted chunks. All chunks but the last are full.
 ///
-/// A branch is a copy of the line that it leaves, cut short: the past exists once however many
-/// futures it has. A list of a hundred thousand entries is copied in microseconds, which lets a
-/// page keep whole sessions as values.
+/// A new branch starts as a truncated clone of its parent's list, so their common past is stored once. Cloning a
+/// hundred thousand entries takes microseconds, which lets the page treat a whole session as a value.
 #[derive(Clone, Debug)]
 pub(super) struct Log<T> {
     pieces: Vec<Arc<Vec<T>>>,
@@ -42,17 +40,17 @@ impl<T: Clone> Log<T> {
     }
 
     pub(super) fn push(&mut self, entry: T) {
-        // All pieces but the last are full, so the place of an entry can be computed.
+        // Start a new chunk only when the last is full, so that an entry's chunk can be computed from its index.
         if self.len.is_multiple_of(PIECE) {
             self.pieces.push(Arc::new(Vec::with_capacity(PIECE)));
         }
         let piece = self.pieces.last_mut().expect("a piece with room was added");
-        // If a copy of the list has this piece too, the entry goes into a piece of its own.
+        // Copy on write: if a clone of the list shares this chunk, copy the chunk first.
         Arc::make_mut(piece).push(entry);
         self.len += 1;
     }
 
-    /// Keeps only the first entries.
+    /// Keeps only the first `len` entries.
     pub(super) fn truncate(&mut self, len: usize) {
         if len >= self.len {
             return;
@@ -63,14 +61,14 @@ impl<T: Clone> Log<T> {
         let Some(last) = self.pieces.last_mut().filter(|_| rest > 0) else {
             return;
         };
-        // Others may still need what is cut off here.
+        // A clone that shares the chunk still needs the entries that are cut off here.
         match Arc::get_mut(last) {
             Some(own) => own.truncate(rest),
             None => *last = Arc::new(last[..rest].to_vec()),
         }
     }
 
-    /// Returns the first entries as a list of their own.
+    /// Returns the first `len` entries as a new list.
     pub(super) fn prefix(&self, len: usize) -> Self {
         let mut prefix = self.clone();
         prefix.truncate(len);
@@ -81,8 +79,8 @@ impl<T: Clone> Log<T> {
         range.filter_map(|index| self.get(index))
     }
 
-    /// Returns how many of the first `len` entries come before the first for which `is` does not
-    /// hold; it must hold for a beginning of the list and for nothing after.
+    /// Like [`slice::partition_point`] on the first `len` entries: returns the index of the first entry for which `is`
+    /// is false.
     pub(super) fn partition_point(&self, len: usize, is: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, len.min(self.len));
         while low < high {
@@ -96,20 +94,20 @@ impl<T: Clone> Log<T> {
         low
     }
 
-    /// Returns how many entries two lists have in common at their beginnings.
+    /// Returns the length of the longest common prefix of two lists.
     pub(super) fn common(&self, other: &Self, same: impl Fn(&T, &T) -> bool) -> usize {
         let pairs = self.pieces.iter().zip(&other.pieces);
-        // What two lists share lies at the same address, and need not be compared.
+        // Chunks at the same address are equal, so skip them.
         let shared = pairs.take_while(|(a, b)| Arc::ptr_eq(a, b)).count();
         let from = (shared * PIECE).min(self.len).min(other.len);
         let rest = (from..self.len).map_while(|index| self.get(index).zip(other.get(index)));
         from + rest.take_while(|(a, b)| same(a, b)).count()
     }
 
-    /// Returns the bytes of the pieces that were not `seen` yet, with what `beside` says that their
-    /// entries point to.
+    /// Returns the estimated size of the chunks whose addresses are not in `seen` yet, and adds them to it. `beside`
+    /// returns the heap size of an entry.
     pub(super) fn bytes(&self, seen: &mut BTreeSet<usize>, beside: impl Fn(&T) -> usize) -> usize {
-        // A piece that several lists share takes its bytes once.
+        // A chunk that several lists share is counted once.
         let own = |piece: &&Arc<Vec<T>>| seen.insert(Arc::as_ptr(piece).addr());
         let pieces = self.pieces.iter().filter(own).map(|piece| {
             let beside: usize = piece.iter().map(&beside).sum();
@@ -122,7 +120,7 @@ impl<T: Clone> Log<T> {
     }
 }
 
-/// The first events of a line, in their order: cheap to pass around, to index and to cut.
+/// A borrowed range of a run's events, in order. Like a slice, it is cheap to copy, index and subdivide.
 pub struct Events<'a, P: Protocol = Any> {
     log: &'a Log<Event<P>>,
     start: usize,
@@ -143,12 +141,12 @@ impl<'a, P: Protocol> Events<'a, P> {
         Self { log, start, end }
     }
 
-    /// Returns how many there are.
+    /// Returns the number of events.
     pub fn len(&self) -> usize {
         self.end - self.start
     }
 
-    /// Returns whether there are none.
+    /// Returns whether there are no events.
     pub fn is_empty(&self) -> bool {
         self.start == self.end
     }
@@ -164,8 +162,7 @@ impl<'a, P: Protocol> Events<'a, P> {
         self.len().checked_sub(1).and_then(|last| self.get(last))
     }
 
-    /// Returns those from one index up to another, which is not included. What is not there is left
-    /// out.
+    /// Returns the events in a range of indices. The part of the range that is out of bounds is ignored.
     pub fn range(&self, range: Range<usize>) -> Events<'a, P> {
         let end = self.start.saturating_add(range.end).min(self.end);
         Events {
@@ -175,12 +172,12 @@ impl<'a, P: Protocol> Events<'a, P> {
         }
     }
 
-    /// One after another, from either end.
+    /// Returns a double-ended iterator over the events.
     pub fn iter(&self) -> EventsIter<'a, P> {
         EventsIter(*self)
     }
 
-    /// A copy that does not depend on the run.
+    /// Copies the events into a vector.
     pub fn to_vec(&self) -> Vec<Event<P>> {
         self.iter().cloned().collect()
     }
@@ -189,7 +186,7 @@ impl<'a, P: Protocol> Events<'a, P> {
 impl<P: Protocol> Index<usize> for Events<'_, P> {
     type Output = Event<P>;
 
-    /// Panics if there is no such event, as indexing a slice does.
+    /// Panics if the index is out of bounds.
     fn index(&self, index: usize) -> &Event<P> {
         let event = self.get(index);
         event.expect("the index is less than the number of events")
@@ -223,7 +220,7 @@ impl<P: Protocol> fmt::Debug for Events<'_, P> {
     }
 }
 
-/// What [`Events::iter`] gives.
+/// The iterator that [`Events::iter`] returns.
 #[derive(Clone, Debug)]
 pub struct EventsIter<'a, P: Protocol = Any>(Events<'a, P>);
 
@@ -241,7 +238,7 @@ impl<'a, P: Protocol> Iterator for EventsIter<'a, P> {
     }
 
     fn nth(&mut self, n: usize) -> Option<&'a Event<P>> {
-        // At once: the usual way looks at every event that is skipped.
+        // Skip in constant time. The default implementation visits every skipped event.
         self.0 = self.0.range(n..usize::MAX);
         self.next()
     }

@@ -1,31 +1,31 @@
-//! How many bytes a history takes: an estimate from what it holds, on the high side, for nothing
-//! can ask the allocator in a browser.
+//! Estimates the memory that clusters, events and commands use, because a browser offers no way to ask the allocator.
+//! All sizes are in bytes, and err on the high side.
 
 use crate::base::{Ballot, ProcessId, Roles};
 use crate::protocol::{Kind, Protocol, Tally};
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Process};
 
-/// What an allocator takes for itself, and loses by rounding up.
+/// The allocator's overhead per allocation, including rounding.
 const ALLOCATION: usize = 24;
 
-/// What is counted for each pair of processes that talk: how many messages of each kind.
+/// The message counters of one sender and receiver: one for each message kind.
 const PAIR: usize = size_of::<u32>() * Kind::ALL.len();
-/// What the monitor and the links remember of each process.
+/// The state that the invariant monitor and the network's links store per process.
 const WATCHED: usize = 64;
 
-/// What the monitor remembers of an `Accept` that may yet be voted for, in its set and its list; of a slot it is as
-/// much, for its votes, and again once it is executed.
+/// One entry of the invariant monitor. It stores one per `Accept` that may still get votes, one per slot for its votes,
+/// and one per executed slot.
 const REMEMBERED: usize = 96;
 
-/// The heap part of a set of processes.
+/// Returns the heap size of a set of processes.
 fn set(processes: usize) -> usize {
     processes.div_ceil(64) * 8 + ALLOCATION
 }
 
-/// A command of a script, which all states of a run share.
+/// One command of the script, which all states of a run share.
 pub(super) const SCHEDULED: usize = size_of::<Command>() + 16;
 
-/// A cluster, without its script.
+/// Returns the size of a cluster, without its script.
 pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
     let count = cluster.processes().count();
     let tally = size_of::<Tally>() + set(count);
@@ -35,24 +35,25 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
         .map(|learner| {
             let outside = learner.tallies().iter();
             let outside: usize = outside.map(|tally| tally.elsewhere.len()).sum();
-            // An entry takes less than a tally does.
+            // An entry of `elsewhere` is smaller than a tally, so counting it as one is safe.
             learner.tallies().len() + outside
         })
         .sum();
-    // The observer counts votes as a learner does.
+    // The observer that decides what is chosen stores tallies too.
     let tallies = tallies + cluster.votes_cast().len();
     let messages = cluster.count_under_way();
-    // A place in the queue of what is to come: key and content, in tree nodes that are two thirds full or better.
+    // One entry of the simulator's queue: a key and a message, in tree nodes that are at least two thirds full.
     let queued = (size_of::<Envelope<P::Message>>() + 32) * 3 / 2;
     let has = |wanted: fn(Roles) -> bool| {
         let all = cluster.processes();
         all.filter(|(id, _)| wanted(cluster.roles(*id))).count()
     };
-    // Acceptors talk to the others, who talk to acceptors: of each pair each counts what it has sent.
+    // Acceptors exchange messages with proposers and learners, and each direction has its own counters.
     let pairs = 2 * has(|its| its.acceptor) * has(|its| its.proposer || its.learner);
     let nodes = cluster.processes().map(|(_, process)| &process.node);
     let logs: usize = nodes.map(P::heap_bytes).sum();
-    // Each proposer has two sets, and a link another; a list can have grown to twice of what it needs.
+    // The three sets per process are two for a proposer and one for its links. A list may have twice the capacity that
+    // it needs.
     size_of::<Cluster<P>>()
         + count * (size_of::<Process<P>>() + ALLOCATION + 3 * set(count) + WATCHED)
         + tallies * tally
@@ -63,7 +64,7 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
         + pairs * PAIR
 }
 
-/// What an event points to, beside its own bytes.
+/// Returns the heap size of an event.
 pub(super) fn beside_event<P: Protocol>(event: &Event<P>, processes: usize) -> usize {
     match &event.fact {
         Fact::Step { step, .. } => {
@@ -79,7 +80,7 @@ pub(super) fn beside_event<P: Protocol>(event: &Event<P>, processes: usize) -> u
     }
 }
 
-/// What a command points to.
+/// Returns the heap size of a command.
 pub(super) fn of_command(command: &Command) -> usize {
     match command {
         Command::Propose { value, .. } => value.len() + ALLOCATION,
@@ -90,7 +91,7 @@ pub(super) fn of_command(command: &Command) -> usize {
 
 fn of_list(list: &[(ProcessId, Ballot)]) -> usize {
     match list {
-        // An empty one is not allocated.
+        // An empty list does not allocate.
         [] => 0,
         _ => size_of_val(list) + ALLOCATION,
     }

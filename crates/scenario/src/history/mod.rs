@@ -1,69 +1,75 @@
-//! Time that runs both ways: the timeline of a run, its branches, and the runs of a session.
+//! Records a simulation so that the user can seek in it, undo commands, try alternatives, and share or save it.
+//!
+//! A [`Run`] is one scenario with everything that the user has done in it. A [`Session`] is a list of runs.
 //!
 //! # What is recorded
 //!
-//! A cluster is a function of its setup and its commands, so a history needs to keep little. A
-//! *branch* is a list of the user's commands, each with its [`Position`], and an end: how far it
-//! was played. The position is the number of steps done *and* the time. A command is played again
-//! after exactly the same steps, also if several things happened in that millisecond, and when the
-//! clock shows the same, also if nothing had happened for a while.
+//! The simulation is deterministic: a cluster's state follows from its setup and the commands that it was given. A run
+//! therefore records commands, and recomputes states by replaying them.
 //!
-//! Of the branch that is *shown* there are also all events, and *keyframes*: copies of the full
-//! state. To seek is to copy the keyframe before the place and to play on from it. Keyframes have a
-//! budget in bytes; when it is spent, every second one goes ([`KeyframePolicy`]). Events and
-//! keyframes of other branches are not kept but played again when such a branch is shown, from
-//! where the two part. So a branch costs its own commands and some hundred bytes.
+//! A *step* is either one command of the user or one thing that the simulator does by itself, such as delivering a
+//! message. Each step produces *events*. A [`Position`] is a number of steps *and* a time. Both are needed to replay a
+//! command exactly: several steps can happen in one millisecond, and time can pass without any step.
+//!
+//! A [`Branch`] is one version of the run from its start: a list of the user's commands with their positions, and the
+//! position up to which it was played. One branch at a time is *current*, or *shown*. Only for that branch does the run
+//! also store every event, and *keyframes*: periodic copies of the whole cluster. Seeking copies the last keyframe
+//! before the target and replays from there. When the keyframes exceed their memory budget, every second one is dropped
+//! ([`KeyframePolicy`]).
+//!
+//! Switching to another branch replays it from the point where the two differ. So an extra branch costs only its own
+//! commands and a few hundred bytes.
 //!
 //! # The cursor
 //!
-//! The *cursor* is the moment that is shown. To move it, in either direction, never changes
-//! anything: what was recorded stays, and going forward again follows it, the recorded commands
-//! included. Only at the end of the line does going forward make something new.
+//! The *cursor* is the position that the user sees. Moving it never changes the recording: stepping forward from the
+//! past repeats the recorded steps, including the user's commands. New steps happen only at the end of the branch.
 //!
 //! # Branches
 //!
-//! A command given in the past opens a branch there. The branch that is left keeps all of its
-//! future and can be shown again ([`Run::switch`]), at the moment at which it was left. If nothing
-//! has happened after the cursor but the passing of time, there is no future to keep, and the
-//! command continues the branch. A branch goes only by [`Run::delete`]; the branches that left it
-//! are whole in themselves and stay.
+//! A command given in the past opens a new branch at the cursor. The old branch keeps its future, and [`Run::switch`]
+//! returns to it at the position where the user left it. If the old branch has no step after the cursor, there is no
+//! future to preserve, and the command extends that branch instead. Only [`Run::delete`] removes a branch. Branches
+//! that forked from it survive, because each has all of its commands.
 //!
 //! # Undo and redo
 //!
-//! *Undo takes back the last command at the cursor*: it shows the moment at which that was given,
-//! exactly as it was. Commands of the scenario's script are no commands of the user and cannot be
-//! undone. What comes next from there?
+//! *Undo* takes back the user's last command before the cursor, and shows the state just before that command. Commands
+//! in the scenario's script cannot be undone. There are two cases:
 //!
-//! * If the command had continued its branch, the line is now *cut* before it: it ends at the
-//!   cursor, so to play on is to see what happens without the command. The cut is only in the view.
-//!   Once something new happens, be it a command or a step, that is another branch, and the branch
-//!   with the command is whole. To undo, play and redo again and again opens one branch, not many.
-//! * If the command had opened a branch in the past of another one, one is back on that other
-//!   one, at the same moment, with the future that it had.
+//! * If the command extended its branch, the branch is now *cut* before the command: it appears to end there, so
+//!   playing on shows what happens without the command. The cut only hides the rest of the branch. The next new step or
+//!   command opens another branch and leaves the original intact. Repeating undo, play and redo reuses that new branch.
+//! * If the command opened its branch, the run returns to the branch in whose past it was given, at the same position.
 //!
-//! *Redo is the exact inverse*: it returns to the branch and the moment at which undo was asked
-//! for, and to what followed there. Undo and redo nest, as in an editor. To look around (seek, step,
-//! play) in between does not take redo away. A new command does, and so does switching to a branch
-//! by hand; even then nothing is lost, for what was undone is still there as a branch.
+//! *Redo* is the exact inverse: it returns to the branch and position at which the user pressed undo. Undo and redo
+//! nest, as in an editor. Seeking, stepping and playing preserve the redo stack. A new command or [`Run::switch`]
+//! clears it, but the undone commands still exist in their branches.
 //!
-//! # Who joins
+//! # Processes that join
 //!
-//! A proposer or a learner that joins is in the setup of the run from then on, as one that is not
-//! there before its command: so everything that was recorded, on every branch, stays byte for byte.
-//! To join is a command like any other, to be undone and to open a branch. Once it is taken back the
-//! process is away, and whoever joins next with the same roles is that one.
+//! A proposer or learner that joins is added to the run's setup as a *late* process, which is absent until its `Join`
+//! command. Everything recorded so far, on every branch, therefore stays the same byte for byte. `Join` can be undone
+//! and can open a branch like any other command. After an undo the process is absent again, and the next join with the
+//! same roles reuses it.
 //!
-//! # What it costs
+//! # Links and saved sessions
 //!
-//! `script/bench seek` measures it with `examples/seek.rs`.
+//! [`Run::to_link`] encodes the scenario and the commands of all branches as text for a URL, and [`Run::from_link`]
+//! replays them. [`Session::save`] writes one such link per run.
 //!
-//! An event takes about 72 bytes, and stays as long as its line is shown; so memory grows with the
-//! length of the line, while the keyframes' share of it stays within its budget. A state grows with
-//! the number of ballots, since learners remember all of them, which is why a million events have
-//! few keyframes. Copying a [`Run`] takes less than 0.1 ms up to 100,000 events: copies share events and keyframes.
+//! # Cost
 //!
-//! **Architecture invariant:** nothing here decides what happens in a cluster. The history calls
-//! [`Cluster`](crate::simulation::Cluster) to go on, and calls it in the same way again to go back.
+//! The time that a replay takes is measured as *work*, in units of one event ([`Run::work`]). Links and saved sessions
+//! have a work limit. `script/bench seek` measures time and memory with `examples/seek.rs`.
+//!
+//! An event takes about 72 bytes while its branch is current. Memory therefore grows with the length of the branch,
+//! while the keyframes stay within their budget. A cluster's state grows with the number of ballots, since learners
+//! remember all of them, so a run of a million events has few keyframes. Cloning a [`Run`] of up to 100,000 events
+//! takes less than 0.1 ms, because clones share events and keyframes.
+//!
+//! **Architecture invariant:** nothing here decides what happens in a cluster. This module only calls
+//! [`Cluster`](crate::simulation::Cluster), and makes the same calls again to replay.
 
 mod as_scenario;
 mod branch;

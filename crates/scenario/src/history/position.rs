@@ -1,17 +1,17 @@
-//! A moment of a run.
+//! [`Position`]: a point in a run, given as a step count and a time.
 
 use crate::simulation::Millis;
 
-/// A moment of a run, on any of its branches.
+/// A point in a run, on any of its branches.
 ///
-/// The time alone does not say which one is meant: several things may happen in the same millisecond,
-/// and a command may come between them. The steps alone do not either: between two of them the
-/// clock goes on, and a message sent a millisecond later arrives later. Both together do.
+/// The time alone is ambiguous, because several steps can happen in one millisecond and a command can come between
+/// them. The step count alone is ambiguous too, because time passes between steps, and a command given a millisecond
+/// later has later effects.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
-    /// How many steps have been done. A step is one thing that happens by itself
-    /// ([`Cluster::step`](crate::simulation::Cluster::step)) or one command of the user.
+    /// The number of steps taken. A step is one call of [`Cluster::step`](crate::simulation::Cluster::step) or one
+    /// command of the user.
     pub steps: u64,
-    /// What the clock shows.
+    /// The virtual time.
     pub time: Millis,
 }

@@ -1,4 +1,7 @@
-//! A run, and the moment of it that is shown.
+//! [`Run`]: a recorded simulation with a cursor. This file has its construction, stepping and seeking, and each file in
+//! `run/` adds one more feature.
+//!
+//! [The parent module](super) defines *step*, *branch*, *cursor*, *cut*, *keyframe* and *work*.
 
 mod branches;
 mod carry_over;
@@ -34,55 +37,55 @@ pub use join::JoinError;
 pub use key_events::is_fault;
 pub use repeat::GivenCommand;
 
-/// The most events of a forecast whose steps each take a round trip to another thread.
+/// The work limit for playing ahead when another thread computes the steps, so that each needs a round trip.
 const REMOTE_WORK: u64 = 1_500;
 
-/// The events between two keyframes of such a run. Replaying one of its steps costs as much as its message is long.
+/// The distance between keyframes, in events, when another thread computes the steps. Replaying such a step takes time
+/// proportional to the length of its message.
 const REMOTE_KEYFRAMES: u32 = 128;
 
-/// One run: what it started from, every future that it has had, and the moment that is shown.
+/// A recorded simulation: a scenario, all branches that the user has tried, and a cursor on the current branch.
 ///
-/// The rules are in the documentation of [the module](super).
+/// [The module's documentation](super) explains branches, seeking and undo.
 #[derive(Clone, Debug)]
 pub struct Run<P: Protocol = Any> {
     id: RunId,
     scenario: Arc<Scenario>,
     /// An author's notes, which replace the scenario's.
     narration: Option<Arc<Narration>>,
-    /// The stops of either, once they are needed.
+    /// The cached playback stops of the narration, or else of the scenario's notes.
     stops: OnceLock<Arc<Stops>>,
-    /// In the order of their ids.
+    /// All branches, sorted by id.
     branches: Vec<Branch>,
-    /// The position in `branches` of the one that is shown.
+    /// The index of the current branch in `branches`.
     shown: usize,
-    /// Where the shown line ends if not at the end of its branch: before a command that was
-    /// undone.
+    /// The position of an undone command, if the current branch is cut there. The rest of the branch is then hidden.
     cut: Option<Position>,
     cursor: Position,
     /// The state at the cursor.
     cluster: Cluster<P>,
-    /// All of the shown branch, also what lies beyond the cursor and the cut.
+    /// The recording of the whole current branch, including what lies beyond the cursor and the cut.
     line: Line<P>,
-    /// The texts of the values of that line.
+    /// The texts of all values on the current branch, indexed by value number.
     values: Vec<Arc<str>>,
-    /// What redo returns to, the latest last.
+    /// The redo stack, with the most recent undo last.
     undone: Vec<Undone>,
     next_branch: u32,
 }
 
 impl Run {
-    /// A run of a scenario, at time 0, with the script still to come.
+    /// Creates a run of a scenario at time 0, before any step.
     ///
     /// # Errors
-    /// If the scenario's setup is unsound.
+    /// Fails if the scenario's setup is invalid.
     pub fn new(scenario: Arc<Scenario>) -> Result<Self, SetupError> {
         Self::with_keyframes(scenario, KeyframePolicy::default())
     }
 
-    /// A run with a choice of how much memory to spend on quick seeking.
+    /// Like [`Run::new`], with a custom trade-off between memory and the speed of seeking.
     ///
     /// # Errors
-    /// If the scenario's setup is unsound.
+    /// Fails if the scenario's setup is invalid.
     pub fn with_keyframes(
         scenario: Arc<Scenario>,
         policy: KeyframePolicy,
@@ -90,47 +93,50 @@ impl Run {
         Self::start(scenario, policy)
     }
 
-    /// Gives a process another name. Names mean nothing to the protocol, so the run stays.
+    /// Renames a process. The protocol ignores names, so the recording stays valid.
     ///
     /// # Errors
-    /// If the name is none (see [`is_name`](crate::simulation::is_name)) or taken; then nothing changes.
+    /// Fails without changing anything if the name is invalid (see [`is_name`](crate::simulation::is_name)) or already
+    /// in use.
     pub fn rename(&mut self, id: ProcessId, name: &str) -> Result<(), SetupError> {
         let mut scenario = Scenario::clone(&self.scenario);
-        // Tried on a copy, so that a name that is refused leaves the run as it was.
+        // Rename in a copy, so that an error leaves the run unchanged.
         scenario.rename(id, name)?;
         let old = self.scenario.setup.processes.get(usize::from(id.0));
         if let (Some(narration), Some(old)) = (&mut self.narration, old) {
             Arc::make_mut(narration).rename(&old.name, name);
         }
-        // Membership changes name their servers in the log. A run that is too long to replay keeps the old names there.
+        // Membership changes put server names into the replicated log, so replay the run. If it is too long to replay,
+        // the log keeps the old names.
         if scenario.setup.extensions.window.is_some() && self.replay_as(scenario.clone()).is_ok() {
             return Ok(());
         }
         self.scenario = Arc::new(scenario);
-        // Notes call processes by their names, so their texts are made anew.
+        // The cached captions contain process names.
         self.stops = OnceLock::new();
         Ok(())
     }
 }
 
 impl<P: Protocol + 'static> Run<P> {
-    /// The same run, if it is of a built-in protocol.
+    /// Downcasts to a run of a built-in protocol, if it is one.
     #[doc(hidden)]
     #[inline(always)]
     pub fn built_in(&self) -> Option<&Run> {
         (self as &dyn std::any::Any).downcast_ref()
     }
 
-    /// The same, to be changed.
+    /// Like [`Run::built_in`], but returns a mutable reference.
     #[doc(hidden)]
     #[inline(always)]
     pub fn built_in_mut(&mut self) -> Option<&mut Run> {
         (self as &mut dyn std::any::Any).downcast_mut()
     }
 
-    /// Returns the cluster at the cursor as one of its processes knows it; for a replicated log, from the last 10,000 events.
+    /// Returns the cluster at the cursor as far as process `id` knows it. For a replicated log, only the last 10,000
+    /// events count.
     pub fn known_by(&self, id: ProcessId) -> Cluster<P> {
-        // Of a replicated log only the latest slots are shown, and its runs have no end.
+        // A run of a replicated log may be endless, and the page shows only its latest slots.
         let most = if self.scenario.setup.protocol.has_log() {
             10_000
         } else {
@@ -143,10 +149,10 @@ impl<P: Protocol + 'static> Run<P> {
 }
 
 impl<P: Protocol> Run<P> {
-    /// Like [`Run::new`], but every process runs the protocol `P`, whichever one the scenario names.
+    /// Like [`Run::new`], but every process runs the protocol `P`, whichever protocol the scenario names.
     ///
     /// # Errors
-    /// If the scenario's setup is unsound.
+    /// Fails if the scenario's setup is invalid.
     pub fn of_protocol(scenario: Arc<Scenario>) -> Result<Self, SetupError> {
         Self::start(scenario, KeyframePolicy::default())
     }
@@ -156,7 +162,8 @@ impl<P: Protocol> Run<P> {
         Ok(Self::of_scripted(scenario, cluster, policy))
     }
 
-    /// A run of the scenario's script in a new cluster of its setup.
+    /// Creates a run from `cluster`, which must be a new cluster with the scenario's setup, and schedules the script in
+    /// it.
     #[doc(hidden)]
     pub fn with_cluster(scenario: Arc<Scenario>, cluster: Cluster<P>) -> Self {
         let cluster = scenario.scripted(cluster);
@@ -167,13 +174,14 @@ impl<P: Protocol> Run<P> {
         Self::of_scripted(scenario, cluster, policy)
     }
 
-    /// A run of another scenario with the same processes.
+    /// Creates a run of another scenario with the same protocol implementation.
     fn sibling(&self, scenario: Scenario) -> Result<Self, SetupError> {
         let cluster = self.cluster.started_again(&scenario.setup)?;
         Ok(Self::with_cluster(Arc::new(scenario), cluster))
     }
 
-    /// Lets the cluster take a step that is not recorded yet. If its protocol has to wait for it, nothing changes.
+    /// Lets the cluster take a new step, and returns whether it did. Rolls the cluster back if the step has to wait for
+    /// another thread.
     fn attempt(&mut self, step: impl FnOnce(&mut Cluster<P>) -> bool) -> bool {
         let before = self.cluster.is_waiting().map(|_| self.cluster.clone());
         let has_happened = step(&mut self.cluster);
@@ -186,13 +194,13 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Whether the run cannot go on until another thread has computed a step.
+    /// Returns whether the run cannot continue until another thread has computed a step.
     #[doc(hidden)]
     pub fn is_waiting(&self) -> bool {
         self.cluster.is_waiting() == Some(true)
     }
 
-    /// Limits the work of a forecast, if another thread computes the steps.
+    /// Returns how much of `work` to spend on playing ahead: less if another thread computes the steps.
     pub(crate) fn affordable(&self, work: u64) -> u64 {
         self.cluster
             .is_waiting()
@@ -218,13 +226,13 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Returns what the run started from, with its processes where they stand now.
+    /// Returns the run's scenario, with the current names and places of its processes.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
 
-    /// Puts a process somewhere else. Places mean nothing to the protocol, so the run stays; a process
-    /// that the run does not have changes nothing.
+    /// Moves a process on the stage. The protocol ignores places, so the recording stays valid. Does nothing if the id
+    /// is unknown.
     pub fn move_process(&mut self, id: ProcessId, to: Place) {
         let places = &mut Arc::make_mut(&mut self.scenario).places;
         if let Some(place) = places.get_mut(usize::from(id.0)) {
@@ -232,13 +240,13 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Puts all processes where a scenario that names no places has them.
+    /// Resets all processes to the automatic layout.
     pub fn tidy(&mut self) {
         let scenario = Arc::make_mut(&mut self.scenario);
         scenario.places = tidy(&scenario.setup.processes);
     }
 
-    /// Returns whether a process of this name is there at the cursor.
+    /// Returns whether a process with this name is present at the cursor.
     pub fn has(&self, name: &str) -> bool {
         let id = self.scenario.setup.id_of(name);
         id.is_some_and(|id| self.cluster.process(id).is_some())
@@ -249,36 +257,35 @@ impl<P: Protocol> Run<P> {
         &self.cluster
     }
 
-    /// Returns all that has happened at the cursor.
+    /// Returns the events up to the cursor.
     pub fn events(&self) -> Events<'_, P> {
         Events::of(&self.line.events, self.line.events_at(self.cursor.steps))
     }
 
-    /// Returns all that is recorded of the shown line, what lies beyond the cursor included.
+    /// Returns all recorded events of the current branch, including those after the cursor.
     pub fn recorded(&self) -> Events<'_, P> {
         Events::of(&self.line.events, self.line.events_at(self.end().steps))
     }
 
-    /// Returns the texts of the values of all that is recorded, by their numbers: more than the
-    /// cluster at the cursor knows.
+    /// Returns the texts of all recorded values, indexed by value number. The cluster at the cursor may know fewer.
     pub fn values(&self) -> &[Arc<str>] {
         &self.values
     }
 
-    /// Returns how many events there were at a place of the shown line.
+    /// Returns the number of events before a position on the current branch.
     pub(super) fn events_at(&self, place: Position) -> usize {
         self.line.events_at(place.steps)
     }
 
-    /// Returns how many events there were before the last step at the cursor.
+    /// Returns the index of the first event of the last step before the cursor.
     pub fn last_step(&self) -> usize {
         self.line.events_at(self.cursor.steps.saturating_sub(1))
     }
 
-    /// Returns the cluster as it was before the last step at the cursor; `None` at the start.
+    /// Returns the cluster as it was one step before the cursor, or `None` at the start.
     pub fn before_last_step(&self) -> Option<Cluster<P>> {
         let to = self.line.stop(self.cursor.steps.checked_sub(1)?);
-        // Only one state is kept beside the keyframes; any other is played again when somebody asks.
+        // Only the keyframes and the state at the cursor are stored, so replay from a keyframe.
         let frame = self.line.keyframes.before(to.steps);
         let mut cluster = frame.cluster.clone();
         let commands = &self.branch().commands;
@@ -286,33 +293,32 @@ impl<P: Protocol> Run<P> {
         Some(cluster)
     }
 
-    /// Returns the moment that is shown.
+    /// Returns the cursor: the position that the user sees.
     pub fn cursor(&self) -> Position {
         self.cursor
     }
 
-    /// Returns the end of the shown line.
+    /// Returns the end of the current branch, or the position where undo has cut it.
     pub fn end(&self) -> Position {
         self.cut.unwrap_or(self.branch().end)
     }
 
-    /// Returns where the shown line ends before a command that was taken back, if it does.
+    /// Returns the position where undo has cut the current branch, if it has.
     pub(super) fn cut(&self) -> Option<Position> {
         self.cut
     }
 
-    /// Returns whether nothing has ever happened, on any branch.
+    /// Returns whether no step has been taken on any branch.
     pub fn is_fresh(&self) -> bool {
         self.branches.iter().all(|branch| branch.end.steps == 0)
     }
 
-    /// Returns whether the user asked for anything beyond the script, on any branch.
+    /// Returns whether the user has given a command on any branch.
     pub fn is_touched(&self) -> bool {
         self.branches.len() > 1 || self.branch().commands.len() > 0
     }
 
-    /// Returns the user's commands on the shown line, with their places, those beyond the cursor
-    /// included.
+    /// Returns the user's commands on the current branch with their positions, including those after the cursor.
     pub fn commands(&self) -> impl Iterator<Item = (Position, &Command)> {
         let commands = &self.branch().commands;
         let count = commands_before(commands, self.end().steps);
@@ -320,16 +326,16 @@ impl<P: Protocol> Run<P> {
         given.map(|recorded| (recorded.at, &recorded.command))
     }
 
-    /// Returns when the next thing happens if nobody interferes: as recorded, or else by itself.
+    /// Returns the time of the next step: the recorded one if the cursor is in the past, or else the simulator's next.
     pub fn next_due(&self) -> Option<Millis> {
-        // What is recorded is shown, and not decided again.
+        // The recording takes precedence, because its next step may be a user command.
         if self.cursor.steps < self.end().steps {
             return self.line.time_of_next(self.cursor.steps);
         }
         self.cluster.next_due().filter(|_| !self.is_waiting())
     }
 
-    /// Carries out a command now. In the past this opens a branch.
+    /// Applies a command at the cursor. If the cursor is in the past, this opens a branch.
     pub fn apply(&mut self, command: Command) {
         let mut events = Vec::new();
         let apply = |cluster: &mut Cluster<P>| {
@@ -339,17 +345,17 @@ impl<P: Protocol> Run<P> {
         if !self.attempt(apply) {
             return;
         }
-        // Whoever acts has decided: there is nothing to redo on this way.
+        // As in an editor, a new command clears the redo stack.
         self.undone.clear();
         self.on_events_changed();
         let at = self.cursor;
-        // Behind a cut it is the branch itself that goes on in another way: undo leads back into
-        // it.
+        // A command at a cut does not count as opening a branch, so undoing it cuts again instead of revealing the
+        // hidden future.
         let inside = self.cut.is_none() && at.steps < self.branch().end.steps;
         let opened_from = inside.then(|| self.branch().id);
         self.record(&mut events);
         let branch = self.branch_mut();
-        // That time had passed here without the command is gone.
+        // The branch now ends at this command, so its saved cursor must not lie at a later time.
         branch.left_at = branch.left_at.min(at);
         branch.commands.push(Recorded {
             at,
@@ -358,8 +364,8 @@ impl<P: Protocol> Run<P> {
         });
     }
 
-    /// Lets the next thing happen; in the past, the next that is recorded. `false` if nothing is
-    /// left.
+    /// Takes the next step, which is the recorded one if the cursor is in the past. Returns `false` if no step is
+    /// pending.
     pub fn step(&mut self) -> bool {
         self.join_known_future();
         if self.cursor.steps < self.end().steps {
@@ -374,8 +380,8 @@ impl<P: Protocol> Run<P> {
         happened
     }
 
-    /// Goes back to before the last thing that happened, or to directly after it if time has passed
-    /// since. `false` at the start.
+    /// Moves the cursor to the end of the last step if time has passed since, or else back by one step. Returns `false`
+    /// at the start.
     pub fn step_back(&mut self) -> bool {
         let after = self.line.stop(self.cursor.steps);
         if after < self.cursor {
@@ -386,18 +392,17 @@ impl<P: Protocol> Run<P> {
         before.map(|steps| self.go(self.line.stop(steps))).is_some()
     }
 
-    /// Lets time pass, and what is due happen: as recorded where it is, and then by itself. Time
-    /// never goes back here.
+    /// Takes every step that is due by `time`, recorded ones first, and advances the clock to `time`. Never moves
+    /// backward.
     pub fn run_until(&mut self, time: Millis) {
         while self.next_due().is_some_and(|due| due <= time) && self.step() {}
-        // Time may have come here by a command that waited, or by a step of this very instant.
+        // The clock may already be at `time`, for example after a step in that very millisecond.
         if self.cursor.time >= time || self.is_waiting() {
             return;
         }
         wait(&mut self.cluster, time);
         self.cursor.time = time;
-        // At the end of the line the clock has gone further than ever; inside it, only the cursor has
-        // moved.
+        // After the last step, the passing of time extends the branch. Before it, only the cursor moves.
         if self.cursor.steps == self.end().steps {
             let cut = self.cut.as_mut();
             let end = cut.unwrap_or(&mut self.branches[self.shown].end);
@@ -405,39 +410,38 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Shows the shown line at this time, with everything recorded up to and at that instant; at
-    /// its end, if that is earlier. Nothing new happens.
+    /// Moves the cursor to `time`, after all recorded steps of that millisecond, or to the end of the branch if that is
+    /// earlier. Takes no new step.
     pub fn seek(&mut self, time: Millis) {
         self.go(self.line.at_time(time, self.end()));
     }
 
-    /// Shows the shown line directly after the step that brought the event at this index of
-    /// [`Run::recorded`], or after the last step.
+    /// Moves the cursor to just after the step that produced the event at `index` in [`Run::recorded`], or after the
+    /// last step if `index` is too large.
     pub fn seek_event(&mut self, index: usize) {
         self.go(self.line.at_event(index, self.end()));
     }
 
-    /// Shows a place that was once seen on the shown line; what is not on it gives the nearest
-    /// place before.
+    /// Moves the cursor to `position`, or to the nearest earlier position if that is not on the current branch.
     pub fn seek_to(&mut self, position: Position) {
         self.go(self.nearest(position));
     }
 
-    /// Returns the place on the shown line itself, or the nearest one before.
+    /// Clamps a position to one that exists on the current branch.
     fn nearest(&self, position: Position) -> Position {
         let end = self.end();
         let steps = position.steps.min(end.steps);
         let stop = self.line.stop(steps);
         let commands = &self.branch().commands;
         let next = commands.get(commands_before(commands, steps));
-        // How long time could pass here before the next thing came.
+        // Find the latest time that the clock can show before the next step.
         let last = match (
             next.filter(|next| next.at.steps == steps),
             steps < end.steps,
         ) {
             (_, false) => end.time,
             (Some(command), true) => command.at.time,
-            // What happens by itself does so as soon as the clock shows its time.
+            // The simulator takes a step as soon as it is due, so stop one millisecond earlier.
             (None, true) => {
                 let due = self.line.time_of_next(steps);
                 Millis(due.map_or(0, |due| due.0.saturating_sub(1)))
@@ -447,7 +451,7 @@ impl<P: Protocol> Run<P> {
         Position { steps, time }
     }
 
-    /// Returns how many bytes the run takes, estimated on the high side.
+    /// Returns the run's memory use in bytes, estimated on the high side.
     pub fn memory(&self) -> usize {
         let mut seen = BTreeSet::new();
         let beside = |recorded: &Recorded| memory::of_command(&recorded.command);
@@ -458,7 +462,7 @@ impl<P: Protocol> Run<P> {
         size_of::<Self>() + self.line.bytes(&self.cluster) + branches + undone
     }
 
-    /// Returns what it costs to play all branches again, in events, as opening a kept session does.
+    /// Returns the work of replaying all branches, as opening a link or saved session does, in events.
     pub fn work(&self) -> u64 {
         let size = self.scenario.setup.processes.len() as u64;
         let branches = self.branches.iter();
@@ -466,7 +470,7 @@ impl<P: Protocol> Run<P> {
         size + each.sum::<u64>()
     }
 
-    /// Returns how many keyframes there are on the shown line.
+    /// Returns the number of keyframes of the current branch.
     pub fn keyframes(&self) -> usize {
         self.line.keyframes.len()
     }
@@ -475,22 +479,21 @@ impl<P: Protocol> Run<P> {
         &mut self.branches[self.shown]
     }
 
-    /// Records a step that was just done from the cursor on, and was not recorded before.
+    /// Records a new step that the cluster has just taken at the cursor.
     fn record(&mut self, events: &mut Vec<Event<P>>) {
-        // Something else has happened here before: that future stays whole, and this one is a branch.
+        // The branch already has a different future from here, so preserve it and fork.
         if self.cursor.steps < self.branch().end.steps {
             self.open_branch();
         }
         self.line.push(events, &self.cluster);
-        // Those before are the same: both are from the start of this line.
+        // The cluster's values and the cached ones share a prefix, so copy only the new ones.
         let new = self.cluster.values().get(self.values.len()..);
         self.values.extend_from_slice(new.unwrap_or_default());
         self.cursor = Position {
             steps: self.cursor.steps + 1,
             time: self.cluster.now(),
         };
-        // Noted with every step, since a session that costs more than can be opened again is not to
-        // be kept.
+        // Update the work at every step, so that callers can stop before a session becomes too large to reopen.
         let work = self.cluster.work() + self.cursor.steps;
         let end = self.cursor;
         let branch = self.branch_mut();
@@ -498,17 +501,18 @@ impl<P: Protocol> Run<P> {
         branch.work = work;
     }
 
-    /// Puts the cursor on a place of the shown line.
+    /// Moves the cursor to a position that exists on the current branch.
     fn go(&mut self, to: Position) {
         let frame = self.line.keyframes.before(to.steps);
         let ahead = self.cursor.steps <= to.steps && self.cursor.time <= to.time;
-        // Before a cut, time can have passed beyond that of the command which was undone there.
+        // At a cut, the clock may have run past the time of the undone command, so the current state is not on the
+        // recorded branch.
         let next = self.line.time_of_next(self.cursor.steps);
         let on_line = self.cursor.steps == to.steps || next >= Some(self.cursor.time);
-        // To copy a state costs about as much as to play a few hundred events.
+        // Copying a keyframe costs about as much as replaying a few hundred events.
         let done = self.line.events_at(self.cursor.steps);
         let near = frame.events <= done + 256;
-        // A state can only go forward. To go back, and where it is quicker, play on from a keyframe.
+        // A cluster only runs forward. Start from a keyframe to go back, or if that is faster.
         let from = if ahead && near && on_line {
             self.cursor.steps
         } else {

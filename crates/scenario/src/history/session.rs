@@ -1,4 +1,4 @@
-//! The runs of a session.
+//! [`Session`]: the list of runs that a user has opened, of which one is current.
 
 use std::sync::Arc;
 
@@ -8,10 +8,10 @@ use crate::simulation::SetupError;
 
 use super::{Run, RunId};
 
-/// All runs of a session, oldest first.
+/// A list of runs, oldest first, of which one is current.
 ///
-/// Other acceptors, or quorums, are another configuration, for which single-decree Paxos has no rule:
-/// it begins another run, and the old one stays. Proposers and learners join a run ([`Run::join`]).
+/// Single-decree Paxos cannot change its acceptors or quorums, so such a change starts a new run, and the session keeps
+/// the old one. Proposers and learners can join a run in progress ([`Run::join`]).
 #[derive(Clone, Debug)]
 pub struct Session<P: Protocol = Any> {
     runs: Vec<Run<P>>,
@@ -19,10 +19,10 @@ pub struct Session<P: Protocol = Any> {
 }
 
 impl Session {
-    /// A session with one run.
+    /// Creates a session with one new run of a scenario.
     ///
     /// # Errors
-    /// If the scenario's setup is unsound.
+    /// Fails if the scenario's setup is invalid.
     pub fn new(scenario: Arc<Scenario>) -> Result<Self, SetupError> {
         Ok(Self {
             runs: vec![Run::new(scenario)?],
@@ -30,10 +30,10 @@ impl Session {
         })
     }
 
-    /// Begins a new run, after the old one or in its place.
+    /// Starts a new run and makes it current. It is appended if `keep` is set, and otherwise replaces the current run.
     ///
     /// # Errors
-    /// If the scenario's setup is unsound; then nothing changes.
+    /// Fails without changing anything if the scenario's setup is invalid.
     pub fn begin(&mut self, scenario: Arc<Scenario>, keep: bool) -> Result<(), SetupError> {
         self.put(Run::new(scenario)?, keep);
         Ok(())
@@ -41,12 +41,12 @@ impl Session {
 }
 
 impl<P: Protocol + 'static> Session<P> {
-    /// A session with these runs, of which this one is shown; `None` if it is not there.
+    /// Creates a session from its runs. Returns `None` if the index `current` is out of range.
     pub(super) fn of(runs: Vec<Run<P>>, current: usize) -> Option<Self> {
         (current < runs.len()).then_some(Self { runs, current })
     }
 
-    /// A session with this run.
+    /// Creates a session that contains only this run.
     pub fn from_run(run: Run<P>) -> Self {
         Self {
             runs: vec![run],
@@ -54,12 +54,12 @@ impl<P: Protocol + 'static> Session<P> {
         }
     }
 
-    /// Returns the run that is shown.
+    /// Returns the current run.
     pub fn run(&self) -> &Run<P> {
         &self.runs[self.current]
     }
 
-    /// Returns the run that is shown, to be changed.
+    /// Returns the current run for modification.
     pub fn run_mut(&mut self) -> &mut Run<P> {
         &mut self.runs[self.current]
     }
@@ -69,23 +69,23 @@ impl<P: Protocol + 'static> Session<P> {
         &self.runs
     }
 
-    /// Returns what it costs to open the session again once it was kept, in events: at most
-    /// [`limits::KEPT_EVENTS`](crate::scenario::limits::KEPT_EVENTS), or it cannot be.
+    /// Returns the work of reopening the saved session, in events. Above
+    /// [`limits::KEPT_EVENTS`](crate::scenario::limits::KEPT_EVENTS), it cannot be reopened.
     pub fn work(&self) -> u64 {
         self.runs.iter().map(Run::work).sum()
     }
 
-    /// Returns which run is shown, as readers count them: from 1.
+    /// Returns the number of the current run, counting from 1.
     pub fn number(&self) -> usize {
         self.current + 1
     }
 
-    /// Returns which run this is, as readers count them; `None` if it is not there any more.
+    /// Returns the number of a run, counting from 1, or `None` if it is not in the session.
     pub fn number_of(&self, id: RunId) -> Option<usize> {
         self.index(id).map(|index| index + 1)
     }
 
-    /// Returns the run with this id, if it is still there.
+    /// Returns the run with this id, if it is in the session.
     pub fn get(&self, id: RunId) -> Option<&Run<P>> {
         self.index(id).map(|index| &self.runs[index])
     }
@@ -94,20 +94,20 @@ impl<P: Protocol + 'static> Session<P> {
         self.runs.iter().position(|run| run.id() == id)
     }
 
-    /// Shows another run. Returns `false`, and changes nothing, if it is not there any more.
+    /// Makes a run current. Returns `false` and changes nothing if it is not in the session.
     pub fn show(&mut self, id: RunId) -> bool {
         let index = self.index(id);
         self.current = index.unwrap_or(self.current);
         index.is_some()
     }
 
-    /// Adds a run that comes from elsewhere, and shows it.
+    /// Appends a run and makes it current.
     pub fn add(&mut self, run: Run<P>) {
         self.runs.push(run);
         self.current = self.runs.len() - 1;
     }
 
-    /// Shows a new run, after the old one or in its place.
+    /// Makes a new run current. It is appended if `keep` is set, and otherwise replaces the current run.
     #[doc(hidden)]
     pub fn put(&mut self, run: Run<P>, keep: bool) {
         match keep {

@@ -1,7 +1,6 @@
-//! A run of a kept session as version 1 has it: JSON, with the commands of each branch as a script.
+//! Reads a run from a version 1 saved session: JSON in which each branch's commands are a scenario script.
 //!
-//! It is read for ever, because sessions are still kept like this in browsers and in files, and it is
-//! not written any more.
+//! This format is no longer written, but must stay readable, because browsers and files still hold such sessions.
 
 use std::sync::Arc;
 
@@ -16,7 +15,7 @@ use super::run::restore::{Choices, Playing, Wrong};
 use super::{BranchId, Position, Run};
 
 impl Run {
-    /// Reads a run and plays it again.
+    /// Reads a run and replays it.
     pub(super) fn from_json(field: &Field, playing: &mut Playing) -> Read<Self> {
         let object = field.object(&["scenario", "branches", "shown", "cursor", "cut"])?;
         let scenario = object.need("scenario")?;
@@ -37,8 +36,8 @@ impl Run {
             cursor,
         };
         Run::rebuild(choices, playing).or_else(|Wrong { branch, why }| {
-            // Playing knows only the number of the branch; the field says where in the text that
-            // is.
+            // The replay reports only the branch's index. Look up its JSON field, so that the error has a line and
+            // column.
             let item = list.items(KEPT)?.nth(branch.unwrap_or(KEPT));
             match item {
                 Some(item) => item.of(&list).wrong(why),
@@ -48,7 +47,7 @@ impl Run {
     }
 }
 
-/// A branch as it is written.
+/// Reads one branch.
 fn branch(field: &Field) -> Read<Branch> {
     let object = field.object(&["id", "name", "parent", "places", "script", "steps"])?;
     let mut commands = Log::default();
@@ -60,7 +59,7 @@ fn branch(field: &Field) -> Read<Branch> {
         };
         let steps = object.need("steps")?;
         let numbers = numbers(&steps, KEPT)?;
-        // For each command the steps before it, and the branch that it opened from.
+        // Each command has two numbers: its step, and 1 plus the id of the branch that it forked from (or 0).
         if numbers.len() != 2 * read.len() {
             return steps.wrong("must have two numbers per command");
         }

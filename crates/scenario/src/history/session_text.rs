@@ -1,7 +1,7 @@
-//! A session as text, to be kept and opened again: JSON with a link for each run.
+//! Saves and restores a session as JSON that contains one link per run.
 //!
-//! So there is one way to write a run, and what a link can say a session can keep. Only the limits are
-//! wider: a link is to pass through mail and chats, and a session stays with its reader.
+//! Reusing the link format leaves a single way to serialize a run. Only the limits are higher: a link has to fit into
+//! mail and chat messages, while a session stays on the user's machine.
 
 use crate::scenario::fields::{Field, Read};
 use crate::scenario::limits::{KEPT, KEPT_EVENTS};
@@ -10,35 +10,35 @@ use crate::scenario::{ScenarioError, json};
 use super::link::LinkLimits;
 use super::{Run, Session};
 
-/// The version that is written. The one before is read too.
+/// The format version that is written. Version 1 can still be read.
 const VERSION: u32 = 2;
 
 impl Session {
-    /// The session as text.
+    /// Serializes the session, with all of its runs and branches.
     pub fn save(&self) -> String {
         let runs: Vec<String> = self
             .runs()
             .iter()
-            // No character of a link has to be escaped.
+            // Links contain no characters that JSON has to escape.
             .map(|run| format!("\"{}\"", run.to_link()))
             .collect();
         let (current, runs) = (self.number() - 1, runs.join(",\n"));
         format!("{{\"version\":{VERSION},\"current\":{current},\"runs\":[\n{runs}]}}")
     }
 
-    /// The session that was written.
+    /// Restores a saved session by replaying its runs.
     ///
     /// # Errors
-    /// If the text is not what [`Session::save`] writes, or wrote in an earlier version: a sentence
-    /// that names the field.
+    /// Fails with a sentence that names the invalid field, unless [`Session::save`] of this or an earlier release could
+    /// have written the text.
     pub fn restore(text: &str) -> Result<Self, ScenarioError> {
         Self::restore_within(KEPT_EVENTS, text)
     }
 
-    /// The same if playing it again does not cost more than this, in events.
+    /// Like [`Session::restore`], but limits the replay to `work` events.
     ///
     /// # Errors
-    /// As [`Session::restore`].
+    /// Fails like [`Session::restore`], or if the limit is exceeded.
     pub fn restore_within(work: u64, text: &str) -> Result<Self, ScenarioError> {
         let wrong = |why: String| Err(ScenarioError(why));
         if text.len() > KEPT {
@@ -59,7 +59,7 @@ impl Session {
         let runs = items.map(|item| {
             let field = item.of(&list);
             match version {
-                // Sessions from before runs were kept as links.
+                // Version 1 stores runs as JSON instead of links.
                 1 => Run::from_json(&field, &mut limits.playing),
                 _ => run(&field, &mut limits),
             }
@@ -74,7 +74,7 @@ impl Session {
     }
 }
 
-/// The run of a link in a session.
+/// Opens the link of one run in a saved session.
 fn run(field: &Field, limits: &mut LinkLimits) -> Read<Run> {
     let run = Run::from_long_link(field.text(KEPT)?, limits);
     run.or_else(|why| field.wrong(format_args!("cannot be opened: {why}")))

@@ -1,4 +1,5 @@
-//! Where playback stops, and what is read there. The page and all exports use the same stops.
+//! *Stops*: the positions at which playback pauses, and the caption that is shown at each. The page and all exports use
+//! the same stops.
 
 use std::sync::Arc;
 
@@ -9,24 +10,24 @@ use super::position::Position;
 /// A heading, which may be empty, and a text.
 pub type Caption = [String; 2];
 
-/// The stops of a run.
+/// The stops of a run, with their captions and the range to which an author has trimmed it.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Stops {
-    /// The moments between `start` and `end`, in order, and the notes whose events do not happen.
+    /// The stops between `start` and `end`, in order, and the notes whose events do not happen.
     pub story: Arc<Story>,
-    /// What is read, indexed by [`Beat::note`].
+    /// The captions, indexed by [`Beat::note`].
     pub captions: Vec<Caption>,
-    /// The moment of each of an author's notes, even if it is trimmed off.
+    /// The position of each of an author's notes, even if it is trimmed off.
     pub moments: Vec<Option<Position>>,
-    /// Where the shown part starts, if the start is trimmed.
+    /// The first position that is shown, if the start is trimmed.
     pub start: Option<Position>,
-    /// Where it ends, if the end is trimmed.
+    /// The last position that is shown, if the end is trimmed.
     pub end: Option<Position>,
 }
 
 impl Stops {
-    /// The stops of a scenario's timed notes.
+    /// Computes the stops of a scenario's timed notes.
     pub(super) fn timed(scenario: &Scenario) -> Self {
         let notes = scenario.notes.iter();
         let captions = notes.map(|it| [&it.title, &it.text].map(|text| scenario.filled_in(text)));
@@ -37,13 +38,13 @@ impl Stops {
         }
     }
 
-    /// Whether a moment is in the shown part.
+    /// Returns whether a position is within the trimmed range.
     pub fn shows(&self, moment: Position) -> bool {
         self.start.is_none_or(|start| start.steps <= moment.steps)
             && self.end.is_none_or(|end| moment.steps <= end.steps)
     }
 
-    /// Adds a caption, and a stop for it if its moment is shown.
+    /// Adds a caption, and a stop for it if its position is within the trimmed range.
     #[doc(hidden)]
     pub fn add(&mut self, caption: Caption, moment: Option<Position>, about: Vec<About>) {
         if let Some(Position { steps, time }) = moment.filter(|&moment| self.shows(moment)) {

@@ -1,18 +1,18 @@
-//! What redo returns to.
+//! The entries of a run's redo stack.
 
 use crate::simulation::Command;
 
 use super::branch::BranchId;
 use super::position::Position;
 
-/// Where one was when undoing a command.
+/// An undone command, and the view that redo returns to.
 #[derive(Clone, Debug)]
 pub(super) struct Undone {
     pub(super) from: Place,
     pub(super) command: Command,
 }
 
-/// A branch and a moment of it.
+/// What the user is looking at in a run: a branch, the position where undo has cut it (if any), and the cursor.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Place {
     pub(super) branch: BranchId,

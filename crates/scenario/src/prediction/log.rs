@@ -1,4 +1,5 @@
-//! Questions about a Multi-Paxos run: what a new leader proposes, whether an acceptor votes, and when a slot is chosen.
+//! Quiz questions about a Multi-Paxos run: what a new leader proposes, whether an acceptor votes, and when a slot is
+//! chosen.
 
 use crate::base::{Ballot, ProcessId, Value};
 use crate::protocol::AnyStep;
@@ -17,14 +18,14 @@ pub fn questions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
     };
     let mut meter = Meter::new(Limit::of_events(limits::STORY_EVENTS), &cluster);
     let (mut gaps, mut others, mut events) = (Vec::new(), Vec::new(), Vec::new());
-    // After the last note the page does not stop any more.
+    // The page no longer pauses after the last note.
     for steps in 0..beats.last().map_or(u64::MAX, |last| last.steps) {
         if cluster.next_due().is_none_or(|due| due > scenario.until)
             || meter.reached(&cluster, scenario.until).is_some()
         {
             break;
         }
-        // A note that comes before the answer is read before the question.
+        // If a note is due before this step, show the note first and the question after it.
         let read = beats.iter().rfind(|beat| beat.steps == steps);
         let time = read.map_or(cluster.now(), |beat| beat.time.max(cluster.now()));
         events.clear();
@@ -56,7 +57,7 @@ pub fn questions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
     gaps
 }
 
-/// One step of the run, and the cluster after it.
+/// Builds questions from the events of one step and the cluster after it.
 struct Asker<'a> {
     names: Names<'a>,
     cluster: &'a Cluster,

@@ -1,9 +1,9 @@
-//! Questions to the reader about what a run brings next: "What will Q ask for?"
+//! Quiz questions, which ask the user to predict what happens next in a run: "What will Q propose?"
 //!
-//! They are found by playing the scenario, as its notes are: each is about something that happens, its
-//! right answers are what happens, and the wrong ones are values and processes of the same run. So any
-//! scenario can be asked about. A [`Prediction`] is asked before anything shows the answer, and never
-//! about something that has only one.
+//! The code calls a quiz question a [`Prediction`]. Questions are not written by an author. [`predictions`] generates
+//! them by playing the scenario, so any scenario can have a quiz. The right answers are what really happens, and the
+//! wrong ones are other values and processes of the same run. A question is asked before anything on screen reveals its
+//! answer, and always has at least one wrong answer.
 
 mod log;
 mod question;
@@ -21,13 +21,14 @@ pub use question::{Answer, Prediction, Subject, Verdict};
 
 use watch::Watch;
 
-/// One question for so many notes, and so many where there are none.
+/// A quiz has one question per `NOTES` notes, or up to `WITHOUT_NOTES` questions if the scenario has no notes.
 const NOTES: usize = 3;
 const WITHOUT_NOTES: usize = 3;
 
-/// Finds the questions about the run of a scenario with these beats, in the order in which they are asked.
+/// Generates the quiz questions for a scenario, in the order in which they are asked. `beats` are the stops of its
+/// notes.
 ///
-/// This plays the scenario as far as its last note, or for as long as its notes are looked for.
+/// This plays the scenario up to its last note, within [`limits::STORY_EVENTS`].
 pub fn predictions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
     let most = match beats.len() {
         0 => WITHOUT_NOTES,
@@ -73,8 +74,8 @@ fn about_one_value(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
     watch.end()
 }
 
-/// The best of these, each about something else, and none while another one is open; in the order in which they
-/// are asked.
+/// Selects at most `most` questions, in run order: at most one of each kind, and none that would be asked while another
+/// is still open.
 fn chosen(found: &[Prediction], most: usize) -> Vec<Prediction> {
     let mut kept: Vec<Prediction> = Vec::new();
     for rank in RANKS {
@@ -91,7 +92,7 @@ fn chosen(found: &[Prediction], most: usize) -> Vec<Prediction> {
     kept
 }
 
-/// What is asked about first if not all can be: the nearer to why Paxos works, the sooner.
+/// The kinds of question in order of preference. Those closest to the reason why Paxos is safe come first.
 const RANKS: [fn(Subject) -> bool; 5] = [
     |subject| matches!(subject, Subject::Value(_)),
     |subject| matches!(subject, Subject::Memory(_)),

@@ -1,64 +1,64 @@
-//! A question about what comes next, with its answers.
+//! A quiz question, its possible answers, and the feedback that the user gets.
 
 use crate::base::ProcessId;
 use crate::scenario::About;
 use crate::simulation::Millis;
 
-/// A question to the reader about something that is going to happen in a run, asked before it does.
+/// A multiple-choice quiz question about something that is going to happen in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Prediction {
-    /// What it is about.
+    /// The kind of question, and the process that it is about.
     pub subject: Subject,
-    /// The question.
+    /// The text of the question.
     pub asks: String,
-    /// At least two, of which at least one is right and one is not.
+    /// The possible answers. At least one is right and at least one is wrong.
     pub answers: Vec<Answer>,
-    /// What the question speaks of.
+    /// The processes and messages to highlight while the question is open.
     pub about: Vec<About>,
-    /// How many steps the cluster has made when it is asked.
+    /// The number of steps after which the question is asked.
     pub steps: u64,
-    /// The time at which it is asked.
+    /// The time at which the question is asked.
     pub time: Millis,
-    /// How many steps the cluster has made once it is seen what is right.
+    /// The number of steps after which the run has revealed the answer.
     pub decided: u64,
 }
 
-/// What a question is about.
+/// The kind of a quiz question, with the process that it is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
-    /// For which value a proposer asks.
+    /// Which value will this proposer propose?
     Value(ProcessId),
-    /// Whose promise reports the vote that a proposer adopts. The acceptors are the answers, and can be pointed at.
+    /// Whose promise will report the vote that this proposer adopts? The user answers by picking an acceptor.
     Memory(ProcessId),
-    /// Whether an acceptor that has promised something else promises.
+    /// Will this acceptor promise, given that it has promised another ballot?
     Promise(ProcessId),
-    /// Whether an acceptor that has promised or voted something else votes.
+    /// Will this acceptor vote, given that it has promised or voted in another ballot?
     Vote(ProcessId),
-    /// Whether a vote makes its value chosen.
+    /// Will this acceptor's vote make the value chosen?
     Choice(ProcessId),
 }
 
-/// An answer.
+/// One possible answer to a quiz question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// A few words.
+    /// The answer's label.
     pub text: String,
-    /// Whether it is what the run brings.
+    /// Whether this is what happens in the run.
     pub right: bool,
-    /// Why, or why not: one sentence, to be read after answering.
+    /// A sentence that explains why the answer is right or wrong, shown afterward. May be empty.
     pub why: String,
-    /// The acceptor that it stands for, if acceptors are the answers.
+    /// The acceptor that this answer names, if the user answers by picking an acceptor.
     pub acceptor: Option<ProcessId>,
 }
 
-/// What is said once it is seen what is right.
+/// The feedback that is shown once the run has revealed the answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// Whether the reader was right; nothing if no answer was given.
+    /// Whether the user's answer was right, or `None` if the user gave none.
     pub right: Option<bool>,
-    /// The right answer, if it was not the reader's.
+    /// The user's answer if it was right, or else all right answers joined by "or".
     pub answer: String,
-    /// Why it is so.
+    /// The explanation.
     pub why: String,
 }
 
@@ -74,7 +74,7 @@ impl Answer {
 }
 
 impl Prediction {
-    /// What there is to say about an answer, or if none was given.
+    /// Returns the feedback for the answer with index `said`, or for no answer.
     pub fn verdict(&self, said: Option<usize>) -> Verdict {
         let said = said.and_then(|index| self.answers.get(index));
         let right = || self.answers.iter().filter(|answer| answer.right);
@@ -99,14 +99,14 @@ impl Prediction {
         }
     }
 
-    /// The answer that an acceptor stands for, if acceptors are the answers.
+    /// Returns the index of the answer that names this acceptor, if there is one.
     pub fn answer_of(&self, acceptor: ProcessId) -> Option<usize> {
         let mut answers = self.answers.iter();
         answers.position(|answer| answer.acceptor == Some(acceptor))
     }
 
-    /// Puts the answers into an order that follows from their words and from the moment alone, so that it
-    /// says nothing about which one is right.
+    /// Orders the answers by a hash of their text and the step count, so that the order is deterministic but does not
+    /// reveal the right one. Answers that name acceptors keep their order.
     pub(super) fn shuffled(mut self) -> Self {
         if self.answers.iter().all(|answer| answer.acceptor.is_none()) {
             let key = |answer: &Answer| mixed(self.steps, &answer.text);
@@ -120,14 +120,14 @@ impl Prediction {
         self
     }
 
-    /// Whether there is something to choose from.
+    /// Returns whether the question has both a right and a wrong answer.
     pub(super) fn is_open(&self) -> bool {
         let is = |right: bool| self.answers.iter().any(|answer| answer.right == right);
         is(true) && is(false)
     }
 }
 
-/// FNV-1a of both: the same everywhere, unlike the hashes of the standard library.
+/// Hashes both arguments with FNV-1a, which is the same on every platform, unlike the standard library's hasher.
 fn mixed(steps: u64, answer: &str) -> u64 {
     let bytes = steps.to_le_bytes().into_iter().chain(answer.bytes());
     bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| {

@@ -1,4 +1,4 @@
-//! Looks on while a scenario is played, for what can be asked about it.
+//! Finds the quiz questions of a single-decree run by observing each step while the scenario is played.
 
 use crate::base::{Ballot, Durable, ProcessId, Vote};
 use crate::protocol::{Kind, Milestone};
@@ -8,37 +8,37 @@ use crate::simulation::{Cluster, Envelope, Event, Fact, Millis, Names};
 use super::question::{Prediction, Subject};
 use super::words::{self, Reported};
 
-/// With more acceptors than there are keys for, they are no answers.
+/// The most acceptors that a question may offer as answers: one for each digit key.
 const MOST: usize = 9;
 
-/// A ballot whose proposer asks for promises.
+/// The observed history of a ballot's phase 1.
 struct Attempt {
     ballot: Ballot,
-    /// How many steps there were before its first question arrived.
+    /// The number of steps before the ballot's first `Prepare` arrived.
     asked: u64,
-    /// What the acceptors held then.
+    /// Each acceptor's promise and vote at that point.
     held: Vec<(ProcessId, Durable)>,
-    /// How many steps there were before a vote was first reported to the proposer.
+    /// The number of steps before the first reported vote reached the proposer.
     heard: Option<u64>,
-    /// The votes that acceptors report in it, with how many steps there were then.
+    /// The votes that acceptors report in their promises, each with the step count when it was sent.
     reported: Vec<(Reported, u64)>,
-    /// The answers that have reached the proposer.
+    /// The promise messages that have reached the proposer.
     promises: Vec<About>,
 }
 
-/// Looks on.
+/// Collects quiz questions from the steps of a run.
 pub struct Watch<'s> {
     scenario: &'s Scenario,
     beats: &'s [Beat],
-    /// The time after each step, and before the first.
+    /// The time after each number of steps, starting with 0 steps.
     times: Vec<Millis>,
-    /// What acceptors held after the last step.
+    /// Each acceptor's promise and vote after the previous step, sorted by id.
     held: Vec<(ProcessId, Durable)>,
     attempts: Vec<Attempt>,
     found: Vec<Prediction>,
 }
 
-/// What each acceptor has on its disk.
+/// Returns each acceptor's promise and vote.
 fn held(cluster: &Cluster) -> Vec<(ProcessId, Durable)> {
     let all = cluster.processes();
     all.filter_map(|(id, process)| Some((id, process.node.acceptor()?)))
@@ -46,7 +46,7 @@ fn held(cluster: &Cluster) -> Vec<(ProcessId, Durable)> {
 }
 
 impl<'s> Watch<'s> {
-    /// Looks on from the start.
+    /// Starts observing a cluster that has taken no step yet.
     pub fn new(scenario: &'s Scenario, beats: &'s [Beat], cluster: &Cluster) -> Self {
         Self {
             scenario,
@@ -58,18 +58,18 @@ impl<'s> Watch<'s> {
         }
     }
 
-    /// How many steps there were.
+    /// Returns the number of steps observed so far.
     fn steps(&self) -> u64 {
         self.times.len() as u64 - 1
     }
 
-    /// Whether the last note was read, after which nothing is asked.
+    /// Returns whether the run has reached its last note, after which no question is asked.
     pub fn is_done(&self) -> bool {
         let last = self.beats.last();
         last.is_some_and(|beat| beat.steps <= self.steps())
     }
 
-    /// Sees what one step has brought.
+    /// Observes one step, given the cluster after it and its events.
     pub fn see(&mut self, cluster: &Cluster, events: &[Event]) {
         self.times.push(cluster.now());
         let delivered = events.iter().find_map(|event| match &event.fact {
@@ -98,7 +98,8 @@ impl<'s> Watch<'s> {
         }
     }
 
-    /// Nobody else holds anything new: in a crowd it would take long to ask everybody.
+    /// Updates the stored state of one acceptor. Rereading all acceptors after each step would be slow in a large
+    /// cluster.
     fn look_at(&mut self, cluster: &Cluster, id: ProcessId) {
         let now = cluster.process(id).and_then(|its| its.node.acceptor());
         let known = self.held.binary_search_by_key(&id, |(id, _)| *id);
@@ -108,7 +109,7 @@ impl<'s> Watch<'s> {
     }
 
     fn attempt(&mut self, ballot: Option<Ballot>) -> Option<&mut Attempt> {
-        // What arrives is mostly of the latest ones.
+        // Most messages belong to recent ballots, so search backward.
         self.attempts
             .iter_mut()
             .rfind(|attempt| Some(attempt.ballot) == ballot)
@@ -150,7 +151,7 @@ impl<'s> Watch<'s> {
         }
     }
 
-    /// A process has made something of a message.
+    /// Adds the questions about a process's reaction (`fact`) to a delivered message.
     fn acts(
         &mut self,
         cluster: &Cluster,
@@ -231,7 +232,7 @@ impl<'s> Watch<'s> {
                     }
                     _ => None,
                 });
-                // What is chosen stays chosen, and there is nothing more to ask.
+                // Once a value is chosen, further votes are not worth a question.
                 if chosen.is_none() && cluster.chosen().is_some() {
                     return;
                 }
@@ -250,7 +251,8 @@ impl<'s> Watch<'s> {
         self.found.extend(question);
     }
 
-    /// A question that is asked before one step and decided by another, if it can be asked.
+    /// Builds a question that is asked after `before` steps and revealed after `decided` steps. Returns `None` if it is
+    /// trivial or comes after the last note.
     fn question(
         &self,
         subject: Subject,
@@ -260,11 +262,11 @@ impl<'s> Watch<'s> {
         (before, decided): (u64, u64),
     ) -> Option<Prediction> {
         let time = self.times[before as usize];
-        // A note that comes before the answer is read before the question.
+        // If a note is due before the answer, show the note first and the question after it.
         let read = self.beats.iter().rfind(|beat| beat.steps < decided);
         let read = read.map(|beat| (beat.steps, beat.time));
         let (steps, time) = read.map_or((before, time), |read| read.max((before, time)));
-        // After the last note the page does not stop any more.
+        // The page no longer pauses after the last note.
         let told = self.beats.last().is_none_or(|last| decided <= last.steps);
         let question = Prediction {
             subject,
@@ -278,7 +280,7 @@ impl<'s> Watch<'s> {
         Some(question.shuffled()).filter(|its| told && its.is_open())
     }
 
-    /// The question whose promise decides an attempt's value. The answer shows when that promise is sent.
+    /// Builds the question of whose promise decides a ballot's value. The answer is revealed when that promise is sent.
     fn memory(
         &self,
         names: &Names,
@@ -293,19 +295,19 @@ impl<'s> Watch<'s> {
         let &(_, decided) = attempt.reported.iter().find(|(its, _)| decides(its))?;
         let proposer = attempt.ballot.proposer;
         let (asks, answers) = words::memory(names, proposer, &attempt.held, counted, adopted);
-        // A highlighted process would be taken for the answer.
+        // Highlight nothing, because a highlighted process would look like the answer.
         let about = Vec::new();
         let when = (attempt.asked, decided);
         self.question(Subject::Memory(proposer), asks, answers, about, when)
     }
 
-    /// All that can be asked, now that no more of the run is to come.
+    /// Returns all questions that were found.
     pub fn end(self) -> Vec<Prediction> {
         self.found
     }
 }
 
-/// Whether an acceptor has promised another ballot than this, or voted in another.
+/// Returns whether an acceptor has promised or voted in a ballot other than `ballot`.
 fn is_bound(held: Durable, ballot: Ballot) -> bool {
     let promised = held.promised().is_some_and(|promised| promised != ballot);
     promised || held.vote().is_some_and(|vote| vote.ballot != ballot)

@@ -1,4 +1,4 @@
-//! What is asked, and the answers, in the names and values of the run.
+//! The wording of the quiz questions about single-decree Paxos and of their answers.
 
 use crate::base::{Ballot, Durable, ProcessId, Value, Vote};
 use crate::simulation::{Cluster, Names};
@@ -8,24 +8,23 @@ use super::question::Answer;
 /// A vote that an acceptor reports with its promise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reported {
-    /// Who reports it.
+    /// The acceptor that reports the vote.
     pub acceptor: ProcessId,
-    /// The vote.
     pub vote: Vote,
 }
 
-/// The question, and its answers.
+/// The text of a question, and its answers.
 type Asked = (String, Vec<Answer>);
 
-/// At most so many answers, but for acceptors that one points at.
+/// The maximum number of values that a question offers as answers.
 const ANSWERS: usize = 3;
 
 fn quoted(names: &Names, value: Value) -> String {
     format!("“{}”", names.value_text(value))
 }
 
-/// For which value a proposer asks, once enough have promised. `binding`: the vote that it has to go by;
-/// `why`: the sentence of the log.
+/// Asks which value a proposer proposes once it has a quorum of promises. `binding` is the highest reported vote, and
+/// `why` is the step's sentence in the event list.
 pub fn value(
     names: &Names,
     cluster: &Cluster,
@@ -39,7 +38,7 @@ pub fn value(
     let own = attempt.and_then(|attempt| attempt.own_value);
     let broken = cluster.mutations().iter().next().is_some();
     let right_why = match binding {
-        // Without one of its rules a run goes as it should not, and the log says how.
+        // With a broken rule the usual reasoning does not apply, but the event's own sentence does.
         _ if broken => why,
         Some(Reported { acceptor, vote }) => format!(
             "{} voted for {} in {}, and {name} must adopt the highest reported vote.",
@@ -60,7 +59,7 @@ pub fn value(
             Some(_) => format!("The highest vote reported to {name} is not for {value_text}."),
         }
     };
-    // Its own value first, and what was voted for: the others matter less.
+    // As wrong answers, prefer the proposer's own value, then values that have votes.
     let voted = cluster.votes_cast().iter().map(|tally| tally.vote.value);
     let mut values: Vec<Value> = Vec::new();
     for value in [right].into_iter().chain(own).chain(voted) {
@@ -82,7 +81,7 @@ pub fn value(
     (format!("What will {name} propose?"), answers)
 }
 
-/// Whose promise decides what a proposer proposes. `held` is the acceptors' state when the question is asked,
+/// Asks whose promise decides what a proposer proposes. `held` is the acceptors' state when the question is asked,
 /// `counted` has the votes that the proposer's quorum reports, and `adopted` is the highest of them.
 pub fn memory(
     names: &Names,
@@ -126,7 +125,7 @@ pub fn memory(
     (asks, answers.collect())
 }
 
-/// Whether an acceptor that has promised another ballot promises this one.
+/// Asks whether an acceptor that has promised another ballot promises this one.
 pub fn promise(
     names: &Names,
     acceptor: ProcessId,
@@ -146,7 +145,7 @@ pub fn promise(
     (asks, one_of(answers, promises, why))
 }
 
-/// Whether an acceptor that has promised or voted in another ballot casts this vote.
+/// Asks whether an acceptor that has promised or voted in another ballot casts this vote.
 pub fn vote(
     names: &Names,
     acceptor: ProcessId,
@@ -171,7 +170,7 @@ pub fn vote(
     (asks, one_of(["It votes", "It refuses"], votes, why))
 }
 
-/// Two answers that exclude each other, so that one reason says why for both.
+/// Returns two opposite answers, of which `yes` is right if `is` is set. Only the right one gets the explanation.
 fn one_of([yes, no]: [&str; 2], is: bool, why: String) -> Vec<Answer> {
     let answer = |text: &str, right: bool| {
         let why = if right { why.clone() } else { String::new() };
@@ -180,8 +179,7 @@ fn one_of([yes, no]: [&str; 2], is: bool, why: String) -> Vec<Answer> {
     vec![answer(yes, is), answer(no, !is)]
 }
 
-/// Whether the vote that an acceptor is going to cast makes the value chosen. `chosen`: the sentence of the
-/// log, if it does.
+/// Asks whether an acceptor's next vote makes the value chosen. If it does, `chosen` is that event's sentence.
 pub fn choice(
     names: &Names,
     cluster: &Cluster,
@@ -194,7 +192,7 @@ pub fn choice(
     let (all, needed) = (quorums.acceptors().len(), quorums.phase2());
     let tally = cluster.votes_cast().iter().find(|its| its.vote == vote);
     let have = tally.map_or(1, |tally| tally.voted_by.len());
-    // That a first vote is not enough for anything but itself is no question.
+    // It is too obvious that a first vote alone is not a quorum.
     if chosen.is_none() && have < 2 {
         return Asked::default();
     }

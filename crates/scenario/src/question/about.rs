@@ -1,8 +1,8 @@
-//! What is asked of the checker, for whoever reads the answer: for programs field by field, and for
-//! people in sentences. The command line, the module and the page say the same.
+//! [`About`]: the description of a model check, with its bounds, rules, property and assumptions.
 //!
-//! All of it is asked for once a check. That its functions are marked as cold keeps them small where
-//! the checker is compiled for speed.
+//! It has fields for programs and sentences for people, and is the same on the command line, in the JavaScript module
+//! and on the page. It is built once per check, so its functions are marked `#[cold]`, which keeps them small in builds
+//! that are optimized for speed.
 
 use std::ffi::OsStr;
 use std::sync::Arc;
@@ -20,70 +20,71 @@ use super::Question;
 use super::proposals::{Proposal, Proposals, Slot, StandIn};
 use crate::scenario::Scenario;
 
-/// What is checked.
+/// A description of what a model check covers.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct About {
-    /// The scenario, if it is about one.
+    /// The scenario whose cluster is checked, if any.
     pub scenario: Option<AboutScenario>,
     /// The protocol, as scenario files name it.
     pub protocol: &'static str,
     /// The extension of the protocol that is modeled, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub model: Option<AboutModel>,
-    /// How many acceptors.
+    /// The number of acceptors.
     pub acceptors: u32,
-    /// How many values.
+    /// The number of values or commands.
     pub values: u32,
-    /// How many ballots; if the protocol has none, how many proposals.
+    /// The number of ballots, or of proposals if the protocol has no ballots.
     pub ballots: u32,
-    /// How many slots, if it is about a log.
+    /// The number of slots, if the protocol has a replicated log.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slots: Option<u32>,
-    /// How much the leaders of a log keep to.
+    /// The name of the [`Style`](crate::protocol::multi::Style) in which Multi-Paxos leaders fill slots.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub style: Option<&'static str>,
-    /// How many promises phase 1 needs.
+    /// The size of a phase 1 quorum.
     pub phase1: u32,
-    /// How many votes phase 2 needs.
+    /// The size of a phase 2 quorum.
     pub phase2: u32,
-    /// Which acceptors have to promise, and which to vote, where that is more than a number.
+    /// The quorums of phase 1 and phase 2 as text, if they are explicit sets rather than sizes.
     pub quorums: Option<[String; 2]>,
-    /// Which rules are broken.
+    /// The names of the broken rules.
     pub broken: Vec<&'static str>,
-    /// Which rules are kept in another way.
+    /// The names of the safe variants in use.
     pub variants: Vec<&'static str>,
-    /// What is to hold.
+    /// The name of the property that is checked.
     pub property: &'static str,
-    /// The state that is looked for, as it was asked for.
+    /// The state that is searched for, as the user wrote it.
     pub reach: Option<String>,
-    /// Why this: `asked`, `expected` by the scenario, or `usual`.
+    /// The reason for checking this property: `asked` by the user, `expected` to fail by the scenario, or `usual` (the
+    /// default).
     pub property_because: &'static str,
-    /// The invariants that are not asked for.
+    /// The invariants that are not checked.
     pub not_asked: Vec<&'static str>,
-    /// Which states count as one.
+    /// The name of the symmetry reduction.
     pub symmetry: &'static str,
     /// The proposer of each ballot, lowest ballot first.
     pub proposers: Vec<String>,
-    /// What each ballot's proposer proposes and for whom it stands, lowest ballot first.
+    /// The proposer and value of each ballot, lowest ballot first.
     pub proposals: Vec<AboutBallot>,
-    /// The values by their numbers.
+    /// The text of each value, indexed by its number.
     pub value_names: Vec<String>,
-    /// The acceptors by their numbers.
+    /// The name of each acceptor, indexed by its number.
     pub acceptor_names: Vec<String>,
-    /// Proposals that the scenario does not have.
+    /// The proposals that were added to the scenario's, so that two values compete.
     pub added: Vec<AboutProposal>,
-    /// Proposals of the scenario that got no ballot.
+    /// The scenario's proposals for which the model has no ballot.
     pub left_out: Vec<AboutProposal>,
-    /// How often acceptors may forget; nothing if none does.
+    /// How many times acceptors may lose their storage, or `None` if they never do.
     pub forgets: Option<Forgets>,
-    /// With so many ballots a broken rule can do harm that it cannot with these.
+    /// The number of ballots that a broken rule needs to cause a violation, if the model has fewer.
     pub takes_more_ballots: Option<u32>,
-    /// The most distinct states, if whoever asked said so.
+    /// The limit on distinct states, once [`About::within`] has set it.
     pub max_states: Option<u64>,
-    /// The most memory in MiB, if whoever asked said so.
+    /// The memory limit in MiB, once [`About::within`] has set it.
     pub max_memory: Option<u64>,
-    /// All of it that is not plain from the numbers, in sentences.
+    /// Lines of text for the user, with the assumptions that the numbers do not show.
     pub says: Vec<String>,
 }
 
@@ -97,20 +98,20 @@ pub struct About {
 pub enum AboutModel {
     /// Leader leases. All times are in ticks.
     Lease {
-        /// How long a grant lasts.
+        /// The duration of a grant.
         lease: u32,
-        /// How much the holder's clock may lag.
+        /// The most that the leaseholder's clock may lag.
         clock_error: u32,
-        /// How much the holder subtracts from its lease.
+        /// The safety margin that the leaseholder subtracts from its lease.
         guard: u32,
     },
     /// A membership change.
     Reconfiguration {
-        /// The acceptors before it.
+        /// The acceptors before the change.
         old: Vec<String>,
-        /// The acceptors after it.
+        /// The acceptors after the change.
         new: Vec<String>,
-        /// How many slots after its own it takes effect.
+        /// The window: a change that is chosen in slot s takes effect in slot s + `alpha`.
         alpha: u32,
     },
 }
@@ -118,11 +119,11 @@ pub enum AboutModel {
 /// The scenario whose cluster is checked.
 #[derive(Debug, Serialize)]
 pub struct AboutScenario {
-    /// Its id.
+    /// The scenario's id.
     pub id: String,
-    /// Its title.
+    /// The scenario's title.
     pub title: String,
-    /// Where it was read, on the command line.
+    /// The file from which the command line read the scenario.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
 }
@@ -131,17 +132,17 @@ pub struct AboutScenario {
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct AboutBallot {
-    /// Its number, from 0.
+    /// The ballot's number, from 0.
     pub ballot: u32,
-    /// Who proposes in it.
+    /// The name of the ballot's proposer in the model.
     pub proposer: String,
-    /// The scenario's process, if that has another name.
+    /// The scenario's process that this proposer represents, if it has a different name.
     pub stands_for: Option<String>,
-    /// What it proposes if no vote binds it; nothing if it may propose any value.
+    /// The value that the proposer proposes if no vote is reported, or `None` if it may propose any value.
     pub proposes: Option<String>,
 }
 
-/// Somebody proposes something.
+/// A proposal that was added to the model or left out of it.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub struct AboutProposal {
     /// The name of the proposer.
@@ -150,16 +151,16 @@ pub struct AboutProposal {
     pub value: String,
 }
 
-/// How often acceptors may forget.
+/// How many times acceptors may lose their storage in a crash.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Forgets {
-    /// Each may, any number of times.
+    /// Every acceptor may do so any number of times.
     Any,
-    /// Those may, at most so many times.
+    /// Only the named acceptors may, each at most the given number of times.
     Times(Vec<(String, u32)>),
 }
 
-/// `"any"`, or an object of names and numbers.
+/// Serializes as `"any"`, or as an object that maps names to counts.
 impl Serialize for Forgets {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {
@@ -200,7 +201,7 @@ impl About {
             takes_more_ballots: model.takes_more_ballots().map(|(_, ballots)| ballots),
             ..Self::of_cluster(scenario, model, names)
         };
-        // Last, since the sentences are made of what is known by now.
+        // The sentences come last, because they are built from the fields.
         let mut says = match model.protocol.has_ballots() {
             true => about.ballots_say(&proposals.ballots),
             false => about.votes_say(&proposals.ballots),
@@ -214,7 +215,7 @@ impl About {
         about
     }
 
-    /// The fields that describe the cluster, which are the same for every protocol.
+    /// Fills in the fields that describe the cluster, which are the same for every protocol.
     #[cold]
     pub(super) fn of_cluster(
         scenario: Option<&Scenario>,
@@ -254,23 +255,23 @@ impl About {
         }
     }
 
-    /// Adds where the scenario was read: who asks knows that.
+    /// Records the file from which the scenario was read.
     pub fn read_from(&mut self, file: Option<&OsStr>) {
         if let (Some(about), Some(file)) = (&mut self.scenario, file) {
             about.file = Some(file.to_string_lossy().into_owned());
         }
     }
 
-    /// Adds when the search gives up.
+    /// Records the limits at which the search stops.
     pub fn within(&mut self, limits: &Limits) {
         self.max_states = Some(limits.states);
         self.max_memory = Some(limits.bytes >> 20);
     }
 
-    /// What there is to propose, and in which ballot by whom.
+    /// Describes who proposes which value in each ballot.
     #[cold]
     fn ballots_say(&self, slots: &[Slot]) -> Vec<String> {
-        // Where no ballot has a value of its own, a line for each of them would say nothing.
+        // If every ballot may propose any value, one line covers them all.
         if self
             .proposals
             .iter()
@@ -287,7 +288,8 @@ impl About {
         let said = ballots.map(|(ballot, slot)| {
             let number = ballot.ballot + 1;
             let value = quoted(ballot.proposes.as_deref().unwrap_or_default());
-            // One proposer may have all of them.
+            // Explain a stand-in only if the model uses its name. With some broken rules, one proposer owns every
+            // ballot.
             let stands_in = match *slot.name == *ballot.proposer {
                 true => stands_in(slot),
                 false => String::new(),
@@ -300,7 +302,7 @@ impl About {
         said.collect()
     }
 
-    /// The same of a protocol without ballots, and what it is.
+    /// Describes a protocol without ballots, its proposals, and how many crashes it tolerates.
     #[cold]
     fn votes_say(&self, slots: &[Slot]) -> Vec<String> {
         let meaning = ProtocolName::named(self.protocol).map_or("", ProtocolName::meaning);
@@ -311,7 +313,7 @@ impl About {
             let value = quoted(proposal.proposes.as_deref().unwrap_or_default());
             format!("{}{} proposes {value}", slot.name, stands_in(slot))
         }));
-        // A model has no crashes but those that forget: who is down does nothing for a while.
+        // The model has no state in which an acceptor is down, so state the fault tolerance here.
         let spare = self.acceptors - self.phase2;
         says.push(match (self.acceptors, spare) {
             (1, _) => "while the only acceptor is down, nothing can be chosen".into(),
@@ -325,7 +327,7 @@ impl About {
         says
     }
 
-    /// Which quorums there are, and whether they meet.
+    /// Describes explicit quorum sets, and whether they intersect.
     #[cold]
     pub(super) fn quorums_say(&self, model: &Model, names: &ModelNames) -> Option<String> {
         let [promises, votes] = self.quorums.as_ref()?;
@@ -350,7 +352,7 @@ impl About {
         if !self.added.is_empty() {
             let mut added = Vec::new();
             for one in &proposals.added {
-                // A rule about one proposer's own ballots gives it every value.
+                // With a rule about a proposer's own earlier ballots, one proposer makes every proposal.
                 let is_shared = matches!(&self.proposers[..], [first, rest @ ..] if !rest.is_empty() && rest.iter().all(|it| it == first));
                 let proposer = if is_shared {
                     &self.proposers[0]
@@ -362,7 +364,7 @@ impl About {
                 added.push(format!("{proposer}{which} proposes {}", quoted(&one.value)));
             }
             let added = listed("and", added);
-            // If all of them were added, the scenario has nobody propose anything.
+            // If every proposal was added, the scenario had none.
             let why = match proposals.all == proposals.added.len() {
                 true => "the scenario proposes nothing",
                 false => "agreement on a single value is trivial",
@@ -371,7 +373,7 @@ impl About {
         }
         if !self.left_out.is_empty() {
             let all = proposals.all;
-            // Of a long script there may be thousands.
+            // A long script may have thousands of proposals, so name only a few.
             const NAMED: usize = 3;
             let mut out = Vec::new();
             for AboutProposal { proposer, value } in self.left_out.iter().take(NAMED) {
@@ -419,7 +421,7 @@ impl About {
         ]
     }
 
-    /// Who has to go on for a value to be chosen.
+    /// Describes the fairness assumption: the processes that must keep taking steps.
     #[cold]
     pub(super) fn fair_says(&self, fair: Fair) -> String {
         let bits = |set: u32, names: &[String]| {
@@ -514,7 +516,7 @@ impl AboutScenario {
     }
 }
 
-/// Why a property is checked.
+/// Returns the value of [`About::property_because`].
 pub(super) fn because(asked: bool, scenario: Option<&Scenario>) -> &'static str {
     match (asked, scenario.and_then(Scenario::expected_violation)) {
         (true, _) => "asked",
@@ -527,7 +529,7 @@ pub(super) fn texts(names: &[Arc<str>]) -> Vec<String> {
     names.iter().map(|name| name.to_string()).collect()
 }
 
-/// For whom a proposer of the model stands in, and why, if it does.
+/// Returns a parenthesis that says which process a ballot's proposer represents and why, or an empty string.
 #[cold]
 fn stands_in(slot: &Slot) -> String {
     match &slot.stands_for {
@@ -546,7 +548,7 @@ impl AboutProposal {
     }
 }
 
-/// The quorums of a model, whose acceptors are processes by their numbers.
+/// Converts a model's quorums to the simulator's type, with acceptor numbers as process ids.
 fn as_quorums(model: &Model) -> Option<Quorums> {
     let quorum = |size: u32, sets: &Sets| match sets.is_empty() {
         true => Quorum::Size(size as u16),
@@ -583,7 +585,7 @@ fn ballots(model: &Model, names: &ModelNames, slots: &[Slot]) -> Vec<AboutBallot
     let ballots = all.map(|(ballot, proposer)| {
         let slot = slots.get(ballot as usize);
         let own = model.own_values.as_ref();
-        // Where any ballot may propose any value, none of them has one of its own to name.
+        // If any ballot may propose any value, there is no value to name.
         let own = own
             .filter(|_| model.binds_values())
             .map(|own_values| own_values[ballot as usize]);
@@ -618,7 +620,7 @@ fn quoted(value: &str) -> String {
     format!("“{}”", shorten_value(value))
 }
 
-/// `a, b and c`.
+/// Joins items as in `a, b and c`, with the conjunction `last_by`.
 #[cold]
 pub(super) fn listed(last_by: &str, mut items: Vec<String>) -> String {
     let last = items.pop().unwrap_or_default();

@@ -1,7 +1,7 @@
-//! What a step of a single-decree counterexample takes for granted.
+//! Points out where a single-decree counterexample relies on a broken rule.
 //!
-//! A model's action says only what is sent. Where a broken rule allows it, the sentence also has to say what happened:
-//! a crash, a second proposer, or a promise that was counted twice.
+//! A model's action says only which message is sent. If only a broken rule allows that, the step's sentence must also
+//! say what happened: a crash, a second proposer, or a promise that was counted twice.
 
 use crate::checker::{Action, Model, ModelNames};
 use crate::protocol::Mutation;
@@ -61,7 +61,7 @@ pub(super) fn explain(model: &Model, names: &ModelNames, trace: &[Action], steps
     }
 }
 
-/// What a proposer does wrong with its promises, if anything.
+/// Describes the mistake that a proposer makes with its promises, if any.
 #[cold]
 fn mistake(names: &ModelNames, plan: &PlannedAccept) -> Option<String> {
     for (index, promise) in plan.promises.iter().enumerate() {

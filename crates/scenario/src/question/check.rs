@@ -1,4 +1,4 @@
-//! A check in progress, of any protocol. The command line and the JavaScript module both drive it.
+//! Starts and drives a model check of any protocol. The command line and the JavaScript module both use it.
 
 use paxos_sim::with_protocol;
 
@@ -18,34 +18,37 @@ use super::report::{ActionOf, PosedModel, Report};
 
 /// A check in progress. It does nothing until [`Check::advance`] or [`Check::lead`] is called.
 pub trait Check {
-    /// What is checked.
+    /// Returns the description of what is checked.
     fn about(&mut self) -> &mut About;
 
     /// Expands up to this many states, and returns whether the check has ended.
     fn advance(&mut self, states: usize) -> bool;
 
-    /// Hands the search to this many parts (see [`Query::part`]), which start over.
+    /// Restarts the search in parallel on `parts` workers (see [`Query::part`]), which [`Check::lead`] then
+    /// coordinates.
     ///
     /// # Errors
-    /// If the model's states are too wide.
+    /// Fails if the model's states need too many bits.
     fn divide(&mut self, parts: usize) -> Result<(), ModelError>;
 
-    /// Resumes alone, from where the search was divided.
+    /// Abandons the workers, and resumes the local search where [`Check::divide`] left it.
     fn unite(&mut self);
 
-    /// Returns the next order for all parts after these answers, or nothing once the check has ended.
+    /// Takes the workers' replies to the previous order, and returns the next order for all of them, or `None` once the
+    /// check has ended.
     fn lead(&mut self, answers: &[Vec<u8>], states: u32) -> Option<Vec<u8>>;
 
-    /// Ends the check where it is.
+    /// Ends the check early, with an incomplete verdict.
     fn stop(&mut self);
 
-    /// How far it is.
+    /// Returns the progress of the search.
     fn progress(&self) -> Progress;
 
-    /// The result, once the check has ended.
+    /// Returns the result once the check has ended. `seconds` is the elapsed time to report.
     fn report(&self, seconds: f64) -> Option<Report<'_>>;
 
-    /// The trace as a scenario, if the check has ended with one. The error says why the simulator cannot follow it.
+    /// Returns the trace as a scenario, if the check has ended with one. The error says why the simulator cannot follow
+    /// it.
     fn counterexample(&self) -> Option<Result<Scenario, String>>;
 }
 
@@ -75,17 +78,18 @@ macro_rules! with_posed {
 
 /// The model of an extension, for exports.
 pub enum ExtensionModel {
-    /// Of leases.
+    /// The model of leader leases.
     Lease(LeaseModel),
-    /// Of a membership change.
+    /// The model of a membership change.
     Reconfiguration(ReconfigurationModel),
 }
 
 impl Query {
-    /// That extension's model, and why a passing check would prove nothing.
+    /// If an extension answers this query, returns its model and the reason, if any, why a passing check would prove
+    /// nothing.
     ///
     /// # Errors
-    /// As [`Query::start`].
+    /// Fails like [`Query::start`].
     #[doc(hidden)]
     pub fn extension_model(
         &self,
@@ -136,7 +140,7 @@ impl Query {
         })
     }
 
-    /// Says which options have no effect on this check.
+    /// Adds a note for each option that has no effect on this check.
     fn note_ignored(&self, about: &mut About) {
         if !self.fair.is_empty() && about.property != "decides" {
             about.says.insert(
@@ -152,10 +156,10 @@ impl Query {
         }
     }
 
-    /// Starts one of several searchers that share no memory, numbered from 0.
+    /// Starts worker number `me`, counted from 0, of a search by `parts` workers that share no memory.
     ///
     /// # Errors
-    /// As [`Query::start`].
+    /// Fails like [`Query::start`].
     pub fn part(
         &self,
         scenario: Option<&Scenario>,
@@ -172,7 +176,7 @@ struct Running<P: PosedModel> {
     scenario: Option<Scenario>,
     limits: Limits,
     search: Box<dyn Search<ActionOf<P>>>,
-    /// The coordinator of the parts, while the search is divided.
+    /// The coordinator of the workers, while the search is divided.
     lead: Option<Box<dyn Lead<ActionOf<P>>>>,
     outcome: Option<Outcome<ActionOf<P>>>,
 }

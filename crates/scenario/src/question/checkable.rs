@@ -1,4 +1,4 @@
-//! What each protocol supplies to the model checker.
+//! [`Checkable`]: the trait through which each protocol turns a query into a model, and its implementations.
 
 use std::sync::Arc;
 
@@ -21,38 +21,38 @@ use super::report::PosedModel;
 pub trait Checkable {
     /// A query with its names resolved.
     type Question;
-    /// The model that answers it.
+    /// The model that answers a question.
     type Posed: PosedModel + 'static;
 
-    /// The names and meanings of its properties.
+    /// Returns the name and meaning of each property that can be checked.
     fn properties() -> Vec<(&'static str, &'static str)>;
 
     /// Resolves the names in a query.
     ///
     /// # Errors
-    /// If the protocol does not have one of the names or options.
+    /// Fails if the protocol does not have one of the names or options.
     fn question(query: &Query) -> Result<Self::Question, ModelError>;
 
-    /// Builds the model.
+    /// Builds the model for a question, using the scenario's cluster if one is given.
     ///
     /// # Errors
-    /// If a size is out of range, or a name is not in the model.
+    /// Fails if a size is out of range, or a name is not in the model.
     fn pose(
         question: &Self::Question,
         scenario: Option<&Scenario>,
     ) -> Result<Self::Posed, ModelError>;
 
-    /// The smallest query in which a broken rule violates the property that it threatens.
+    /// Returns the smallest question in which the named broken rule causes a violation.
     fn exposing(rule: &str) -> Option<Self::Question>;
 
-    /// What a check of this scenario covers by default.
+    /// Returns the default bounds, property and rules for checking this scenario.
     ///
     /// # Errors
-    /// If its cluster is out of range.
+    /// Fails if the model does not support the scenario's cluster.
     fn outline(scenario: &Scenario) -> Result<Outline, ModelError>;
 }
 
-/// The defaults of a scenario's check, for a form that asks for the rest.
+/// The defaults for checking a scenario, with which the page fills in its form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outline {
@@ -64,26 +64,26 @@ pub struct Outline {
     pub ballots: u32,
     /// The number of slots, if the protocol has a log.
     pub slots: Option<u32>,
-    /// The property.
+    /// The name of the property.
     pub property: &'static str,
     /// The broken rules and variants, including the storage rules that the script's crashes break.
     pub rules: Vec<AnyMutation>,
 }
 
-/// What a check of this scenario covers by default.
+/// Returns the default bounds, property and rules for checking this scenario.
 ///
 /// # Errors
-/// If its cluster is out of range.
+/// Fails if the model does not support the scenario's cluster.
 pub fn outline(scenario: &Scenario) -> Result<Outline, ModelError> {
     with_protocol!(scenario.setup.protocol, P => P::outline(scenario))
 }
 
-/// The names and meanings of a protocol's properties.
+/// Returns the name and meaning of each property of a protocol.
 pub fn properties(protocol: ProtocolName) -> Vec<(&'static str, &'static str)> {
     with_protocol!(protocol, P => P::properties())
 }
 
-/// The error for a name that is not among those that `names` lists for this protocol.
+/// Builds the error for a name that is not among those that `names` lists for this protocol.
 fn unknown(
     field: &'static str,
     name: &str,

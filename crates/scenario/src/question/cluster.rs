@@ -1,4 +1,4 @@
-//! The parts of a model that every protocol reads the same way: acceptors, quorums and storage faults.
+//! Sets up the parts of a model that are the same for every protocol: acceptors, quorums and storage faults.
 
 use std::sync::Arc;
 
@@ -8,21 +8,22 @@ use crate::protocol::Mutation;
 use crate::scenario::Scenario;
 use crate::simulation::{Command, read_quorums, read_shape};
 
-/// Quorums that are more than a number, as somebody writes them.
+/// Quorums that a size cannot describe, in the notation that the user writes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct QuorumSets {
-    /// The sets of which one has to promise, as in `A,B|C,D` or `2 of A,B,C`.
+    /// The phase 1 quorums, as in `A,B|C,D` or `2 of A,B,C`.
     pub phase1: Option<String>,
-    /// The same of votes.
+    /// The phase 2 quorums, in the same notation.
     pub phase2: Option<String>,
-    /// Both at once, as in `grid: A,B|C,D` or `2 of each: A,B,C|D,E,F`.
+    /// The quorums of both phases, as in `grid: A,B|C,D` or `2 of each: A,B,C|D,E,F`.
     pub shape: Option<String>,
-    /// How much acceptors weigh who do not weigh 1, by their names. Sizes are then what quorums weigh.
+    /// The weights of acceptors, by name; the default is 1. With weights, a quorum size means a total weight.
     pub weights: Vec<(String, u32)>,
 }
 
 impl QuorumSets {
-    /// Replaces a model's quorums with the sizes that were asked for. With weights, sizes are total weights instead.
+    /// Replaces a model's quorums with the requested sizes. Does nothing if there are weights, which `set_sets`
+    /// handles.
     pub(super) fn set_sizes(&self, [phase1, phase2]: [Option<u32>; 2], model: &mut Model) {
         if let Some(size) = phase1.filter(|_| self.weights.is_empty()) {
             (model.phase1, model.promise_sets) = (size, Sets::default());
@@ -104,7 +105,7 @@ impl QuorumSets {
     }
 }
 
-/// How often each acceptor may forget, if that is limited.
+/// Returns how many times each acceptor may lose its storage, or `None` if there is no limit.
 #[cold]
 pub(super) fn budgets(
     forgets: &[(String, u32)],
@@ -117,10 +118,10 @@ pub(super) fn budgets(
     if model.mutations.amnesia().is_none() {
         return Err(ModelError::NobodyForgets);
     }
-    // Whoever is not named forgets nothing.
+    // An acceptor that is not listed never loses its storage.
     let mut budgets = vec![0; model.acceptors as usize];
     for (name, times) in forgets {
-        // A name comes before a number, for an acceptor may be called 2.
+        // Try names before numbers, because an acceptor may be named "2".
         let named = names
             .acceptors
             .iter()
@@ -133,7 +134,7 @@ pub(super) fn budgets(
 }
 
 impl Scenario {
-    /// A model with this scenario's acceptors and quorums.
+    /// Returns a model with this scenario's acceptors and quorums.
     pub(super) fn quorum_model(&self, values: u32, ballots: u32) -> Model {
         let acceptors = self.names(|roles| roles.acceptor).len() as u32;
         let mut model = Model::new(acceptors, values, ballots);
@@ -145,14 +146,15 @@ impl Scenario {
         model
     }
 
-    /// Whether it removes a server and never restarts it, which is the safe way to deal with a lost disk.
+    /// Returns whether the scenario removes a server and never restarts it, which is the safe way to deal with a lost
+    /// disk.
     pub(super) fn retires(&self, server: ProcessId) -> bool {
         let commands = || self.commands().map(|(_, command)| command);
         commands().any(|its| matches!(its, Command::Reconfigure { change, .. } if change.remove.contains(&server)))
             && !commands().any(|its| *its == Command::Restart { process: server })
     }
 
-    /// The storage rule that each of its amnesia crashes breaks.
+    /// Returns the storage rule that each of the scenario's crashes with amnesia breaks.
     pub(super) fn storage_faults(&self) -> impl Iterator<Item = Mutation> {
         self.commands().filter_map(|(_, command)| match command {
             Command::Crash { process, amnesia }
@@ -169,8 +171,8 @@ impl Scenario {
         })
     }
 
-    /// The sets of its acceptors, numbered in their order, that are a quorum of a phase; none if a number
-    /// decides.
+    /// Returns the quorums of one phase as bit sets of acceptor numbers. The result is empty if the quorum is just a
+    /// size.
     fn sets(&self, phase: fn(&Quorums) -> &Quorum) -> Sets {
         let Ok(quorums) = self.setup.quorums() else {
             return Sets::default();
@@ -193,7 +195,7 @@ impl Scenario {
                     .map(|id| alone(id).into())
                     .collect();
                 match weights.len() > WEIGHED_LIMIT as usize {
-                    // More cannot be checked at all, which is said for another reason.
+                    // A model with this many acceptors is rejected elsewhere.
                     true => Sets::default(),
                     false => Sets::weighing((*need).into(), &weights),
                 }

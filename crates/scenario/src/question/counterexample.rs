@@ -1,4 +1,4 @@
-//! A counterexample as a scenario, which anybody can play.
+//! Turns a single-decree trace from the model checker into a playable scenario with a title and notes.
 
 use crate::checker::{Action, Model, ModelNames, Verdict};
 use crate::protocol::Invariant;
@@ -11,8 +11,8 @@ use super::replay::{Replay, ReplayError, replay};
 use super::wanted;
 
 impl Posed {
-    /// What was found as a scenario, if that was a way to somewhere: to a violation, to the state that was
-    /// looked for, or to where nothing more happens.
+    /// Returns the verdict's trace as a scenario, if it has one. The trace leads to a violation, to the state that was
+    /// searched for, or to a terminal state.
     pub fn played(
         &self,
         verdict: &Verdict,
@@ -34,9 +34,9 @@ impl Posed {
         })
     }
 
-    /// The way to what was looked for.
+    /// Returns the path to the state that was searched for, as a scenario.
     fn way(&self, trace: &[Action]) -> Result<Scenario, ReplayError> {
-        // No invariant is broken there, so that nothing has to be added for one.
+        // The trace violates no invariant. Agreement is a placeholder, for which `replay` adds no extra steps.
         let played = replay(&self.model, trace, Invariant::Agreement, &self.names)?;
         let mut scenario = Scenario::new(played.setup, played.script);
         drop_the_rest(&mut scenario);
@@ -51,7 +51,8 @@ impl Posed {
     }
 }
 
-/// Gives a title and notes to a run that leads to a state, or else gets stuck with this `lack`.
+/// Adds a title and notes to a scenario that leads to the state `reach`, or else gets stuck. `lack` completes "stuck
+/// with", as in "nothing chosen".
 pub(super) fn tell_way(scenario: &mut Scenario, reach: Option<&str>, lack: &str, steps: usize) {
     let there = reach.map_or_else(|| format!("the run is stuck with {lack}"), wanted::describe);
     scenario.id = format!("there-in-{steps}-steps");
@@ -61,7 +62,7 @@ pub(super) fn tell_way(scenario: &mut Scenario, reach: Option<&str>, lack: &str,
     );
     scenario.summary = "No schedule gets there sooner. Each ballot has its own proposer.".into();
     scenario.notes = evidence::notes_of_way(scenario, &there, steps);
-    // With a broken rule, the run may violate an invariant on the way.
+    // With a broken rule, the run may violate an invariant before it reaches the state.
     if let Ok(cluster) = scenario.play(|_, _| ()) {
         let failed = cluster.invariants();
         let failed = failed.filter_map(|(invariant, failure)| Some((failure?.event, invariant)));
@@ -72,9 +73,10 @@ pub(super) fn tell_way(scenario: &mut Scenario, reach: Option<&str>, lack: &str,
 }
 
 impl Scenario {
-    /// Puts whoever has a namesake in this scenario where that one stands, unless a newcomer would then cover a process.
+    /// Moves each process of `other` to the place of the process with the same name in this scenario, unless that would
+    /// overlap one of the additional processes of `other`.
     fn place(&self, other: &mut Scenario) {
-        /// The room that a card needs on the plane, in either direction.
+        /// The space that a process needs on the plane, horizontally and vertically.
         const ROOM: f64 = 200.0;
         let specs = other.setup.processes.iter().zip(&other.places);
         let mut newcomers = specs.filter(|(spec, _)| self.setup.id_of(&spec.name).is_none());
@@ -86,18 +88,18 @@ impl Scenario {
             return;
         }
         for (spec, place) in other.setup.processes.iter().zip(&mut other.places) {
-            // The reader knows them by where they stand.
+            // The user recognizes processes by their places.
             if let Some(id) = self.setup.id_of(&spec.name) {
                 *place = self.places[usize::from(id.0)];
             }
         }
     }
 
-    /// A counterexample as a scenario: the model's way to a violation, played by a cluster. Who
-    /// has a namesake in this scenario stands where that one stands.
+    /// Turns a model's trace to a violation into a playable scenario. Processes keep the places that they have in this
+    /// scenario.
     ///
     /// # Errors
-    /// If the trace is not one of the model's.
+    /// Fails if the trace is not a trace of the model.
     pub fn counterexample(
         &self,
         model: &Model,
@@ -111,8 +113,8 @@ impl Scenario {
     }
 }
 
-/// What is held to the end is lost as soon as it is sent: the trace never receives it, and it would lie between
-/// the processes and hide what matters.
+/// Extends the script to drop each message that would stay held until the end, right after it is sent. The trace never
+/// receives those messages, and they would clutter the stage.
 pub(super) fn drop_the_rest(scenario: &mut Scenario) {
     let Ok(cluster) = scenario.play(|_, _| ()) else {
         return;
@@ -124,7 +126,8 @@ pub(super) fn drop_the_rest(scenario: &mut Scenario) {
             Command::Release { message: named } => *named == Some(message),
             _ => false,
         };
-        // Of what was doubled the other one is received.
+        // If the script duplicates or releases a message of this name, dropping it could remove the copy that the trace
+        // receives.
         if !scenario.script.iter().any(|(_, command)| names(command)) {
             let after = Millis(envelope.sent.0 + 1);
             scenario.script.push((after, Command::Drop { message }));
@@ -133,10 +136,10 @@ pub(super) fn drop_the_rest(scenario: &mut Scenario) {
     scenario.script.sort_by_cached_key(|(at, _)| at.0);
 }
 
-/// A counterexample as a scenario of its own.
+/// Turns a model's trace to a violation into a playable scenario with a title and notes.
 ///
 /// # Errors
-/// If the trace is not one of the model's.
+/// Fails if the trace is not a trace of the model.
 pub fn counterexample(
     model: &Model,
     trace: &[Action],

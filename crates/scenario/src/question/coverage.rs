@@ -1,8 +1,8 @@
-//! How a model accounts for everything in a scenario.
+//! Checks whether a model accounts for everything in a scenario.
 //!
 //! A search that finds no violation shows that a scenario is safe only if the model contains everything that can affect
 //! the property. Every setting and command is therefore classified here, in patterns without `..` or wildcards: a new
-//! one does not compile until it has a [`Treatment`]. Whatever is left out makes a passing result inconclusive.
+//! one does not compile until it has a [`Treatment`]. Anything left out makes a passing result inconclusive.
 
 use crate::base::{ProcessId, Quorums};
 use crate::protocol::multi::Property;
@@ -32,7 +32,7 @@ fn modeled_if(is_modeled: bool, name: &dyn Fn() -> String) -> Treatment {
     if is_modeled { Modeled } else { LeftOut(name()) }
 }
 
-/// What a command is to a model.
+/// The effect of a command, as far as a model is concerned.
 enum Effect<'a> {
     /// It decides when messages arrive, or when a process takes a step.
     Schedule,
@@ -80,13 +80,13 @@ impl<'a> Effect<'a> {
     }
 }
 
-/// Whether a check can depend on a command. The others only select a schedule.
+/// Returns whether a check can depend on a command. The other commands only select a schedule.
 #[doc(hidden)]
 pub fn matters_to_check(command: &Command) -> bool {
     !matches!(Effect::of(command), Effect::Schedule)
 }
 
-/// Whether a command can void an earlier passing result, because not every model contains it.
+/// Returns whether a command can invalidate an earlier passing result, because not every model contains it.
 #[doc(hidden)]
 pub fn voids_check(command: &Command) -> bool {
     match Effect::of(command) {
@@ -95,25 +95,27 @@ pub fn voids_check(command: &Command) -> bool {
     }
 }
 
-/// A scenario beside the description of its model.
+/// A scenario and the description of its model, to be compared.
 struct Coverage<'a> {
     scenario: &'a Scenario,
     about: &'a About,
 }
 
 impl Coverage<'_> {
-    /// Whether it is a model of leases, with clocks or without.
+    /// Returns whether the model has leases, with or without clocks.
     fn has_leases(&self) -> bool {
         matches!(self.about.model, Some(AboutModel::Lease { .. }))
             || self.about.property == Property::FreshReads.name()
     }
 
-    /// Whether it is a protocol's own model, which takes the cluster's quorums and storage faults.
+    /// Returns whether this is a protocol's main model, which supports the cluster's quorums and storage faults, and
+    /// not an extension's.
     fn is_general(&self) -> bool {
         self.about.model.is_none() && !self.has_leases()
     }
 
-    /// Whether the property is about the log alone. A lease only delays ballots and answers reads beside the log.
+    /// Returns whether the property is about the replicated log alone. A lease cannot affect it, since a lease only
+    /// delays ballots and answers reads outside the log.
     fn ignores_reads(&self) -> bool {
         use Property::*;
         Property::named(self.about.property).is_some_and(|property| match property {
@@ -133,7 +135,7 @@ impl Coverage<'_> {
     fn treatments(&self) -> Vec<Treatment> {
         let Scenario {
             setup,
-            script: _, // Both lists are in `commands`.
+            script: _, // `Scenario::commands` below covers both lists.
             asked: _,
             // These describe a run, and do not change the cluster.
             id: _,
@@ -145,16 +147,16 @@ impl Coverage<'_> {
             until: _,
         } = self.scenario;
         let Setup {
-            // It selects the model.
+            // The protocol selects the model.
             protocol: _,
-            // In `processes`.
+            // Classified by `Self::processes`.
             processes: _,
             late: _,
-            // In `quorums`.
+            // Classified by `Self::quorums`.
             phase1: _,
             phase2: _,
             uneven: _,
-            // In `rule`.
+            // Classified by `Self::rule`.
             mutations: _,
             log_mutations: _,
             extensions,
@@ -208,9 +210,9 @@ impl Coverage<'_> {
             .ids()
             .find(|id| setup.spec(*id).roles.proposer && !setup.spec(*id).roles.acceptor);
         match (&self.about.model, outsider) {
-            // In `membership`.
+            // Classified by `Self::membership`.
             (Some(AboutModel::Reconfiguration { .. }), _) => Modeled,
-            // The model's holder notices when its own acceptor promises the rival.
+            // The model assumes that the leaseholder is an acceptor, and notices when that acceptor promises the rival.
             (Some(AboutModel::Lease { .. }), Some(id)) => LeftOut(format!(
                 "leader {}, which is not an acceptor",
                 self.name(id)
@@ -261,7 +263,7 @@ impl Coverage<'_> {
     fn lease(&self, terms: Option<LeaseTerms>) -> Treatment {
         match terms {
             None => Irrelevant,
-            // Both are scaled to ticks.
+            // The model scales both to ticks.
             Some(LeaseTerms {
                 duration: _,
                 clock_error: _,
@@ -287,7 +289,7 @@ impl Coverage<'_> {
         let Some(terms) = terms else {
             return Irrelevant;
         };
-        // What a clock loses during one lease, in hundredths of a millisecond.
+        // The time that the clock loses during one lease, in hundredths of a millisecond.
         let lost = u64::from(100_u8.saturating_sub(speed)) * u64::from(terms.duration);
         let is_bounded = lost <= 100 * u64::from(terms.clock_error);
         let is_asked = self.about.property_because == "asked" || self.about.reach.is_some();
@@ -349,7 +351,7 @@ impl Coverage<'_> {
 }
 
 impl Scenario {
-    /// The invariants that its own run violates, within the default limit of `paxos run`.
+    /// Returns the invariants that the scenario's own run violates, within the default limit of `paxos run`.
     #[cold]
     fn violations(&self) -> Vec<String> {
         let Ok((cluster, _)) = self.play_within(Limit::default(), |_, _| {}) else {
@@ -363,16 +365,16 @@ impl Scenario {
 }
 
 impl About {
-    /// Why a search that finds no violation would not show that the scenario is safe.
+    /// Returns the reason, if any, why a search without a violation would not show that the scenario is safe.
     pub(super) fn warning(&self) -> Option<String> {
         Some(self.says.last()?.strip_prefix(WARNING)?.into())
     }
 
-    /// Adds what the model leaves out of the scenario. `same_cluster` is false if the question overrides the
-    /// scenario's quorums or faults, in which case the run cannot contradict the model.
+    /// Adds sentences about what the model leaves out of the scenario. `same_cluster` is false if the question
+    /// overrides the scenario's quorums or faults, in which case the run cannot contradict the model.
     #[cold]
     pub(super) fn account_for(&mut self, scenario: &Scenario, same_cluster: bool) {
-        /// A script may have thousands of slow clocks.
+        /// The most omissions to name. A script may have thousands of slow clocks.
         const NAMED: usize = 4;
         let coverage = Coverage {
             scenario,
@@ -403,7 +405,8 @@ impl About {
         }
     }
 
-    /// A model is bounded and checks one property, so a search can pass although the scenario's own run is unsafe.
+    /// Adds a warning or note if the scenario's own run violates an invariant. The search can still pass, because the
+    /// model is bounded and checks one property.
     #[cold]
     fn compare_with_run(&mut self, scenario: &Scenario, same_cluster: bool) {
         let violated = scenario.violations();

@@ -1,4 +1,4 @@
-//! Explains the search of a single-decree model.
+//! Implements [`PosedModel`] for single-decree Paxos: the sentences, caveats and advice in its [`Report`].
 
 use crate::checker::{
     Action, Model, Outcome, Progress, Property, Stop, Symmetry, Vacuous, Verdict,
@@ -88,7 +88,7 @@ impl PosedModel for Posed {
     }
 }
 
-/// What makes a check of this end sooner, the most helpful first.
+/// Suggests how to make an incomplete check finish, the most helpful advice first.
 #[cold]
 fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> Vec<String> {
     let mut advice = Vec::new();
@@ -115,7 +115,7 @@ fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> V
         advice.push("checking only agreement needs less memory per state".into());
     }
     advice.extend(more_room(stop));
-    // The module for TLC is made of a scenario, and there is none of bare numbers.
+    // The TLA+ export needs a scenario.
     if about.scenario.is_some() && has_ballots {
         // TLC keeps a fingerprint of 8 bytes for each state.
         let size = found.expected.map_or(String::new(), |all| {

@@ -1,5 +1,7 @@
-//! Writes the script of a counterexample while a cluster plays it. The network holds every message, and the script
-//! releases them one at a time.
+//! Tools for scripting a counterexample about leases or membership changes.
+//!
+//! The script is written while a cluster plays it. The network holds every message, and the script releases them one at
+//! a time.
 
 use std::sync::Arc;
 
@@ -20,12 +22,13 @@ use super::replay::{STEP, WAY};
 /// The two leaders. The first has the lower ballot.
 pub(super) const LEADERS: [ProcessId; 2] = [ProcessId(0), ProcessId(1)];
 
-/// The process of an acceptor of the model.
+/// Returns the process id of the model's acceptor with this number.
 pub(super) fn acceptor(number: u32) -> ProcessId {
     ProcessId(2 + number as u16)
 }
 
-/// Two leaders, the model's acceptors and these clients.
+/// Returns a Multi-Paxos setup with two leaders, the model's acceptors and these clients, whose network holds every
+/// message.
 pub(super) fn cast(names: &ModelNames, clients: &[&str]) -> Setup {
     let mut processes = Vec::<ProcessSpec>::new();
     let spare = ["P", "Q"].map(Arc::from);
@@ -65,7 +68,7 @@ pub(super) fn cast(names: &ModelNames, clients: &[&str]) -> Setup {
     }
 }
 
-/// A cluster and the script that it has played.
+/// Applies commands to a cluster, and records them as a script.
 pub(super) struct Director {
     scenario: Scenario,
     cluster: Cluster,
@@ -80,7 +83,7 @@ impl Director {
         })
     }
 
-    /// Gives a command now.
+    /// Applies a command now, and appends it to the script.
     pub(super) fn command(&mut self, command: Command) {
         self.scenario
             .script
@@ -121,7 +124,7 @@ impl Director {
         }
     }
 
-    /// The script as a scenario with notes, if the cluster has violated the invariant.
+    /// Returns the script as a scenario with notes. Fails if the cluster has not violated the invariant.
     pub(super) fn finish(
         self,
         invariant: Invariant,

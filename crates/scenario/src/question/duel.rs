@@ -1,4 +1,6 @@
-//! A duel of two proposers: whether it ever ends, for programs, for people, and as a scenario.
+//! Reports the result of the livelock search, and turns a livelock into a scenario.
+//!
+//! In a *duel*, two proposers keep preempting each other's ballots, so that nothing is chosen.
 
 use std::sync::Arc;
 
@@ -14,39 +16,39 @@ use crate::simulation::{
 
 use super::counterexample::drop_the_rest;
 
-/// How often a scenario goes round.
+/// The number of times that the scenario repeats the cycle.
 const ROUNDS: usize = 4;
-/// How long a message takes, and how long a step: its question and its answer.
+/// The delay of each message. `STEP` leaves time for a request and its reply.
 const WAY: Millis = Millis(50);
 const STEP: Millis = Millis(120);
 
-/// What came out of a duel, as one JSON object.
+/// The result of the livelock search, as one JSON object.
 #[derive(Clone, Debug, Serialize)]
 pub struct DuelReport {
-    /// `holds` if a value is always chosen in the end, else `violated`.
+    /// `holds` if a value is always eventually chosen, or else `violated`.
     pub verdict: &'static str,
-    /// `decides`.
+    /// The name of the property, which is always `decides`.
     pub property: &'static str,
     /// The name of the model.
     pub model: &'static str,
-    /// How many acceptors there are.
+    /// The number of acceptors.
     pub acceptors: u32,
-    /// States, each counted once.
+    /// The number of distinct states.
     pub distinct: usize,
-    /// States on the longest shortest path, the initial one included.
+    /// The number of states on the longest shortest path, including the initial state.
     pub depth: usize,
-    /// Steps to where the run goes round.
+    /// The number of steps that lead to the cycle, if there is one.
     pub steps: Option<usize>,
-    /// Steps of a round.
+    /// The number of steps in the cycle.
     pub cycle: Option<usize>,
-    /// How long it took.
+    /// The duration of the search.
     pub seconds: f64,
-    /// The steps, as sentences: those that lead to the cycle, and then one round of it.
+    /// The steps as sentences: those that lead to the cycle, and then one pass through it.
     pub trace: Vec<String>,
 }
 
 impl DuelReport {
-    /// The report about a duel of so many acceptors.
+    /// Builds the report for a search with this many acceptors.
     pub fn of(found: &Duel, acceptors: u32, patience: Patience, seconds: f64) -> Self {
         let lasso = found.lasso.as_ref();
         let models = Patience::MODELS.iter();
@@ -77,7 +79,7 @@ fn acceptor(place: usize) -> &'static str {
     ["A", "B", "C", "D"][place]
 }
 
-/// A step as a sentence without its full stop.
+/// Describes a step as a sentence without its period.
 fn says(step: DuelStep) -> String {
     let who = proposer(step.proposer());
     match step {
@@ -93,7 +95,8 @@ fn says(step: DuelStep) -> String {
     }
 }
 
-/// A run that goes round as a scenario, and from when to when each round is.
+/// If the search found a livelock, returns it as a scenario, with the start and end time of each pass through the
+/// cycle.
 pub fn play(found: &Duel, acceptors: u32) -> Option<(Scenario, Vec<(Millis, Millis)>)> {
     let (stem, cycle) = found.lasso.as_ref()?;
     let mut player = Player::new(acceptors as usize);
@@ -142,7 +145,7 @@ pub fn play(found: &Duel, acceptors: u32) -> Option<(Scenario, Vec<(Millis, Mill
     Some((scenario, rounds))
 }
 
-/// The steps as commands to a cluster that holds every message.
+/// Turns the steps of a duel into commands for a cluster that holds every message.
 struct Player {
     setup: Setup,
     cluster: Cluster,
@@ -184,7 +187,7 @@ impl Player {
         self.script.push((at, command));
     }
 
-    /// Lets the latest such message go.
+    /// Releases the latest held message of one of these kinds, `after` the start of the current step.
     fn deliver(&mut self, after: Millis, from: ProcessId, to: ProcessId, kinds: &[Kind]) {
         self.cluster
             .run_until(self.now.after(after), &mut Vec::new());
@@ -216,8 +219,8 @@ impl Player {
             DuelStep::Promised { acceptor, .. }
             | DuelStep::Voted { acceptor, .. }
             | DuelStep::Refused { acceptor, .. } => {
-                // The others do what the first one does: so no message is lost, and both get as far as
-                // their votes.
+                // All acceptors act together with the first one, so that no message is lost and both proposers reach
+                // phase 2.
                 let acceptors = self.setup.processes.iter();
                 let acceptors = acceptors.filter(|spec| spec.roles.acceptor).count() as u16;
                 let all = (0..acceptors).map(|its| ProcessId(its + 2));
@@ -257,7 +260,7 @@ mod tests {
             });
             let played = played.unwrap();
             assert_eq!(played.chosen(), None);
-            // Each round ends two rounds above where it began: both have begun anew.
+            // Each pass through the cycle ends with a higher ballot than it started with.
             let at = |when: Millis| {
                 let before = ballots.iter().take_while(|(at, _)| *at < when);
                 before.last().and_then(|(_, ballot)| *ballot)

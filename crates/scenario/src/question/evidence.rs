@@ -1,4 +1,5 @@
-//! The story of a counterexample: what is to come, and by which evidence it has come.
+//! Writes the notes of a counterexample's scenario: an opening that announces the violation, a note for each step, and
+//! a last note with the evidence.
 
 use crate::protocol::single::Invariant;
 use crate::simulation::{Command, Event, Fact, Millis, Names};
@@ -7,7 +8,7 @@ use crate::scenario::{Note, Scenario, When, limits};
 
 use super::steps::{self, referring};
 
-/// The notes of a scenario in which so many steps of the model break this invariant.
+/// Returns the notes for a scenario that violates `invariant` in `steps` steps of the model.
 pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> Vec<Note> {
     let (name, violation) = (invariant.name(), invariant.violation());
     let agreement = invariant == Invariant::Agreement;
@@ -18,7 +19,7 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
     let opening = Note {
         when: When::At(Millis(0)),
         title: "What to watch for".into(),
-        // The search goes by levels: it has been through all shorter ways.
+        // The search is breadth-first, so it has tried all shorter schedules.
         text: format!(
             "In {steps} steps, {what} No schedule does it in fewer.{}",
             cause(scenario)
@@ -38,7 +39,7 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
         about: Vec::new(),
     });
     let mut steps = steps::steps(scenario, steps);
-    // The last step is what breaks it. Whether a broken rule allowed it is said there as well.
+    // The last step causes the violation, so merge its note into the last one, including what correct Paxos would do.
     if let Some(broken) = &mut broken
         && let Some(last) = steps.pop_if(|last| last.note.when == broken.when)
     {
@@ -50,17 +51,17 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
         ..step.note
     });
     let notes = [opening].into_iter().chain(told).chain(broken);
-    // What no file can hold is left out.
+    // Drop notes that are too long for a scenario file.
     notes
         .filter(|note| note.text.chars().count() <= limits::TEXT)
         .collect()
 }
 
-/// Names the broken rules and the quorums that allow a violation, in sentences that each follow a space.
+/// Names the broken rules and the quorums that allow a violation. Each sentence starts with a space.
 pub(super) fn cause(scenario: &Scenario) -> String {
     let mut rules = scenario.setup.rules();
     rules.retain(|rule| !rule.is_variant());
-    // Each crash of a counterexample says itself what it loses.
+    // In a counterexample, storage rules are not in the setup: each crash command specifies what it loses.
     for rule in scenario.storage_faults().map(Into::into) {
         if !rules.contains(&rule) {
             rules.push(rule);
@@ -90,7 +91,7 @@ pub(super) fn cause(scenario: &Scenario) -> String {
     cause
 }
 
-/// The notes of a scenario that leads there in so many steps.
+/// Returns the notes for a scenario that reaches the state that `there` describes in `steps` steps.
 pub(super) fn notes_of_way(scenario: &Scenario, there: &str, steps: usize) -> Vec<Note> {
     let opening = Note {
         when: When::At(Millis(0)),
@@ -108,7 +109,7 @@ pub(super) fn notes_of_way(scenario: &Scenario, there: &str, steps: usize) -> Ve
         .collect()
 }
 
-/// When this invariant breaks first, and what broke it, as a sentence of a note.
+/// Returns the time of the first violation of `invariant`, and the text of a note about the event that caused it.
 fn event_that_breaks(scenario: &Scenario, invariant: Invariant) -> Option<(Millis, String)> {
     let mut last: Option<Event> = None;
     let mut found = None;
@@ -118,8 +119,7 @@ fn event_that_breaks(scenario: &Scenario, invariant: Invariant) -> Option<(Milli
                 Fact::Violated { invariant: it } if *it == invariant && found.is_none() => {
                     found = last.clone();
                 }
-                // One step may break several invariants, and what broke them is the event before all
-                // of these.
+                // A step may violate several invariants. The cause is the event before all of those violations.
                 Fact::Violated { .. } => {}
                 _ => last = Some(event.clone()),
             }
@@ -129,7 +129,7 @@ fn event_that_breaks(scenario: &Scenario, invariant: Invariant) -> Option<(Milli
     let Event { at, fact } = found?;
     let names = Names::new(&scenario.setup, &cluster);
     let sentence = match (&fact, invariant) {
-        // What was chosen first has its votes too.
+        // For agreement, also list the votes for the value that was chosen first.
         (
             &Fact::Chosen {
                 slot,
@@ -138,7 +138,7 @@ fn event_that_breaks(scenario: &Scenario, invariant: Invariant) -> Option<(Milli
             },
             Invariant::Agreement,
         ) => {
-            // Of a log the votes of the first slot are kept.
+            // For a replicated log, the cluster stores only the votes of slot 1.
             let votes = cluster.votes_cast().iter();
             let votes = votes.filter(|_| slot.is_none_or(|slot| slot == 1));
             let first = votes

@@ -10,7 +10,7 @@ use crate::simulation::Command;
 struct Row {
     name: &'static str,
     subject: &'static str,
-    /// The options that its model takes.
+    /// The options that the extension's model accepts.
     options: &'static [&'static str],
 }
 
@@ -35,7 +35,7 @@ named_enum! {
 }
 
 impl Extension {
-    /// What its model is about, such as "leases".
+    /// Returns the topic of the extension's model, such as "leases".
     pub fn subject(self) -> &'static str {
         self.row().subject
     }
@@ -52,7 +52,7 @@ impl Extension {
         }
     }
 
-    /// The extension that a scenario is about: that of its first broken rule, or else the one that it uses.
+    /// Returns the extension that a scenario is about: that of its first broken rule, or else the one that it uses.
     pub fn of_scenario(scenario: &Scenario) -> Option<Self> {
         let mut rules = scenario
             .setup
@@ -66,7 +66,7 @@ impl Extension {
         match rules.next() {
             Some(AnyMutation::Extension(rule)) => Some(Self::of_rule(rule)),
             Some(_) => None,
-            // Only the model of the log can show what these do.
+            // Only the main Multi-Paxos model has storage faults and quorums that do not intersect.
             None if scenario.storage_faults().next().is_some() => None,
             None if scenario
                 .setup
@@ -82,7 +82,7 @@ impl Extension {
         }
     }
 
-    /// The names and meanings of its broken rules.
+    /// Returns the name and meaning of each of the extension's broken rules.
     pub fn rules(self) -> Vec<(&'static str, &'static str)> {
         let own = ExtensionRule::ALL
             .into_iter()
@@ -90,7 +90,7 @@ impl Extension {
         own.map(|rule| (rule.name(), rule.meaning())).collect()
     }
 
-    /// The names and meanings of its properties, the default first.
+    /// Returns the name and meaning of each of the extension's properties, the default first.
     pub fn properties(self) -> Vec<(&'static str, &'static str)> {
         match self {
             Self::Lease => LeaseProperty::ALL
@@ -106,7 +106,7 @@ impl Extension {
 /// The protocol that the extensions belong to.
 pub(super) const EXTENDED: ProtocolName = ProtocolName::MultiPaxos;
 
-/// An error about an option.
+/// Builds an error about the option `field`.
 pub(super) fn refusal(field: &'static str, why: String) -> ModelError {
     ModelError::Quorums { field, why }
 }

@@ -1,4 +1,4 @@
-//! Which extension a query asks about, and whether its model takes the query's options.
+//! Decides which extension's model, if any, answers a query, and checks that the model supports the query's options.
 
 use crate::checker::{ModelError, Symmetry};
 use crate::protocol::{ExtensionRule, ExtensionRules};
@@ -8,7 +8,7 @@ use super::extension::{Extension, refusal};
 use super::query::Query;
 
 impl Extension {
-    /// Those of its rules that a query or a scenario breaks.
+    /// Returns the rules of this extension that the query or the scenario breaks.
     pub(super) fn broken(self, query: &Query, scenario: Option<&Scenario>) -> ExtensionRules {
         let is_broken = |rule: ExtensionRule| {
             query.broken.iter().any(|name| name == rule.name())
@@ -20,7 +20,7 @@ impl Extension {
         })
     }
 
-    /// Refuses whatever in a query its model would otherwise ignore.
+    /// Rejects any option of the query that this extension's model would otherwise ignore.
     #[cold]
     pub(super) fn accepts(
         self,
@@ -65,8 +65,8 @@ impl Extension {
 }
 
 impl Query {
-    /// The extension whose model answers the query: the one that it names, or else that of its broken rule or of its
-    /// scenario, as long as that model takes all of its options.
+    /// Returns the extension whose model answers the query. That is the one that the query names, or else that of its
+    /// broken rule or its scenario, provided that this model supports all of the query's options.
     pub fn extension_for(&self, scenario: Option<&Scenario>) -> Option<Extension> {
         let of_rule = self
             .broken
@@ -79,7 +79,7 @@ impl Query {
             .or(implied.filter(|extension| extension.accepts(self, scenario).is_ok()))
     }
 
-    /// The options that are given and that only extensions take, with the extension of each.
+    /// Returns the query's options that only extensions support, each with its extension.
     fn extension_options(&self) -> impl Iterator<Item = (&'static str, Extension)> {
         let options = [
             ("lease", Extension::Lease, self.lease.is_some()),
@@ -92,7 +92,7 @@ impl Query {
         options.filter_map(|(field, extension, is_given)| is_given.then_some((field, extension)))
     }
 
-    /// The options that are given, other than the protocol, the broken rules and the property.
+    /// Returns the names of the query's options, other than the protocol, the broken rules and the property.
     fn options(&self) -> impl Iterator<Item = &'static str> {
         let options = [
             ("acceptors", self.acceptors.is_some()),
@@ -125,7 +125,7 @@ impl Query {
         given.chain(self.extension_options().map(|(field, _)| field))
     }
 
-    /// Refuses an extension, its options and its rules where a protocol's own model is built.
+    /// Rejects the options and rules of extensions, for a query that a protocol's main model answers.
     #[cold]
     pub(super) fn without_extension(&self) -> Result<(), ModelError> {
         if let Some((field, extension)) = self.extension_options().next() {

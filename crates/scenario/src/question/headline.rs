@@ -1,4 +1,4 @@
-//! The words of a verdict that the command line and the page share: what was searched, and what went wrong.
+//! The phrases of a verdict that the command line and the page share: what was searched, and what went wrong.
 
 use serde::{Serialize, Serializer};
 
@@ -13,7 +13,7 @@ fn count(count: u32, what: &str) -> String {
 }
 
 impl About {
-    /// The bounds that limit the search, and the model: what follows "every schedule of".
+    /// Describes the model and its bounds, as a phrase that completes "every schedule of".
     #[cold]
     pub fn scope(&self) -> String {
         let (acceptors, ballots) = (
@@ -57,8 +57,10 @@ impl About {
         }
     }
 
-    /// How many slots the leaders of a log can fill, if they propose each command once and in slot order. The first
-    /// fills one for each command. Each later one adopts at least the last of those, and appends the other commands.
+    /// Returns how many slots the leaders can fill, if they propose each command once and in slot order.
+    ///
+    /// The first leader fills one slot per command. Each later leader adopts at least the last of those, and appends
+    /// the other commands.
     fn usable_slots(&self) -> Option<u32> {
         let repeats = [
             Mutation::NoSessions,
@@ -72,7 +74,7 @@ impl About {
         is_ordered.then(|| self.ballots * self.values.saturating_sub(1) + 1)
     }
 
-    /// Why a state may be unreachable only because there are too few commands for the slots.
+    /// Returns a caveat if a state may be unreachable only because there are too few commands to fill the slots.
     #[cold]
     pub(super) fn lack_of_commands(&self) -> Option<String> {
         let slots = self
@@ -97,7 +99,7 @@ pub(super) fn with_scope<S: Serializer>(about: &&About, serializer: S) -> Result
     Scoped { about, scope }.serialize(serializer)
 }
 
-/// What has happened when the safety property with this name is violated, in one sentence.
+/// Returns a sentence that says what has happened when the safety property with this name is violated.
 #[doc(hidden)]
 pub fn violation(property: &str) -> &'static str {
     match Invariant::named(property) {

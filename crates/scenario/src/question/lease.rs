@@ -1,4 +1,4 @@
-//! A query about leader leases, and its answer in words.
+//! Builds the lease model for a query, and describes its steps for the report.
 
 use crate::checker::{
     LeaseAction, LeaseModel, LeaseProperty, LogModel, Model, ModelError, ModelNames, Progress,
@@ -94,7 +94,7 @@ impl PosedLease {
 /// The most acceptors of a scenario that the model uses. With six it has 4.8 million states.
 const SCENARIO_ACCEPTORS: usize = 5;
 
-/// The number of acceptors, and the names that a scenario has for them.
+/// Returns the number of acceptors, with their names if there is a scenario.
 fn acceptors(query: &Query, scenario: Option<&Scenario>) -> (u32, ModelNames) {
     let mut names = ModelNames::default();
     let Some(scenario) = scenario else {
@@ -105,14 +105,16 @@ fn acceptors(query: &Query, scenario: Option<&Scenario>) -> (u32, ModelNames) {
     (names.acceptors.len() as u32, names)
 }
 
-/// Whether the rule is broken that only a model with a log can show.
+/// Returns whether the rule `ReadsBeforeRecovery` is broken. The lease model has no replicated log, so it cannot show
+/// the effect.
 pub(super) fn reads_before_recovery(query: &Query, scenario: Option<&Scenario>) -> bool {
     Extension::Lease
         .broken(query, scenario)
         .has(ExtensionRule::ReadsBeforeRecovery)
 }
 
-/// The model for that rule: one slot, one write, and a second leader that holds a perfect lease.
+/// Builds the Multi-Paxos model for `ReadsBeforeRecovery`: one slot, one write, and a second leader that holds a
+/// perfect lease.
 #[cold]
 pub(super) fn pose_recovery(
     query: &Query,

@@ -1,6 +1,7 @@
-//! A stale read that the model checker found, as a scenario.
+//! Turns a stale read that the model checker found into a scenario.
 //!
-//! The model's steps take no time, and the simulator's do. A tick therefore lasts longer than all steps together.
+//! The model's steps take no time, but the simulator's do. One tick of the model therefore lasts longer than all steps
+//! together.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::checker::{LeaseAction, LeaseModel, LogAction, ModelNames};
@@ -11,7 +12,7 @@ use crate::simulation::{Command, Millis};
 use super::director::{Director, LEADERS, acceptor, cast};
 use super::replay::STEP;
 
-/// A cluster with leases and two clients, in which no timer fires for this long.
+/// Creates a cluster with leases in which no timer fires for `quiet` milliseconds. Also returns its two clients.
 fn direct(
     names: &ModelNames,
     terms: LeaseTerms,
@@ -25,7 +26,8 @@ fn direct(
     Ok((Director::new(setup)?, clients))
 }
 
-/// A client's command reaches a leader. Clients try the first leader first.
+/// Delivers a client's command to `leader`. A client tries the first leader first, so reaching the second takes a
+/// timeout.
 fn ask(director: &mut Director, client: ProcessId, command: &str, leader: ProcessId) {
     director.propose(client, command);
     if leader != LEADERS[0] {
@@ -55,7 +57,7 @@ pub(super) fn of_lease(
         (ticks.count() as u64 + 2) * u64::from(tick),
     )?;
     let [holder, rival] = LEADERS;
-    // The model starts with the holder elected. It asks for its lease at once.
+    // The model starts with the leaseholder already elected, so elect it here. It then requests its lease at once.
     director.command(Command::Timeout { process: holder });
     for number in 0..=model.acceptors / 2 {
         director.deliver(Kind::Prepare, Some(holder), acceptor(number), None);

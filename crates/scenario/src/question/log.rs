@@ -1,4 +1,4 @@
-//! What is asked of the checker about a log.
+//! Builds the Multi-Paxos model for a query. "Log" in these names means the replicated log.
 
 use crate::checker::{LOG_LIMIT, LogModel, Model, ModelError, ModelNames, Symmetry};
 use crate::protocol::Invariant;
@@ -9,57 +9,58 @@ use super::about::About;
 use super::cluster::{QuorumSets, budgets};
 use super::wanted;
 
-/// A question about a log. What is not said is as usual.
+/// A model-checker query about Multi-Paxos. A field that is not set comes from the scenario, or else has a default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LogQuestion {
-    /// How many acceptors; 3.
+    /// The number of acceptors; 3 by default.
     pub acceptors: Option<u32>,
-    /// How many commands; 2, or 3 where the order of two counts.
+    /// The number of commands; 2 by default, or 3 if the order of a client's commands is checked.
     pub values: Option<u32>,
-    /// How many slots; 2.
+    /// The number of slots; 2 by default.
     pub slots: Option<u32>,
-    /// How many ballots; 2.
+    /// The number of ballots; 2 by default.
     pub ballots: Option<u32>,
-    /// How many promises a leader needs; a majority.
+    /// The size of a phase 1 quorum; a majority by default.
     pub phase1: Option<u32>,
-    /// How many votes a command needs; a majority.
+    /// The size of a phase 2 quorum; a majority by default.
     pub phase2: Option<u32>,
     /// Quorum sets or weights, instead of sizes.
     pub quorums: QuorumSets,
-    /// How much a leader keeps to.
+    /// How leaders fill slots.
     pub style: Style,
     /// The broken rules and variants, in addition to a scenario's.
     pub mutations: Mutations,
     /// The property to check. Defaults to the one that the scenario expects to fail, then to one that a broken rule
     /// threatens, then to agreement.
     pub property: Option<Property>,
-    /// Which states count as one. Unless given, every state counts; of a scenario, all that differ only in names do
-    /// as one.
+    /// The symmetry reduction, which merges states that differ only in names. By default it is on for a scenario and
+    /// off otherwise.
     pub symmetry: Option<Symmetry>,
-    /// As in [`Question`](super::Question).
+    /// The limits on storage loss, as in [`Question::forgets`](super::Question::forgets).
     pub forgets: Vec<(String, u32)>,
-    /// As in [`Question`](super::Question). A term may name a slot, as in `A[2]=1:x`; the default is slot 1.
+    /// A state to search for, as in [`Question::reach`](super::Question::reach). A term may name a slot, as in
+    /// `A[2]=1:x`; the default is slot 1.
     pub reach: Option<String>,
-    /// As in [`Question`](super::Question).
+    /// The fairness assumption, as in [`Question::fair`](super::Question::fair).
     pub fair: Vec<String>,
 }
 
-/// A question about a log that can be put to the checker.
+/// A Multi-Paxos model that is ready to be searched, with what is needed to explain the result.
 #[derive(Debug)]
 pub struct PosedLog {
-    /// The model that answers it.
+    /// The model to search.
     pub model: LogModel,
-    /// Who plays its numbers: a ballot's proposer is its leader, and the values are the commands.
+    /// The names of the model's numbered parts. A ballot's proposer is its leader, and the values are the commands.
     pub names: ModelNames,
-    /// What is asked, for whoever reads the answer.
+    /// The description of what is checked.
     pub about: About,
 }
 
 impl LogQuestion {
-    /// The model that answers it, about the cluster of a scenario if there is one.
+    /// Builds the model and its description, using the scenario's cluster if one is given.
     ///
     /// # Errors
-    /// If a number is out of range, or a name is not in the model.
+    /// Fails if a number is out of range, or a name is not in the model.
     #[cold]
     pub fn pose(&self, scenario: Option<&Scenario>) -> Result<PosedLog, ModelError> {
         let (model, names) = self.answered_by(scenario)?;
@@ -78,10 +79,10 @@ impl LogQuestion {
         })
     }
 
-    /// The model alone. Unlike [`LogQuestion::pose`], this does not run the scenario.
+    /// Builds only the model. Unlike [`LogQuestion::pose`], this does not run the scenario.
     ///
     /// # Errors
-    /// As [`LogQuestion::pose`].
+    /// Fails like [`LogQuestion::pose`].
     pub fn model(&self, scenario: Option<&Scenario>) -> Result<LogModel, ModelError> {
         Ok(self.answered_by(scenario)?.0)
     }
@@ -118,14 +119,15 @@ impl LogQuestion {
         let mut one_slot = model.one_slot();
         self.quorums.set_sizes(sizes, &mut one_slot);
         take_quorums(&mut model, &one_slot);
-        // Names are made only for sizes that are in range.
+        // Validate the sizes before generating that many names.
         model.validate()?;
         fill(&mut names, &model);
         self.quorums.set_sets(sizes, &mut one_slot, &names)?;
         take_quorums(&mut model, &one_slot);
         let asked = reach.map(|_| Property::Reach).or(self.property);
         model.property = asked.unwrap_or_else(|| default_property(scenario, &model));
-        // One client's two commands and another client's command, if their order is checked.
+        // Checking the order takes three commands: two from one client and one from another. Try three, to see whether
+        // the model checks it.
         model.commands = 3;
         model.commands = self.values.unwrap_or(2 + u32::from(model.is_sequential()));
         model.forgets = budgets(&self.forgets, &one_slot, &names)?;
@@ -148,7 +150,8 @@ impl LogQuestion {
 }
 
 impl Scenario {
-    /// The Multi-Paxos model of its cluster with these rules added, and as many ballots as they need.
+    /// Returns the Multi-Paxos model of this scenario's cluster with the rules in `added` also broken, and as many
+    /// ballots as the rules need.
     #[cold]
     pub(super) fn log_model(&self, added: Mutations) -> Result<(LogModel, ModelNames), ModelError> {
         let one_slot = self.quorum_model(2, 2);
@@ -186,7 +189,8 @@ impl Scenario {
     }
 }
 
-/// The property that a scenario expects to fail, or else the first that the model's rules and quorums threaten.
+/// Returns the property that the scenario expects to fail, or else the first that the model's rules and quorums
+/// threaten.
 pub(super) fn default_property(scenario: Option<&Scenario>, model: &LogModel) -> Property {
     let expected = scenario
         .and_then(Scenario::expected_violation)
@@ -197,7 +201,8 @@ pub(super) fn default_property(scenario: Option<&Scenario>, model: &LogModel) ->
         .unwrap_or_else(|| model.default_property())
 }
 
-/// Names whatever in the model has no name yet. There are at least two replicas.
+/// Names the commands, and gives default names to unnamed acceptors and leaders. There are always at least two leaders,
+/// because they also act as replicas.
 pub(super) fn fill(names: &mut ModelNames, model: &LogModel) {
     names.values = (1..=model.commands)
         .map(|n| format!("set x {n}").into())

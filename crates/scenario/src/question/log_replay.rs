@@ -1,6 +1,6 @@
-//! A trace of a log's model as a scenario: a cluster goes the same way, and breaks the same.
+//! Turns a trace of the Multi-Paxos model into a scenario in which a simulated cluster reaches the same violation.
 //!
-//! As with one value the cluster holds every message, and the script lets go those that the trace receives.
+//! As for single-decree Paxos, the network holds every message, and the script releases those that the trace receives.
 
 use std::sync::Arc;
 
@@ -19,7 +19,7 @@ use super::log::PosedLog;
 use super::replay::{ReplayError, STEP, WAY, sets};
 
 impl PosedLog {
-    /// The trace of a verdict as a scenario, if it has a trace.
+    /// Returns the verdict's trace as a scenario, if it has one.
     pub fn played(
         &self,
         verdict: &Verdict<LogAction>,
@@ -33,15 +33,16 @@ impl PosedLog {
         })
     }
 
-    /// The model's leaders have more freedom than the simulator's, so this tries several ways to brief them.
+    /// Replays a trace. The model's leaders have more freedom than the simulator's, so this tries several ways to
+    /// supply them with commands.
     fn counterexample(
         &self,
         trace: &[LogAction],
         violated: Option<Invariant>,
     ) -> Result<Scenario, ReplayError<LogAction>> {
         let mut traces = vec![begun_late(trace)];
-        // Under this rule the model's leader may send a no-op where its one log is empty. A real one has a command for
-        // that slot, which is just as wrong.
+        // With this rule broken, the model's leader may send a no-op where the one log that it adopted is empty. A
+        // simulated leader proposes a command in that slot, which causes the same violation.
         if self.model.mutations.has(Mutation::TakesOneWholeLog) && self.about.reach.is_none() {
             traces.push(without_noops(&traces[0], self.model.commands));
         }
@@ -53,7 +54,7 @@ impl PosedLog {
             (prefers_keys, true),
             (!prefers_keys, true),
         ] {
-            // A command in two slots must keep its name.
+            // To show one command in two slots, its text must not depend on the slot.
             if key_per_slot && self.model.property == Property::CommandsOnce {
                 continue;
             }
@@ -101,7 +102,7 @@ impl PosedLog {
     }
 }
 
-/// The same steps with a command for each no-op: one that is nowhere else in its slot, if there is one.
+/// Replaces each no-op in a trace with a command that is not otherwise used in its slot, if there is one.
 fn without_noops(trace: &[LogAction], commands: u32) -> Vec<LogAction> {
     let about = |action: &LogAction| match *action {
         LogAction::Phase2a { slot, command, .. } | LogAction::Phase2b { slot, command, .. } => {
@@ -123,8 +124,8 @@ fn without_noops(trace: &[LogAction], commands: u32) -> Vec<LogAction> {
     steps
 }
 
-/// The same steps, where each leader begins as late as it can. So it knows what clients have wanted since the answers
-/// that they got, and a reader sees one leader after the other.
+/// Reorders a trace so that each leader's phase 1 happens as late as possible. A leader then starts after the replies
+/// that precede its commands, and the viewer sees one leader at a time.
 fn begun_late(trace: &[LogAction]) -> Vec<LogAction> {
     let mut steps = trace.to_vec();
     for begin in (0..steps.len()).rev() {
@@ -137,7 +138,7 @@ fn begun_late(trace: &[LogAction]) -> Vec<LogAction> {
     steps
 }
 
-/// Whether a step of the first phase can come after the one behind it.
+/// Returns whether `step` belongs to phase 1 and can be swapped with the following step, `next`.
 fn can_wait(step: LogAction, next: LogAction) -> bool {
     let needs = |ballot: u32| match next {
         LogAction::Phase1b { ballot: of, .. } | LogAction::Phase2a { ballot: of, .. } => {
@@ -147,7 +148,8 @@ fn can_wait(step: LogAction, next: LogAction) -> bool {
     };
     match (step, next) {
         (LogAction::Phase1a { ballot }, _) => !needs(ballot),
-        // What else an acceptor does depends on its promise; of several promises the lower ballot comes first.
+        // An acceptor's vote or crash depends on its own earlier promise. Promises of different acceptors are ordered
+        // by ballot.
         (
             LogAction::Phase1b { acceptor, .. },
             LogAction::Phase2b { acceptor: who, .. } | LogAction::Forget { acceptor: who, .. },
@@ -164,10 +166,10 @@ fn can_wait(step: LogAction, next: LogAction) -> bool {
     }
 }
 
-/// What the commands of each slot are about.
+/// The key that the commands of each slot use.
 const KEYS: [&str; LOG_LIMIT as usize] = ["x", "y", "z", "u", "v", "w"];
 
-/// The trace as it is played.
+/// Plays a trace on a simulated cluster, and records the commands as a script.
 #[derive(Clone)]
 struct Player<'a> {
     posed: &'a PosedLog,
@@ -217,7 +219,7 @@ impl<'a> Player<'a> {
         Ok(scenario)
     }
 
-    /// One step of the trace; `None` if the cluster cannot take it.
+    /// Plays one step of the trace. Returns `None` if the cluster cannot take it.
     fn play(&mut self, index: usize, action: LogAction) -> Option<()> {
         match action {
             LogAction::Phase1a { ballot } => self.begin(ballot),
@@ -227,7 +229,7 @@ impl<'a> Player<'a> {
                     (envelope.from, envelope.to) == (leader(ballot), to)
                         && envelope.message.kind() == Kind::Prepare
                 };
-                // Who asks for no promises gets none, and goes on all the same.
+                // A leader that skips phase 1 has sent no `Prepare`, so there is nothing to deliver.
                 let skipped = self.breaks(Mutation::NoPhase1);
                 let again = self.trace[index + 1..].contains(&action);
                 self.receive(again, asks).or(skipped.then_some(()))?;
@@ -238,7 +240,8 @@ impl<'a> Player<'a> {
                 command,
             } => {
                 if !self.has_sent(ballot, slot, command) {
-                    // A leader sends all that it can once it has its promises, unless others still change its mind.
+                    // An elected leader sends all its Accepts at once, unless a broken rule lets later promises change
+                    // them.
                     let sends = match self.breaks(Mutation::LeaderMixesViews) {
                         true => vec![(slot, command)],
                         false => self.sends(ballot),
@@ -295,7 +298,8 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// The leader of a ballot is asked for every command that it will send: those that votes bind it to are no harm.
+    /// Starts a ballot by giving its leader every command that it sends in the trace. It does no harm to include
+    /// commands that it adopts from votes.
     fn begin(&mut self, ballot: u32) {
         let mut wanted = self.sends(ballot);
         wanted.retain(|(_, command)| command.is_some());
@@ -316,7 +320,7 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// What the leader of a ballot sends in the trace, slot by slot.
+    /// Returns the slot and command of each `Accept` that a ballot's leader sends in the trace, in slot order.
     fn sends(&self, ballot: u32) -> Vec<(u32, Option<u32>)> {
         let sent = self.trace.iter().filter_map(|action| match *action {
             LogAction::Phase2a {
@@ -334,8 +338,8 @@ impl<'a> Player<'a> {
         sent
     }
 
-    /// The same once the leader has its promises: those by which it sends this. The model does not say which that are,
-    /// and there are few.
+    /// Returns a copy of the player in which the leader has received promises that make it send `sends`. The trace does
+    /// not say which promises those are, so this tries every sequence; there are few.
     fn elected(&self, ballot: u32, sends: &[(u32, Option<u32>)]) -> Option<Self> {
         let promises = self.cluster.held().filter(|envelope| {
             envelope.to == leader(ballot) && envelope.message.kind() == Kind::Promise
@@ -355,7 +359,7 @@ impl<'a> Player<'a> {
                 others.map(|nth| [order.as_slice(), &[*nth]].concat())
             });
             all = longer.collect();
-            // Fewer are enough for one that leads already, if it still listens.
+            // Try shorter sequences first: a leader that is already elected may need only one more promise.
             let led = all.iter().find_map(|order| self.led(ballot, order, sends));
             if led.is_some() {
                 return led;
@@ -364,7 +368,7 @@ impl<'a> Player<'a> {
         None
     }
 
-    /// The same once these promises have reached the leader, if it sends this then.
+    /// Returns a copy of the player in which the leader has received these promises, if it then sends `sends`.
     fn led(&self, ballot: u32, promises: &[Nth], sends: &[(u32, Option<u32>)]) -> Option<Self> {
         let mut next = self.clone();
         for nth in promises {
@@ -374,7 +378,7 @@ impl<'a> Player<'a> {
         next.settle();
         for &(slot, command) in sends {
             if !next.has_sent(ballot, slot, command) {
-                // A client repeats itself, and nobody remembers.
+                // The leader has not proposed this command by itself, so request it again, as a retrying client would.
                 next.propose(ballot, slot, command);
                 next.settle();
             }
@@ -383,7 +387,7 @@ impl<'a> Player<'a> {
         Some(next)
     }
 
-    /// Votes reach somebody until this is so.
+    /// Delivers votes for a command in a slot to `who` until `is_so` returns `Some`.
     fn learn(
         &mut self,
         who: ProcessId,
@@ -401,7 +405,7 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// Lets a held message go, and keeps a copy if it is received again later.
+    /// Releases the first held message that matches. If it is received `again` later, duplicates it first.
     fn receive(&mut self, again: bool, wanted: impl Fn(&Envelope) -> bool) -> Option<()> {
         let message = self.cluster.held().find(|envelope| wanted(envelope))?;
         let message = Selector::Nth(Nth::of(message));
@@ -424,7 +428,7 @@ impl<'a> Player<'a> {
         self.script.push((self.now, command));
     }
 
-    /// What was let go arrives.
+    /// Advances the clock by one step, so that the released messages arrive.
     fn settle(&mut self) {
         self.now = self.now.after(STEP);
         self.cluster.run_until(self.now, &mut Vec::new());
@@ -448,8 +452,8 @@ impl<'a> Player<'a> {
         leader(leaders + acceptor)
     }
 
-    /// What a command of the model is called in this slot. A leader of the model may put one into several, where that
-    /// does not matter; here it has another one for each.
+    /// Returns the text of a model's command in a slot. With `key_per_slot`, a command gets a different key in each
+    /// slot.
     fn text(&self, slot: u32, command: Option<u32>) -> Arc<str> {
         let Some(command) = command else {
             return "no-op".into();
@@ -469,12 +473,12 @@ impl<'a> Player<'a> {
     }
 }
 
-/// Who leads in a ballot of the model: leaders are the first in the list.
+/// Returns the process id of a ballot's leader. Leaders come first in the setup.
 fn leader(ballot: u32) -> ProcessId {
     ProcessId(ballot as u16)
 }
 
-/// Whether a message of this kind is about this slot, counted from 0, and this command.
+/// Returns whether a message has this kind, slot (counted from 0) and value.
 fn is_about(envelope: &Envelope, kind: Kind, slot: u32, value: Value) -> bool {
     let message = &envelope.message;
     (message.kind(), message.slot(), message.value()) == (kind, Some(slot + 1), Some(value))
@@ -487,7 +491,7 @@ fn setup(posed: &PosedLog, trace: &[LogAction]) -> Setup {
         LogAction::Execute { replica, .. } => replica,
         _ => 0,
     };
-    // Those that do nothing are left out.
+    // Omit the leaders after the last one that acts in the trace.
     let leaders = trace.iter().map(leads).max().unwrap_or(0) as usize + 1;
     let role = |names: &[Arc<str>], roles: Roles| -> Vec<ProcessSpec> {
         let specs = names.iter().cloned();
@@ -509,14 +513,14 @@ fn setup(posed: &PosedLog, trace: &[LogAction]) -> Setup {
             hold: true,
             ..Network::with_delay(WAY.0 as u32, WAY.0 as u32).expect("a range of one number")
         },
-        // Each crash in the script says what it loses.
+        // Each crash in the script specifies what it loses, so the storage rules are not needed.
         log_mutations: Mutations::of(
             model
                 .mutations
                 .iter()
                 .filter(|rule| Mutations::of([*rule]).amnesia().is_none()),
         ),
-        // The specification has no refusals.
+        // The model has no `Nack` messages.
         nack: false,
         ..Setup::default()
     }
@@ -528,7 +532,7 @@ mod tests {
     use crate::checker::{Limits, check, search_on};
     use crate::question::LogQuestion;
 
-    /// Which of the shortest ways is found depends on who searches.
+    /// The number of threads can affect which of the shortest counterexamples is found.
     #[test]
     fn whatever_way_is_found_is_played() {
         let question = LogQuestion {
@@ -562,7 +566,7 @@ mod tests {
         assert!(cluster.failure(Invariant::RealTimeOrder).is_some());
     }
 
-    /// Whether slots 1 and 2 have the same command.
+    /// Returns whether slots 1 and 2 have the same chosen command.
     fn is_chosen_twice(cluster: &Cluster) -> bool {
         let [first, second] = [1, 2].map(|slot| cluster.chosen_in(slot).map(|vote| vote.value));
         first.is_some() && first == second

@@ -1,4 +1,4 @@
-//! What the checker answers about a log, in the words of every [`Report`].
+//! Implements [`PosedModel`] for Multi-Paxos: the description, sentences and advice in its [`Report`].
 
 use crate::checker::{
     LogAction, LogModel, Model, ModelNames, Outcome, Progress, Stop, Symmetry, Verdict,
@@ -147,7 +147,7 @@ impl About {
     }
 }
 
-/// What is checked, and what is not.
+/// Describes which properties are checked and which are not.
 fn property_says(model: &LogModel) -> Vec<String> {
     let named = |checked: bool| {
         let all = Property::ALL
@@ -180,14 +180,14 @@ fn property_says(model: &LogModel) -> Vec<String> {
     says
 }
 
-/// What a property says, as a part of a sentence.
+/// Returns a property's meaning as a clause: in lowercase and without a period.
 fn meaning(property: Property) -> String {
     let meaning = property.meaning().trim_end_matches('.');
     let (first, rest) = meaning.split_at(1);
     first.to_ascii_lowercase() + rest
 }
 
-/// What makes a check of this end sooner, the most helpful first.
+/// Suggests how to make an incomplete check finish, the most helpful advice first.
 fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
     let mut advice = Vec::new();
     let most = LogModel {
@@ -216,7 +216,7 @@ fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
     advice
 }
 
-/// A step with its numbers and its sentence.
+/// Converts an action of the model to a step of the report.
 fn step(names: &ModelNames, action: &LogAction) -> Step {
     let says = says(names, action);
     let of = |action, acceptor, replica, ballot, slot, value| Step {
@@ -269,7 +269,7 @@ fn step(names: &ModelNames, action: &LogAction) -> Step {
     }
 }
 
-/// A step as a sentence without its full stop.
+/// Describes an action as a sentence without its period.
 fn says(names: &ModelNames, action: &LogAction) -> String {
     let what = |command: Option<u32>| match command {
         Some(command) => format!("“{}”", names.values[command as usize]),

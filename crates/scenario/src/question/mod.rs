@@ -1,8 +1,40 @@
-//! Questions to the checker about a scenario's cluster, and its answers in the terms of that cluster.
+//! Model-checker queries: turns a request or a scenario into a model, explains the result, and replays a
+//! counterexample.
 //!
-//! A [`Query`] is the same for every protocol. Each protocol's [`Checkable`] turns it into a model, and a [`Check`]
-//! searches that model, reports the result and replays a counterexample as a scenario. [`Question`] and [`LogQuestion`]
-//! are the typed forms of a query for single-decree Paxos and Multi-Paxos.
+//! A *question* here is a query to the model checker. Quiz questions are in [`prediction`](crate::prediction).
+//!
+//! The model checker explores every schedule of a small, abstract model in which acceptors, ballots and values are just
+//! numbers. Users think in terms of a cluster with named processes. This module translates in both directions.
+//!
+//! # From a query to a report
+//!
+//! 1. A [`Query`] holds the user's options, in the same form for every protocol. It may come with a
+//!    [`Scenario`](crate::scenario::Scenario), which then supplies the acceptors, quorums, broken rules and proposals.
+//! 2. The protocol's [`Checkable`] implementation resolves the names of rules and properties. The result is a
+//!    [`Question`] for single-decree Paxos, or a [`LogQuestion`] for Multi-Paxos.
+//! 3. *Posing* the question builds a [`PosedModel`]: the bounded model, the names of its numbered parts, and an
+//!    [`About`] that describes what is checked. Leases and membership changes have models of their own ([`Extension`]).
+//! 4. A [`Check`] runs the search in slices, so that the caller can show progress or stop it.
+//! 5. A [`Report`] gives the verdict, the statistics, and each step of a counterexample as a sentence.
+//!
+//! [`Query::start`] does steps 2 and 3 and returns the [`Check`].
+//!
+//! # A model is not the scenario's run
+//!
+//! The model ignores the scenario's timing and network faults, because it explores every delay, loss and duplication
+//! anyway. It also needs a chance to fail: if a single-decree scenario proposes only one value, a second proposal is
+//! added. [`About::says`] lists such adjustments.
+//!
+//! A search without a violation proves something only if the model covers everything that matters. `coverage.rs`
+//! classifies each setting and command of the scenario as modeled, irrelevant or left out. If something is left out, or
+//! the bounds are too small for the property to fail, [`Report::vacuous`] says so.
+//!
+//! # From a counterexample to a scenario
+//!
+//! A counterexample is a *trace*: a list of the model's actions. To show it, [`replay()`] writes a script for a
+//! simulated cluster whose network holds every message. The script releases exactly the messages that the trace
+//! receives, one step at a time. The cluster runs the real protocol code, so it reaches the violation by itself, which
+//! also confirms that the model agrees with that code. [`counterexample()`] adds a title and a note for each step.
 
 mod about;
 mod causes;
@@ -57,35 +89,36 @@ pub use wanted::EVENTS;
 use crate::checker::{Property, Symmetry};
 use crate::protocol::Mutation;
 
-/// What is asked of the checker. What is not given is a scenario's, or else usual.
+/// A model-checker query about single-decree Paxos. A field that is not set comes from the scenario, or else has a
+/// default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Question {
-    /// How many acceptors; 3 unless given. A scenario has its own.
+    /// The number of acceptors; 3 by default. Cannot be combined with a scenario.
     pub acceptors: Option<u32>,
-    /// How many values; 2 unless given. Of a scenario: any ballot may propose any of them then.
+    /// The number of values; 2 by default. If it is set for a scenario, any ballot may propose any value.
     pub values: Option<u32>,
-    /// How many ballots; 2 unless given. Of a scenario one for each proposal, from 2 to [`most_ballots`].
+    /// The number of ballots; 2 by default. A scenario gets one per proposal, from 2 to [`most_ballots`].
     pub ballots: Option<u32>,
-    /// How many promises phase 1 needs.
+    /// The size of a phase 1 quorum.
     pub phase1: Option<u32>,
-    /// How many votes phase 2 needs.
+    /// The size of a phase 2 quorum.
     pub phase2: Option<u32>,
-    /// Which acceptors are a quorum, instead of how many: see [`QuorumSets`].
+    /// Explicit quorum sets or weights, instead of sizes.
     pub quorums: QuorumSets,
-    /// Rules that are broken or kept in another way, beside a scenario's.
+    /// The broken rules and safe variants, in addition to a scenario's.
     pub mutations: Vec<Mutation>,
-    /// What is to hold. Unless given, what a scenario expects to fail, or else agreement.
+    /// The property to check. Defaults to the invariant that a scenario expects to fail, or else to agreement.
     pub property: Option<Property>,
-    /// Which states count as one. Unless given, every state counts; of a scenario, all that differ
-    /// only in names do as one.
+    /// The symmetry reduction, which merges states that differ only in names. By default it is on for a scenario and
+    /// off otherwise.
     pub symmetry: Option<Symmetry>,
-    /// How often acceptors may forget, by their names or numbers from 0: those and no others. Unless
-    /// given each may forget any number of times.
+    /// How many times each acceptor may lose its storage. Acceptors are given by name or by number from 0, and unlisted
+    /// ones never do. If the list is empty, there is no limit.
     pub forgets: Vec<(String, u32)>,
-    /// A state that is looked for, as in `A=1:x, B=-, C^2, chosen=-`, or one of [`EVENTS`].
+    /// A state to search for, such as `A=1:x, B=-, C^2, chosen=-`, or a name from [`EVENTS`].
     pub reach: Option<String>,
-    /// Who goes on as long as there is something to do, where it is asked whether a value is chosen in the
-    /// end: acceptors by their names, ballots by their names or numbers from 1. Unless given, the proposer
-    /// of the last ballot and as many acceptors as it needs.
+    /// The fairness assumption for checking that a value is eventually chosen: the processes that keep taking steps.
+    /// Acceptors are given by name, and proposers by their name or by their ballot's name or number from 1. Defaults to
+    /// the proposer of the highest ballot and a quorum of acceptors.
     pub fair: Vec<String>,
 }

@@ -1,4 +1,5 @@
-//! From a scenario to the model of its cluster.
+//! Builds the single-decree model for a [`Question`], from a scenario's cluster if there is one. The API calls this
+//! *posing* the question.
 
 use std::sync::Arc;
 
@@ -14,22 +15,22 @@ use super::proposals::{Proposals, numbered};
 use super::wanted;
 use crate::scenario::{Expected, Scenario};
 
-/// A question that can be put to the checker.
+/// A single-decree model that is ready to be searched, with what is needed to explain the result.
 #[derive(Debug)]
 pub struct Posed {
-    /// The model that answers it.
+    /// The model to search.
     pub model: Model,
-    /// Who plays it.
+    /// The names of the model's numbered acceptors, proposers and values.
     pub names: ModelNames,
-    /// What is asked, for whoever reads the answer.
+    /// The description of what is checked.
     pub about: About,
 }
 
 impl Question {
-    /// The model that answers it, who plays it, and what there is to say about it.
+    /// Builds the model, its names and its description, using the scenario's cluster if one is given.
     ///
     /// # Errors
-    /// If a number is out of range, or the scenario's own.
+    /// Fails if a number is out of range, or overrides one that the scenario fixes.
     #[cold]
     pub fn pose(&self, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
         let (model, names, proposals) = self.answered_by(scenario)?;
@@ -50,10 +51,10 @@ impl Question {
         })
     }
 
-    /// The same without what there is to say.
+    /// Like [`Question::pose`], but without the description.
     ///
     /// # Errors
-    /// As [`Question::pose`].
+    /// Fails like [`Question::pose`].
     #[cold]
     pub fn model(&self, scenario: Option<&Scenario>) -> Result<(Model, ModelNames), ModelError> {
         let (model, names, _) = self.answered_by(scenario)?;
@@ -69,8 +70,7 @@ impl Question {
         let (mut model, mut names, proposals) = match scenario {
             Some(scenario) => self.of_scenario(scenario)?,
             None => {
-                // Three are the fewest acceptors of which one may fail, and two values the fewest
-                // that can contradict each other.
+                // Three acceptors are the fewest that tolerate a crash, and two values the fewest that can conflict.
                 let (acceptors, values) = (self.acceptors.unwrap_or(3), self.values.unwrap_or(2));
                 let model = Model::new(
                     acceptors,
@@ -82,7 +82,7 @@ impl Question {
         };
         self.quorums
             .set_sizes([self.phase1, self.phase2], &mut model);
-        // What is asked for comes on top of what the scenario breaks itself.
+        // The question's broken rules add to the scenario's.
         let broken = model.mutations.iter().chain(self.mutations.iter().copied());
         model.mutations = Mutations::of(broken);
         let rules = model.protocol.check(model.mutations);
@@ -92,13 +92,13 @@ impl Question {
         let property = reach.or(self.property).or(expected.map(Property::One));
         model.property = property.unwrap_or(model.property);
         model.validate()?;
-        // Only now it is known how many there are of each.
+        // The sizes are final now, so the missing names can be generated.
         names.fill(&model);
         self.quorums
             .set_sets([self.phase1, self.phase2], &mut model, &names)?;
         self.want(&mut model, &names)?;
         model.symmetry = match (self.symmetry, scenario) {
-            // As far as it counts together only what is alike.
+            // Use only the part of the requested symmetry that is sound for this model.
             (Some(asked), _) => asked.within(&model),
             (None, Some(_)) => Symmetry::usual(&model),
             (None, None) => Symmetry::NONE,
@@ -108,7 +108,7 @@ impl Question {
         Ok((model, names, proposals))
     }
 
-    /// What is looked for, if that is no broken invariant.
+    /// Sets the model's search target for a liveness check or a `reach` query.
     #[cold]
     fn want(&self, model: &mut Model, names: &ModelNames) -> Result<(), ModelError> {
         if model.property == Property::Decides {
@@ -119,7 +119,7 @@ impl Question {
                 Mutation::AmnesiaPromise,
                 Mutation::AmnesiaVote,
             ];
-            // What can be taken back can be done again, and such a run never comes to rest.
+            // These rules let an acceptor undo and repeat a step forever, so a run may never reach a terminal state.
             let is_limited = |its: Mutation| {
                 !self.forgets.is_empty() && !Mutations::of([its]).amnesia().is_none()
             };
@@ -137,7 +137,7 @@ impl Question {
         };
         let wanted = wanted::state(text, model, names, false)?;
         if wanted == Wanted::State(vec![Term::GaveWay]) && model.own_values.is_none() {
-            // Nobody gives way who wants everything.
+            // A proposer can adopt a value other than its own only if it has one, so assign values to the ballots.
             let wishes = (0..model.ballots).map(|ballot| ballot % model.values);
             model.own_values = Some(wishes.collect());
         }
@@ -150,7 +150,7 @@ impl Question {
         &self,
         scenario: &Scenario,
     ) -> Result<(Model, ModelNames, Proposals), ModelError> {
-        // The question is about its cluster, and with other acceptors it would be another one.
+        // With a different number of acceptors, the check would no longer be about the scenario's cluster.
         if self.acceptors.is_some() {
             let field = "acceptors";
             return Err(ModelError::Given { field });
@@ -186,7 +186,7 @@ impl Question {
                 let field = "values";
                 return Err(ModelError::Given { field });
             }
-            // Nothing is ever proposed again in a higher ballot, so each proposal is there once.
+            // Without ballots nothing is retried, so each proposal appears once.
             let all = proposals.all.clamp(2, BALLOT_LIMIT as usize);
             proposals = Proposals::of(scenario, Some(all as u32), false);
         }
@@ -204,10 +204,11 @@ impl Question {
 }
 
 impl Scenario {
-    /// The model of this very cluster: its acceptors, quorums and broken rules, what its crashes
-    /// lose, and for each ballot one of its proposers with the value that the script has it
-    /// propose. The ballots go round the proposals; unless told there is one for each, from 2 to
-    /// [`most_ballots`](super::most_ballots). If there are not two values, proposals are added.
+    /// Returns the single-decree model of this scenario: its acceptors, quorums, broken rules and storage faults.
+    ///
+    /// Each ballot gets one of the script's proposals, cycling through them. By default there is one ballot per
+    /// proposal, from 2 to [`most_ballots`](super::most_ballots). If the script has fewer than two values, proposals
+    /// are added.
     pub fn model(&self, ballots: Option<u32>) -> (Model, ModelNames) {
         self.model_of(&Proposals::of(self, ballots, false))
     }
@@ -218,7 +219,7 @@ impl Scenario {
         let slots = proposals.ballots.iter();
         let mut proposers: Vec<Arc<str>> = slots.map(|slot| slot.name.clone()).collect();
         if own_values.is_empty() {
-            // Whoever may come can propose either value in any ballot.
+            // The scenario has no proposer, so let every ballot propose either value.
             values = vec!["Hello".into(), "World".into()];
             let mut taken = self.names(|_| true);
             let named = ballots.min(crate::checker::BALLOT_LIMIT);
@@ -234,14 +235,14 @@ impl Scenario {
         let names = ModelNames {
             acceptors,
             proposers,
-            // Only who has no other role: the replay makes a process of each name.
+            // Only pure learners, because the replay creates a separate process for each name.
             learners: self.names(|roles| roles.learner && !roles.acceptor && !roles.proposer),
             values,
         };
         (model, names)
     }
 
-    /// The invariant that it expects to fail.
+    /// Returns the invariant that the scenario expects to be violated, if any.
     pub fn expected_violation(&self) -> Option<Invariant> {
         match self.expect.violation {
             Expected::Just(invariant) => Some(invariant),
@@ -249,9 +250,9 @@ impl Scenario {
         }
     }
 
-    /// The rules that are off, and those of storage that a crash of the script breaks.
+    /// Returns the setup's broken rules and variants, plus the storage rules that the script's crashes break.
     pub fn broken_rules(&self) -> Mutations {
-        // To lose a promise means nothing where there are none.
+        // A protocol without promises has no rule about losing them.
         let lost = self
             .storage_faults()
             .filter(|mutation| self.setup.protocol.has_rule_of(*mutation));

@@ -1,4 +1,7 @@
-//! Who proposes what in which ballot of a scenario's model.
+//! Assigns a scenario's proposals to the ballots of its single-decree model.
+//!
+//! In the model, each ballot has its own proposer, and proposers are separate from acceptors. A process that proposes
+//! twice or also votes is therefore represented by a *stand-in* with a name such as `P·1`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -9,10 +12,11 @@ use crate::simulation::{Command, NAME_LIMIT};
 
 use crate::scenario::Scenario;
 
-/// The most ballots of a model of so many acceptors, unless somebody asks for more: each ballot
-/// makes a search longer by a factor that grows with the acceptors. Within these bounds Paxos has at
-/// most seven million states (six acceptors, three ballots) up to eleven acceptors; five acceptors
-/// with a fourth ballot have more than 150 million.
+/// Returns the default limit on the ballots of a model with this many acceptors.
+///
+/// Each ballot multiplies the number of states by a factor that grows with the acceptors. Within this limit and up to
+/// eleven acceptors, Paxos has at most seven million states (six acceptors, three ballots). Five acceptors with a
+/// fourth ballot have more than 150 million.
 #[must_use]
 pub fn most_ballots(acceptors: usize) -> u32 {
     match acceptors {
@@ -22,25 +26,25 @@ pub fn most_ballots(acceptors: usize) -> u32 {
     }
 }
 
-/// The proposals of a model, and what became of the scenario's.
+/// The proposals of a model, and how they differ from the scenario's.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Proposals {
-    /// One for each ballot, lowest ballot first. None if nobody can propose anything.
+    /// The proposer and value of each ballot, lowest ballot first. Empty if the scenario has no proposer.
     pub(super) ballots: Vec<Slot>,
-    /// How many ballots there are.
+    /// The number of ballots.
     pub(super) count: u32,
-    /// Those that the scenario does not have, so that there are two values.
+    /// The proposals that were added so that two values compete.
     pub(super) added: Vec<Proposal>,
-    /// Those of the scenario that got no ballot.
+    /// The proposals that got no ballot.
     pub(super) left_out: Vec<Proposal>,
-    /// How many proposals there are, those that got no ballot included.
+    /// The number of proposals, including the added ones and those that got no ballot.
     pub(super) all: usize,
 }
 
-/// Somebody proposes something.
+/// A value and the process that proposes it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Proposal {
-    /// The scenario's process, or nobody's if it was invented.
+    /// The scenario's process, or `None` if the proposer was invented.
     pub(super) process: Option<ProcessId>,
     pub(super) proposer: Arc<str>,
     pub(super) value: Arc<str>,
@@ -56,37 +60,37 @@ impl Proposal {
     }
 }
 
-/// A ballot's proposer in the model.
+/// A ballot's proposer in the model, and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Slot {
-    /// What it is called: a name that no other ballot's proposer has, and no acceptor.
+    /// The proposer's name, which differs from that of every acceptor and every other ballot's proposer.
     pub(super) name: Arc<str>,
-    /// For whom it stands in, and why.
+    /// If the proposer is a stand-in, the name of the process that it represents, and the reason.
     pub(super) stands_for: Option<(Arc<str>, StandIn)>,
     pub(super) value: Arc<str>,
 }
 
-/// Why a ballot's proposer has another name than the scenario's process.
+/// The reason why a process needs a stand-in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum StandIn {
-    /// That one votes, too: in the model proposers and acceptors are apart.
+    /// The process is also an acceptor.
     Votes,
-    /// That one has a lower ballot already.
+    /// The process already has a lower ballot.
     Again,
 }
 
 impl Proposals {
-    /// Those of a scenario for so many ballots; unless told, one for each proposal, from 2 to
+    /// Assigns a scenario's proposals to `ballots` ballots. The default is one per proposal, from 2 to
     /// [`most_ballots`].
     ///
-    /// Agreement about one value says nothing. So there are two, wherever there is a ballot for the
-    /// second, unless `any_value` says that each ballot may propose whatever there is.
+    /// Agreement is trivial with one value, so a second is added if there is a ballot for it. With `any_value`, each
+    /// ballot may propose every value, and nothing is added.
     #[cold]
     pub(super) fn of(scenario: &Scenario, ballots: Option<u32>, any_value: bool) -> Self {
         let mut all = scripted(scenario);
         let mut added = Vec::new();
         if any_value && all.is_empty() {
-            // Their names count, and no value is theirs.
+            // Only the proposers' names matter here. The value is a placeholder.
             let hello = Arc::<str>::from("Hello");
             all = idle(scenario, &all)
                 .map(|id| Proposal::by(scenario, id, hello.clone()))
@@ -95,20 +99,20 @@ impl Proposals {
             added = missing(scenario, &all, ballots.map_or(2, |ballots| ballots.min(2)));
             all.extend(added.iter().cloned());
         }
-        // Whatever there is room for, two values come first: nothing can disagree before the second.
+        // Move a second value to the second ballot, so that even two ballots can conflict.
         let other = all.iter().position(|later| later.value != all[0].value);
         if let Some(other) = other {
             let other = all.remove(other);
             all.insert(1, other);
         }
         let most = most_ballots(scenario.names(|roles| roles.acceptor).len());
-        // At least two: what is chosen in one ballot can only be contradicted in another.
+        // It takes at least two ballots for one to contradict another.
         let usual = (all.len() as u32).clamp(2, most);
         let count = ballots.unwrap_or(usual);
-        // More are refused by the model itself.
+        // The model rejects a higher count later.
         let named = count.min(BALLOT_LIMIT) as usize;
         let mut names = Names::of(scenario, &added);
-        // With more ballots than proposals the same proposers try again, as they would in a run.
+        // If there are more ballots than proposals, the same proposers retry, as they would in a run.
         let slots = all.iter().cycle().take(named);
         let slots = slots
             .map(|proposal| names.slot(scenario, proposal))
@@ -122,8 +126,7 @@ impl Proposals {
         }
     }
 
-    /// The different values, in the order of the ballots that have them first, and for each ballot
-    /// which of them it has.
+    /// Returns the distinct values in order of first use, and the index of each ballot's value among them.
     pub(super) fn values(&self) -> (Vec<Arc<str>>, Vec<u32>) {
         let mut values: Vec<Arc<str>> = Vec::new();
         let of_ballots = self.ballots.iter().map(|slot| {
@@ -138,11 +141,10 @@ impl Proposals {
     }
 }
 
-/// What each proposer is asked to propose, each once, in the order of the script.
+/// Returns the distinct proposals of the script, in order of time.
 fn scripted(scenario: &Scenario) -> Vec<Proposal> {
     let mut commands: Vec<_> = scenario.commands().collect();
-    // A script need not be in the order of its times; a sort keeps those of one time as they are
-    // written.
+    // A script need not be sorted by time. The stable sort preserves the order of simultaneous commands.
     commands.sort_by_cached_key(|(at, _)| at.0);
     let mut known = BTreeSet::new();
     let mut proposals = Vec::new();
@@ -156,7 +158,7 @@ fn scripted(scenario: &Scenario) -> Vec<Proposal> {
     proposals
 }
 
-/// The proposers that are asked for nothing.
+/// Returns the proposers that make none of these proposals.
 fn idle(scenario: &Scenario, proposals: &[Proposal]) -> impl Iterator<Item = ProcessId> {
     let mut busy = vec![false; scenario.setup.processes.len()];
     for id in proposals.iter().filter_map(|one| one.process) {
@@ -166,7 +168,8 @@ fn idle(scenario: &Scenario, proposals: &[Proposal]) -> impl Iterator<Item = Pro
     all.filter(move |id| scenario.setup.spec(*id).roles.proposer && !busy[usize::from(id.0)])
 }
 
-/// What is missed so that so many values are proposed: by idle proposers, then by invented ones.
+/// Returns the proposals to add so that there are `wanted` distinct values. Idle proposers make them first, then
+/// invented ones.
 fn missing(scenario: &Scenario, proposals: &[Proposal], wanted: u32) -> Vec<Proposal> {
     let nobody_can = !scenario
         .setup
@@ -182,15 +185,14 @@ fn missing(scenario: &Scenario, proposals: &[Proposal], wanted: u32) -> Vec<Prop
     let mut taken: Vec<Arc<str>> = scenario.names(|_| true);
     let mut idle = idle(scenario, proposals);
     let mut added = Vec::new();
-    // Without a proposer there is nobody beside whom one could be put: any ballot may do anything.
+    // If the scenario has no proposer, add nothing: every ballot may then propose any value.
     while values.len() < wanted as usize && !nobody_can {
         let process = idle.next();
         let proposer = match process {
             Some(id) => scenario.setup.spec(id).name.clone(),
             None => invented(&mut taken),
         };
-        // The usual words, unless the scenario has them already: a second value has to be another
-        // one.
+        // Take the first default value that is not proposed yet.
         let words = ["Hello", "World", "something else"].map(Arc::<str>::from);
         let value = first_free(words, |word| values.contains(word));
         values.push(value.clone());
@@ -203,7 +205,7 @@ fn missing(scenario: &Scenario, proposals: &[Proposal], wanted: u32) -> Vec<Prop
     added
 }
 
-/// A proposer's name that nobody has.
+/// Returns an unused proposer name, and adds it to `taken`.
 fn invented(taken: &mut Vec<Arc<str>>) -> Arc<str> {
     let letters = "PQRSTU".chars().map(|letter| Arc::from(letter.to_string()));
     let numbered = (2..).map(|number| Arc::from(format!("P{number}")));
@@ -212,7 +214,7 @@ fn invented(taken: &mut Vec<Arc<str>>) -> Arc<str> {
     name
 }
 
-/// The names that are given to ballots.
+/// Gives each ballot's proposer a unique name.
 struct Names {
     taken: Vec<Arc<str>>,
     used: Vec<Arc<str>>,
@@ -226,7 +228,8 @@ impl Names {
         Self { taken, used }
     }
 
-    /// A process that does not vote plays its first ballot itself. All else needs a stand-in.
+    /// Names the proposer of the next ballot. A process keeps its own name for its first ballot, unless it is also an
+    /// acceptor.
     fn slot(&mut self, scenario: &Scenario, proposal: &Proposal) -> Slot {
         let votes = |id| scenario.setup.spec(id).roles.acceptor;
         let stands_in = match proposal.process {
@@ -247,9 +250,9 @@ impl Names {
     }
 }
 
-/// A numbered name that nobody has.
+/// Returns an unused name such as `P·1`, and adds it to `taken`.
 pub(super) fn numbered(base: &str, taken: &mut Vec<Arc<str>>) -> Arc<str> {
-    // Room for the dot and the number.
+    // Leave room for the dot and the number.
     let base: String = base.chars().take(NAME_LIMIT - 5).collect();
     let names = (1..).map(|number| Arc::from(format!("{base}·{number}")));
     let name = first_free(names, |name| taken.contains(name));

@@ -8,8 +8,8 @@ use crate::scenario::Scenario;
 use super::cluster::QuorumSets;
 use super::extension::Extension;
 
-/// A request to the model checker. Rules and properties are names, which the protocol resolves. Whatever is not given
-/// comes from the scenario or has a default; [`Question`](super::Question) describes the fields.
+/// A request to the model checker. Rules and properties are names, which the protocol resolves. A field that is not set
+/// comes from the scenario or has a default; [`Question`](super::Question) describes the fields in detail.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Query {
@@ -37,7 +37,7 @@ pub struct Query {
     pub variants: Vec<String>,
     /// The property to check.
     pub property: Option<String>,
-    /// Which states count as one.
+    /// The symmetry reduction, which merges states that differ only in names.
     pub symmetry: Option<Symmetry>,
     /// How often each named acceptor may lose its state.
     pub forgets: Vec<(String, u32)>,
@@ -53,17 +53,17 @@ pub struct Query {
     pub clock_error: Option<u32>,
     /// The acceptors before a membership change; A by default.
     pub old: Option<Vec<String>>,
-    /// The acceptors after it; B by default.
+    /// The acceptors after the change; B by default.
     pub new: Option<Vec<String>>,
     /// How many slots after its own the change takes effect; 1 by default.
     pub alpha: Option<u32>,
 }
 
 impl Query {
-    /// The protocol that is checked.
+    /// Returns the protocol to check.
     ///
     /// # Errors
-    /// If the query and the scenario name different protocols.
+    /// Fails if the query and the scenario name different protocols.
     pub fn protocol_of(&self, scenario: Option<&Scenario>) -> Result<ProtocolName, ModelError> {
         match (
             self.protocol,

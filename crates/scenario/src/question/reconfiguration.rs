@@ -1,4 +1,4 @@
-//! A query about a membership change, and its answer in words.
+//! Builds the model of a membership change for a query, and describes its steps for the report.
 
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ pub(super) struct PosedReconfiguration {
     about: About,
 }
 
-/// Returns a configuration as bits, and adds its new names to `acceptors`.
+/// Returns a configuration as a bit set of indices into `acceptors`, to which it appends new names.
 fn configuration(
     field: &'static str,
     members: &[String],
@@ -67,7 +67,7 @@ fn configuration(
 /// The most acceptors of a scenario that the model uses by default. From A, B, C to B, C, D it has 21.6 million states.
 const SCENARIO_ACCEPTORS: u16 = 3;
 
-/// The configurations before and after a scenario's first change, as bits, if they are small enough.
+/// Returns the configurations before and after a scenario's first change as bit sets, if they are small enough.
 fn first_change(scenario: &Scenario, names: &mut ModelNames) -> Option<(u32, u32)> {
     let change = scenario.commands().find_map(|(_, command)| match command {
         Command::Reconfigure { change, .. } => Some(change),

@@ -1,8 +1,8 @@
-//! A membership change that the model checker found to be unsafe, as a scenario.
+//! Turns an unsafe membership change that the model checker found into a scenario.
 //!
 //! The model's leaders pick any configuration that a broken rule allows, anew in each step, and may propose the change
-//! twice. The simulator's do not, so they cannot follow every trace. Each violation needs two majorities that do not
-//! intersect, one of each configuration, and the scenario has the simulator's leaders use those.
+//! twice. The simulator's leaders do not, so they cannot follow every trace. But each violation needs two disjoint
+//! majorities, one of each configuration, so the scenario is scripted directly from such a pair.
 
 use crate::base::ProcessId;
 use crate::checker::{ModelNames, ReconfigurationModel};
@@ -12,7 +12,7 @@ use crate::simulation::Command;
 
 use super::director::{Director, LEADERS, acceptor, cast};
 
-/// The processes of a set of acceptors, which is given as bits.
+/// Returns the process ids of a bit set of acceptors.
 fn members(set: u32) -> Vec<ProcessId> {
     (0..u32::BITS)
         .filter(|number| set >> number & 1 == 1)
@@ -20,7 +20,7 @@ fn members(set: u32) -> Vec<ProcessId> {
         .collect()
 }
 
-/// A majority of each configuration, without a common member.
+/// Returns a majority of each configuration such that the two are disjoint, if there is such a pair.
 fn disjoint_majorities(old: u32, new: u32) -> Option<[Vec<ProcessId>; 2]> {
     let majority = |set: u32| set.count_ones() as usize / 2 + 1;
     let mut of_old = [members(old & !new), members(old & new)].concat();
@@ -43,7 +43,7 @@ fn vote(director: &mut Director, leader: ProcessId, slot: u32, by: &[ProcessId])
     }
 }
 
-/// Plays the model's first broken rule up to two values in one slot.
+/// Scripts a run in which the model's first broken rule gets two values chosen in one slot.
 pub(super) fn replay(
     model: &ReconfigurationModel,
     names: &ModelNames,

@@ -1,8 +1,8 @@
-//! A trace of the model as commands to a cluster, which then goes the same way.
+//! Turns a trace of the single-decree model into commands that make a simulated cluster take the same steps.
 //!
-//! The cluster holds every message, and the commands let go those that the trace receives, one
-//! step after the other. Each ballot has a proposer of its own, since the model lets a proposer
-//! work on several ballots at once and a process works on one.
+//! The network holds every message, and the commands release those that the trace receives, one step at a time. Each
+//! ballot normally gets its own proposer, because the model can have several ballots in progress at once while a
+//! simulated proposer works on only one.
 
 pub(super) mod planned_accepts;
 
@@ -20,23 +20,23 @@ use crate::checker::{Action, Model};
 use crate::checker::{ModelNames, Sets, first_free};
 use planned_accepts::{Given, PlannedAccept, planned_accepts};
 
-/// The commands that make a cluster go the way of a trace.
+/// A setup and a script that make a simulated cluster follow a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replay {
-    /// The cluster.
+    /// The cluster's setup.
     pub setup: Setup,
-    /// What is done to it, and when.
+    /// The commands, with their times.
     pub script: Vec<(Millis, Command)>,
-    /// When the last step is done.
+    /// The time at which the last step is complete.
     pub end: Millis,
 }
 
 /// A step of the trace that the cluster cannot take.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplayError<A = Action> {
-    /// Which step, from 1.
+    /// The number of the step, from 1.
     pub step: usize,
-    /// What it is.
+    /// The step's action.
     pub action: A,
 }
 
@@ -52,15 +52,15 @@ impl<A: fmt::Debug> fmt::Display for ReplayError<A> {
 
 impl<A: fmt::Debug> std::error::Error for ReplayError<A> {}
 
-/// How long a message takes, and how long a step.
+/// The delay of every message.
 pub(super) const WAY: Millis = Millis(60);
-// Longer than a way, so that what a step lets go has arrived before the next one.
+// The time per step of the trace. It exceeds the delay, so that a released message arrives before the next step.
 pub(super) const STEP: Millis = Millis(100);
 
-/// The trace as commands. The cluster they make breaks the same invariant at the last step.
+/// Converts a trace into commands. A cluster that runs them violates the same invariant at the last step.
 ///
 /// # Errors
-/// If the trace is not one of the model's.
+/// Fails if the trace is not a trace of the model.
 pub fn replay(
     model: &Model,
     trace: &[Action],
@@ -68,8 +68,6 @@ pub fn replay(
     names: &ModelNames,
 ) -> Result<Replay, ReplayError> {
     let mut player = Player::new(model, trace, names, invariant);
-    // Before the trace: ballots that it does not use must be there from the start to count as a
-    // danger.
     player.begin_unused(trace);
     for (index, &action) in trace.iter().enumerate() {
         let failed = ReplayError {
@@ -78,8 +76,7 @@ pub fn replay(
         };
         player.play(action, &trace[index + 1..]).ok_or(failed)?;
     }
-    // The model has no learners of its own: what could be learned is learned in the cluster only if
-    // it is told.
+    // The model has no learner processes. In the cluster, a learner errs only if the votes are delivered to it.
     if invariant == Invariant::LearnedImpliesChosen {
         player.tell_learners();
     }
@@ -90,7 +87,7 @@ pub fn replay(
     })
 }
 
-/// The trace as it is played, on a cluster that shows which messages there are.
+/// Plays a trace on a simulated cluster, to see which messages exist, and records the commands as a script.
 struct Player<'a> {
     model: &'a Model,
     names: &'a ModelNames,
@@ -98,20 +95,21 @@ struct Player<'a> {
     cluster: Cluster,
     script: Vec<(Millis, Command)>,
     now: Millis,
-    /// The ballots that there are, lowest first: those that the trace uses, as a rule.
+    /// The model's ballots that exist in the cluster, in ascending order. Usually those are the ballots that the trace
+    /// uses.
     ballots: Vec<u32>,
     slots: Vec<ProposerSlot>,
     planned_accepts: Vec<PlannedAccept>,
-    /// What the proposer of a ballot wants for which the trace does not say it: not what the last
-    /// step proposes, if that is to contradict it.
+    /// The value for a proposer whose value the trace leaves open. It differs from the value of the trace's last
+    /// `Accept`, so that the two can conflict.
     otherwise: u32,
 }
 
-/// The process that proposes a value in a ballot.
+/// The process that plays a ballot's proposer.
 #[derive(Clone, Copy)]
 struct ProposerSlot {
     ballot: u32,
-    /// The value, if the ballot is one that several share.
+    /// The proposer's value, if several proposers share the ballot.
     value: Option<u32>,
     process: ProcessId,
 }
@@ -125,11 +123,10 @@ impl<'a> Player<'a> {
     ) -> Self {
         let mut ballots: Vec<u32> = trace.iter().filter_map(ballot_of).collect();
         if invariant == Invariant::AcceptIsSafe && !model.has_one_proposer() {
-            // What is safe depends on which lower ballots there could be.
+            // Whether an `Accept` is safe depends on all lower ballots, even unused ones.
             ballots.extend(0..model.ballots);
         }
-        // In the cluster a ballot is the place of its proposer in the list, so they have to be in
-        // order.
+        // The cluster orders ballots by their proposers' ids, so the proposers must be created in ballot order.
         ballots.sort_by_cached_key(|ballot| u64::from(*ballot));
         ballots.dedup();
         let (setup, slots) = setup(model, trace, names, &ballots, invariant);
@@ -157,10 +154,8 @@ impl<'a> Player<'a> {
         self.script.push((at, command));
     }
 
-    /// Lets a held message go, and keeps a copy if it is received again later.
+    /// Releases the first held message that matches. If it is received `again` later, duplicates it first.
     fn receive(&mut self, again: bool, wanted: impl Fn(&Envelope) -> bool) -> Option<()> {
-        // Every message is held, as if the network were the model: it arrives when the trace says so,
-        // and not before.
         let envelope = self.cluster.held().find(|envelope| wanted(envelope))?;
         let message = Selector::Nth(Nth::of(envelope));
         if again {
@@ -171,10 +166,9 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// One step of the trace; `None` if the cluster cannot take it.
+    /// Plays one step of the trace. Returns `None` if the cluster cannot take it.
     fn play(&mut self, action: Action, later: &[Action]) -> Option<()> {
-        // In the model a message can be received again and again. In a cluster it is gone then,
-        // unless there is a copy.
+        // The model can receive a message any number of times. The cluster consumes it, so it needs a copy.
         let again = later.contains(&action);
         match action {
             Action::Phase1a { ballot } => {
@@ -224,7 +218,7 @@ impl<'a> Player<'a> {
                 let process = self.acceptor(acceptor);
                 let amnesia = lost;
                 self.command(0, Command::Crash { process, amnesia });
-                // Back before anything else happens: the model knows no acceptor that is down.
+                // Restart before the next step, because an acceptor is never down in the model.
                 self.command(WAY.0 / 2, Command::Restart { process });
                 Some(())
             }
@@ -234,11 +228,11 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// The ballots that there are beside the trace begin, and get no further: their values have to
-    /// be wanted by somebody to be a danger.
+    /// Starts the ballots that the trace does not use, without delivering their messages. The cluster regards such a
+    /// ballot as a threat only once a proposer has started it with a value.
     fn begin_unused(&mut self, trace: &[Action]) {
         if self.model.has_one_proposer() {
-            // It has only one ballot at a time, and what it does not use is over.
+            // A single proposer works on one ballot at a time, so it has abandoned the unused ones.
             return;
         }
         let used: Vec<u32> = trace.iter().filter_map(ballot_of).collect();
@@ -249,7 +243,7 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// Every proposer of the ballot asks for promises.
+    /// Makes every proposer of the ballot send its `Prepare`.
     fn prepare(&mut self, ballot: u32) {
         let slots = self.slots.iter().filter(|slot| slot.ballot == ballot);
         for ProposerSlot { value, process, .. } in slots.copied().collect::<Vec<_>>() {
@@ -266,7 +260,7 @@ impl<'a> Player<'a> {
             let value = self.names.values[wanted as usize].clone();
             self.command(0, Command::Propose { process, value });
             if self.shares() {
-                // Rounds are all that tells shared ballots apart.
+                // Shared ballots differ only in their round, so time out once per lower ballot.
                 let earlier = self.ballots.iter().filter(|&&other| other < ballot).count();
                 for _ in 0..earlier {
                     self.command(0, Command::Timeout { process });
@@ -275,7 +269,7 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// The promises that lead to this `Accept` arrive.
+    /// Delivers the promises that make the proposer send this `Accept`.
     fn propose(&mut self, ballot: u32, value: u32) -> Option<()> {
         let to = self.slot(ballot, Some(value))?;
         let mut planned_accepts = self.planned_accepts.iter();
@@ -283,10 +277,10 @@ impl<'a> Player<'a> {
             .position(|planned| (planned.ballot, planned.sent) == (ballot, value))?;
         let planned = &self.planned_accepts[place];
         let promises = planned.promises.clone();
-        // Promises that come again, now or for a later `Accept`, need a copy.
+        // A promise that is used again, now or for a later `Accept`, needs a copy.
         let later = self.planned_accepts[place + 1..].iter();
         let later: Vec<Given> = later.flat_map(|its| its.promises.clone()).collect();
-        // Where ballots are shared, another one is there for each value.
+        // With shared ballots, each value has its own proposer, so none has to forget.
         let forgets = self.model.mutations.has(Mutation::ForgetfulProposer) && !self.shares();
         if forgets
             && self.planned_accepts[..place]
@@ -298,7 +292,7 @@ impl<'a> Player<'a> {
         for (index, promise) in promises.iter().enumerate() {
             let again = promises[index + 1..].contains(promise) || later.contains(promise);
             if promises[..index].contains(promise) {
-                // Its copy has the same name, so that the first one has to be gone.
+                // The copy has the same selector as the original, so wait until the original has arrived.
                 self.now = self.now.after(WAY).after(Millis(1));
                 self.cluster.run_until(self.now, &mut Vec::new());
             }
@@ -321,8 +315,7 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// A proposer crashes, comes back without knowing which ballots it has used, and is asked for another
-    /// value.
+    /// Crashes and restarts a proposer, which forgets the ballots that it has used, and has it propose another value.
     fn forget(&mut self, process: ProcessId, wanted: u32) {
         let amnesia = Amnesia::NONE;
         self.command(0, Command::Crash { process, amnesia });
@@ -331,7 +324,7 @@ impl<'a> Player<'a> {
         self.command(0, Command::Propose { process, value });
     }
 
-    /// Every vote reaches every learner.
+    /// Delivers every vote to every learner.
     fn tell_learners(&mut self) {
         let mut held = self.cluster.held().cloned().collect::<Vec<Envelope>>();
         held.retain(|envelope| {
@@ -350,13 +343,13 @@ impl<'a> Player<'a> {
     }
 
     fn acceptor(&self, acceptor: u32) -> ProcessId {
-        // The list has the proposers first, and then the acceptors.
+        // The setup lists the proposers first, then the acceptors.
         let proposers = self.setup.processes.iter();
         let proposers = proposers.filter(|spec| spec.roles.proposer).count();
         ProcessId((proposers + acceptor as usize) as u16)
     }
 
-    /// Who sends the messages of a ballot.
+    /// Returns the process that sends a ballot's messages. `value` selects among proposers that share the ballot.
     fn slot(&self, ballot: u32, value: Option<u32>) -> Option<ProcessId> {
         let mut slots = self.slots.iter();
         let slot = slots.find(|slot| {
@@ -366,7 +359,7 @@ impl<'a> Player<'a> {
         slot.map(|slot| slot.process)
     }
 
-    /// The cluster's number of a ballot of the model.
+    /// Converts a ballot of the model to the cluster's ballot.
     fn number(&self, ballot: u32) -> Option<Ballot> {
         let place = self.ballots.iter().position(|&used| used == ballot)?;
         Some(match self.shares() || self.model.has_one_proposer() {
@@ -381,7 +374,7 @@ impl<'a> Player<'a> {
         })
     }
 
-    /// The cluster's number of a value of the model, which it has once it was proposed.
+    /// Converts a value of the model to the cluster's value, which exists once it has been proposed.
     fn value(&self, value: Value) -> Option<Value> {
         let text = &self.names.values[value.0 as usize];
         let place = self
@@ -399,7 +392,7 @@ fn ballot_of(action: &Action) -> Option<u32> {
         | Action::Phase1b { ballot, .. }
         | Action::Phase2a { ballot, .. }
         | Action::Phase2b { ballot, .. }
-        // Each proposal has a proposer of its own, as each ballot has.
+        // Without ballots, each proposal has its own proposer instead.
         | Action::Suggest {
             proposal: ballot, ..
         }
@@ -410,7 +403,7 @@ fn ballot_of(action: &Action) -> Option<u32> {
     }
 }
 
-/// Proposers first, so that the order of ballots is the order of processes.
+/// Builds the cluster's setup. Proposers come first, in ballot order, then acceptors and learners.
 fn setup(
     model: &Model,
     trace: &[Action],
@@ -427,7 +420,7 @@ fn setup(
         });
         let mut values: Vec<Option<u32>> = sent.map(Some).collect();
         if !model.mutations.has(Mutation::SharedBallots) || values.is_empty() {
-            // One proposer for the ballot, unless several have sent something in it.
+            // A ballot has one proposer, unless ballots are shared: then each value sent in it has one.
             values = vec![None];
         }
         for value in values {
@@ -456,16 +449,16 @@ fn setup(
             });
         }
     }
-    // Where the acceptors begin.
+    // The id of the first acceptor.
     let first = processes.len() as u16;
     let acceptors = names.acceptors.iter().map(|name| (name, Roles::ACCEPTOR));
     let extra = [free_name(names, &processes, "L")];
-    // Somebody has to be there to learn what should not be learned.
+    // Violating this invariant takes a learner, so add one if there is none.
     let learners = match names.learners.is_empty() {
         true if invariant == Invariant::LearnedImpliesChosen => extra.as_slice(),
         _ => &names.learners,
     };
-    // A cluster that is full of learners has no room for more proposers: some of them go.
+    // Drop learners if the added proposers would exceed the process limit.
     let room = PROCESS_LIMIT.saturating_sub(processes.len() + names.acceptors.len());
     let learners = learners
         .iter()
@@ -477,7 +470,7 @@ fn setup(
     }));
     let setup = Setup {
         protocol: model.protocol,
-        // Any seed will do: all delays are equal, and nothing is lost by chance.
+        // The seed does not matter: all delays are equal, and nothing is lost at random.
         seed: 0,
         processes,
         phase1: Some(model.phase1 as u16),
@@ -492,7 +485,7 @@ fn setup(
             ..Network::with_delay(WAY.0 as u32, WAY.0 as u32).expect("a range of one number")
         },
         mutations: without_amnesia(model.mutations),
-        // The specification has no refusals. They would be held, and nobody would let them go.
+        // The model has no `Nack` messages, so they would stay held forever.
         nack: false,
         prepare_to: PrepareTo::All,
         ..Setup::default()
@@ -500,7 +493,7 @@ fn setup(
     (setup, slots)
 }
 
-/// Sets of a model's acceptors as those of a cluster in which they begin here.
+/// Converts bit sets of acceptor numbers to sets of process ids, given the id of the first acceptor.
 pub(super) fn sets(sets: &Sets, first: u16) -> Vec<ProcessSet> {
     let members = |set: &u32| {
         let places = (0..32).filter(|place| set >> place & 1 == 1);
@@ -509,7 +502,7 @@ pub(super) fn sets(sets: &Sets, first: u16) -> Vec<ProcessSet> {
     sets.0.iter().map(members).collect()
 }
 
-/// A name that nobody has: with a number if need be.
+/// Returns `name` if it is unused, or else `name` with a number.
 fn free_name(names: &ModelNames, before: &[ProcessSpec], name: &str) -> Arc<str> {
     let numbered = (before.len() + 1..).map(|number| Arc::from(format!("{name}{number}")));
     first_free(std::iter::once(Arc::from(name)).chain(numbered), |name| {
@@ -517,7 +510,7 @@ fn free_name(names: &ModelNames, before: &[ProcessSpec], name: &str) -> Arc<str>
     })
 }
 
-/// Each crash of the replay says itself what it loses.
+/// Removes the storage rules, because each crash in the script specifies what it loses.
 fn without_amnesia(mutations: Mutations) -> Mutations {
     let storage = [
         Mutation::Amnesia,

@@ -1,4 +1,5 @@
-//! The result of a check, for machines.
+//! [`Report`]: the result of a model check in serializable form, and the trait through which each model supplies its
+//! parts.
 
 use serde::Serialize;
 
@@ -14,13 +15,13 @@ pub trait PosedModel {
     /// The state space.
     type Model: Bounded;
 
-    /// The model to search.
+    /// Returns the model to search.
     fn model(&self) -> &Self::Model;
 
-    /// What is checked.
+    /// Returns the description of what is checked.
     fn about(&self) -> &About;
 
-    /// The same, for adding the limits and the source file.
+    /// Returns the description mutably, for adding the limits and the source file.
     fn about_mut(&mut self) -> &mut About;
 
     /// Describes one step of a trace.
@@ -31,21 +32,21 @@ pub trait PosedModel {
         trace.iter().map(|action| self.step(action)).collect()
     }
 
-    /// Why the property cannot fail within these bounds, if that is known in advance.
+    /// Returns the reason why the property cannot fail within these bounds, if that is known in advance.
     fn vacuous(&self) -> Option<String>;
 
-    /// A broken rule or quorum choice that should make the property fail.
+    /// Returns the name of a broken rule or quorum choice that should make the property fail.
     fn threat(&self) -> Option<&'static str>;
 
-    /// A broken rule that needs more ballots to cause a violation, and how many.
+    /// Returns a broken rule that needs more ballots to cause a violation, and the number that it needs.
     fn more_ballots(&self) -> Option<(&'static str, u32)>;
 
-    /// Whether a terminal state without a choice is permanent, rather than an effect of the bounds.
+    /// Returns whether a terminal state in which nothing is chosen is permanent, rather than an effect of the bounds.
     fn can_get_stuck(&self) -> bool {
         false
     }
 
-    /// Suggestions for a search that hit a limit, the most helpful first.
+    /// Returns suggestions for a search that hit a limit, the most helpful first.
     fn advice(&self, stop: Stop, found: &Progress) -> Vec<String>;
 
     /// Turns the trace of a verdict, if it has one, into a scenario for the simulator. Processes keep their places from
@@ -57,45 +58,46 @@ pub trait PosedModel {
     ) -> Option<Result<Scenario, String>>;
 }
 
-/// A step of a posed model.
+/// The type of the steps of `P`'s model.
 pub type ActionOf<P> = <<P as PosedModel>::Model as Bounded>::Action;
 
 /// The result of a check: one JSON object of the command line, or of the JavaScript module.
 #[derive(Clone, Debug, Serialize)]
 pub struct Report<'a> {
-    /// `holds`, `violated` or `incomplete`; of a state that is looked for `reachable` or `unreachable`.
+    /// `holds`, `violated` or `incomplete`. A search for a state gives `reachable` or `unreachable` instead of the
+    /// first two.
     pub verdict: &'static str,
     /// The property, or the invariant that is violated.
     pub property: &'static str,
-    /// States, each counted once.
+    /// The number of distinct states.
     pub distinct: u64,
-    /// The initial state, and every step that changes a state.
+    /// The number of generated states: the initial state, plus one for every step that changes a state.
     pub generated: u64,
-    /// States on the longest shortest path, the initial one included.
+    /// The number of states on the longest shortest path, including the initial state.
     pub depth: u32,
-    /// States that were found and not expanded; none if it holds. A level that was not gone through
-    /// to its end is counted whole.
+    /// The number of states that were found but not expanded; 0 if the property holds. A partly expanded level counts
+    /// in full.
     pub frontier: u64,
-    /// Steps to the violation.
+    /// The length of the trace, if there is one.
     pub steps: Option<usize>,
-    /// How long it took.
+    /// The duration of the search.
     pub seconds: f64,
-    /// The most memory in use at once.
+    /// The peak memory use.
     pub bytes: u64,
-    /// The steps to the violation.
+    /// The steps to the violation or to the state that was searched for.
     pub trace: Vec<Step>,
-    /// The shortest way to a rest without a choice, if there is one: nothing is chosen, and nothing
-    /// more can happen.
+    /// The shortest path to a terminal state in which nothing is chosen, if the protocol can get stuck there
+    /// permanently.
     pub stuck: Option<Vec<Step>>,
-    /// Which limit was reached, if it is incomplete.
+    /// The name of the limit that stopped an incomplete search.
     pub limit: Option<&'static str>,
-    /// Which states count as one.
+    /// The name of the symmetry reduction.
     pub symmetry: &'static str,
-    /// Why it proves nothing that the property holds or the state is unreachable; `None` if that is conclusive.
+    /// The reason why a verdict of `holds` or `unreachable` proves nothing, or `None` if it is conclusive.
     pub vacuous: Option<String>,
-    /// What would help, if it is incomplete.
+    /// Suggestions for making an incomplete search finish.
     pub advice: Vec<String>,
-    /// What was checked.
+    /// The description of what was checked.
     #[serde(serialize_with = "with_scope")]
     pub about: &'a About,
     /// If the property holds, a broken rule that needs more ballots to violate it, and how many.
@@ -103,24 +105,24 @@ pub struct Report<'a> {
     pub more_ballots: Option<(&'static str, u32)>,
 }
 
-/// One step of a trace. Everything is numbered from 0; of a log, a value that is none is the no-op.
+/// One step of a trace. All numbers count from 0.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Step {
-    /// Lamport's name of the action, or `Forget`.
+    /// The action's name in the TLA+ specification, such as `Phase1a`, or `Forget`.
     pub action: &'static str,
-    /// The acceptor that takes it.
+    /// The acceptor that takes the step.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub acceptor: Option<u32>,
-    /// The replica that takes it, if it is about executing a log: the leader of the ballot with this number.
+    /// The replica that executes a slot in this step. Replica n is the leader of ballot n.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replica: Option<u32>,
-    /// In which ballot.
+    /// The ballot that the step belongs to.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ballot: Option<u32>,
-    /// For which slot of a log.
+    /// The slot of the replicated log that the step is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slot: Option<u32>,
-    /// For which value.
+    /// The value that the step is about. In a step with a slot, `None` means a no-op.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub value: Option<u32>,
     /// The step as a sentence.
@@ -128,7 +130,7 @@ pub struct Step {
 }
 
 impl<'a> Report<'a> {
-    /// The result of a search of any protocol's model.
+    /// Builds the report for a search of any protocol's model.
     #[cold]
     pub fn new<P: PosedModel>(posed: &'a P, outcome: &Outcome<ActionOf<P>>, seconds: f64) -> Self {
         let (about, progress) = (posed.about(), outcome.progress);
@@ -182,7 +184,7 @@ impl<'a> Report<'a> {
     }
 }
 
-/// What helps against the limit itself.
+/// Returns the advice to raise the limit that stopped the search.
 pub(super) fn more_room(stop: Stop) -> Option<String> {
     let advice = match stop {
         Stop::Memory => "raise max-memory to store more states",

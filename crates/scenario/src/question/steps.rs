@@ -1,4 +1,8 @@
-//! The steps of a counterexample as notes: what each is, and where it takes a broken rule.
+//! Writes a note for each step of a counterexample's scenario, and says where correct Paxos would have acted
+//! differently.
+//!
+//! Before each step, the cluster is copied with all rules intact. If the copy takes a different step, a broken rule
+//! made the difference.
 
 use crate::protocol::Mutations;
 use crate::scenario::{Note, Scenario, Subject, When};
@@ -6,14 +10,14 @@ use crate::simulation::{Cluster, Event, Fact, Millis, Names, Phrase, Setup, Setu
 
 /// A step of a counterexample.
 pub(super) struct Step {
-    /// What is done.
+    /// The note that describes the step.
     pub(super) note: Note,
-    /// What all the rules would have had done, if that is something else: a sentence.
+    /// A sentence about what correct Paxos would have done, if that differs.
     by_the_rules: Option<String>,
 }
 
 impl Step {
-    /// Where a broken rule made the difference, this is said after the text.
+    /// Returns the sentence to append to the note if a broken rule affected the step, or else an empty string.
     pub(super) fn why(&self) -> String {
         let why = self.by_the_rules.as_ref();
         why.map_or_else(String::new, |rightly| {
@@ -22,7 +26,8 @@ impl Step {
     }
 }
 
-/// The crashes, and the steps by which something is sent. The model has about so many.
+/// Plays the scenario, and returns each crash and each step that sends a message. `steps` is the length of the model's
+/// trace, which may differ.
 pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
     let (Ok(mut cluster), Ok(intact)) = (scenario.cluster(), intact(&scenario.setup)) else {
         return Vec::new();
@@ -35,7 +40,7 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
         told.extend(step(scenario, &cluster, &events, &mut kept));
         events.clear();
     }
-    // Ballots that only have to be there begin before the first step of the model.
+    // Skip the unused ballots that the replay starts before the first step of the trace.
     let at_start = told
         .iter()
         .take_while(|step| step.note.when == When::At(Millis(1)));
@@ -45,7 +50,7 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
             .saturating_sub(1)
             .min(told.len().saturating_sub(steps)),
     );
-    // A leader of a log does at once what is several steps of its model.
+    // One step of a Multi-Paxos leader can cover several steps of the model, so the counts may differ.
     let all = told.len();
     for (index, step) in told.iter_mut().enumerate() {
         let number = index + 1;
@@ -58,7 +63,7 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
     told
 }
 
-/// A cluster of the same processes that breaks no rule.
+/// Returns a cluster with the same processes and no broken rule.
 fn intact(setup: &Setup) -> Result<Cluster, SetupError> {
     let mut extensions = setup.extensions;
     extensions.broken = Default::default();
@@ -70,7 +75,8 @@ fn intact(setup: &Setup) -> Result<Cluster, SetupError> {
     })
 }
 
-/// What just happened, if it was a crash or something was sent by it; in the second cluster it is still to come.
+/// Describes the step that produced `events`, if it was a crash or sent a message. `kept` is the cluster before that
+/// step, with all rules intact.
 fn step(
     scenario: &Scenario,
     cluster: &Cluster,
@@ -103,7 +109,7 @@ fn step(
         let names = Names::new(&scenario.setup, cluster);
         referring(scenario, &names.fact(&event.fact)) + "."
     };
-    // The same by all the rules: where that is another step, a broken rule made the difference.
+    // Take the same step with all rules intact. Any difference is due to a broken rule.
     let mut others = Vec::new();
     kept.step(&mut others);
     let both = events
@@ -114,13 +120,13 @@ fn step(
         .into_iter()
         .find(|(done, rightly)| done.fact != rightly.fact);
     let mut text = says(cluster, step);
-    // It may be a later one: who has its promises asks for votes at once.
+    // The difference may be in a later event of the step: a proposer that completes its quorum also picks its value.
     if let Some((done, _)) = differ.filter(|(done, _)| done.fact != step.fact) {
         text += &format!(" {}", says(cluster, done));
     }
     Some(Step {
         note: Note {
-            // At 0 nothing has happened yet.
+            // A note at time 0 would be shown before the step.
             when: When::At(step.at.max(Millis(1))),
             title: String::new(),
             text,
@@ -130,7 +136,7 @@ fn step(
     })
 }
 
-/// A sentence as the text of a note: it refers to the processes.
+/// Formats a sentence as the text of a note, with references such as `{P}` in place of process names.
 pub(super) fn referring(scenario: &Scenario, phrase: &Phrase) -> String {
     let name = |name: &str| format!("{{{name}}}");
     let parts = phrase.0.iter().map(|part| match part {
@@ -154,7 +160,7 @@ mod tests {
 
     const WHY: &str = " In correct Paxos: ";
 
-    /// What is said at each step of the shortest way to two chosen values.
+    /// Returns the notes of the shortest counterexample to agreement with this rule broken.
     fn told(mutation: Mutation) -> Vec<String> {
         let mut model = Model::new(3, 2, 2);
         model.mutations = Mutations::of([mutation]);

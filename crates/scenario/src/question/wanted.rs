@@ -1,12 +1,24 @@
-//! What is looked for, as somebody writes it: `A=1:x, B=2:y, C=-`.
+//! Parses the target of a search: the `reach` option and the fairness assumption.
+//!
+//! A `reach` option is a name from [`EVENTS`], or a comma-separated list of terms:
+//!
+//! | term | meaning |
+//! |---|---|
+//! | `A=1:x` | acceptor A's latest vote is for value x in ballot 1 |
+//! | `A=-` | A has not voted |
+//! | `A^2` | A has promised ballot 2 |
+//! | `chosen=x` | x is chosen |
+//! | `chosen=-` | nothing is chosen |
+//!
+//! For Multi-Paxos, a term may name a slot, as in `A[2]=1:x`.
 
 use crate::checker::{BALLOT_LIMIT, Fair, LOG_LIMIT, Model, ModelError, ModelNames, Term, Wanted};
 use crate::simulation::shorten_value;
 
-/// Values without their names, in their order.
+/// The short names of the first three values.
 const LETTERS: [&str; 3] = ["x", "y", "z"];
 
-/// What happens in some run, by name, and what it is.
+/// The named situations that a search can look for, each with its meaning.
 pub const EVENTS: [(&str, &str); 4] = [
     ("chosen-twice", "a value is chosen in two ballots"),
     ("gives-way", "a proposer adopts a value other than its own"),
@@ -14,7 +26,7 @@ pub const EVENTS: [(&str, &str); 4] = [
     ("stuck", "nothing is chosen, and no step is possible"),
 ];
 
-/// The one of [`EVENTS`] with this name, as what is looked for.
+/// Returns the search target for a name from [`EVENTS`].
 fn event(name: &str, model: &Model) -> Option<Wanted> {
     Some(match name {
         "chosen-twice" => Wanted::State(vec![Term::ChosenTwice]),
@@ -28,9 +40,9 @@ fn event(name: &str, model: &Model) -> Option<Wanted> {
     })
 }
 
-/// The number of ballots that was asked for, or else as many as a state's terms need.
+/// Returns the requested number of ballots, or else the number that the `reach` option needs if that is more than 2.
 pub(super) fn ballots(asked: Option<u32>, reach: Option<&str>, most: u32) -> Option<u32> {
-    // A ballot out of range is reported when its term is read.
+    // A ballot out of range is reported when its term is parsed.
     asked.or_else(|| highest_ballot(reach?).filter(|named| (3..=most).contains(named)))
 }
 
@@ -44,17 +56,18 @@ fn without_slot(term: &str) -> Option<(u32, String)> {
     ))
 }
 
-/// The highest slot that a term names.
+/// Returns the highest slot that a term names.
 pub(super) fn highest_slot(text: &str) -> Option<u32> {
     text.split(',')
         .filter_map(|term| Some(without_slot(term)?.0))
         .max()
 }
 
-/// A state of a log, slot by slot. A term without a slot is about slot 1.
+/// Parses a `reach` option for Multi-Paxos into a target per slot, counted from 0. A term without a slot is about the
+/// first.
 ///
 /// # Errors
-/// If a term names a slot out of range, or as [`state`].
+/// Fails like [`state`], or if a term names a slot out of range.
 #[cold]
 pub(super) fn state_of_log(
     text: &str,
@@ -79,7 +92,7 @@ pub(super) fn state_of_log(
                 "{written:?} names slot {slot}, but this model has slots 1 to {slots}; the limit is {LOG_LIMIT}"
             )));
         };
-        // Read alone first, so that an error quotes the term as it was written.
+        // Parse each term alone first, so that an error quotes the term as it was written.
         state(&term, model, names, true).map_err(|error| match error {
             ModelError::Reach { why } => {
                 wrong(why.replacen(&format!("{term:?}"), &format!("{written:?}"), 1))
@@ -103,7 +116,7 @@ pub(super) fn state_of_log(
     }
 }
 
-/// Says in words what a search for this state or event looks for.
+/// Describes the target of a `reach` option in words.
 pub(super) fn describe(text: &str) -> String {
     let (slot, name) =
         without_slot(text).map_or((None, text.into()), |(slot, name)| (Some(slot), name));
@@ -114,10 +127,10 @@ pub(super) fn describe(text: &str) -> String {
     }
 }
 
-/// The highest ballot that is named by its number, so that there are as many.
+/// Returns the highest ballot number in a `reach` option.
 fn highest_ballot(text: &str) -> Option<u32> {
     if text.split('[').next()?.trim() == "split" {
-        // Of three acceptors with two ballots, two have the same vote.
+        // A split among three acceptors takes three ballots: with two, two acceptors have the same vote.
         return Some(3);
     }
     let numbers = text.split(',').filter_map(|term| {
@@ -130,10 +143,10 @@ fn highest_ballot(text: &str) -> Option<u32> {
     numbers.max()
 }
 
-/// A state, term by term.
+/// Parses a `reach` option for a single slot.
 ///
 /// # Errors
-/// If a term names nothing that there is, or two of them cannot both be so.
+/// Fails if a term names an unknown acceptor, ballot or value, or if two terms contradict each other.
 #[cold]
 pub(super) fn state(
     text: &str,
@@ -173,10 +186,10 @@ pub(super) fn state(
     ))
 }
 
-/// Who goes on: acceptors by their names, and ballots, whose proposers do.
+/// Parses a fairness assumption: the acceptors, proposers and ballots that keep taking steps.
 ///
 /// # Errors
-/// If one of them is neither.
+/// Fails if a name is none of those.
 #[cold]
 pub(super) fn fair(all: &[String], model: &Model, names: &ModelNames) -> Result<Fair, ModelError> {
     if all.is_empty() {
@@ -197,7 +210,7 @@ pub(super) fn fair(all: &[String], model: &Model, names: &ModelNames) -> Result<
             fair.acceptors |= 1 << place;
             continue;
         }
-        // Who starts a ballot need not go on with it.
+        // The suffix `:starts` assumes that the proposer starts its ballot, but not that it continues.
         let (ballot, only_starts) = match name.strip_suffix(":starts") {
             Some(ballot) => (ballot, true),
             None => (name.as_str(), false),
@@ -217,8 +230,8 @@ pub(super) fn fair(all: &[String], model: &Model, names: &ModelNames) -> Result<
     Ok(fair)
 }
 
-/// The fewest that are enough: the proposer of the highest ballot, which nobody can outbid, and as many
-/// acceptors as each phase needs.
+/// Returns the default fairness assumption: the proposer of the highest ballot, which cannot be preempted, and just
+/// enough acceptors for both phases.
 fn usual(model: &Model) -> Fair {
     if !model.protocol.has_ballots() {
         return Fair::ALL;
@@ -252,7 +265,7 @@ fn contradict(one: Term, other: Term) -> bool {
                 ballot: its,
             },
         ) => acceptor == who && ballot != its,
-        // Two values may be, where a rule is broken.
+        // With a broken rule, two different values can both be chosen.
         (Chosen(one), Chosen(other)) => one.is_none() != other.is_none(),
         _ => false,
     }
@@ -270,7 +283,7 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    /// What one term says.
+    /// Parses one term.
     fn term(&self, written: &str) -> Result<Term, ModelError> {
         if let Some(value) = written.strip_prefix("chosen=") {
             let value = match value.trim() {
@@ -279,7 +292,7 @@ impl Reader<'_> {
             };
             return Ok(Term::Chosen(value));
         }
-        // A name may have such a sign itself, so that the longest one that fits is meant.
+        // An acceptor's name may itself contain `=` or `^`, so take the longest name that matches.
         let acceptors = (0..).zip(&self.names.acceptors);
         let rest = acceptors.filter_map(|(acceptor, name)| {
             let rest = written.strip_prefix(&**name)?.trim_start();
@@ -312,7 +325,7 @@ impl Reader<'_> {
         Ok(Term::Vote { acceptor, vote })
     }
 
-    /// A ballot by its number from 1, or by its name.
+    /// Parses a ballot, given by its number from 1 or by its name.
     fn ballot(&self, text: &str) -> Option<u32> {
         let number = text.parse::<u32>().ok().and_then(|it| it.checked_sub(1));
         let mut ballots = 0..self.model.ballots;
@@ -332,7 +345,7 @@ impl Reader<'_> {
         })
     }
 
-    /// A value by its name, or by its letter.
+    /// Parses a value, given by its text or by its letter.
     fn value(&self, written: &str, text: &str) -> Result<u32, ModelError> {
         if self.has_noop && text == "no-op" {
             return Ok(self.model.values);

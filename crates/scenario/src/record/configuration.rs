@@ -1,4 +1,4 @@
-//! Who the acceptors of a run are and what makes a quorum, as the first line of a log says it that `paxos conform` reads.
+//! A run's acceptors and quorums, in the form of the first line of a trace for `paxos conform`.
 
 use std::collections::BTreeMap;
 
@@ -9,42 +9,42 @@ use crate::protocol::Mutation;
 use crate::scenario::json::{list, quote};
 use crate::simulation::Setup;
 
-/// What a run is judged by.
+/// The cluster configuration against which a trace is validated.
 #[derive(Clone, Debug, Serialize)]
 pub struct Configuration {
-    /// The version of this notation.
+    /// The version of the trace format.
     pub paxos: u8,
     /// The name of the protocol, as in scenario files.
     pub protocol: &'static str,
-    /// All acceptors.
+    /// The names of all acceptors.
     pub acceptors: Vec<String>,
-    /// All proposers: of two ballots of a round that of the later one here is higher.
+    /// The names of all proposers. Within a round, the ballot of a later proposer in this list is higher.
     pub proposers: Vec<String>,
-    /// What makes a quorum of promises.
+    /// The quorums of phase 1.
     pub phase1: QuorumShape,
-    /// The same of votes.
+    /// The quorums of phase 2.
     pub phase2: QuorumShape,
-    /// How much acceptors weigh who do not weigh 1.
+    /// The weights of the acceptors whose weight is not 1.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub weights: BTreeMap<String, u16>,
-    /// What is done in another way that is as safe.
+    /// The names of the safe variants of the protocol's rules that are in use.
     pub variants: Vec<&'static str>,
-    /// All that happened is there.
+    /// Whether the trace contains everything that happened.
     pub complete: bool,
 }
 
-/// How many acceptors, what they have to weigh, or which sets.
+/// The quorums of one phase, as a size or as explicit sets.
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
 pub enum QuorumShape {
-    /// So many, or so much.
+    /// A number of acceptors, or their total weight if there are weights.
     Size(u16),
-    /// All of any of these.
+    /// Sets of acceptors, each of which is a quorum.
     Sets(Vec<Vec<String>>),
 }
 
 impl Configuration {
-    /// That of a cluster; nothing if it cannot be.
+    /// Returns a setup's configuration, or `None` if its quorums are invalid.
     pub fn of(setup: &Setup) -> Option<Self> {
         let quorums = setup.quorums().ok()?;
         let name = |id| setup.spec(id).name.to_string();
@@ -77,12 +77,12 @@ impl Configuration {
     }
 }
 
-/// What precedes the configuration in the first event of a ShiViz export.
+/// The text that precedes the configuration in the first event of a ShiViz export.
 #[doc(hidden)]
 pub const CONFIGURATION_MARK: &str = " | configuration: ";
 
 impl Configuration {
-    /// Returns the line of JSON that declares other acceptors from a slot on.
+    /// Returns the line of JSON that declares new acceptors from slot `from` on.
     #[doc(hidden)]
     pub fn change_json(setup: &Setup, from: u32, members: &ProcessSet) -> String {
         let mut json = format!("{{\"paxos\":1,\"from\":{from},\"acceptors\":");
@@ -92,7 +92,7 @@ impl Configuration {
         json + "}"
     }
 
-    /// Returns it as one line of JSON. Exports write this by hand, because browsers do not load a JSON library.
+    /// Returns the configuration as one line of JSON. It avoids serde_json, which the page does not include.
     #[doc(hidden)]
     pub fn to_json(&self) -> String {
         let names =

@@ -1,15 +1,15 @@
-//! The names of what can happen: for programs, which rely on them, so they stay; and for the looks of
-//! the page's log.
+//! The names of event kinds and loss reasons. Users' programs and the styles of the page's event list depend on them,
+//! so they must not change.
 
 use crate::protocol::Protocol;
 use crate::simulation::{Fact, LossReason};
 
-/// Returns what kind of event it is, as [`Record::event`](super::Record::event) has it.
+/// Returns the name of an event's kind, as in [`Record::event`](super::Record::event).
 pub fn event_kind(fact: &Fact) -> &'static str {
     event_name(fact)
 }
 
-/// The same for any protocol.
+/// Like [`event_kind`], for any protocol.
 pub fn event_name<P: Protocol>(fact: &Fact<P>) -> &'static str {
     match fact {
         Fact::Sent(_) => "sent",
@@ -19,7 +19,7 @@ pub fn event_name<P: Protocol>(fact: &Fact<P>) -> &'static str {
         Fact::Held { .. } => "held",
         Fact::Released { .. } => "released",
         Fact::Delayed { .. } => "delayed",
-        // Programs want to know what a process did, not only that it did something.
+        // Use the step's own name, such as `promised`, which says more than "step".
         Fact::Step { step, .. } => P::summary(step).name,
         Fact::Chosen { .. } => "chosen",
         Fact::TimedOut { .. } => "timed-out",
@@ -43,7 +43,7 @@ pub fn event_name<P: Protocol>(fact: &Fact<P>) -> &'static str {
     }
 }
 
-/// Why a message was lost.
+/// Returns the name of the reason why a message was lost.
 pub fn loss(why: LossReason) -> &'static str {
     match why {
         LossReason::ReceiverDown => "receiver-down",

@@ -1,4 +1,4 @@
-//! A replicated log at one instant: its slots, what its servers have executed, and what its clients were told.
+//! A snapshot of a replicated log: its slots, what its servers have executed, and the replies that its clients got.
 
 use std::collections::BTreeMap;
 
@@ -9,15 +9,15 @@ use crate::clients::{Answer, History, Linearizability, chosen_log, overflows, un
 use crate::protocol::multi::{Request, Store};
 use crate::simulation::{Cluster, Process, Setup};
 
-/// A replicated log.
+/// The state of a replicated log and its clients.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct LogState {
-    /// What is chosen in each slot, from slot 1; `None` in a gap.
+    /// The chosen command of each slot, from slot 1, with `None` for a gap.
     pub slots: Vec<Option<String>>,
-    /// The servers that execute it.
+    /// The servers that execute the log.
     pub servers: Vec<ServerState>,
-    /// The commands that clients have sent, in that order, with their replies.
+    /// The commands that clients have sent, in order, with their replies.
     pub clients: Vec<ClientCommand>,
     /// The answered commands that were proposed directly to a server, which is named as their client.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -26,7 +26,7 @@ pub struct LogState {
     pub unanswered: usize,
     /// Whether a single server could have given those replies; `None` if that is unchecked or unknown.
     pub linearizable: Option<bool>,
-    /// The full verdict, which tells those two cases apart.
+    /// The full verdict, which distinguishes unchecked from unknown.
     #[serde(serialize_with = "by_name")]
     pub linearizability: Linearizability,
     /// The `add` commands that had no effect because the sum was out of range.
@@ -43,9 +43,9 @@ pub struct LogState {
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct ConfigurationState {
-    /// Its first slot.
+    /// The first slot of the range.
     pub from: u32,
-    /// Their names.
+    /// The names of the acceptors.
     pub members: Vec<String>,
 }
 
@@ -53,7 +53,7 @@ fn by_name<S: Serializer>(verdict: &Linearizability, serializer: S) -> Result<S:
     serializer.serialize_str(verdict.name())
 }
 
-/// A value of the store. JavaScript gets the nearest number that it has, as it would from `JSON.parse`.
+/// A value in the key-value store. In JavaScript it becomes the nearest floating-point number, as with `JSON.parse`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Number(pub i64);
 
@@ -66,15 +66,15 @@ impl Serialize for Number {
     }
 }
 
-/// A command of a client.
+/// A client's command, with its reply.
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct ClientCommand {
     /// The client's name.
     pub client: String,
-    /// The command.
+    /// The command's text, such as `set x 1`.
     pub command: String,
-    /// Whether it has a reply.
+    /// Whether the client has received a reply.
     pub answered: bool,
     /// The number in the reply; `None` if the key has none, or if the reply says only "done".
     pub told: Option<Number>,
@@ -87,24 +87,24 @@ pub struct ClientCommand {
 #[derive(Clone, Debug, Serialize)]
 #[non_exhaustive]
 pub struct ServerState {
-    /// Its name.
+    /// The server's name.
     pub process: String,
-    /// How many slots it has executed.
+    /// The number of slots that the server has executed.
     pub executed: u32,
-    /// Its store.
+    /// The contents of the server's key-value store.
     pub numbers: BTreeMap<String, Number>,
-    /// Whether it is up and believes that it leads.
+    /// Whether the server is up and believes that it is the leader.
     pub leads: bool,
-    /// How many milliseconds its lease still lasts by its own clock, if it holds one.
+    /// The remaining milliseconds of the server's lease by its own clock, if it holds one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lease: Option<u64>,
-    /// Of a former member: `leaving` while it is still needed, and `removed` once it can be switched off.
+    /// For a former member: `leaving` while it is still needed, and `removed` once it can be switched off.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub membership: Option<&'static str>,
 }
 
 impl LogState {
-    /// Returns the log of a cluster, if its protocol has one.
+    /// Returns the state of a cluster's replicated log, if its protocol has one.
     pub fn of(setup: &Setup, cluster: &Cluster) -> Option<Self> {
         if !setup.protocol.has_log() {
             return None;
@@ -141,7 +141,7 @@ impl LogState {
             })
         };
         let (history, mut linearizability) = History::checked(cluster);
-        // Programs rely on a run without clients having no verdict, so only a violation gives it one.
+        // Users' programs rely on a run without clients having no verdict, unless there is a violation.
         if cluster.operations().is_empty() && linearizability != Linearizability::Violated {
             linearizability = Linearizability::Unchecked;
         }

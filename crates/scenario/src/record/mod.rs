@@ -1,6 +1,7 @@
-//! Events and the state of a cluster for programs: the command line writes them as JSON, the
-//! module for JavaScript hands them over as objects. The names of the fields are what others rely
-//! on; they stay.
+//! Events ([`Record`]) and cluster states ([`Snapshot`]) in serializable form, with names in place of ids.
+//!
+//! The command line writes them as JSON, and the JavaScript module returns them as objects. Users' programs depend on
+//! the field names, so they must not change.
 
 mod configuration;
 mod kinds;
@@ -29,50 +30,50 @@ pub use snapshot::{
 
 use shapes::Shapes;
 
-/// An event. Fields that do not apply are left out.
+/// An event in serializable form. Fields that do not apply to it are omitted.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Record {
     /// Virtual time in milliseconds.
     pub at: u64,
-    /// What kind of event it is.
+    /// The kind of event, such as `sent` or `chosen`.
     pub event: &'static str,
-    /// The sentence with its reason.
+    /// A sentence that says what happened and why.
     pub text: String,
-    /// Whom it happened to, or who did it.
+    /// The process that acted or was affected.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub process: Option<String>,
-    /// The ballot that it is about.
+    /// The ballot that the event is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ballot: Option<String>,
-    /// The value that it is about.
+    /// The value that the event is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub value: Option<String>,
-    /// The message.
+    /// The message that the event is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub message: Option<Flight>,
-    /// Why a message was lost.
+    /// The reason why the message was lost.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub why: Option<&'static str>,
-    /// Who promised, if that made a quorum, or voted.
+    /// The acceptors whose promises or votes formed a quorum.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub by: Option<Vec<String>>,
-    /// Of a learner with a broken rule: the ballot of each vote of `by`, in the same order, where
-    /// they are not all of `ballot`.
+    /// The ballot of each vote in `by`, if they are not all in `ballot`. Only a learner with a broken rule mixes
+    /// ballots.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ballots: Option<Vec<String>>,
-    /// What of its stored promise and vote a crash took, of a crash and of the restart after it.
+    /// For a crash or the following restart, the stored state that the crash erased: `promise`, `vote` or both.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lost: Option<Vec<&'static str>>,
-    /// How many promises or votes there are now.
+    /// The number of promises or votes counted so far.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub have: Option<u16>,
-    /// The slot, if it is one of a log.
+    /// The slot of the replicated log that the event is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slot: Option<u32>,
-    /// How many it takes.
+    /// The number of promises or votes that a quorum needs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub need: Option<u16>,
-    /// The link.
+    /// The network link that was cut, healed or changed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub link: Option<LinkShape>,
     /// The groups of a partition.
@@ -81,7 +82,7 @@ pub struct Record {
     /// The invariant that was violated.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub invariant: Option<&'static str>,
-    /// The command that was refused or waits.
+    /// The name of the command that was refused, was canceled or is waiting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub command: Option<&'static str>,
     /// The acceptors of a new configuration.
@@ -93,14 +94,14 @@ pub struct Record {
 }
 
 impl Record {
-    /// An event of a cluster that was made of this setup.
+    /// Converts an event of `cluster`, which must have been created from `setup`.
     pub fn of(setup: &Setup, cluster: &Cluster, event: &Event) -> Self {
         let names = Names::new(setup, cluster);
         let shapes = Shapes::new(setup, cluster);
         let record = Record {
             at: event.at.0,
             event: event_kind(&event.fact),
-            // The fields say what happened, and only the sentence why.
+            // The other fields say what happened, but only the sentence says why.
             text: names.fact(&event.fact).to_string(),
             ..Record::default()
         };
@@ -171,7 +172,7 @@ impl Record {
             }
             | Fact::Restarted { process, stored } => {
                 self.process = Some(shapes.name(*process));
-                // Not what storage should have lost, but what was in it and is gone.
+                // Report what was really stored and is now gone, not what the crash was allowed to erase.
                 let promise = stored.lost_promise().map(|_| "promise");
                 let lost: Vec<_> = promise
                     .into_iter()
@@ -193,8 +194,7 @@ impl Record {
                 self.process = command.process().map(|id| shapes.name(id));
             }
             Fact::Violated { invariant } => self.invariant = Some(invariant.name()),
-            // By name, so that a new fact does not compile until it is decided what programs learn
-            // of it.
+            // No wildcard, so that a new kind of event does not compile until its fields are decided.
             Fact::Healed { link: None }
             | Fact::AllHeld
             | Fact::AllReleased
@@ -209,7 +209,7 @@ impl Record {
         self.value = summary.value.map(|value| shapes.value(value));
         self.slot = summary.slot;
         (self.have, self.need) = summary.counted.unzip();
-        // Who sent a single promise or vote is in the event before, which delivered it.
+        // A single promise or vote needs no `by`: the preceding delivery event names its sender.
         if let Some(quorum) = summary.quorum {
             self.by = Some(shapes.list(quorum));
             let usual = summary.ballot.unwrap_or(Ballot::NONE);

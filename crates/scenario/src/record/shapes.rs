@@ -1,4 +1,5 @@
-//! What events and states are made of: names instead of numbers.
+//! The serializable forms of votes, network links and messages, which events and snapshots share. They have names in
+//! place of ids.
 
 use serde::Serialize;
 
@@ -6,81 +7,81 @@ use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
 use crate::protocol::{AnyMessage, ballot_of, multi};
 use crate::simulation::{Cluster, Envelope, Link, Names, Setup};
 
-/// A vote.
+/// A vote (an accepted proposal) in serializable form.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct VoteShape {
     /// The ballot, as in `1.P`; empty if the protocol has none.
     pub ballot: String,
-    /// The value.
+    /// The value's text.
     pub value: String,
 }
 
-/// A vote in a slot of a log.
+/// A vote in one slot of a replicated log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SlotVoteShape {
     /// The slot, from 1.
     pub slot: u32,
-    /// The vote.
+    /// The ballot and value.
     #[serde(flatten)]
     pub vote: VoteShape,
 }
 
-/// A link, one way or both.
+/// A network link between two processes, in one or both directions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LinkShape {
-    /// One end.
+    /// The name of the process at the sending end.
     pub from: String,
-    /// The other.
+    /// The name of the process at the receiving end.
     pub to: String,
-    /// Whether only this direction is meant.
+    /// Whether only the direction from `from` to `to` is meant.
     pub one_way: bool,
 }
 
-/// A message. Fields that its kind does not have are left out.
+/// A message in serializable form. Fields that its kind does not have are omitted.
 #[derive(Clone, Debug, Serialize)]
 pub struct Flight {
-    /// Its number in the run.
+    /// The message's id within the run.
     pub id: u64,
-    /// `prepare`, `promise`, `accept`, `accepted` or `nack`; without ballots `suggest` or `voted`.
+    /// The kind of message, such as `prepare`, `promise`, `accept`, `accepted` or `nack`.
     pub kind: &'static str,
     /// The sender.
     pub from: String,
     /// The receiver.
     pub to: String,
-    /// Which message of its kind between these two it is, from 1.
+    /// The message's ordinal among those of its kind from this sender to this receiver, from 1.
     pub nth: u32,
     /// The ballot; empty if the protocol has none.
     pub ballot: String,
-    /// The slot, if it is about one of a log; of a `Prepare` the first that it asks about.
+    /// The slot of the replicated log. For a `Prepare`, the first slot that it covers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slot: Option<u32>,
-    /// The value, of a promise that of the vote that it reports.
+    /// The value. For a promise, the value of the vote that it reports.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub value: Option<String>,
     /// The vote that a promise reports.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub vote: Option<VoteShape>,
-    /// The votes that a promise of a log reports.
+    /// The votes that a Multi-Paxos promise reports.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub votes: Option<Vec<SlotVoteShape>>,
-    /// The ballot that the sender of a refusal has promised.
+    /// The ballot that the sender of a `Nack` has promised.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub promised: Option<String>,
-    /// When it left, in milliseconds.
+    /// The time at which the message was sent, in milliseconds.
     pub sent: u64,
-    /// When it arrives; of a held one, when it would have.
+    /// The time at which the message arrives, or would have arrived if it were not held.
     pub arrives: u64,
-    /// Whether it stands until it is let go.
+    /// Whether the network holds the message until it is released.
     pub held: bool,
-    /// Whether it is the second one of a message.
+    /// Whether the message is a duplicate of another.
     pub copy: bool,
-    /// How far it is, from 0 to 1, in a state.
+    /// The fraction of its journey that the message has completed, from 0 to 1. Only snapshots have it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub progress: Option<f64>,
 }
 
-/// The first slot about which a `Prepare` asks.
+/// Returns the first slot that a Multi-Paxos `Prepare` covers.
 fn first_asked(message: &AnyMessage) -> Option<u32> {
     match message {
         AnyMessage::Multi(multi::Message::Prepare { from, .. }) => Some(*from),
@@ -88,7 +89,7 @@ fn first_asked(message: &AnyMessage) -> Option<u32> {
     }
 }
 
-/// Gives what belongs to one cluster its shape.
+/// Converts the ids, ballots, values and messages of one cluster to their serializable forms.
 pub(super) struct Shapes<'a> {
     setup: &'a Setup,
     cluster: &'a Cluster,
@@ -108,11 +109,11 @@ impl<'a> Shapes<'a> {
     }
 
     pub fn ballot(&self, ballot: Ballot) -> String {
-        // Never shortened: a program compares these texts, and two ballots must not read alike.
+        // Never shorten the proposer's name: programs compare these strings, so different ballots must differ.
         Names::new(self.setup, self.cluster).whole_ballot(ballot)
     }
 
-    /// The ballot of each voter's vote, if they are not all of the same.
+    /// Returns the ballot of each voter's vote, unless all of them are `usual`.
     pub fn ballots(
         &self,
         usual: Ballot,
@@ -120,11 +121,11 @@ impl<'a> Shapes<'a> {
         elsewhere: &[(ProcessId, Ballot)],
     ) -> Option<Vec<String>> {
         let of = |id| self.ballot(ballot_of(id, usual, elsewhere));
-        // Left out where learners keep their rule: then one ballot says it for all votes.
+        // A correct learner counts the votes of only one ballot, so this is normally omitted.
         (!elsewhere.is_empty()).then(|| voted_by.iter().map(of).collect())
     }
 
-    /// The whole of it, however long.
+    /// Returns a value's full text, without shortening it.
     pub fn value(&self, value: Value) -> String {
         self.cluster.text(value).to_string()
     }
@@ -163,8 +164,7 @@ impl<'a> Shapes<'a> {
             from: self.name(envelope.from),
             to: self.name(envelope.to),
             nth: envelope.nth,
-            // Empty and not left out where there are no ballots: whoever reads it finds the same
-            // fields.
+            // Without ballots the field is empty instead of omitted, so that every protocol has the same fields.
             ballot: self.ballot(envelope.message.ballot().unwrap_or(Ballot::NONE)),
             slot: envelope.message.slot().or(first_asked(&envelope.message)),
             value: value.map(|value| self.value(value)),

@@ -1,4 +1,4 @@
-//! A cluster at one instant.
+//! [`Snapshot`]: the whole state of a cluster at one instant, in serializable form.
 
 use serde::Serialize;
 
@@ -10,65 +10,64 @@ use super::log::LogState;
 use super::shapes::{Flight, Shapes, VoteShape};
 use crate::scenario::{Place, Scenario};
 
-/// So many counts of a learner are in a snapshot, however many ballots there were: what a snapshot
-/// costs does not grow with the run.
+/// The maximum number of a learner's vote counts in a snapshot, so that snapshots do not grow with the number of
+/// ballots.
 pub const LATEST: usize = 100;
 
-/// All that can be seen of a cluster now.
+/// The visible state of a cluster at one instant.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Snapshot {
     /// Virtual time in milliseconds.
     pub time: u64,
-    /// The processes that are there, in the order of the scenario.
+    /// The processes that are present, in the order of the scenario.
     pub processes: Vec<ProcessState>,
-    /// The messages on their way, in the order in which they will arrive, then those that are
-    /// held.
+    /// The messages in flight, in order of arrival, followed by those that are held.
     pub in_flight: Vec<Flight>,
-    /// What was chosen first; nothing yet if `None`.
+    /// The first value that was chosen, if any.
     pub chosen: Option<Choice>,
     /// The replicated log, if the protocol has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log: Option<LogState>,
     /// The invariants that were violated.
     pub violations: Vec<Violation>,
-    /// The network as it is now.
+    /// The network's current settings.
     pub network: Settings,
-    /// When the next thing happens by itself; never if `None`.
+    /// The time of the simulator's next step, or `None` if no step is pending.
     pub next_due: Option<u64>,
 }
 
-/// A process.
+/// The state of one process.
 #[derive(Clone, Debug, Serialize)]
 pub struct ProcessState {
-    /// What it is called.
+    /// The process's name.
     pub name: String,
-    /// `proposer`, `acceptor`, `learner`.
+    /// The names of its roles, such as `proposer`, `acceptor` and `learner`.
     pub roles: Vec<&'static str>,
-    /// Whether it runs.
+    /// Whether the process is running, as opposed to crashed.
     pub up: bool,
-    /// Its place, from 0, left, to 1,000.
+    /// The horizontal position, from 0 (left) to 1,000.
     pub x: f64,
-    /// From 0, top, to 600.
+    /// The vertical position, from 0 (top) to 600.
     pub y: f64,
-    /// Its acceptor role.
+    /// Its state as an acceptor, if it has that role.
     pub acceptor: Option<AcceptorState>,
-    /// Its proposer role.
+    /// Its state as a proposer, if it has that role.
     pub proposer: Option<ProposerState>,
-    /// Its learner role.
+    /// Its state as a learner, if it has that role.
     pub learner: Option<LearnerState>,
 }
 
-/// An acceptor.
+/// The state of an acceptor.
 #[derive(Clone, Debug, Serialize)]
 pub struct AcceptorState {
     /// The ballot that it has promised.
     pub promised: Option<String>,
-    /// The vote that it cast last.
+    /// The acceptor's latest vote.
     pub vote: Option<VoteShape>,
 }
 
-/// A proposer.
+/// The state of a proposer.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ProposerState {
@@ -76,26 +75,27 @@ pub struct ProposerState {
     pub phase: &'static str,
     /// Its current ballot.
     pub ballot: Option<String>,
-    /// What it would like to see chosen.
+    /// The proposer's own value, which it proposes unless it has to adopt another.
     pub wish: Option<String>,
     /// The value of its ballot, once that is fixed.
     pub value: Option<String>,
-    /// Who has promised, while it prepares.
+    /// The acceptors that have promised, during phase 1.
     pub promises: Vec<String>,
-    /// Whose votes it knows of, after that.
+    /// The acceptors whose votes the proposer has received, from phase 2 on.
     pub votes: Vec<String>,
-    /// When it tries again unless this ballot is finished by then.
+    /// The time at which the proposer retries, unless its ballot succeeds first.
     pub retries_at: Option<u64>,
 }
 
-/// A learner.
+/// The state of a learner.
 #[derive(Clone, Debug, Serialize)]
 pub struct LearnerState {
-    /// The votes that it has heard of: the last [`LATEST`] counts, those of the highest ballots.
+    /// The votes that the learner has received, counted per ballot and value. Only the [`LATEST`] highest ballots are
+    /// included.
     pub counts: Vec<Count>,
-    /// How many counts come before those.
+    /// The number of counts that were omitted from `counts`.
     pub earlier: usize,
-    /// What it knows to be chosen.
+    /// The value and ballot that the learner knows to be chosen.
     pub learned: Option<VoteShape>,
 }
 
@@ -104,33 +104,33 @@ pub struct LearnerState {
 pub struct Count {
     /// The ballot.
     pub ballot: String,
-    /// The value.
+    /// The value's text.
     pub value: String,
-    /// Who voted.
+    /// The acceptors that voted.
     pub votes: Vec<String>,
-    /// Of a learner with a broken rule: the ballot of each of `votes`, in the same order, where
-    /// they are not all of `ballot`.
+    /// The ballot of each vote in `votes`, if they are not all in `ballot`. Only a learner with a broken rule mixes
+    /// ballots.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub ballots: Option<Vec<String>>,
 }
 
-/// What was chosen.
+/// A chosen value, with the ballot and time in which it was chosen.
 #[derive(Clone, Debug, Serialize)]
 pub struct Choice {
-    /// The value.
+    /// The value's text.
     pub value: String,
     /// The ballot; empty if the protocol has none.
     pub ballot: String,
-    /// When.
+    /// The time of the choice, in milliseconds.
     pub at: u64,
 }
 
 /// An invariant that was violated.
 #[derive(Clone, Debug, Serialize)]
 pub struct Violation {
-    /// Its name.
+    /// The invariant's name.
     pub invariant: &'static str,
-    /// When first.
+    /// The time of its first violation, in milliseconds.
     pub at: u64,
 }
 
@@ -139,18 +139,18 @@ pub struct Violation {
 pub struct Settings {
     /// The shortest and the longest delay in milliseconds.
     pub delay: (u32, u32),
-    /// The chance of a message to be lost, from 0 to 1.
+    /// The probability that a message is lost, from 0 to 1.
     pub loss: f64,
-    /// The chance of a message to be doubled, from 0 to 1.
+    /// The probability that a message is duplicated, from 0 to 1.
     pub duplicate: f64,
     /// Whether every message is held.
     pub hold: bool,
-    /// Whether somebody has the network in hand.
+    /// Whether the network is in manual delivery.
     pub hand: bool,
 }
 
 impl Violation {
-    /// All that there were.
+    /// Returns every invariant that the cluster has violated so far.
     pub fn all(cluster: &Cluster) -> Vec<Self> {
         let violated = cluster.invariants().filter_map(|(invariant, failure)| {
             Some(Self {
@@ -163,8 +163,8 @@ impl Violation {
 }
 
 impl Snapshot {
-    /// This instant of a cluster that was made of this scenario, and had these events. Of them, the
-    /// first that chose a value is enough.
+    /// Takes a snapshot of `cluster`, which must have been created from `scenario`. `events` are its events so far, of
+    /// which only the first choice is needed.
     pub fn of<'a>(
         scenario: &Scenario,
         cluster: &Cluster,
@@ -173,7 +173,7 @@ impl Snapshot {
         Self::at(cluster.now(), scenario, cluster, events)
     }
 
-    /// The same a while after the cluster's own time, and before the next thing happens in it.
+    /// Like [`Snapshot::of`], at a time `now` between the cluster's own time and its next step.
     pub fn at<'a>(
         now: Millis,
         scenario: &Scenario,
@@ -195,8 +195,7 @@ impl Snapshot {
                 .collect(),
             log: LogState::of(&scenario.setup, cluster),
             in_flight: cluster.under_way().map(flight).collect(),
-            // The first choice binds all later ones, so what is chosen is always told by its first
-            // ballot.
+            // Later ballots can only choose the same value again, so report the first choice.
             chosen: events.into_iter().find_map(|event| match event.fact {
                 Fact::Chosen { vote, .. } => Some(Choice {
                     value: shapes.value(vote.value),
@@ -218,7 +217,7 @@ impl Snapshot {
     }
 }
 
-/// Parts per million as a number from 0 to 1.
+/// Converts parts per million to a number from 0 to 1.
 fn share(parts: u32) -> f64 {
     f64::from(parts) / 1e6
 }
@@ -231,7 +230,7 @@ impl Shapes<'_> {
         place: Place,
         scenario: &Scenario,
     ) -> ProcessState {
-        // Asked of the process: protocols do not know time.
+        // The simulator's process has the timer, because protocols have no clock.
         let retries_at = process.retries_at().map(|at| at.0);
         ProcessState {
             name: self.name(id),
@@ -267,7 +266,7 @@ impl Shapes<'_> {
     }
 
     fn learner(&self, tallies: &[Tally], learned: Option<Vote>) -> LearnerState {
-        // Of a long run the highest ballots, which are what is going on.
+        // In a long run, only the highest ballots are still of interest.
         let earlier = tallies.len().saturating_sub(LATEST);
         let latest = tallies[earlier..].iter();
         LearnerState {
@@ -287,7 +286,7 @@ impl Shapes<'_> {
     }
 }
 
-/// What a learner has counted, as a snapshot has it.
+/// Converts a learner's tallies to the form that snapshots use.
 pub fn counts(setup: &Setup, cluster: &Cluster, tallies: &[Tally]) -> Vec<Count> {
     let shapes = Shapes::new(setup, cluster);
     tallies.iter().map(|tally| shapes.count(tally)).collect()

@@ -1,3 +1,5 @@
+//! Tests of the JSON form of events and snapshots.
+
 use super::*;
 use crate::base::ProcessId;
 use crate::scenario::{Scenario, built_in};

@@ -1,8 +1,9 @@
-//! The beats of a scenario: its notes in the order in which they are read, each with its moment.
+//! Finds the *stops* of a scenario: the point in the run at which each note is shown. The API calls a stop a [`Beat`],
+//! and the list of stops a [`Story`].
 //!
-//! When something happens, and which message is the second promise of an acceptor, is known only by
-//! playing. So a [`Watch`] looks on while the scenario is played, and knows at the end which note
-//! belongs where, and which ones speak of what is not there.
+//! Only playing the scenario reveals when a value is chosen, or which message is an acceptor's second promise. A
+//! [`Watch`] therefore observes each step. At the end it knows where each note belongs, and which notes refer to
+//! something that does not exist.
 
 use std::fmt;
 use std::time::Duration;
@@ -13,36 +14,36 @@ use crate::simulation::{Cluster, Event, Fact, MessageId, Millis, shorten};
 
 use super::{Limit, Meter, Occasion, Scenario, Subject, When, limits};
 
-/// How long it takes to read a word.
+/// The time that it takes to read one word.
 const WORD: Duration = Duration::from_millis(250);
-/// No note is read in less.
+/// The minimum reading time of a note.
 const LEAST: Duration = Duration::from_millis(2_500);
 
-/// The notes of a scenario, performed.
+/// A scenario's notes, resolved against its run: the stops at which playback pauses, and the notes that have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
-    /// In the order of their moments; of one moment, in the order of the file.
+    /// The stops, in run order. Notes at the same point keep their order from the file.
     pub beats: Vec<Beat>,
-    /// The notes that have no moment, or speak of what is not there.
+    /// The notes that never come due, or that refer to a process or message that does not exist.
     pub left_out: Vec<LeftOut>,
 }
 
-/// A note and its moment. The stretch of time before it begins at the beat before.
+/// A stop: the point in a run at which playback pauses to show a note. To the user, it is one step of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beat {
-    /// Which note of the scenario.
+    /// The index of the note.
     pub note: usize,
-    /// How many steps the cluster has made at its moment.
+    /// The number of steps that the cluster has taken at this stop.
     pub steps: u64,
-    /// The time of its moment.
+    /// The time of the stop.
     pub time: Millis,
-    /// What it speaks of.
+    /// The processes and messages that the note refers to.
     pub about: Vec<About>,
-    /// How long it takes to read.
+    /// The estimated time to read the note.
     pub reading: Duration,
 }
 
-/// Something in the run that a note speaks of.
+/// A process or message of a run that a note refers to, so that the page can highlight it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum About {
     /// A process.
@@ -51,12 +52,12 @@ pub enum About {
     Message(MessageId),
 }
 
-/// A note that is not shown: one sentence for its author.
+/// A note that cannot be shown, with the reason for its author.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftOut {
-    /// Which note of the scenario.
+    /// The index of the note.
     pub note: usize,
-    /// Why.
+    /// The reason, as a clause such as "“violation” does not happen in this run".
     pub why: String,
 }
 
@@ -66,7 +67,7 @@ impl fmt::Display for LeftOut {
     }
 }
 
-/// A place in the run.
+/// A point in the run: the step count, time and event count.
 #[derive(Clone, Copy)]
 struct Moment {
     steps: u64,
@@ -74,29 +75,29 @@ struct Moment {
     events: u64,
 }
 
-/// A message that a note speaks of, and where it was sent, once it was.
+/// A message that a note refers to. `sent` has its id and step count once it has been sent.
 struct Wanted {
     key: Key,
     sent: Option<(MessageId, u64)>,
 }
 
-/// Its sender, receiver, kind and number.
+/// A message's sender, receiver, kind and ordinal.
 type Key = (ProcessId, ProcessId, Kind, u32);
 
-/// Looks on while a scenario is played, for the moments of its notes.
+/// Observes the steps of a scenario's run to find the stop of each note.
 pub struct Watch<'s> {
     scenario: &'s Scenario,
-    /// The times of notes, the earliest last, with which note it is.
+    /// The time and index of each timed note that is not due yet, with the earliest last.
     ahead: Vec<(Millis, usize)>,
     moments: Vec<Option<Moment>>,
     occasions: [Option<Moment>; Occasion::NAMES.len()],
-    /// Sorted by their keys.
+    /// The messages that notes refer to, sorted by key.
     wanted: Vec<Wanted>,
     now: Moment,
 }
 
 impl<'s> Watch<'s> {
-    /// Looks on from the start.
+    /// Starts observing a run that has taken no step yet.
     pub fn new(scenario: &'s Scenario) -> Self {
         let notes = &scenario.notes;
         let begin = Moment {
@@ -108,7 +109,7 @@ impl<'s> Watch<'s> {
         let mut moments = vec![None; notes.len()];
         for (index, note) in notes.iter().enumerate() {
             match note.when {
-                // The beginning is before all that happens then.
+                // A note at time 0 is shown before the steps of that millisecond.
                 When::At(Millis(0)) => moments[index] = Some(begin),
                 When::At(time) => ahead.push((time, index)),
                 When::On(_) => {}
@@ -118,7 +119,7 @@ impl<'s> Watch<'s> {
         ahead.reverse();
         let subjects = notes.iter().flat_map(|note| &note.about);
         let mut keys: Vec<Key> = subjects.filter_map(|its| key(scenario, its)).collect();
-        // Every message of the run is looked up among these.
+        // Sort the keys, because every message of the run is looked up among them.
         keys.sort_unstable();
         keys.dedup();
         let wanted = keys.into_iter().map(|key| Wanted { key, sent: None });
@@ -132,9 +133,9 @@ impl<'s> Watch<'s> {
         }
     }
 
-    /// Sees what one step has brought.
+    /// Observes one step, given the cluster after it and its events.
     pub fn see(&mut self, cluster: &Cluster, events: &[Event]) {
-        // A time has its moment once all that happens then has happened.
+        // A timed note is shown after all steps of its millisecond, so it is resolved by the first later step.
         let now = cluster.now();
         while let Some((time, note)) = self.ahead.pop_if(|(time, _)| *time < now) {
             self.moments[note] = Some(Moment { time, ..self.now });
@@ -160,7 +161,7 @@ impl<'s> Watch<'s> {
         }
     }
 
-    /// Whether the moments of all notes are known.
+    /// Returns whether the stop of every note is known.
     fn is_done(&self) -> bool {
         let mut notes = self.scenario.notes.iter();
         self.ahead.is_empty()
@@ -175,9 +176,10 @@ impl<'s> Watch<'s> {
         *all.find(|(_, (_, occasion))| *occasion == wanted)?.0
     }
 
-    /// The story, now that no more of the run is to come; `whole` if it was played to its end.
+    /// Finishes observing and returns the stops. `whole` says whether the run was played to its end, rather than cut
+    /// short by a limit.
     pub fn end(mut self, whole: bool) -> Story {
-        // After the last event only time passes, up to the end of the scenario.
+        // Time keeps passing after the last step, up to the end of the scenario.
         for (time, note) in std::mem::take(&mut self.ahead) {
             if whole && time <= self.scenario.until {
                 self.moments[note] = Some(Moment { time, ..self.now });
@@ -190,7 +192,7 @@ impl<'s> Watch<'s> {
                 Err(why) => story.left_out.push(LeftOut { note, why }),
             }
         }
-        // The steps decide first, since many of them may happen at one time.
+        // Sort by step count first, since many steps can share one time.
         story
             .beats
             .sort_by_cached_key(|beat| (beat.steps, beat.time.0));
@@ -215,7 +217,7 @@ impl<'s> Watch<'s> {
                 }
             });
         };
-        // What somebody did in the run is not what the note was written for.
+        // The note was written for a run without user commands.
         let asked = self.scenario.asked.first();
         if asked.is_some_and(|its| its.at <= moment.time && its.after < moment.events) {
             return Err("a user command changed the run before the note was due".into());
@@ -231,7 +233,7 @@ impl<'s> Watch<'s> {
         })
     }
 
-    /// What a note means, at its moment.
+    /// Resolves a note's subject to a process, or to a message that has been sent by `moment`.
     fn find(&self, subject: &Subject, moment: Moment) -> Result<About, String> {
         let setup = &self.scenario.setup;
         let process = |name: &str| {
@@ -283,7 +285,7 @@ fn key(scenario: &Scenario, subject: &Subject) -> Option<Key> {
     Some((from?, to?, *kind, *nth))
 }
 
-/// How long it takes to read these texts.
+/// Estimates the time that it takes to read these texts.
 pub fn reading(texts: &[impl AsRef<str>]) -> Duration {
     let words = texts
         .iter()
@@ -292,10 +294,10 @@ pub fn reading(texts: &[impl AsRef<str>]) -> Duration {
 }
 
 impl Scenario {
-    /// The beats of its run, which is played for it as far as the last of them.
+    /// Returns the stop of each note, by playing the scenario up to the last one.
     pub fn story(&self) -> Story {
         let mut watch = Watch::new(self);
-        // Without notes there is nothing to find out, and no run has to be played for it.
+        // Without notes, there is no need to play the run.
         if self.notes.is_empty() {
             return Story::default();
         }

@@ -1,4 +1,4 @@
-//! Changing who takes part, and what the script does.
+//! The methods that edit a scenario's processes and script while keeping process ids and entry numbers consistent.
 
 use std::sync::Arc;
 
@@ -10,8 +10,7 @@ use crate::simulation::{Command, Millis, ProcessSpec, Roles, Uneven};
 use super::{Place, Scenario, limits};
 
 impl Scenario {
-    /// Adds a process, with a name of its own. The configuration changes, so this is the start of
-    /// another run.
+    /// Adds a process with an unused name. This changes the setup, so the caller has to start a new run.
     pub fn add(&mut self, roles: Roles, place: Place) -> ProcessId {
         let name = self.free_name(roles);
         self.setup.processes.push(ProcessSpec { name, roles });
@@ -19,8 +18,7 @@ impl Scenario {
         ProcessId((self.setup.processes.len() - 1) as u16)
     }
 
-    /// Takes a process out, and with it what the script would do to it. The configuration changes,
-    /// so this is the start of another run.
+    /// Removes a process and the commands that need it. This changes the setup, so the caller has to start a new run.
     pub fn remove(&mut self, id: ProcessId) {
         let index = usize::from(id.0);
         if index >= self.setup.processes.len() {
@@ -28,7 +26,7 @@ impl Scenario {
         }
         self.setup.processes.remove(index);
         self.places.remove(index);
-        // Ids are places in the list: everybody behind moves up by one.
+        // Ids are indices, so every later process's id decreases by one.
         let moved = |other: ProcessId| ProcessId(other.0 - u16::from(other > id));
         let late = std::mem::take(&mut self.setup.late);
         let late = late.iter().filter(|&other| other != id);
@@ -40,20 +38,20 @@ impl Scenario {
         self.fit_quorums();
     }
 
-    /// Adds a process that joins only when a command says so. What happens before stays the same.
+    /// Adds a late process, which is absent until a command makes it join. The run before that command is unchanged.
     pub fn add_late(&mut self, roles: Roles, place: Place) -> ProcessId {
         let id = self.add(roles, place);
         self.setup.late.insert(id);
         id
     }
 
-    /// Takes the cluster as it stands: whoever has joined, by name, takes part from the start, and who
-    /// has not is left out.
+    /// Resolves the late processes: one for whose name `joined` is true becomes present from the start, and the others
+    /// are removed. Servers that a membership change adds stay late.
     pub fn settle(&mut self, joined: &dyn Fn(&str) -> bool) {
         self.settle_those(&|_, _| true, joined);
     }
 
-    /// The same for those whom nothing in this scenario tells to join.
+    /// Like [`Scenario::settle`], but only for late processes that have no `Join` command in this scenario.
     pub fn settle_unscripted(&mut self, joined: &dyn Fn(&str) -> bool) {
         let is_unscripted = |scenario: &Self, process| {
             let joins = Command::Join { process };
@@ -76,7 +74,7 @@ impl Scenario {
         meant: &dyn Fn(&Self, ProcessId) -> bool,
         joined: &dyn Fn(&str) -> bool,
     ) {
-        // From the end, so that those still to be looked at keep their numbers.
+        // Iterate backward, so that a removal does not change the ids that are still to be visited.
         for id in (0..self.setup.processes.len() as u16).rev() {
             let process = ProcessId(id);
             let adds = |command: &Command| matches!(command, Command::Reconfigure { change, .. } if change.add.contains(&process));
@@ -88,7 +86,7 @@ impl Scenario {
             }
             if joined(&self.setup.spec(process).name) {
                 self.setup.late.remove(process);
-                // Who is there from the start cannot join: the command would be refused.
+                // A process that is present from the start cannot join, so drop its `Join` commands.
                 let joins = Command::Join { process };
                 self.keep_entries(&mut |_, command| *command != joins);
                 self.asked.retain(|asked| asked.command != joins);
@@ -98,7 +96,8 @@ impl Scenario {
         }
     }
 
-    /// Switches membership changes and leases on or off, and drops the rules, commands and servers that need what is off.
+    /// Switches membership changes and leases on or off, and drops the rules, commands and servers that need a disabled
+    /// extension.
     pub fn set_extensions(&mut self, mut extensions: Extensions) {
         extensions.drop_unused_rules();
         self.setup.extensions = extensions;
@@ -117,8 +116,8 @@ impl Scenario {
         }
     }
 
-    /// Keeps of the script only what this says, which may change the commands. What drops entries by
-    /// their numbers follows.
+    /// Retains the script entries for which `stays` returns true. The callback may modify the command. `Cancel`
+    /// commands are renumbered to match.
     pub fn keep_entries(&mut self, stays: &mut dyn FnMut(usize, &mut Command) -> bool) {
         let mut numbers = Vec::new();
         let mut left = 0;
@@ -135,45 +134,43 @@ impl Scenario {
         });
     }
 
-    /// Puts an entry into the script, at this place. What drops entries by their numbers follows.
+    /// Inserts an entry into the script at index `place`. `Cancel` commands are renumbered to match.
     pub fn insert_entry(&mut self, place: usize, at: Millis, command: Command) {
         self.renumber(&|entry| Some(entry + u32::from(entry as usize >= place)));
         self.script.insert(place, (at, command));
     }
 
-    /// Entries have other numbers; what drops one that is gone goes too, from what was asked for,
-    /// and in the script drops nothing.
+    /// Maps the entry number of each `Cancel` command through `number`. If its entry no longer exists, a `Cancel` in
+    /// `asked` is removed, and one in the script becomes a no-op.
     fn renumber(&mut self, number: &dyn Fn(u32) -> Option<u32>) {
         let renumber = |command: &mut Command| match command {
             Command::Cancel { entry: Some(entry) } => {
                 let now = number(*entry);
-                // No script is so long.
+                // No script has an entry with this number.
                 *entry = now.unwrap_or(limits::KEPT as u32);
                 now.is_some()
             }
             _ => true,
         };
-        // An entry that now drops nothing stays all the same: taking it out would change the
-        // numbers of those behind it once more.
+        // Keep a `Cancel` that has become a no-op, because removing it would shift the later entries again.
         self.script.iter_mut().for_each(|(_, command)| {
             renumber(command);
         });
         self.asked.retain_mut(|asked| renumber(&mut asked.command));
     }
 
-    /// Gives a process other roles; none at all changes nothing.
+    /// Changes a process's roles. Does nothing if `roles` is empty.
     pub fn set_roles(&mut self, id: ProcessId, roles: Roles) {
         if !roles.is_empty()
             && let Some(spec) = self.setup.processes.get_mut(usize::from(id.0))
         {
             spec.roles = roles;
-            // The acceptors are the configuration of a run, so all of them are there from the
-            // start.
+            // Acceptors define the quorums, so they must be present from the start.
             match roles.acceptor {
                 true => {
                     self.setup.late.remove(id);
                 }
-                // Nor is anybody else a member of a quorum.
+                // Only acceptors can be members of a quorum.
                 false => self
                     .setup
                     .uneven
@@ -183,7 +180,7 @@ impl Scenario {
         }
     }
 
-    /// Sizes that the acceptors cannot fill any more become majorities.
+    /// Resets the quorums to majorities if they are invalid for the current acceptors.
     fn fit_quorums(&mut self) {
         if self.setup.quorums().is_err() {
             self.setup.phase1 = None;
@@ -192,14 +189,14 @@ impl Scenario {
         }
     }
 
-    /// The first letter of the role's series that is free, then letters with numbers.
+    /// Returns the first unused name in the role's series, such as P, Q, R, S, P5 and P6 for proposers.
     fn free_name(&self, roles: Roles) -> Arc<str> {
         let series = if roles.client {
             ["Ann", "Ben", "Cleo", "Dan", "Eve"].as_slice()
         } else if roles.proposer && !roles.acceptor {
             ["P", "Q", "R", "S"].as_slice()
         } else if roles.acceptor {
-            // The other roles have L to S, and sentences about an I would read as the first person.
+            // Skip L to S, which the other roles use, and I, which would read as the pronoun in a sentence.
             [
                 "A", "B", "C", "D", "E", "F", "G", "H", "J", "K", "T", "U", "V", "W", "X", "Y", "Z",
             ]
@@ -288,7 +285,7 @@ mod tests {
         assert_eq!(hello.setup.spec(ProcessId(1)).roles, both);
     }
 
-    /// Hello, with a proposer and a learner that join later; the script has the proposer do so.
+    /// Returns the scenario `hello` with a late proposer and a late learner. The script makes only the proposer join.
     fn later() -> (Scenario, ProcessId, ProcessId) {
         let mut hello = built_in("hello").unwrap();
         let middle = Place { x: 500.0, y: 300.0 };

@@ -1,5 +1,5 @@
-//! Reading the fields of a JSON tree one by one, each with its path: the one place where a value
-//! of the wrong type or out of its range becomes a sentence.
+//! Typed access to the values of a JSON tree. A value of the wrong type or out of range becomes an error that names its
+//! path, line and column.
 
 use std::fmt::{Display, Write as _};
 use std::ops::RangeInclusive;
@@ -10,7 +10,7 @@ use crate::simulation::shorten;
 use super::json::{Json, Node, Position};
 use super::{ScenarioError, limits};
 
-/// A value of the tree and the path to it, which is written down only for an error.
+/// A JSON value with its path from the root. The path is formatted only for an error.
 #[derive(Clone, Copy)]
 pub struct Field<'n> {
     text: &'n str,
@@ -47,18 +47,18 @@ impl Path<'_> {
 pub type Read<T> = Result<T, ScenarioError>;
 
 impl<'n> Field<'n> {
-    /// The whole of a text.
+    /// Wraps the root of the tree that was parsed from `text`.
     pub fn root(text: &'n str, node: &'n Node<'n>) -> Self {
         let path = Path::Root;
         Self { text, node, path }
     }
 
-    /// A tree whose text nobody looks at: an error says no place in it.
+    /// Wraps the root of a tree without its text, so that errors have no line and column.
     pub fn alone(node: &'n Node<'n>) -> Self {
         Self::root("", node)
     }
 
-    /// The same with a name before its path.
+    /// Returns this field with `name` appended to its path.
     pub fn called<'a>(&'a self, name: &'static str) -> Field<'a> {
         Field {
             path: Path::Name(&self.path, name),
@@ -66,7 +66,7 @@ impl<'n> Field<'n> {
         }
     }
 
-    /// An error about this field; `why` follows its path.
+    /// Returns an error about this field, which consists of its path followed by `why`.
     pub fn wrong<T>(&self, why: impl Display) -> Read<T> {
         self.wrong_at(self.node.at, "", &why)
     }
@@ -81,8 +81,7 @@ impl<'n> Field<'n> {
         if path.is_empty() {
             path.push_str("the scenario");
         }
-        // What does not stand in a file, such as a command from a program, has no line that could be
-        // named.
+        // A value that is not from a file, such as a command from JavaScript, has no line and column.
         if self.text.is_empty() {
             return Err(ScenarioError(format!("{path} {why}")));
         }
@@ -92,7 +91,7 @@ impl<'n> Field<'n> {
         )))
     }
 
-    /// What the value is, for an error: small values themselves, others by their kind.
+    /// Describes the value for an error message: a scalar by its shortened text, and a list or object by its type.
     pub fn shown(&self) -> String {
         match &self.node.json {
             Json::Number(number) => shorten(number, 24),
@@ -116,7 +115,7 @@ impl<'n> Field<'n> {
         }
     }
 
-    /// The text, if it is one.
+    /// Returns the value if it is a string.
     pub fn as_text(&self) -> Option<&'n str> {
         match &self.node.json {
             Json::Text(text) => Some(text),
@@ -124,19 +123,19 @@ impl<'n> Field<'n> {
         }
     }
 
-    /// A text of at most so many characters.
+    /// Reads a string of at most `limit` characters.
     pub fn text(&self, limit: usize) -> Read<&'n str> {
         let Some(text) = self.as_text() else {
             return self.must_be("a string");
         };
-        // Only as far as the limit: a text of a million characters need not be counted to be refused.
+        // Count only up to the limit, so that a huge string is rejected quickly.
         match text.chars().nth(limit) {
             None => Ok(text),
             Some(_) => self.wrong(format_args!("must be at most {limit} characters long")),
         }
     }
 
-    /// One of some words.
+    /// Reads a string that must be one of `words`, and returns the associated value.
     pub fn word<T: Copy>(&self, words: &[(&'static str, T)]) -> Read<T> {
         let found = self.as_text().and_then(|text| {
             let mut words = words.iter();
@@ -148,12 +147,12 @@ impl<'n> Field<'n> {
         }
     }
 
-    /// A whole number.
+    /// Reads an integer within `range`.
     pub fn whole(&self, range: RangeInclusive<u64>) -> Read<u64> {
         let Json::Number(number) = self.node.json else {
             return self.must_be("a number");
         };
-        // Also `1e3` and `2.0` are refused: what is a count is written as one.
+        // This also rejects `1e3` and `2.0`: a count must be written as an integer.
         if let Ok(whole) = number.parse()
             && range.contains(&whole)
         {
@@ -163,13 +162,13 @@ impl<'n> Field<'n> {
         self.must_be(format_args!("a whole number from {low} to {high}"))
     }
 
-    /// A whole number that fits; `range` must fit too.
+    /// Reads a 32-bit integer within `range`.
     pub fn small(&self, range: RangeInclusive<u32>) -> Read<u32> {
         let whole = self.whole(u64::from(*range.start())..=u64::from(*range.end()))?;
         Ok(whole as u32)
     }
 
-    /// A number, whole or not.
+    /// Reads a floating-point number within `range`.
     pub fn number(&self, range: RangeInclusive<f64>) -> Read<f64> {
         let Json::Number(number) = self.node.json else {
             return self.must_be("a number");
@@ -188,7 +187,7 @@ impl<'n> Field<'n> {
         matches!(self.node.json, Json::List(_))
     }
 
-    /// The whole numbers of an object with any names, each in this range.
+    /// Reads an object with arbitrary keys whose values are integers within `range`.
     pub fn numbers(&self, range: RangeInclusive<u32>) -> Read<Vec<(&str, u32)>> {
         let Json::Object(fields) = &self.node.json else {
             return self.must_be("an object");
@@ -206,7 +205,7 @@ impl<'n> Field<'n> {
         Ok(numbers)
     }
 
-    /// The items of a list.
+    /// Reads a list of at most `limit` items.
     pub fn items(&self, limit: usize) -> Read<impl ExactSizeIterator<Item = Item<'n>> + use<'n>> {
         let Json::List(items) = &self.node.json else {
             return self.must_be("a list");
@@ -222,7 +221,7 @@ impl<'n> Field<'n> {
         Ok(items.map(move |(index, node)| Item { text, node, index }))
     }
 
-    /// One field of an object whose names are not known yet.
+    /// Reads one required field of an object, without checking the names of the others.
     pub fn peek(&self, name: &'static str) -> Read<Field<'_>> {
         let Json::Object(fields) = &self.node.json else {
             return self.must_be("an object");
@@ -234,13 +233,12 @@ impl<'n> Field<'n> {
         .need(name)
     }
 
-    /// The fields of an object, none of which may have another name than these.
+    /// Reads an object whose field names must all be among `names`.
     pub fn object(&self, names: &[&'static str]) -> Read<Object<'_>> {
         let Json::Object(fields) = &self.node.json else {
             return self.must_be("an object");
         };
-        // A field with a spelling mistake would be ignored, and the scenario quietly be another one
-        // than was meant.
+        // Reject unknown fields, because ignoring a misspelled one would silently change the scenario.
         for (name, node) in fields {
             if !names.contains(&&**name) {
                 let known = one_of(names.iter().copied());
@@ -255,7 +253,7 @@ impl<'n> Field<'n> {
     }
 }
 
-/// An item of a list, which becomes a [`Field`] once its list is known to live long enough.
+/// An item of a list. [`Item::of`] turns it into a [`Field`], whose path has to borrow the list's.
 pub struct Item<'n> {
     text: &'n str,
     node: &'n Node<'n>,
@@ -263,7 +261,7 @@ pub struct Item<'n> {
 }
 
 impl<'n> Item<'n> {
-    /// As a field of its list.
+    /// Returns the item as a field of `list`.
     pub fn of<'a>(&self, list: &'a Field<'a>) -> Field<'a>
     where
         'n: 'a,
@@ -276,24 +274,24 @@ impl<'n> Item<'n> {
     }
 }
 
-/// An object whose fields all have names that are known.
+/// An object whose field names have been checked.
 pub struct Object<'a> {
     field: &'a Field<'a>,
     fields: &'a [(std::borrow::Cow<'a, str>, Node<'a>)],
 }
 
 impl<'a> Object<'a> {
-    /// How many fields there are.
+    /// Returns the number of fields.
     pub fn len(&self) -> usize {
         self.fields.len()
     }
 
-    /// Whether it has no fields.
+    /// Returns whether the object has no fields.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// A field that may be left out.
+    /// Returns an optional field.
     pub fn get(&self, name: &'static str) -> Option<Field<'a>> {
         let (_, node) = self.fields.iter().find(|(known, _)| known == name)?;
         Some(Field {
@@ -303,7 +301,7 @@ impl<'a> Object<'a> {
         })
     }
 
-    /// A field that must be there.
+    /// Returns a required field, or an error if it is missing.
     pub fn need(&self, name: &'static str) -> Read<Field<'a>> {
         match self.get(name) {
             Some(field) => Ok(field),
@@ -315,12 +313,12 @@ impl<'a> Object<'a> {
     }
 }
 
-/// A text in quotation marks, shortened.
+/// Shortens a text and puts it in quotation marks, for an error message.
 pub fn quoted(text: &str) -> String {
     format!("\"{}\"", shorten(text, limits::NAME))
 }
 
-/// "a, b or c".
+/// Joins words as in "a, b or c".
 pub fn one_of(words: impl ExactSizeIterator<Item = &'static str>) -> String {
     let last = words.len().saturating_sub(1);
     let mut list = String::new();

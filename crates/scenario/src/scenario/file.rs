@@ -1,4 +1,4 @@
-//! The file format, version 1: what it says about a scenario.
+//! Parses and validates a scenario file of version 1. [The parent module](super) lists its fields.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ use super::settings::{Demand, millis, network_change};
 use super::story::{Expect, Expected, Note, Occasion, Subject, When};
 use super::{PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, ScenarioError, layout, limits};
 
-/// When a run ends unless its scenario says so.
+/// The default end time of a run.
 pub const UNTIL: Millis = Millis(60_000);
 
 /// The names of roles.
@@ -26,18 +26,18 @@ pub const ROLES: [(&str, Roles); 4] = [
     ("learner", Roles::LEARNER),
     ("client", Roles::CLIENT),
 ];
-/// The names of what a retry waits for.
+/// The names of the backoff strategies.
 pub const BACKOFFS: [(&str, Backoff); 3] = [
     ("none", Backoff::None),
     ("fixed", Backoff::Fixed),
     ("random", Backoff::Random),
 ];
-/// The names of whom a Prepare goes to.
+/// The names of the options for which acceptors receive a `Prepare`.
 pub const PREPARE_TO: [(&str, PrepareTo); 2] =
     [("all", PrepareTo::All), ("majority", PrepareTo::Majority)];
 
 impl Scenario {
-    /// A cluster in tidy places and what is done to it, without a word about it.
+    /// Creates a scenario with the automatic layout, and without a title, notes or expectations.
     pub fn new(setup: Setup, script: Vec<(Millis, Command)>) -> Self {
         Self {
             id: String::new(),
@@ -53,18 +53,19 @@ impl Scenario {
         }
     }
 
-    /// Reads a scenario from JSON.
+    /// Parses a scenario from JSON.
     ///
     /// # Errors
-    /// If the text is not JSON, or a field is unknown, missing or impossible.
+    /// Fails if the text is not JSON, or a field is unknown, missing or invalid.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
         read(text, Demand::Complete)
     }
 
-    /// The same for the stage of a session, on which there need not be an acceptor yet.
+    /// Like [`Scenario::parse`], for a scenario from a link or saved session. It has higher limits, and need not have
+    /// an acceptor yet.
     ///
     /// # Errors
-    /// As [`Scenario::parse`].
+    /// Fails like [`Scenario::parse`].
     pub(crate) fn parse_unfinished(text: &str) -> Result<Self, ScenarioError> {
         read(text, Demand::Unfinished)
     }
@@ -75,10 +76,10 @@ impl Scenario {
         scenario(root, Demand::Complete)
     }
 
-    /// Reads a scenario from the bytes of a file.
+    /// Parses a scenario from the bytes of a file.
     ///
     /// # Errors
-    /// If they are no text in UTF-8, or as [`Scenario::parse`].
+    /// Fails like [`Scenario::parse`], or if the bytes are not valid UTF-8.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self, ScenarioError> {
         read_bytes(bytes)
     }
@@ -86,8 +87,7 @@ impl Scenario {
 
 fn read_bytes(bytes: &[u8]) -> Read<Scenario> {
     too_large(bytes.len(), limits::FILE)?;
-    // The text may come from anywhere, so its size is looked at before anything else is done with
-    // it.
+    // The input is untrusted, so its size was checked before decoding it.
     match std::str::from_utf8(bytes) {
         Ok(text) => read(text, Demand::Complete),
         Err(error) => Err(ScenarioError(format!(
@@ -118,7 +118,7 @@ fn read(text: &str, demand: Demand) -> Read<Scenario> {
     scenario(&Field::root(text, &tree), demand)
 }
 
-/// All that a file may have.
+/// The names of all top-level fields.
 const FIELDS: [&str; 22] = [
     "version",
     "id",
@@ -145,14 +145,13 @@ const FIELDS: [&str; 22] = [
 ];
 
 fn scenario(root: &Field, demand: Demand) -> Read<Scenario> {
-    // Looked at before anything else: another version may have other fields, and the same may mean
-    // something else in it.
+    // Check the version first, because another version may have other fields or other meanings.
     root.peek("version")?.whole(1..=1)?;
     if let Ok(program) = root.peek("program") {
         return program.wrong("needs the paxos command or the module paxos-playground/program");
     }
     let file = root.object(&FIELDS)?;
-    // For editors; the scenario is the same without it.
+    // Only editors use this field.
     if let Some(schema) = file.get("$schema") {
         schema.text(limits::TEXT)?;
     }
@@ -162,7 +161,7 @@ fn scenario(root: &Field, demand: Demand) -> Read<Scenario> {
     };
     let (id, title) = (text("id", limits::ID)?, text("title", limits::TITLE)?);
     let summary = text("summary", limits::TEXT)?;
-    // Commands name processes, so these come first, wherever they stand in the file.
+    // Commands refer to processes, so read the setup first, wherever it is in the file.
     let (setup, places) = self::setup(&file, demand)?;
     let names = super::script::Names::read_by(&setup, demand);
     let commands = demand.commands();
@@ -195,7 +194,7 @@ fn scenario(root: &Field, demand: Demand) -> Read<Scenario> {
     })
 }
 
-/// A list that need not be there.
+/// Reads an optional list of at most `limit` items. A missing list is empty.
 pub(super) fn list<T>(
     file: &Object,
     name: &'static str,
@@ -211,7 +210,7 @@ pub(super) fn list<T>(
     Ok(all)
 }
 
-/// The cluster, and where its processes stand.
+/// Reads the cluster's setup and the places of its processes.
 fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
     let mut setup = Setup::default();
     if let Some(protocol) = file.get("protocol") {
@@ -240,7 +239,7 @@ fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
         setup.extensions.lease = Some(terms);
     }
     let places = processes(&file.need("processes")?, demand, &mut setup)?;
-    // How large a quorum may be depends on the acceptors, which are known by now.
+    // The valid quorum sizes depend on the acceptors, so this comes after the processes.
     if let Some(quorum) = file.get("quorum") {
         super::quorums::read(&quorum, &mut setup)?;
     }
@@ -270,7 +269,7 @@ fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
     if let Some(every) = file.get("heartbeat") {
         setup.heartbeat = Some(Millis(u64::from(every.small(1..=limits::MILLIS)?)));
         if let Err(why) = setup.check_heartbeat() {
-            // With its place in the file.
+            // Report the error through the field, so that it has a line and column.
             return every.wrong(why.to_string().trim_start_matches("heartbeat "));
         }
     }
@@ -280,12 +279,12 @@ fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
             return pause.wrong("requires multi-paxos");
         }
     }
-    // What no field alone can get wrong, such as quorums that the acceptors cannot fill.
+    // Check the constraints between fields, such as quorums that the acceptors cannot fill.
     setup.validate().map_err(|e| ScenarioError(e.to_string()))?;
     Ok((setup, places))
 }
 
-/// The processes, and where they stand.
+/// Reads the processes into `setup`, and returns their places.
 fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>> {
     let mut places = Vec::new();
     let mut names = std::collections::BTreeSet::new();
@@ -300,7 +299,7 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
             );
         }
         let name = Arc::<str>::from(name);
-        // Of two names that read alike, no sentence says which is meant. Old links may have them.
+        // Names that look alike would make sentences ambiguous. Old links may have them, so only files are checked.
         let read = match demand {
             Demand::Complete => as_read(&name),
             _ => name.to_string(),
@@ -333,8 +332,7 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
     if demand == Demand::Complete && !acceptor {
         return list.wrong("must include an acceptor, or nothing can be chosen");
     }
-    // Where a process stands whom nobody has placed depends on how many there are, so all have to be
-    // known.
+    // The automatic layout depends on all processes, so compute it last.
     let tidy = layout::tidy(&setup.processes).into_iter();
     let places = places.into_iter().zip(tidy);
     Ok(places.map(|(given, tidy)| given.unwrap_or(tidy)).collect())
@@ -410,7 +408,7 @@ fn note(field: &Field, demand: Demand) -> Read<Note> {
     })
 }
 
-/// What a note speaks of need not be there: a run leaves the note out then, and says so.
+/// Reads the subject of a note. It need not exist: playing the scenario reports such a note as left out.
 pub(super) fn subject(field: &Field) -> Read<Subject> {
     let name = |field: Field| field.text(limits::NAME).map(Arc::from);
     if field.as_text().is_some() {

@@ -1,39 +1,40 @@
-//! Where processes stand if a file does not say so: proposers left, learners right, and acceptors
-//! between them on an arc, so that they are the corners of a convex figure and none hides in a
-//! quorum of others.
+//! The automatic layout of processes on the stage, for scenarios that give no coordinates.
+//!
+//! Proposers go on the left and learners on the right. Acceptors go between them on an arc, so that they form a convex
+//! polygon and none lies inside the outline of a quorum of others.
 
 use std::f64::consts::TAU;
 
 use crate::simulation::ProcessSpec;
 
-/// The width of the plane on which processes stand; a page stretches it to the room it has.
+/// The width of the plane on which processes are placed. The page scales the plane to fit.
 pub const PLANE_WIDTH: f64 = 1_000.0;
-/// Its height.
+/// The height of the plane.
 pub const PLANE_HEIGHT: f64 = 600.0;
 
-/// A point of the plane.
+/// A point on the plane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Place {
-    /// From 0, left, to [`PLANE_WIDTH`].
+    /// The horizontal position, from 0 (left) to [`PLANE_WIDTH`].
     pub x: f64,
-    /// From 0, top, to [`PLANE_HEIGHT`].
+    /// The vertical position, from 0 (top) to [`PLANE_HEIGHT`].
     pub y: f64,
 }
 
-/// Acceptors up to this many stand on an open arc, more on a closed one.
+/// The most acceptors on an open arc. More go on a full ellipse.
 const OPEN: usize = 5;
-/// More acceptors than this stand in rows: on an ellipse they would touch.
+/// The most acceptors on an ellipse. More would touch, so they go in rows.
 const ROUND: usize = 25;
-/// The rows of a column of proposers or learners.
+/// The most proposers or learners in one column.
 const ROWS: usize = 10;
 
-/// A place for each process.
+/// Returns the automatic layout: a place for each process.
 pub fn tidy(processes: &[ProcessSpec]) -> Vec<Place> {
     let count = |wanted: fn(&ProcessSpec) -> bool| processes.iter().filter(|p| wanted(p)).count();
     let acceptors = count(|spec| spec.roles.acceptor);
     let proposers = count(is_left);
     let learners = processes.len() - acceptors - proposers;
-    // Clients stand aside: all that servers say goes on between them.
+    // If there are only servers and clients, the servers form a ring, because most messages travel between them.
     let alone = processes
         .iter()
         .all(|spec| spec.roles.acceptor || spec.roles.client);
@@ -62,15 +63,14 @@ fn is_left(spec: &ProcessSpec) -> bool {
     spec.roles.can_be_asked() && !spec.roles.acceptor
 }
 
-/// An arc that bulges to the right like a bow drawn by the proposers; a whole ellipse if there are
-/// many, or nobody else.
+/// Places an acceptor on an arc that bulges to the right, or on a full ellipse if there are many or they are `alone`.
 fn on_arc(index: usize, count: usize, alone: bool) -> Place {
     let (x, turn, wide) = if count > OPEN || alone {
-        // A quarter of a turn back, so that the first one stands at the top.
+        // Start a quarter turn back, so that the first acceptor is at the top.
         let turn = index as f64 / count as f64 - 0.25;
         (0.5, turn, 240.0)
     } else {
-        // Half a turn at the most: the arc stays open towards the proposers.
+        // Use at most half a turn, so that the arc stays open toward the proposers.
         let share = (index as f64 + 0.5) / count as f64 - 0.5;
         (0.42, share / 2.0, 190.0)
     };
@@ -80,10 +80,9 @@ fn on_arc(index: usize, count: usize, alone: bool) -> Place {
     )
 }
 
-/// In rows as even as they can be, every second one shifted a little, so that links can be told
-/// from each other.
+/// Places an acceptor in a grid. Every second row is shifted, so that network links overlap less.
 fn in_rows(index: usize, count: usize) -> Place {
-    // As near to a square as whole rows allow.
+    // Make the grid as close to a square as possible.
     let wide = (1..count).find(|wide| wide * wide >= count);
     let wide = wide.unwrap_or(1);
     let rows = count.div_ceil(wide);
@@ -94,16 +93,15 @@ fn in_rows(index: usize, count: usize) -> Place {
     place(PLANE_WIDTH * (0.19 + 0.62 * across), PLANE_HEIGHT * down)
 }
 
-/// The sine of a part of a full turn, to far below a pixel: a series is much smaller than what the
-/// standard library has for angles of any size.
+/// Returns the sine of an angle given in full turns, accurate to far below a pixel. This Taylor series compiles to much
+/// less code than `f64::sin`.
 pub fn sine(turn: f64) -> f64 {
     let part = turn - (turn + 0.5).floor();
-    // Of the two halves of a half turn, the one near 0.
+    // Reflect the angle to within a quarter turn of 0, where the series is accurate.
     let part = part.min(0.5 - part).max(-0.5 - part);
     let angle = TAU * part;
     let square = angle * angle;
-    // From the last term to the first. Each is the one before it times the square of the angle,
-    // over 2 · 3, 4 · 5 and so on.
+    // Horner's method. Each term is the previous one times the squared angle, divided by -2 · 3, -4 · 5 and so on.
     let series = [-110.0, -72.0, -42.0, -20.0, -6.0];
     angle
         * series
@@ -111,15 +109,16 @@ pub fn sine(turn: f64) -> f64 {
             .fold(1.0, |sum, step| 1.0 + sum * square / step)
 }
 
-/// Evenly from top to bottom, in as many columns as it takes.
+/// Places a proposer or learner in evenly filled columns. The first column is at `x`, and each further one is offset by
+/// up to `aside`.
 fn in_column(index: usize, count: usize, x: f64, aside: f64) -> Place {
     let columns = count.div_ceil(ROWS);
     let rows = count.div_ceil(columns);
     let (column, row) = (index / rows, index % rows);
-    // The last column may have fewer, and is spread over the whole height as well.
+    // The last column may have fewer processes, but is also spread over the whole height.
     let here = rows.min(count - column * rows);
     let y = PLANE_HEIGHT * (row as f64 + 0.5) / here as f64;
-    // Ever closer, so that any number fits before the acceptors begin.
+    // Squeeze many columns together, so that they never reach the acceptors.
     let aside = aside * column as f64 * (3.0 / columns as f64).min(1.0);
     place(x + aside, y)
 }
@@ -150,7 +149,7 @@ mod tests {
         .collect()
     }
 
-    /// Whether the way around the points always turns to the same side.
+    /// Returns whether the polygon through the points turns the same way at every corner.
     fn is_convex(points: &[Place]) -> bool {
         let count = points.len();
         (0..count).all(|at| {

@@ -1,17 +1,16 @@
-//! The scenarios that come with the playground.
+//! The built-in scenarios, their groups in the page's menu, and the lessons that use them.
 
 use super::Scenario;
 
-/// Lists scenarios by their ids, which are also the names of their files.
+/// Pairs each id with the contents of `library/<id>.json`.
 macro_rules! library {
     ($($id:literal),* $(,)?) => {
         &[$(($id, include_str!(concat!("library/", $id, ".json")))),*]
     };
 }
 
-/// The ids and texts of the built-in scenarios in the order in which to tell them: what Paxos
-/// does, what it survives, and what happens without one of its rules. The first one is what the
-/// page opens on.
+/// The id and JSON text of each built-in scenario, in teaching order: what Paxos does, what it survives, and what
+/// happens without one of its rules. The page opens on the first.
 pub const BUILT_IN: &[(&str, &str)] = library![
     "hello",
     "chosen-is-not-learned",
@@ -99,7 +98,7 @@ pub const FIRST: &str = BUILT_IN[0].0;
 /// The id of the Multi-Paxos cluster that the sandbox starts with.
 pub const LIVE: &str = "live-cluster";
 
-/// The groups in which they are told, with how many belong to each.
+/// The title and size of each group of built-in scenarios. The groups divide [`BUILT_IN`] into consecutive ranges.
 pub const GROUPS: &[(&str, usize)] = &[
     ("How Paxos agrees", 5),
     ("Rival proposers and late messages", 4),
@@ -114,8 +113,8 @@ pub const GROUPS: &[(&str, usize)] = &[
     ("Before Paxos", 2),
 ];
 
-/// The lessons, in the order in which they are taught: one thought each, and the question that leads
-/// to it from the one before.
+/// The lessons in teaching order. Each makes one point, and opens with a question that follows from the previous
+/// lesson.
 pub const LESSONS: [Lesson; 12] = [
     Lesson {
         id: "hello",
@@ -205,24 +204,24 @@ pub const COURSE: &[Lesson] = &{
     course
 };
 
-/// A scenario of the library as a lesson.
+/// A lesson: a built-in scenario with an opening question and a conclusion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Lesson {
-    /// The id of its scenario.
+    /// The id of the built-in scenario.
     pub id: &'static str,
-    /// What it answers.
+    /// The question that the lesson answers.
     pub question: &'static str,
-    /// What was seen in it, in a sentence.
+    /// The conclusion that is shown at the end of the lesson.
     pub seen: &'static str,
 }
 
-/// A built-in scenario.
+/// Returns the built-in scenario with this id.
 pub fn built_in(id: &str) -> Option<Scenario> {
     let (_, text) = BUILT_IN.iter().find(|(known, _)| *known == id)?;
     Some(Scenario::parse(text).expect("the built-in scenarios are read by a test"))
 }
 
-/// The scenario that the page opens on.
+/// Returns the scenario that the page opens on.
 pub fn first() -> Scenario {
     built_in(FIRST).expect("it is in the library")
 }

@@ -1,50 +1,49 @@
-//! What may not be exceeded: by a scenario file, and by what is played. All of it is far above what
-//! a person needs, and far below what would keep a reader waiting or use up the memory.
+//! Limits on the size of scenario files and on the length of runs. They are far above what a person needs, and far
+//! below what would freeze the page or exhaust memory.
 //!
-//! What playing costs is counted in events ([`Cluster::work`](crate::simulation::Cluster::work)): each
-//! event is one, and what takes longer, such as a partition of a thousand processes, is as many as
-//! take that long.
+//! The cost of playing a run is its *work*, measured in events ([`Cluster::work`](crate::simulation::Cluster::work)).
+//! An ordinary event costs 1. A slower operation, such as partitioning a thousand processes, costs proportionally more.
 
-/// Bytes of the whole file.
+/// The maximum size of a scenario file, in bytes.
 pub const FILE: usize = 1_000_000;
-/// Bytes of a session that is kept, which bounds all that is in it.
+/// The maximum size of a saved session, in bytes. It also bounds the length of every list and string in one.
 pub const KEPT: usize = 5_000_000;
-/// Characters of an id.
+/// The maximum length of a scenario's id, in characters.
 pub const ID: usize = 60;
-/// Characters of a title, of the scenario or of a note.
+/// The maximum length of the title of a scenario or note, in characters.
 pub const TITLE: usize = 120;
-/// Characters of a summary, or of the text of a note.
+/// The maximum length of a summary or of a note's text, in characters.
 pub const TEXT: usize = 2_000;
-/// Characters of a value, typed or from a file.
+/// The maximum length of a proposed value, in characters.
 pub const VALUE: usize = 100_000;
-/// Characters of the name of a process.
+/// The maximum length of a process's name, in characters.
 pub const NAME: usize = crate::simulation::NAME_LIMIT;
-/// Processes.
+/// The maximum number of processes.
 pub const PROCESSES: usize = crate::simulation::PROCESS_LIMIT;
-/// Entries of the script.
+/// The maximum number of entries in a script.
 pub const SCRIPT: usize = 10_000;
-/// Notes.
+/// The maximum number of notes.
 pub const NOTES: usize = 1_000;
-/// Things that one note speaks of.
+/// The maximum number of processes and messages that one note refers to.
 pub const ABOUT: usize = 20;
-/// How far a run is played to find the moments of its notes, in events: about 50 ms in a browser.
+/// The maximum work spent on playing a run ahead to find where its notes belong. It takes about 50 ms in a browser.
 pub const STORY_EVENTS: u64 = 50_000;
-/// Any time or delay, in milliseconds: more than eleven days.
+/// The maximum time or delay in a scenario file, in milliseconds: more than eleven days.
 pub const MILLIS: u32 = 1_000_000_000;
-/// No time of a session is later, in milliseconds: no clock of a browser can show more.
+/// The maximum time in a link or saved session, in milliseconds. JavaScript numbers are not exact beyond it.
 pub const LATEST: u64 = 1 << 53;
-/// The highest seed: the last whole number that every reader of JSON takes as it is.
+/// The maximum seed: the largest integer that every JSON parser reads exactly.
 pub const SEED: u64 = (1 << 53) - 1;
-/// The highest number of a message among those of its kind between two processes.
+/// The maximum ordinal of a message among those of its kind between two processes.
 pub const NTH: u32 = 1_000_000;
-/// What one run costs at most, in events, unless somebody asks for more: all of them are kept, but
-/// for those that the command line only prints.
+/// The default limit on the work of one run. It also bounds memory, since all events are stored unless the command line
+/// only prints them.
 pub const EVENTS: u64 = 1_000_000;
-/// Messages under way, votes that learners know of and commands that wait, at any time of a run.
+/// The maximum total of in-flight messages, counted votes and waiting commands in a cluster at any one time.
 pub const KEPT_STATE: usize = 1_000_000;
-/// Events that all clusters of a page keep together, if JavaScript drives them.
+/// The maximum number of events that all clusters of the JavaScript module store together.
 pub const ALL_EVENTS: usize = 8_000_000;
-/// What all branches of a link cost together when they are played again, in events.
+/// The maximum work of replaying all branches of a link.
 pub const LINK_EVENTS: u64 = 50_000;
-/// What all runs of a kept session cost together when they are played again, in events.
+/// The maximum work of replaying all runs of a saved session.
 pub const KEPT_EVENTS: u64 = 2_000_000;

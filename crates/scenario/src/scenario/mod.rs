@@ -1,31 +1,30 @@
-//! Scenarios: a cluster, where its processes stand, and what happens to it.
+//! Scenarios: JSON files that describe a cluster, its layout on the stage, and a script of commands to run on it.
 //!
-//! A scenario is a JSON file; the built-in ones are such files too. Reading checks everything
-//! before anything runs, and an error is one sentence that names the field by its path, with line
-//! and column. What a file may not exceed is in [`limits`].
+//! The built-in scenarios are such files too. [`Scenario::parse`] validates everything before anything runs. An error
+//! is one sentence that names the field by its path, with line and column. [`limits`] has the maximum sizes.
 //!
-//! | field | what it says | unless given |
+//! | field | meaning | default |
 //! |---|---|---|
-//! | `version` | 1 | an error |
-//! | `id`, `title`, `summary` | what it is called and shows | empty |
-//! | `protocol` | `paxos`; `first-vote`: each acceptor votes once, for the first value that it gets; or `multi-paxos`: a log, whose values are commands such as `set x 1`, `get x`, `add x 1` and `cas x 1 2` (the same text is the same command, asked for again, unless `#2` or so is behind it) | `paxos` |
-//! | `seed` | where the one generator starts | 0 |
-//! | `processes` | `id`, `roles`, and maybe `x` (0 to 1,000) and `y` (0 to 600) of each; `late`: whether it joins only when the script says so, which an acceptor can only with a `window` | an error; it is there from the start |
-//! | `quorum` | `phase1`, `phase2`: sizes, lists of sets, or text such as `A,B\|C,D`; `weights` of acceptors; or the `shape` of both phases, such as `grid: A,B\|C,D` | majorities |
-//! | `network` | `delay` in ms as `[40, 80]`, `loss` and `duplicate` from 0 to 1, `hold` | 40 to 80 ms, nothing lost, doubled or held |
-//! | `rules` | `break`, `variants`: names of [`Mutation`](crate::protocol::single::Mutation)s, of a log those of [its own](crate::protocol::multi::Mutation); `nack`; `prepareTo`: `all` or `majority` | Paxos; `true`; `all` |
-//! | `retry` | `timeout` in ms, `backoff`: `none`, `fixed` or `random` | 400 ms; `none` |
-//! | `heartbeat` | of `multi-paxos`: the time between two heartbeats of a leader, in ms, less than the `timeout` of `retry`; whoever hears none for that long and a random time more wants to lead | nobody leads before it is asked for something |
-//! | `workload` | of `multi-paxos`: every client keeps sending commands, each this many ms after the reply to its previous one | clients send only what they are given |
-//! | `window` | of `multi-paxos`: the membership can change, and a change takes effect this many slots after its own | the acceptors are fixed |
-//! | `lease` | of `multi-paxos` with `heartbeat`: a leaseholder answers reads itself; `duration` and `clockError` in ms | reads go through the log |
-//! | `script` | what is done: `at`, `do`, and what that needs; `join` lets a `late` process in, `cancel` drops an `entry` of the script, counted from 0, or all that is left | nothing is done |
-//! | `asked` | what somebody did while it ran: as `script`, and each `after` so many events | nothing was done |
-//! | `notes` | `at` or `on` (`chosen`, `adopted`, `learned`, `violation`), `title`, `text`; in both `{P}` is the name of `P`, `{P.value}` the value that the script has it propose; `about`: what the note speaks of, processes by `id` and messages by `kind`, `from`, `to` and `nth` | none |
-//! | `narration` | notes that stay with their events, a title and a trimmed start and end; [`Narration::parse`] reads it | the timed `notes` apply |
-//! | `expect` | what comes out: `chosen`, `learned`, `violation`, where `null` is none; of `multi-paxos` also `log`, the chosen command of each slot, and `answered`, whether clients have all their replies | nothing fails |
-//! | `until` | when the run ends, in ms | 60,000 |
-//! | `$schema` | where `schema/scenario.schema.json` is, for editors; nothing is read from there | |
+//! | `version` | 1 | required |
+//! | `id`, `title`, `summary` | the scenario's name, and what it demonstrates | empty |
+//! | `protocol` | `paxos`; `first-vote`, in which each acceptor votes only for the first value that it receives; or `multi-paxos`, a replicated log of commands such as `set x 1`, `get x`, `add x 1` and `cas x 1 2` (equal texts are retries of one command, unless a suffix such as `#2` distinguishes them) | `paxos` |
+//! | `seed` | the seed of the random generator | 0 |
+//! | `processes` | for each, `id`, `roles`, and optionally `x` (0 to 1,000), `y` (0 to 600) and `late`; a late process is absent until the script adds it, which for an acceptor needs a `window` | required |
+//! | `quorum` | `phase1` and `phase2` as sizes, lists of sets, or text such as `A,B\|C,D`; `weights` of acceptors; or the `shape` of both phases, such as `grid: A,B\|C,D` | majorities |
+//! | `network` | `delay` in ms, as in `[40, 80]`; the probabilities `loss` and `duplicate`; `hold` to hold every message; `hand` for manual delivery | 40 to 80 ms, no faults |
+//! | `rules` | `break` and `variants`, which list names of [single-decree](crate::protocol::single::Mutation) or [Multi-Paxos](crate::protocol::multi::Mutation) mutations; `nack`; `prepareTo`, which is `all` or `majority` | none; `true`; `all` |
+//! | `retry` | `timeout` in ms; `backoff`, which is `none`, `fixed` or `random` | 400 ms; `none` |
+//! | `heartbeat` | Multi-Paxos only: the interval of a leader's heartbeats in ms, which must be less than `retry.timeout`; a server that hears none for the timeout plus a random time starts an election | a server tries to lead only when it gets a command |
+//! | `workload` | Multi-Paxos only: every client keeps sending commands, each this many ms after the reply to its previous one | clients send only the commands that they are given |
+//! | `window` | Multi-Paxos only: allows membership changes, which take effect this many slots after their own | the acceptors are fixed |
+//! | `lease` | Multi-Paxos with `heartbeat` only: a leaseholder answers reads locally; `duration` and `clockError` in ms | reads go through the log |
+//! | `script` | commands, each with a time `at`, a kind `do` and that kind's arguments; `join` adds a `late` process, and `cancel` drops one `entry` of the script (counted from 0) or all remaining ones | none |
+//! | `asked` | commands that a user gave during a run: like `script`, and each comes `after` a number of events | none |
+//! | `notes` | captions, each with a time `at` or a trigger `on` (`chosen`, `adopted`, `learned`, `violation`), a `title` and a `text`, in which `{P}` is the name of `P` and `{P.value}` its scripted value; `about` lists processes to highlight by `id`, and messages by `kind`, `from`, `to` and `nth` | none |
+//! | `narration` | notes that are attached to events, a title, and a trimmed start and end; [`Narration::parse`] reads it | the timed `notes` apply |
+//! | `expect` | the expected outcome: `chosen`, `learned` and `violation`, where `null` means none; for Multi-Paxos also `log`, the chosen command of each slot, and `answered`, whether all client commands have replies | no invariant is violated |
+//! | `until` | the time at which the run ends, in ms | 60,000 |
+//! | `$schema` | the location of `schema/scenario.schema.json`, for editors; it is never fetched | |
 
 mod beats;
 mod changes;
@@ -75,32 +74,33 @@ pub use story::{Expect, Expected, Missed, Note, Occasion, Subject, When};
 /// The id of a scenario that plays a validated trace.
 pub const TRACE: &str = "judged-log";
 
-/// A scenario that was read and found sound.
+/// A cluster's setup and layout, a script of commands, and notes and expectations about the resulting run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
-    /// A short name, as in `?scenario=hello`.
+    /// A short identifier, as in `?scenario=hello`.
     pub id: String,
-    /// What it is called.
+    /// The title that the user sees.
     pub title: String,
-    /// What it shows, in a sentence or two.
+    /// A sentence or two about what the scenario demonstrates.
     pub summary: String,
-    /// The cluster.
+    /// The cluster's protocol, processes, quorums, network and rules.
     pub setup: Setup,
-    /// Where each process stands, in the order of `setup.processes`.
+    /// The place of each process on the stage, in the order of `setup.processes`.
     pub places: Vec<Place>,
-    /// What is done to the cluster, and when.
+    /// The scheduled commands, with their times.
     pub script: Vec<(Millis, Command)>,
-    /// What somebody asked for while it ran, in that order.
+    /// The commands that a user gave during a recorded run, in order. Unlike the script's, each is also ordered among
+    /// the events of its millisecond.
     pub asked: Vec<Asked>,
-    /// What there is to read, and when.
+    /// The captions that explain the run.
     pub notes: Vec<Note>,
-    /// What is to come out.
+    /// The expected outcome of the run.
     pub expect: Expect,
-    /// When the run ends, if something is left to happen then.
+    /// The time at which the run ends, even if steps are still pending.
     pub until: Millis,
 }
 
-/// Why a text is no scenario: one sentence that names the field.
+/// The reason why a scenario, link or saved session is invalid, as one sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScenarioError(pub String);
 
@@ -113,30 +113,31 @@ impl fmt::Display for ScenarioError {
 impl std::error::Error for ScenarioError {}
 
 impl Scenario {
-    /// Drops the notes and expectations: the cluster is another one from now on. The title says so.
+    /// Drops the notes and expectations, for use when a change has made them untrue. If there were notes, appends ",
+    /// changed" to the title.
     pub fn forget_story(&mut self) {
         const CHANGED: &str = ", changed";
         self.expect = Expect::default();
-        // Where no story was told, the title promises none, and stays.
+        // Without notes, the title describes no particular run and can stay.
         if self.notes.is_empty() {
             return;
         }
         self.notes.clear();
-        // A title that grew beyond the limit could not be read again.
+        // Truncate the title, because one beyond the limit could not be parsed again.
         let title = self.title.chars();
         self.title = title.take(limits::TITLE - CHANGED.len()).collect();
         self.title += CHANGED;
     }
 
-    /// A cluster at time 0, with the script still to come.
+    /// Creates the scenario's cluster at time 0, with the script scheduled.
     ///
     /// # Errors
-    /// If the setup is unsound, which a scenario that was read is not.
+    /// Fails if the setup is invalid, which cannot happen for a scenario from [`Scenario::parse`].
     pub fn cluster(&self) -> Result<Cluster, SetupError> {
         self.cluster_of()
     }
 
-    /// The same with the protocol `P`, whichever one the scenario names.
+    /// Like [`Scenario::cluster`], but with the protocol `P`, whichever protocol the scenario names.
     pub(crate) fn cluster_of<P: Protocol>(&self) -> Result<Cluster<P>, SetupError> {
         Ok(self.scripted(Cluster::of_protocol(&self.setup)?))
     }
@@ -150,7 +151,7 @@ impl Scenario {
         cluster
     }
 
-    /// All commands of the script, and then all that was asked for.
+    /// Returns the script's commands followed by the recorded user commands, with their times.
     pub fn commands(&self) -> impl Iterator<Item = (Millis, &Command)> {
         let script = self.script.iter().map(|(at, command)| (*at, command));
         script.chain(self.asked.iter().map(|asked| (asked.at, &asked.command)))

@@ -1,4 +1,4 @@
-//! Playing a scenario to its end, or until a limit is reached.
+//! Plays a scenario to its end, or until it reaches a limit on work or memory.
 
 use std::fmt;
 
@@ -6,36 +6,36 @@ use crate::simulation::{Cluster, Event, Millis, SetupError};
 
 use super::{Scenario, limits};
 
-/// How much of a run there may be. A run may have no end: its limit comes before its memory does.
+/// Limits on playing a run. A run may be endless, so they stop it before it exhausts memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limit {
-    /// How many events, and what takes as long ([`Cluster::work`]).
+    /// The maximum work, in events ([`Cluster::work`]).
     pub events: u64,
-    /// How much the cluster may keep ([`Cluster::kept`]).
+    /// The maximum number of messages, votes and commands that the cluster stores ([`Cluster::kept`]).
     pub kept: usize,
 }
 
-/// As [`limits`] says.
+/// The defaults are [`limits::EVENTS`] and [`limits::KEPT_STATE`].
 impl Default for Limit {
     fn default() -> Self {
         Self::of_events(limits::EVENTS)
     }
 }
 
-/// Where a run had got to when it reached a limit.
+/// The progress of a run at the point where it reached a limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Reached {
-    /// Which limit.
+    /// The limits that applied.
     pub limit: Limit,
-    /// How many events there were.
+    /// The number of events so far.
     pub events: u64,
-    /// What they cost, in events.
+    /// The work so far, in events.
     pub work: u64,
-    /// What the cluster keeps, if that is too much. Otherwise the events are, or what they cost.
+    /// The number of items that the cluster stores, if that reached its limit. If `None`, the work did.
     pub kept: Option<usize>,
-    /// The time.
+    /// The time at which the run was stopped.
     pub at: Millis,
-    /// When more would happen.
+    /// The time at which the next step is due.
     pub next: Millis,
 }
 
@@ -65,24 +65,24 @@ impl fmt::Display for Reached {
 impl std::error::Error for Reached {}
 
 impl Limit {
-    /// The usual one, but with so many events.
+    /// Returns the default limits with a different maximum work.
     pub fn of_events(events: u64) -> Self {
         let kept = limits::KEPT_STATE;
         Self { events, kept }
     }
 }
 
-/// Watches a limit while a cluster runs.
+/// Checks a running cluster against a [`Limit`].
 #[derive(Clone, Debug)]
 pub struct Meter {
     limit: Limit,
-    /// What the cluster had cost, and how many events it had, when this began.
+    /// The cluster's work and event count when the meter was created.
     begun: (u64, u64),
     asked: u64,
 }
 
 impl Meter {
-    /// Watches this limit from now on.
+    /// Creates a meter that counts work from the cluster's current state on.
     pub fn new(limit: Limit, cluster: &Cluster) -> Self {
         let begun = (cluster.work(), cluster.recorded());
         let asked = 0;
@@ -93,11 +93,11 @@ impl Meter {
         }
     }
 
-    /// What is reached, if anything, and more would happen up to this time. To be asked before each
-    /// step: none takes long by itself.
+    /// Returns the run's progress if it has reached a limit and another step is due by `until`. Call this before each
+    /// step; a single step never takes long.
     pub fn reached(&mut self, cluster: &Cluster, until: Millis) -> Option<Reached> {
         let next = cluster.next_due().filter(|&due| due <= until)?;
-        // To count what is kept takes a look at every process.
+        // Counting the stored items visits every process, so do it only every 256 calls.
         let look = self.asked.is_multiple_of(256).then(|| cluster.kept());
         let kept = look.filter(|kept| *kept >= self.limit.kept);
         self.asked += 1;
@@ -113,12 +113,12 @@ impl Meter {
     }
 }
 
-/// Why there is no run.
+/// The reason why a scenario could not be played to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PlayError {
-    /// The setup is unsound, which that of a scenario that was read is not.
+    /// The setup is invalid, which cannot happen for a scenario from [`Scenario::parse`].
     Setup(SetupError),
-    /// It does not end within a limit.
+    /// The run reached a limit before its end.
     Limit(Reached),
 }
 
@@ -140,13 +140,13 @@ impl From<SetupError> for PlayError {
 }
 
 impl Scenario {
-    /// Plays it to its end, without a picture: until nothing is left to happen, or until its time
-    /// is over. `watch` sees what each step brings, as soon as it is done.
+    /// Plays the scenario until no step is pending or its end time is reached. Calls `watch` after each step with the
+    /// cluster and the step's events.
     ///
-    /// It may take for ever, for it has no limit: [`Scenario::play_within`] has one.
+    /// This has no work limit, so it may take very long. [`Scenario::play_within`] has one.
     ///
     /// # Errors
-    /// As [`Scenario::cluster`].
+    /// Fails like [`Scenario::cluster`].
     pub fn play(&self, watch: impl FnMut(&Cluster, &[Event])) -> Result<Cluster, SetupError> {
         let endless = Limit {
             events: u64::MAX,
@@ -156,10 +156,10 @@ impl Scenario {
         Ok(cluster)
     }
 
-    /// The same up to a limit, and what was reached if it was.
+    /// Like [`Scenario::play`], but stops at a limit, and then also returns how far the run got.
     ///
     /// # Errors
-    /// As [`Scenario::cluster`].
+    /// Fails like [`Scenario::cluster`].
     pub fn play_within(
         &self,
         limit: Limit,
@@ -169,7 +169,7 @@ impl Scenario {
         let mut meter = Meter::new(limit, &cluster);
         let mut events = Vec::new();
         while cluster.next_due().is_some_and(|due| due <= self.until) {
-            // Before the step and not after it: a run that ends at the limit has not gone beyond it.
+            // Check before the step, so that a run that ends exactly at the limit counts as complete.
             if let Some(reached) = meter.reached(&cluster, self.until) {
                 return Ok((cluster, Some(reached)));
             }

@@ -1,4 +1,4 @@
-//! A run that was played to its end.
+//! [`Played`]: a scenario that was played to its end, with all of its events. Exports take this as their input.
 
 use std::ops::RangeInclusive;
 
@@ -7,13 +7,13 @@ use crate::simulation::{Cluster, Event, Fact, Millis, Names, Phrase, is_blank};
 
 use super::{Asked, Expect, Expected, Limit, Narration, PlayError, Scenario};
 
-/// A run that was played: its scenario, all that happened, and the cluster at its end.
+/// A finished run: its scenario, all of its events, and the final state of the cluster.
 #[derive(Clone, Debug)]
 pub struct Played {
     scenario: Scenario,
     cluster: Cluster,
     events: Vec<Event>,
-    /// From when to when a sequence diagram goes.
+    /// The time range that a sequence diagram shows.
     part: RangeInclusive<Millis>,
     narration: Option<Narration>,
 }
@@ -22,15 +22,15 @@ impl Played {
     /// Plays a scenario to its end.
     ///
     /// # Errors
-    /// If its setup is unsound, or a limit comes before the end.
+    /// Fails if the setup is invalid, or the run reaches the default limit before its end.
     pub fn of(scenario: Scenario) -> Result<Self, PlayError> {
         Self::within(Limit::default(), scenario)
     }
 
-    /// The same with another limit.
+    /// Like [`Played::of`], with a custom limit.
     ///
     /// # Errors
-    /// If its setup is unsound, or the limit comes before the end.
+    /// Fails if the setup is invalid, or the run reaches the limit before its end.
     pub fn within(limit: Limit, scenario: Scenario) -> Result<Self, PlayError> {
         let mut events = Vec::new();
         let keep = |_: &Cluster, more: &[Event]| events.extend_from_slice(more);
@@ -47,14 +47,14 @@ impl Played {
         })
     }
 
-    /// Plays a scenario up to this time, with what somebody asked for while it ran. If the run had
-    /// ended by itself, the scenario keeps its own end.
+    /// Adds the user commands `given` to a scenario, and plays it up to `end`. If no step is pending by then, the
+    /// scenario keeps its own later end time.
     ///
-    /// What the scenario expects is what has come out, unless nobody asked for anything and its own
-    /// expectations are met.
+    /// The scenario's expectations are set to the actual outcome, unless `given` is empty and the original expectations
+    /// are met.
     ///
     /// # Errors
-    /// If its setup is unsound, or the limit comes before the end.
+    /// Fails if the setup is invalid, or the run reaches the limit before its end.
     pub fn with(
         limit: Limit,
         mut scenario: Scenario,
@@ -62,17 +62,17 @@ impl Played {
         end: Millis,
     ) -> Result<Self, PlayError> {
         let touched = !given.is_empty();
-        // What the scenario had somebody ask for comes after what was really asked before it.
+        // Merge the new commands with those that the scenario has already recorded.
         let mut asked = given;
         asked.append(&mut scenario.asked);
-        // Of equal moments what was really asked for comes first: the sort keeps the order.
+        // The sort is stable, so a new command precedes a recorded one at the same point.
         asked.sort_by_cached_key(|asked| (asked.at.0, asked.after));
         scenario.asked = asked;
-        // Whoever joined only on another line has no part in this one.
+        // Remove the late processes that joined only on another branch.
         scenario.settle_unscripted(&|_| false);
         let planned = std::mem::replace(&mut scenario.until, end);
         let mut played = Self::within(limit, scenario)?;
-        // It has come to rest by then, and the end that its author wanted comes out the same.
+        // The run has terminated, so the author's later end time gives the same events.
         if played.cluster.next_due().is_none() && planned >= end {
             played.scenario.until = planned;
         }
@@ -83,13 +83,12 @@ impl Played {
         })
     }
 
-    /// The same, with a sequence diagram of what happened in this part of it only, both ends
-    /// included. The other formats have all of it.
+    /// Restricts sequence diagrams to this time range. Other export formats still show the whole run.
     pub fn part(self, part: RangeInclusive<Millis>) -> Self {
         Self { part, ..self }
     }
 
-    /// The same with an author's notes, which animations and the exported scenario carry. Their title becomes the
+    /// Attaches an author's notes, which animations and the exported scenario include. Their title replaces the
     /// scenario's.
     pub fn narrated(mut self, mut narration: Option<Narration>) -> Self {
         if let Some(narration) = &mut narration {
@@ -102,31 +101,31 @@ impl Played {
         Self { narration, ..self }
     }
 
-    /// The author's notes.
+    /// Returns the author's notes, if any.
     pub fn narration(&self) -> Option<&Narration> {
         self.narration.as_ref()
     }
 
-    /// The scenario.
+    /// Returns the scenario that was played.
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
-    /// The cluster at the end.
+    /// Returns the final state of the cluster.
     pub fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    /// All that happened.
+    /// Returns all events of the run.
     pub fn events(&self) -> &[Event] {
         &self.events
     }
 
-    /// The same, with a scenario that expects what has come out.
+    /// Sets the scenario's expectations to the run's actual outcome.
     pub fn expected(mut self) -> Self {
         let chosen = self.cluster.chosen();
         let failed = self.cluster.invariants();
-        // What broke first explains the others.
+        // Expect only the first violation, since it explains the later ones.
         let first = failed
             .filter_map(|(invariant, failure)| Some((failure?.event, invariant)))
             .min_by_key(|(event, _)| *event);
@@ -143,13 +142,13 @@ impl Played {
         self
     }
 
-    /// From when to when a sequence diagram goes.
+    /// Returns the time range that a sequence diagram shows.
     #[doc(hidden)]
     pub fn shown_part(&self) -> &RangeInclusive<Millis> {
         &self.part
     }
 
-    /// A moment of the run in words.
+    /// Formats a time of the run for display.
     #[doc(hidden)]
     pub fn moment(&self, at: u64) -> String {
         self.cluster.moment(Millis(at))
@@ -160,20 +159,20 @@ impl Played {
         Names::new(&self.scenario.setup, &self.cluster)
     }
 
-    /// What happened, as a sentence.
+    /// Describes an event as a sentence.
     #[inline(never)]
     #[doc(hidden)]
     pub fn describe(&self, fact: &Fact) -> String {
         self.names().fact(fact).to_string()
     }
 
-    /// A message as the papers write it.
+    /// Formats a message in the papers' notation, such as `Accept(1.P, Hello)`.
     #[doc(hidden)]
     pub fn message(&self, message: &AnyMessage) -> String {
         Phrase(vec![self.names().message(message)]).to_string()
     }
 
-    /// What the run is called.
+    /// Returns the scenario's title, or else its id, or else a default.
     #[doc(hidden)]
     pub fn title(&self) -> &str {
         let Scenario { title, id, .. } = &self.scenario;

@@ -1,4 +1,4 @@
-//! `quorum`: sizes, weights, sets and shapes.
+//! Reads and writes the `quorum` field of a scenario file: sizes, weights, sets and shapes.
 
 use crate::base::{ProcessId, ProcessSet};
 use crate::simulation::{SET_LIMIT, Setup, WEIGHT_LIMIT, read_quorums, read_shape};
@@ -7,7 +7,7 @@ use super::fields::{Field, Read};
 use super::json::{list, quote};
 use super::limits;
 
-/// Reads it; how large a quorum may be depends on the acceptors, which are known by now.
+/// Reads the `quorum` field into `setup`, which must already have its processes.
 pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
     let quorum = field.object(&["phase1", "phase2", "weights", "shape"])?;
     let acceptor = |name: &str| {
@@ -24,7 +24,7 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
                 uneven.weights.push((id, weight as u16));
             }
         }
-        // However they are written, it is the same configuration.
+        // Sort the weights, so that their order in the file does not affect equality.
         uneven.weights.sort_by_cached_key(|(id, _)| u64::from(id.0));
     }
     if let Some(shape) = quorum.get("shape") {
@@ -79,7 +79,7 @@ fn size(field: &Field, acceptors: u32, most: u32) -> Read<u16> {
             ))
         }
         Ok(whole) => Ok(whole as u16),
-        // Asked once more for the sake of the error, which then names the highest size there is.
+        // Read the field again, so that the error names the real maximum.
         Err(_) => Ok(field.small(1..=most.max(1))? as u16),
     }
 }
@@ -109,7 +109,7 @@ fn sets(list: &Field, acceptor: &dyn Fn(&str) -> Option<ProcessId>) -> Read<Vec<
     Ok(sets)
 }
 
-/// Its fields with their JSON.
+/// Returns the name and JSON value of each field of the `quorum` object.
 pub fn write(setup: &Setup) -> Vec<(&'static str, String)> {
     let name = |into: &mut String, id: ProcessId| quote(into, &setup.spec(id).name);
     let mut fields = Vec::new();

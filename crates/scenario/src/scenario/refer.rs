@@ -1,7 +1,7 @@
-//! What the notes call processes and values: by reference, so that they follow what a reader changes.
+//! Placeholders in notes, which keep a note correct when the user renames a process or changes its value.
 //!
-//! In the title and the text of a note, `{P}` is the name of the process `P`, and `{P.value}` the
-//! value that the script has `P` propose first. Whatever else stands in braces is text.
+//! In a note's title and text, `{P}` is the name of the process `P`, and `{P.value}` is the first value that the script
+//! has `P` propose. Anything else in braces is plain text.
 
 use std::sync::Arc;
 
@@ -12,13 +12,13 @@ use crate::simulation::{
 
 use super::{Note, Scenario, Subject, limits};
 
-/// What stands after the name of a process for the value that it proposes.
+/// The suffix that makes a reference mean a process's proposed value.
 const VALUE: &str = ".value";
 
-/// No text has more references: a cluster may have a thousand names to look through for each.
+/// The most references that are expanded in one text. Each may need a search through a thousand names.
 const MOST: usize = 40;
 
-/// What stands in braces.
+/// The meaning of a placeholder in braces.
 #[derive(Clone, Copy)]
 enum Reference {
     Name(ProcessId),
@@ -26,7 +26,8 @@ enum Reference {
 }
 
 impl Reference {
-    /// A process may be called anything, such as `P.value`: its name comes first.
+    /// Parses the text between the braces. A process that is literally named `P.value` takes precedence over the value
+    /// of `P`.
     fn read(inside: &str, setup: &Setup) -> Option<Self> {
         let name = setup.id_of(inside).map(Self::Name);
         name.or_else(|| {
@@ -36,7 +37,7 @@ impl Reference {
     }
 }
 
-/// The text with what `say` makes of each reference; where it makes nothing, all stays as it is.
+/// Replaces each reference in `text` with the result of `say`. A reference stays as it is if `say` returns `None`.
 fn filled(text: &str, setup: &Setup, say: impl Fn(Reference) -> Option<String>) -> String {
     let mut filled = String::new();
     let mut rest = text;
@@ -44,7 +45,7 @@ fn filled(text: &str, setup: &Setup, say: impl Fn(Reference) -> Option<String>) 
         let Some((before, after)) = rest.split_once('}') else {
             break;
         };
-        // The last bracket that opens before this one closes: an earlier one belongs to no reference.
+        // Only the last opening brace before this closing one can start a reference.
         let said = before.rsplit_once('{').and_then(|(before, inside)| {
             let reference = Reference::read(inside, setup)?;
             Some((before, say(reference)?))
@@ -59,8 +60,7 @@ fn filled(text: &str, setup: &Setup, say: impl Fn(Reference) -> Option<String>) 
 }
 
 impl Scenario {
-    /// The title or the text of a note as it is read: with the names and the values of this
-    /// scenario.
+    /// Expands the placeholders in a note's title or text with this scenario's names and values.
     pub fn filled_in(&self, text: &str) -> String {
         filled(text, &self.setup, |reference| match reference {
             Reference::Name(id) => Some(shorten(&self.setup.spec(id).name, limits::NAME)),
@@ -68,7 +68,7 @@ impl Scenario {
         })
     }
 
-    /// The value that the script has this process propose first.
+    /// Returns the first value that the script has this process propose.
     pub fn proposes(&self, id: ProcessId) -> Option<&Arc<str>> {
         let planned = self
             .script
@@ -77,20 +77,19 @@ impl Scenario {
                 Command::Propose { process, value } if *process == id => Some((*at, value)),
                 _ => None,
             });
-        // Of those at the same time the first.
+        // `min_by_key` returns the first of simultaneous proposals.
         planned.min_by_key(|(at, _)| *at).map(|(_, value)| value)
     }
 
-    /// Gives a process another name, also where the notes refer to it.
+    /// Renames a process, including in the notes that refer to it.
     ///
     /// # Errors
-    /// If the name is empty, too long or taken; then nothing changes.
+    /// Fails without changing anything if the name is empty, too long or already in use.
     pub fn rename(&mut self, id: ProcessId, name: &str) -> Result<(), SetupError> {
         let mut setup = self.setup.clone();
         let index = usize::from(id.0);
         if let Some(ProcessSpec { name: old, .. }) = setup.processes.get_mut(index) {
-            // An old link may have a name that nobody could give today: who leaves it as it is may
-            // go on.
+            // An old link may contain a name that is invalid today, so allow leaving it unchanged.
             if **old != *name && !is_name(name) {
                 return Err(SetupError::Name { index });
             }
@@ -102,13 +101,13 @@ impl Scenario {
             *old = name.into();
         }
         setup.validate()?;
-        // Before the names change, since it is the old ones that the notes still have.
+        // Update the notes first, while `self.setup` still has the old names that they use.
         self.refer_in(&setup);
         self.setup = setup;
         Ok(())
     }
 
-    /// Has the notes refer to the same processes by the names that they have in this setup.
+    /// Rewrites the notes to use the names that the same process ids have in `setup`.
     pub(crate) fn refer_in(&mut self, setup: &Setup) {
         let renamed = |text: &str, limit: usize| {
             let text = filled(text, &self.setup, |reference| {
@@ -119,7 +118,7 @@ impl Scenario {
                     Reference::Value(_) => format!("{{{}{VALUE}}}", spec.name),
                 })
             });
-            // What is longer than a file may have could not be opened again.
+            // Keep the old text if the new one would exceed the limit, because the file could not be opened again.
             (text.chars().count() <= limit).then_some(text)
         };
         let now = |name: &Arc<str>| {

@@ -1,4 +1,4 @@
-//! Another value in place of the one that a script has proposed.
+//! Replaces the value that a scenario's script proposes, and keeps the notes if they remain true.
 
 use std::sync::Arc;
 
@@ -8,9 +8,10 @@ use crate::simulation::{Command, Millis};
 use super::{Expected, Scenario};
 
 impl Scenario {
-    /// Has a process propose this value at the start, in place of all that the script has it
-    /// propose. Where nothing but the value changes, the story goes on with it; where the run
-    /// becomes another one, the story is left out. Whether it goes on.
+    /// Makes a process propose `value` at time 0, instead of whatever the script has it propose.
+    ///
+    /// If only the value's text changes, the notes still apply and this returns `true`. If the run becomes a different
+    /// one, the notes and expectations are dropped and this returns `false`.
     pub fn propose_instead(&mut self, process: ProcessId, value: &Arc<str>) -> bool {
         let proposes = |command: &Command| matches!(command, Command::Propose { process: by, .. } if *by == process);
         let command = Command::Propose {
@@ -20,8 +21,7 @@ impl Scenario {
         let mut planned = (0..)
             .zip(&self.script)
             .filter(|(_, (_, its))| proposes(its));
-        // If it proposes exactly once, the story may go on with another value in the place of the old
-        // one.
+        // The notes can survive only if the process proposes exactly once.
         let only = match (planned.next(), planned.next()) {
             (Some((only, _)), None) if self.may_be_called(only, value) => Some(only),
             _ => None,
@@ -32,20 +32,19 @@ impl Scenario {
         } else {
             self.keep_entries(&mut |_, its| !proposes(its));
             self.insert_entry(0, Millis(0), command);
-            // What was told does not happen like that any more.
+            // The notes no longer describe the run.
             self.forget_story();
         }
         only.is_some()
     }
 
-    /// Whether another value in this entry of the script is no more than another word: it comes at
-    /// the start as before, nobody else proposes either value, and no note says the old one by
-    /// itself.
+    /// Returns whether putting `value` into this script entry changes only the value's text. The entry must be at time
+    /// 0, no other command may propose the old or new value, and no note may mention the old value literally.
     fn may_be_called(&self, index: usize, value: &Arc<str>) -> bool {
         let (at, Command::Propose { value: old, .. }) = &self.script[index] else {
             return false;
         };
-        // With the same word again, whatever else says it stays true.
+        // If the value is unchanged, only its time matters.
         if old == value {
             return *at == Millis(0);
         }
@@ -60,7 +59,7 @@ impl Scenario {
         *at == Millis(0) && !taken && !says
     }
 
-    /// What was to be chosen or learned has another name.
+    /// Replaces the old value in the expectations about what is chosen and learned.
     fn expect_instead(&mut self, old: &Command, value: &Arc<str>) {
         let Command::Propose { value: old, .. } = old else {
             return;
@@ -73,7 +72,7 @@ impl Scenario {
     }
 }
 
-/// Whether a text says this word by itself, not as a part of another one.
+/// Returns whether `text` contains `word` as a whole word.
 fn contains_word(text: &str, word: &str) -> bool {
     let parts = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
     !word.is_empty()
@@ -118,11 +117,11 @@ mod tests {
     #[test]
     fn a_run_that_becomes_another_one_has_no_story() {
         for (id, process, value) in [
-            // It would come at another time.
+            // The proposal would move to another time.
             ("late-proposer", "Q", "Ahoy"),
-            // One value instead of two.
+            // Both proposers would have the same value.
             ("late-proposer", "P", "World"),
-            // It was to propose twice.
+            // The script has this process propose twice.
             ("learner-adds-ballots", "P", "Ahoy"),
         ] {
             let (scenario, goes_on) = instead(id, process, value);

@@ -1,4 +1,4 @@
-//! `schema/scenario.schema.json` says of files what the parser says, as far as a schema can.
+//! Tests that `schema/scenario.schema.json` accepts the same files as the parser, as far as a JSON schema can.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use crate::simulation::Setup;
 
 const SCHEMA: &str = include_str!("../../../../schema/scenario.schema.json");
 
-/// What only the parser knows: how fields depend on others.
+/// Parts of the error messages for constraints between fields, which the schema cannot express.
 const BEYOND: [&str; 6] = [
     "there is no such process",
     "which is already in use",
@@ -43,7 +43,7 @@ fn schema() -> Value {
     serde_json::from_str(SCHEMA).unwrap()
 }
 
-/// A value of the schema by its path.
+/// Returns the value at a JSON pointer in the schema.
 fn at(path: &str) -> Value {
     let schema = schema();
     let found = schema.pointer(path);
@@ -101,7 +101,7 @@ fn each_do_has_the_fields_that_it_has_in_the_code() {
             .keys()
             .map(String::as_str)
             .collect();
-        // Each form may also stand in `asked`, where `after` says when.
+        // Each command may also appear in `asked`, where it has the field `after`.
         let expected: BTreeSet<&str> = fields.iter().copied().chain(["after"]).collect();
         assert_eq!(
             (known, &form["additionalProperties"]),
@@ -213,7 +213,7 @@ fn limits_and_defaults_are_those_of_the_code() {
     );
 }
 
-/// The built-in scenarios, a file with awkward texts, and one with every `do` in each of its forms.
+/// Returns valid files: the built-in scenarios, one with awkward strings, and one with many forms of each command.
 fn files() -> Vec<Value> {
     let library = BUILT_IN.iter().map(|(_, text)| *text);
     let others = [
@@ -281,7 +281,7 @@ fn what_is_kept_is_taken_by_both() {
     }
 }
 
-/// Every file that differs from this one at one place.
+/// Calls `each` with copies of `whole` that each have one change at or below `path`, where `file` is.
 fn spoilt(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, Value)) {
     // One character more than the longest text may have.
     let long = "x".repeat(2_001);
@@ -365,7 +365,7 @@ fn a_file_with_something_wrong_is_refused_by_both() {
             }
         });
     }
-    // Were nothing spoilt any more, nothing would be compared either, and the test would pass.
+    // Make sure that the test really compared many files.
     assert!(refused > 3_000 && taken > 300, "{refused} {taken}");
     assert_eq!(beyond, BTreeSet::from(BEYOND), "each of them is met");
 }

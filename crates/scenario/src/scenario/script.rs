@@ -1,4 +1,4 @@
-//! The script of a file: every `do` and its fields, how they are read and how they are written.
+//! Reads and writes the commands in a scenario file's script. Each is an object whose `do` field names its kind.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,14 +17,14 @@ use super::settings::{
 };
 use super::{Asked, Scenario, ScenarioError, json, limits};
 
-/// What a crash can lose, by name.
+/// The names of what a crash can erase.
 pub const AMNESIA: [(&str, Amnesia); 3] = [
     ("all", Amnesia::ALL),
     ("promise", Amnesia::PROMISE),
     ("vote", Amnesia::VOTE),
 ];
 
-/// Every `do`, with the fields that it may have beside `at` and `do`.
+/// The name of each kind of command, with all fields that it may have. `at` and `do` always come first.
 pub const FORMS: [(&str, &[&str]); 19] = [
     ("propose", &["at", "do", "process", "value"]),
     ("crash", &["at", "do", "process", "amnesia"]),
@@ -50,7 +50,7 @@ pub const FORMS: [(&str, &[&str]); 19] = [
 /// Finds processes by their names.
 pub struct Names<'a> {
     processes: BTreeMap<&'a str, ProcessId>,
-    /// Whether values are commands for a log.
+    /// Whether proposed values must be valid commands of a replicated log.
     log: bool,
 }
 
@@ -68,7 +68,8 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// The same for a file. In what a run has written there may be anything that somebody has typed.
+    /// Like [`Names::of`], but validates log commands only in a scenario file. A saved run may contain anything that
+    /// the user typed.
     pub fn read_by(setup: &'a Setup, demand: Demand) -> Self {
         let names = Self::of(setup);
         Self {
@@ -78,7 +79,7 @@ impl<'a> Names<'a> {
     }
 
     fn find(&self, field: &Field) -> Read<ProcessId> {
-        // Without a limit: a name that is too long is nobody's, and that is the better reason.
+        // Apply no length limit: "no such process" is the more helpful error for an overlong name.
         let name = field.text(usize::MAX)?;
         match self.processes.get(name) {
             Some(&id) => Ok(id),
@@ -90,14 +91,14 @@ impl<'a> Names<'a> {
     }
 }
 
-/// One entry.
+/// Reads one entry of `script`.
 pub fn entry(field: &Field, names: &Names, demand: Demand) -> Read<(Millis, Command)> {
     let (entry, what) = form(field, &[])?;
     let at = millis(&entry.need("at")?, demand)?;
     Ok((at, command(what, field, &entry, names)?))
 }
 
-/// One entry that comes after so many events.
+/// Reads one entry of `asked`, which also has the number of events before it.
 pub fn entry_after(field: &Field, names: &Names, demand: Demand) -> Read<Asked> {
     let (entry, what) = form(field, &["after"])?;
     Ok(Asked {
@@ -107,16 +108,16 @@ pub fn entry_after(field: &Field, names: &Names, demand: Demand) -> Read<Asked> 
     })
 }
 
-/// What is to be done, and the fields that it has.
+/// Reads an entry's kind, and checks that it has only that kind's fields and those in `more`.
 fn form<'a>(field: &'a Field<'a>, more: &[&'static str]) -> Read<(Object<'a>, &'static str)> {
-    // Which fields are known depends on what is to be done.
+    // The allowed fields depend on the kind, so read that first.
     let what = field.peek("do")?;
     let form = what.as_text().and_then(|what| {
         let mut forms = FORMS.iter();
         forms.find(|(name, _)| *name == what)
     });
     let Some(&(what, fields)) = form else {
-        // What is no text at all gets that for an answer, and not a list of words.
+        // If `do` is not even a string, say that instead of listing the kinds.
         what.text(usize::MAX)?;
         let known = one_of(FORMS.iter().map(|(name, _)| *name));
         return what.wrong(format_args!("is {}, but must be {known}", what.shown()));
@@ -126,17 +127,17 @@ fn form<'a>(field: &'a Field<'a>, more: &[&'static str]) -> Read<(Object<'a>, &'
 }
 
 impl Scenario {
-    /// Reads one command to a cluster of this scenario: its name, as a `do` of the script, and a JSON
-    /// object of what it needs beside that.
+    /// Parses one command for this scenario's cluster. `name` is its kind, as in a script's `do` field, and `needs` is
+    /// a JSON object with its arguments.
     ///
     /// # Errors
-    /// If there is no such command, or a field is unknown, missing or impossible.
+    /// Fails if there is no such command, or a field is unknown, missing or invalid.
     pub fn command(&self, name: &str, needs: &str) -> Result<Command, ScenarioError> {
         single(name, needs, &self.setup)
     }
 }
 
-/// One command by itself, as [`Scenario::command`] says.
+/// Implements [`Scenario::command`].
 fn single(name: &str, needs: &str, setup: &Setup) -> Read<Command> {
     let form = FORMS.iter().find(|(known, _)| *known == name);
     let Some(&(what, fields)) = form else {
@@ -150,7 +151,7 @@ fn single(name: &str, needs: &str, setup: &Setup) -> Read<Command> {
     })?;
     let root = Field::alone(&tree);
     let field = root.called(what);
-    // Without `at` and `do`, which are in every form.
+    // Skip `at` and `do`, the first two fields of every kind.
     let entry = field.object(fields.get(2..).unwrap_or_default())?;
     command(what, &field, &entry, &Names::of(setup))
 }
@@ -212,7 +213,7 @@ fn command(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Com
         },
         "cancel" => Command::Cancel {
             entry: match entry.get("entry") {
-                // The script of a kept session may be as long as this.
+                // The script in a saved session may have this many entries.
                 Some(number) => Some(number.small(0..=limits::KEPT as u32)?),
                 None => None,
             },
@@ -224,10 +225,9 @@ fn command(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Com
     })
 }
 
-/// A command about links, or about all of them.
+/// Reads a command that acts on a network link or on the whole network.
 fn of_network(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Command> {
-    // With none of them the whole network is meant. With only some, `link` says what is missing,
-    // instead of healing all.
+    // `heal` without any of these fields heals the whole network. With only some, `link` reports the missing ones.
     let says_which = || {
         let mut fields = ["from", "to", "oneWay"].iter();
         fields.any(|name| entry.get(name).is_some())
@@ -265,7 +265,7 @@ fn of_network(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<
     })
 }
 
-/// A command about a message, or about all of them.
+/// Reads a command that acts on one message or on all messages.
 fn of_message(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Command> {
     let message = || message(&entry.need("message")?, names);
     let message_or_all = || {
@@ -339,11 +339,11 @@ fn group(list: &Field, names: &Names) -> Read<Vec<ProcessId>> {
     Ok(group)
 }
 
-/// A message by what a script can know of it in advance, or by its number in the run.
+/// Reads a message selector: either a kind, sender, receiver and ordinal, or a message id.
 fn message(field: &Field, names: &Names) -> Read<Selector> {
     let message = field.object(&["kind", "from", "to", "nth", "id"])?;
     if let Some(id) = message.get("id") {
-        // The number says it all, and the rest could only contradict it.
+        // The id identifies the message, so other fields could only contradict it.
         if message.len() > 1 {
             return field.wrong("must have either id, or kind, from, to and nth");
         }
@@ -368,7 +368,7 @@ fn message(field: &Field, names: &Names) -> Read<Selector> {
 /// A field of a command, with its value as JSON.
 type Written = (&'static str, String);
 
-/// What a command needs beside its `at` and `do`, as a file has it.
+/// Returns a command's fields other than `at` and `do`.
 pub fn arguments(setup: &Setup, command: &Command) -> Vec<Written> {
     let process = |id: ProcessId| ("process", text(&setup.spec(id).name));
     match command {

@@ -1,17 +1,17 @@
-//! What a file says at its start and in its script alike: times, and the settings of the network.
+//! Reads and writes values that appear both in a scenario's setup and in its script: times and network settings.
 
 use crate::simulation::{Chance, DelayRange, Millis, NetworkChange};
 
 use super::fields::{Field, Object, Read};
 use super::limits;
 
-/// What is demanded of a scenario.
+/// How strictly a scenario is validated.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Demand {
-    /// What a scenario needs: an acceptor at least.
+    /// For a scenario file: the normal limits apply, and there must be an acceptor.
     Complete,
-    /// Nothing, as while somebody builds a cluster: what was done there must be read again, however
-    /// much it is, if only the session that it is kept in is not too large.
+    /// For a link or saved session, whose cluster may be half built. Whatever the user did must be readable again, so
+    /// the limits are those of a session.
     Unfinished,
 }
 
@@ -23,7 +23,7 @@ impl Demand {
         }
     }
 
-    /// Entries of the script, and as many that were asked for.
+    /// Returns the maximum number of entries in each of `script` and `asked`.
     pub fn commands(self) -> usize {
         match self {
             Demand::Complete => limits::SCRIPT,
@@ -31,7 +31,7 @@ impl Demand {
         }
     }
 
-    /// The latest time, in milliseconds.
+    /// Returns the maximum time, in milliseconds.
     fn latest(self) -> u64 {
         match self {
             Demand::Complete => limits::MILLIS.into(),
@@ -40,17 +40,18 @@ impl Demand {
     }
 }
 
-/// A time.
+/// Reads a time in milliseconds.
 pub fn millis(field: &Field, demand: Demand) -> Read<Millis> {
     Ok(Millis(field.whole(0..=demand.latest())?))
 }
 
-/// The settings of the network that can change while it runs.
+/// Reads the network settings that can change during a run: delay, loss and duplication.
 pub fn network_change(network: &Object) -> Read<NetworkChange> {
     let chance = |name| match network.get(name) {
         Some(field) => {
             let share = field.number(0.0..=1.0)?;
-            // The cluster counts in whole parts, for floats could differ from machine to machine.
+            // The simulator uses integer parts per million, because floating-point results could differ between
+            // machines.
             let parts = (share * 1e6).round() as u32;
             Ok(Chance::per_million_of(parts))
         }
@@ -64,7 +65,7 @@ pub fn network_change(network: &Object) -> Read<NetworkChange> {
     })
 }
 
-/// A range such as `[40, 80]`.
+/// Reads a range of delays such as `[40, 80]`.
 pub fn delay_range(field: &Field) -> Read<DelayRange> {
     let mut ends = Vec::new();
     for item in field.items(2)? {
@@ -81,19 +82,19 @@ pub fn delay_range(field: &Field) -> Read<DelayRange> {
     }
 }
 
-/// A range of delays, as [`delay_range`] reads it.
+/// Formats a range of delays as [`delay_range`] reads it.
 pub fn delay_json(delay: DelayRange) -> String {
     format!("[{}, {}]", delay.shortest(), delay.longest())
 }
 
-/// A chance with at most six digits, for it is in parts per million.
+/// Formats a probability with at most six decimals, since it is stored in parts per million.
 pub fn chance_json(chance: Chance) -> String {
     let parts = chance.per_million();
     let digits = format!("{}.{:06}", parts / 1_000_000, parts % 1_000_000);
     digits.trim_end_matches('0').trim_end_matches('.').into()
 }
 
-/// The name of something in its list.
+/// Returns the name of `wanted` in a table of names.
 pub fn named<T: PartialEq>(names: &[(&'static str, T)], wanted: T) -> &'static str {
     let found = names.iter().find(|(_, known)| *known == wanted);
     found.map_or("", |(name, _)| name)

@@ -1,8 +1,9 @@
-//! Tells programs from other files, for the command line and the page alike.
+//! Guesses from a file's name and contents whether it is a user's JavaScript program. The command line and the page
+//! share this.
 
 use super::json::{self, Json};
 
-/// Whether a file is a program, or a scenario that has one.
+/// Returns whether a file is a program, or a scenario that contains one.
 pub fn is_program(name: &str, text: &str) -> bool {
     if matches!(
         extension(name).as_deref(),
@@ -16,7 +17,7 @@ pub fn is_program(name: &str, text: &str) -> bool {
     }
 }
 
-/// Whether a JSON object has a `program` field, or `None` if the text is not one.
+/// Returns whether a JSON object has a `program` field, or `None` if the text is not a JSON object.
 fn has_program(text: &str) -> Option<bool> {
     match json::parse(text).ok()?.json {
         Json::Object(fields) => Some(fields.iter().any(|(name, _)| name == "program")),
@@ -24,7 +25,8 @@ fn has_program(text: &str) -> Option<bool> {
     }
 }
 
-/// A trace in plain text can mention proposals and receivers too, but it does not declare handlers.
+/// Returns whether a text declares a handler such as `function propose(`. A plain-text trace may contain the same
+/// words, but not as declarations.
 fn declares_handler(text: &str) -> bool {
     let starts_with_handler = |rest: &str| {
         let after = rest.trim_start_matches(|it: char| it.is_alphanumeric() || it == '_');
@@ -39,7 +41,7 @@ fn declares_handler(text: &str) -> bool {
         .any(|keyword| text.split(keyword).skip(1).any(starts_with_handler))
 }
 
-/// Why the editor refuses a file that would otherwise open as a program full of errors.
+/// Returns the reason, if any, why the editor refuses a file that would otherwise open as a program full of errors.
 pub fn why_not_editable(name: &str, text: &str) -> Option<&'static str> {
     if text.contains('\0') {
         return Some("it is not a text file");
@@ -52,7 +54,7 @@ pub fn why_not_editable(name: &str, text: &str) -> Option<&'static str> {
     (!is_editable).then_some("it is neither a program nor a scenario file")
 }
 
-/// Whether a text starts like a JSON object.
+/// Returns whether a text starts like a JSON object.
 pub fn is_json(text: &str) -> bool {
     let rest = content(text).strip_prefix('{');
     rest.is_some_and(|rest| rest.trim_start().starts_with(['"', '}']))

@@ -1,4 +1,4 @@
-//! What a scenario says about its run: notes at their moments, and what is to come out.
+//! A scenario's notes ([`Note`]), which explain its run, and its expectations ([`Expect`]), which check the outcome.
 
 use std::fmt;
 use std::sync::Arc;
@@ -9,63 +9,63 @@ use crate::protocol::single::Kind;
 use crate::protocol::{Invariant, Milestone};
 use crate::simulation::{Cluster, Fact, Millis, shorten_value};
 
-/// Something to read at a moment of the run.
+/// A caption that is shown at some point of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
-    /// When it is shown.
+    /// The time or event at which the note is shown.
     pub when: When,
-    /// A few words; may be empty.
+    /// A heading, which may be empty.
     pub title: String,
-    /// A sentence or some.
+    /// The body of the note.
     pub text: String,
-    /// What it speaks of; may be empty. A run leaves out a note that speaks of what is not there
+    /// The processes and messages to highlight. If one does not exist, the note is left out
     /// ([`Scenario::story`](super::Scenario::story)).
     pub about: Vec<Subject>,
 }
 
-/// Something that a note speaks of. Processes are meant by name, as in the text of the note: one
-/// of that name need not be there.
+/// A process or message that a note refers to. Processes are given by name, and are not checked to exist until the
+/// scenario is played.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
-    /// A process.
+    /// The process with this name.
     Process(Arc<str>),
-    /// A message, as a script names it: the nth of its kind between two processes.
+    /// The nth message of a kind between two processes, as a script selects it.
     Message {
-        /// The kind.
+        /// The kind of message.
         kind: Kind,
-        /// The sender.
+        /// The sender's name.
         from: Arc<str>,
-        /// The receiver.
+        /// The receiver's name.
         to: Arc<str>,
-        /// From 1.
+        /// The message's ordinal, from 1.
         nth: u32,
     },
 }
 
-/// The moment of a note.
+/// The point of a run at which a note is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
     /// At this time.
     At(Millis),
-    /// When this happens for the first time.
+    /// At the first event of this kind.
     On(Occasion),
 }
 
-/// Something that may happen in a run.
+/// A kind of event that can trigger a note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Occasion {
     /// A value is chosen.
     Chosen,
-    /// A proposer takes over a value that was voted for.
+    /// A proposer adopts the value of a reported vote.
     Adopted,
-    /// A learner knows.
+    /// A learner learns the chosen value.
     Learned,
-    /// An invariant fails.
+    /// An invariant is violated.
     Violation,
 }
 
 impl Occasion {
-    /// All, with their names in scenario files.
+    /// Every occasion, with its name in scenario files.
     pub const NAMES: [(&'static str, Occasion); 4] = [
         ("chosen", Occasion::Chosen),
         ("adopted", Occasion::Adopted),
@@ -73,13 +73,13 @@ impl Occasion {
         ("violation", Occasion::Violation),
     ];
 
-    /// The name in scenario files.
+    /// Returns the occasion's name in scenario files.
     pub fn name(self) -> &'static str {
         let found = Self::NAMES.iter().find(|(_, occasion)| *occasion == self);
         found.map_or("", |(name, _)| name)
     }
 
-    /// Whether this fact is one.
+    /// Returns whether an event is of this kind.
     pub fn is(self, fact: &Fact) -> bool {
         let milestone = match fact {
             Fact::Step { step, .. } => step.milestone(),
@@ -94,32 +94,31 @@ impl Occasion {
     }
 }
 
-/// What is to be true when the run ends.
+/// The expected outcome of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Expect {
     /// The value that is chosen.
     pub chosen: Expected<Arc<str>>,
-    /// The value that every learner has learned that is up. For Multi-Paxos, a value refers to slot 1 of every
-    /// replica that is up, and [`Expected::Nothing`] to all slots.
+    /// The value that every running learner has learned. For Multi-Paxos, a value refers to slot 1 of every running
+    /// replica, and [`Expected::Nothing`] to all slots.
     pub learned: Expected<Arc<str>>,
-    /// The invariant that fails. Others may fail along with it: what breaks one often breaks
-    /// what rests on it.
+    /// An invariant that is violated. Others may be violated too, since invariants depend on each other.
     pub violation: Expected<Invariant>,
-    /// Multi-Paxos only: the command that is chosen in each slot, up to the last chosen one; `None` in a gap.
+    /// Multi-Paxos only: the chosen command of each slot up to the last chosen one, with `None` for a gap.
     pub log: Option<Vec<Option<Arc<str>>>>,
     /// Multi-Paxos only: whether every command of every client has a reply.
     pub answered: Option<bool>,
 }
 
-/// What is said about something in advance.
+/// An expectation about an optional result, such as the chosen value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Expected<T> {
-    /// Nothing is said.
+    /// The scenario does not specify the result.
     #[default]
     Anything,
-    /// There will be none.
+    /// There must be no such result.
     Nothing,
-    /// It will be this.
+    /// The result must be this one.
     Just(T),
 }
 
@@ -134,8 +133,8 @@ impl fmt::Display for Missed {
 }
 
 impl Expect {
-    /// What is missed if the run ends like this. Nobody has to say that no invariant fails: this
-    /// is expected of every run about which nothing else is said.
+    /// Returns the expectations that the cluster's final state does not meet. Any violated invariant counts as one,
+    /// unless a violation is expected.
     pub fn missed(&self, cluster: &Cluster) -> Vec<Missed> {
         let mut missed = Vec::new();
         let mut miss = |text: String| missed.push(Missed(text));

@@ -1,4 +1,4 @@
-//! Writing: the same format that is read, one process, command or note a line.
+//! Writes a scenario as JSON, with one process, command or note per line.
 
 use std::fmt::Write as _;
 
@@ -13,10 +13,10 @@ use super::script;
 use super::settings::{chance_json, delay_json, named};
 use super::story::{Expected, Subject, When};
 
-/// JSON in the making.
+/// A JSON writer.
 pub(super) struct Out {
     text: String,
-    /// Whether something stands before the next field or item, and so a comma is due.
+    /// Whether the next field or item needs a comma before it.
     comma: bool,
 }
 
@@ -42,7 +42,7 @@ impl Out {
         quote(&mut self.text, text);
     }
 
-    /// A field whose value is its own JSON.
+    /// Writes a field whose value is already valid JSON when displayed.
     pub(super) fn raw(&mut self, name: &str, value: impl std::fmt::Display) {
         self.name(name);
         let _ = write!(self.text, "{value}");
@@ -56,7 +56,7 @@ impl Out {
         self.comma = true;
     }
 
-    /// A list on one line.
+    /// Writes a list on one line.
     pub(super) fn list<T>(&mut self, items: &[T], each: impl Fn(&mut Self, &T)) {
         self.text.push('[');
         for (index, item) in items.iter().enumerate() {
@@ -69,14 +69,14 @@ impl Out {
         self.comma = true;
     }
 
-    /// A list of the top level, an item a line; left out if empty.
+    /// Writes a top-level list with one object per line. An empty list is omitted.
     pub(super) fn lines<T>(
         &mut self,
         name: &str,
         items: &[T],
         mut each: impl FnMut(&mut Self, &T),
     ) {
-        // Every file must have this field, also while nobody is on the stage.
+        // `processes` is required, so write it even if it is empty.
         if items.is_empty() && name != "processes" {
             return;
         }
@@ -92,7 +92,7 @@ impl Out {
         self.comma = true;
     }
 
-    /// The name of a field of the top level, on a line of its own.
+    /// Starts a top-level field on a new line.
     pub(super) fn line(&mut self, name: &str) {
         self.next();
         self.text.push_str("\n  ");
@@ -107,9 +107,9 @@ impl Out {
         }
     }
 
-    /// An object of the top level; left out if empty.
+    /// Writes a top-level object on one line. An empty object is omitted.
     fn line_object(&mut self, name: &str, inside: impl FnOnce(&mut Self)) {
-        // Only once it is written is it known whether there is anything in it.
+        // Write into a separate buffer first, to find out whether the object is empty.
         let mut object = Out::new();
         object.object(inside);
         if object.text != "{}" {
@@ -127,13 +127,15 @@ impl Out {
 }
 
 impl Scenario {
-    /// The scenario as JSON, which [`Scenario::parse`] reads as the same scenario, with places to
-    /// the hundredth, if it keeps within [`limits`](super::limits). What is as it would be anyway is left out.
+    /// Returns the scenario as JSON, without the fields that have their default value.
+    ///
+    /// [`Scenario::parse`] reads the result as the same scenario, with places rounded to hundredths, provided that it
+    /// is within the [`limits`](super::limits).
     pub fn to_json(&self) -> String {
         self.to_json_with(&|_| ())
     }
 
-    /// The same with more fields at the end.
+    /// Like [`Scenario::to_json`], but lets `more` append top-level fields.
     pub(super) fn to_json_with(&self, more: &dyn Fn(&mut Out)) -> String {
         write(self, more)
     }
@@ -145,7 +147,7 @@ fn write(scenario: &Scenario, more: &dyn Fn(&mut Out)) -> String {
         whole(out, scenario);
         more(out);
     });
-    // The last line is the closing bracket.
+    // Put the closing brace on its own line.
     out.text.insert(out.text.len() - 1, '\n');
     out.text.push('\n');
     out.text
@@ -323,7 +325,7 @@ pub(super) fn subject(out: &mut Out, subject: &Subject) {
     }
 }
 
-/// What a command needs beside its `at` and `do`.
+/// Writes a command's fields other than `at` and `do`.
 fn arguments(out: &mut Out, setup: &Setup, command: &Command) {
     for (name, json) in script::arguments(setup, command) {
         out.raw(name, json);

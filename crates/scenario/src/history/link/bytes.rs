@@ -1,27 +1,28 @@
-//! The bytes of a link: numbers, texts and lists, as the format "postcard" has them.
+//! The low-level encoding of links: integers, strings and lists as bytes, and bytes as base64url.
 //!
-//! A whole number takes as many bytes as it needs, seven bits each, the lowest first; one that may
-//! be negative is counted 0, -1, 1, -2 and so on. Texts and lists begin with their length, what may
-//! be missing with 0 or 1. It is written by hand because with the library and derived readers it is
-//! 12 KB more in the page; the bytes are the same.
+//! The bytes are those of the postcard format. An unsigned integer is a varint: seven bits per byte, lowest bits first.
+//! A signed integer is first zigzag-encoded (0, -1, 1, -2, … become 0, 1, 2, 3, …). Strings and lists start with their
+//! length, and an optional value with 0 or 1. The postcard crate with derived readers would add 12 KB to the page, so
+//! it is not used.
 
-/// The characters of base64url, which mean nothing else in an address.
+/// The base64url alphabet, whose characters need no escaping in a URL.
 const CHARACTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/// Bytes as characters, six bits each.
+/// Appends the bytes to `into` as base64url, without padding.
 pub fn to_characters(bytes: &[u8], into: &mut String) {
     for group in bytes.chunks(3) {
         let bits = (0..3).fold(0, |bits, at| {
             bits << 8 | usize::from(*group.get(at).unwrap_or(&0))
         });
-        // One byte fills two characters in part, two fill three, and three fill four exactly.
+        // A group of n bytes takes n + 1 characters.
         for place in 0..=group.len() {
             into.push(char::from(CHARACTERS[bits >> (18 - 6 * place) & 63]));
         }
     }
 }
 
-/// The place of a character in [`CHARACTERS`], computed: a kept session has millions of them.
+/// Returns a character's index in [`CHARACTERS`]. It is computed instead of searched for, because a saved session has
+/// millions of characters.
 fn six_bits(character: u8) -> Option<usize> {
     let place = match character {
         b'A'..=b'Z' => character - b'A',
@@ -34,7 +35,7 @@ fn six_bits(character: u8) -> Option<usize> {
     Some(usize::from(place))
 }
 
-/// The bytes that these are the characters of.
+/// Decodes base64url without padding. Returns `None` if the text is invalid.
 pub fn from_characters(text: &str) -> Option<Vec<u8>> {
     let mut bytes = Vec::new();
     for group in text.as_bytes().chunks(4) {
@@ -46,7 +47,7 @@ pub fn from_characters(text: &str) -> Option<Vec<u8>> {
             };
             bits = bits << 6 | six;
         }
-        // What is left of the last character must be nothing, and one alone is no byte.
+        // A single character is too short for a byte, and the unused bits of the last character must be zero.
         let count = group.len() - 1;
         if count == 0 || bits & (0xff_ffff >> (8 * count)) != 0 {
             return None;
@@ -56,7 +57,7 @@ pub fn from_characters(text: &str) -> Option<Vec<u8>> {
     Some(bytes)
 }
 
-/// Writes.
+/// Appends encoded values to a buffer.
 #[derive(Default)]
 pub struct Writer(pub Vec<u8>);
 
@@ -80,7 +81,7 @@ impl Writer {
     }
 
     pub fn signed(&mut self, number: i64) {
-        // Zigzag: numbers near 0 are short, whatever their sign.
+        // Zigzag encoding keeps numbers near 0 short, whatever their sign.
         self.whole((number << 1 ^ number >> 63) as u64);
     }
 
@@ -107,8 +108,10 @@ impl Writer {
     }
 }
 
-/// Reads. Once something is wrong it remembers what, and all that follows is nothing: whoever reads
-/// asks once, at the end.
+/// Decodes values from a buffer.
+///
+/// The methods do not return errors. The reader remembers its first error and returns default values from then on, so
+/// the caller checks [`Reader::end`] once, after reading everything.
 pub struct Reader<'a> {
     rest: &'a [u8],
     wrong: Option<&'static str>,
@@ -120,7 +123,7 @@ impl<'a> Reader<'a> {
         Self { rest, wrong }
     }
 
-    /// Something is wrong. What was found first is what is said.
+    /// Records an error, unless there is one already, and returns a default value.
     pub fn is_wrong<T: Default>(&mut self, what: &'static str) -> T {
         self.stop(what);
         T::default()
@@ -129,16 +132,16 @@ impl<'a> Reader<'a> {
     #[inline(never)]
     fn stop(&mut self, what: &'static str) {
         self.wrong.get_or_insert(what);
-        // Whatever is read from now on is nothing, so all loops over lists end at once.
+        // With no input left, every later list has length 0, so reading ends quickly.
         self.rest = &[];
     }
 
-    /// Whether there is more to read, and nothing wrong so far.
+    /// Returns whether input remains. After an error, none does.
     pub fn has_more(&self) -> bool {
         self.wrong.is_none() && !self.rest.is_empty()
     }
 
-    /// What is wrong, now that all is read.
+    /// Returns the first error, if any. Unread input counts as an error.
     pub fn end(&self) -> Option<&'static str> {
         let more = "scenario has trailing data";
         self.wrong.or((!self.rest.is_empty()).then_some(more))
@@ -161,7 +164,7 @@ impl<'a> Reader<'a> {
         for place in 0..10 {
             let byte = self.byte();
             let bits = u64::from(byte & 0x7f);
-            // Ten bytes have 70 bits, and a number 64.
+            // Ten bytes carry 70 bits, but only 64 fit.
             if place == 9 && bits > 1 {
                 break;
             }
@@ -173,7 +176,7 @@ impl<'a> Reader<'a> {
         self.is_wrong("numbers are too large")
     }
 
-    /// A number that must not be larger than its kind can be.
+    /// Reads an unsigned integer that must fit into `T`.
     pub fn number<T: TryFrom<u64> + Default>(&mut self) -> T {
         match T::try_from(self.whole()) {
             Ok(number) => number,
@@ -198,7 +201,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Yes or no.
+    /// Reads a boolean: a byte that is 0 or 1.
     #[inline(never)]
     pub fn flag(&mut self) -> bool {
         match self.byte() {
@@ -212,12 +215,12 @@ impl<'a> Reader<'a> {
         self.flag().then(|| read(self))
     }
 
-    /// How many there are in a list: no more than bytes are left, for each takes one.
+    /// Reads the length of a list or string. It cannot exceed the remaining bytes, since each item takes at least one.
     #[inline(never)]
     pub fn count(&mut self) -> usize {
         let count = self.whole();
         match usize::try_from(count) {
-            // Otherwise a few bytes could ask for as much memory as there is.
+            // Without this check, a few bytes could request an enormous allocation.
             Ok(count) if count <= self.rest.len() => count,
             _ => self.is_wrong("lists or strings are longer than the link"),
         }
@@ -227,7 +230,7 @@ impl<'a> Reader<'a> {
         (0..self.count()).map(|_| read(self)).collect()
     }
 
-    /// What has this place in a list of what is known.
+    /// Reads a one-byte index, and returns that entry of `list`.
     pub fn listed<T: Copy>(&mut self, list: &[T]) -> Option<T> {
         let place = self.byte();
         let found = list.get(usize::from(place)).copied();
@@ -235,18 +238,18 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Where something is in the list of what is known. All there is, is there: a test sees to it.
+/// Returns the index of `what` in one of the tables in `wire.rs`. A test checks that the tables are complete.
 pub fn place<T: PartialEq>(list: &[T], what: &T) -> u8 {
     list.iter().position(|known| known == what).unwrap_or(0) as u8
 }
 
-/// Up to eight choices in a byte, the first one in its lowest bit.
+/// Packs up to eight booleans into a byte, with the first in the lowest bit.
 pub fn packed<const N: usize>(bits: [bool; N]) -> u8 {
     let bits = (0..).zip(bits);
     bits.fold(0, |all, (place, bit)| all | u8::from(bit) << place)
 }
 
-/// The choices that a byte has.
+/// Unpacks a byte into booleans, lowest bit first.
 pub fn unpacked<const N: usize>(bits: u8) -> [bool; N] {
     std::array::from_fn(|place| bits >> place & 1 == 1)
 }

@@ -1,15 +1,16 @@
-//! What may stand in a scenario file may stand in a link, and nothing else.
+//! Validates a decoded link by writing it as a scenario file and parsing that, so that links and files allow the same
+//! contents.
 
 use crate::scenario::{Narration, Scenario, ScenarioError};
 use crate::simulation::{Command, Millis, Setup};
 
-/// About so many characters of a scenario file are checked at once.
+/// The approximate number of characters of script to validate at once.
 const PIECE: usize = 500_000;
 
-/// Checks a scenario with these commands as its script, in as many pieces as it takes.
+/// Validates a scenario with `script` as its script, in chunks.
 ///
-/// A value that was proposed a hundred times stands in a link once. In one file it would stand a hundred
-/// times, which may be more than a file can have, and the session would be lost.
+/// A link stores each value once, but a file repeats it in every command that proposes it. A valid session could
+/// therefore exceed the size limit of a single file, and would be lost.
 pub fn check(mut scenario: Scenario, script: &[(Millis, Command)]) -> Result<(), ScenarioError> {
     let mut script = script.iter().peekable();
     loop {
@@ -25,18 +26,18 @@ pub fn check(mut scenario: Scenario, script: &[(Millis, Command)]) -> Result<(),
         if script.peek().is_none() {
             return Ok(());
         }
-        // Notes and expectations were looked at with the first piece.
+        // The notes and expectations were validated with the first chunk.
         scenario = Scenario::new(scenario.setup, Vec::new());
     }
 }
 
-/// Checks a narration against the limits of a file.
+/// Validates a narration against the limits of a scenario file.
 pub fn check_narration(narration: Option<&Narration>) -> Result<(), ScenarioError> {
     let file = narration.map(|it| it.to_json(&Scenario::new(Setup::default(), Vec::new())));
     file.map_or(Ok(()), |file| Narration::parse(&file).map(drop))
 }
 
-/// About how many characters a command takes in a file.
+/// Estimates the number of characters that a command takes in a scenario file.
 fn length_in_file(command: &Command) -> usize {
     const WORDS: usize = 100;
     match command {

@@ -1,4 +1,4 @@
-//! Commands in links: how each is written, and beside that how it is read.
+//! Encodes and decodes the commands in a link. Each is an opcode byte followed by its arguments.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::simulation::{
 use super::bytes::{Reader, Writer, packed, place, unpacked};
 use super::wire::KINDS;
 
-/// What a command begins with. A number that once meant something never means anything else.
+/// The first byte of each command. Old links depend on these numbers, so never change or reuse one.
 mod opcode {
     pub const PROPOSE: u8 = 0;
     pub const CRASH: u8 = 1;
@@ -35,11 +35,11 @@ mod opcode {
     pub const CLOCK: u8 = 18;
 }
 
-/// What commands may name.
+/// The context for encoding commands: the values and processes that they refer to by number.
 pub struct Known<'a> {
     pub values: Vec<Arc<str>>,
     pub setup: &'a Setup,
-    /// Links number script entries after the election timers that the cluster starts with.
+    /// The number that links give to the first script entry. They count the cluster's initial election timers first.
     first_entry: u32,
 }
 
@@ -55,10 +55,10 @@ impl<'a> Known<'a> {
     }
 }
 
-/// How many entry numbers are valid.
+/// The number of valid script entry numbers.
 const ENTRIES: u32 = limits::KEPT as u32 + 1;
 
-/// Shifts an entry number and wraps it, so that a valid number stays valid and an invalid one invalid.
+/// Adds `by` to an entry number, wrapping around, so that a valid number stays valid and an invalid one stays invalid.
 fn shifted(entry: u32, by: u32) -> u32 {
     if entry < ENTRIES {
         (entry + by) % ENTRIES
@@ -67,7 +67,7 @@ fn shifted(entry: u32, by: u32) -> u32 {
     }
 }
 
-/// Writes a command, which names its value by the place in this list.
+/// Writes a command. A proposed value is written as its index in `known.values`.
 pub fn write(out: &mut Writer, command: &Command, known: &Known) {
     let about = |out: &mut Writer, code, process: ProcessId| {
         out.byte(code);
@@ -76,7 +76,7 @@ pub fn write(out: &mut Writer, command: &Command, known: &Known) {
     match command {
         Command::Propose { process, value } => {
             about(out, opcode::PROPOSE, *process);
-            // Each value stands in the link once, however often it is proposed.
+            // A link stores each value once, however often it is proposed.
             let place = known.values.iter().position(|text| text == value);
             out.number(place.unwrap_or(0) as u64);
         }
@@ -147,7 +147,6 @@ pub fn read(from: &mut Reader, known: &Known) -> Command {
         opcode::PROPOSE => {
             let process = process(from, known);
             let place: u32 = from.number();
-            // Each value stands in the link once, and commands name its place in that list.
             let value = known.values.get(place as usize).cloned();
             let value = value.unwrap_or_else(|| from.is_wrong("commands propose an unknown value"));
             Command::Propose { process, value }
@@ -211,7 +210,7 @@ fn write_about(out: &mut Writer, code: u8, message: Selector) {
     write_message(out, message);
 }
 
-/// The same of a command that may be about all messages.
+/// Writes a command that applies to one message, or to all messages if `message` is `None`.
 fn write_about_any(out: &mut Writer, code: u8, message: Option<Selector>) {
     out.byte(code);
     out.maybe(message, write_message);
@@ -240,7 +239,7 @@ fn read_about_message(code: u8, from: &mut Reader, known: &Known) -> Command {
         },
         _ => {
             from.is_wrong::<()>("commands are of an unknown kind");
-            // Nobody sees it: a link with something wrong is refused as a whole.
+            // This placeholder is never used, because the error rejects the whole link.
             Command::Heal { link: None }
         }
     }
@@ -301,24 +300,24 @@ fn read_message(from: &mut Reader, known: &Known) -> Selector {
     }
 }
 
-/// Writes how long messages take.
+/// Writes a range of message delays.
 pub fn write_delay(out: &mut Writer, delay: DelayRange) {
     out.number(delay.shortest());
     out.number(delay.longest());
 }
 
-/// Reads how long messages take.
+/// Reads a range of message delays.
 pub fn read_delay(from: &mut Reader) -> DelayRange {
     let range = DelayRange::new(from.number(), from.number());
     range.unwrap_or_else(|_| from.is_wrong("minimum delay exceeds its maximum"))
 }
 
-/// Writes a chance.
+/// Writes a probability, in parts per million.
 pub fn write_chance(out: &mut Writer, chance: Chance) {
     out.number(chance.per_million());
 }
 
-/// Reads a chance.
+/// Reads a probability, in parts per million.
 pub fn read_chance(from: &mut Reader) -> Chance {
     let chance = Chance::per_million_of(from.number());
     chance.unwrap_or_else(|| from.is_wrong("probabilities exceed 1"))

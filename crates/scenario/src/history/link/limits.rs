@@ -1,24 +1,24 @@
-//! Which links there are, and what a link may ask for.
+//! The versions of the link format, and the limits that apply when a link is opened.
 
 use crate::scenario::limits;
 
 use super::super::branch::BranchId;
 use super::super::run::restore::Playing;
 
-/// The most processes of a run in a link.
+/// The maximum number of processes in a link.
 pub const LINK_PROCESSES: usize = 300;
 
-/// How a link is to be read.
+/// The version of the link format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Version {
-    /// A run of Paxos.
+    /// A run of single-decree Paxos.
     One,
-    /// The same after a byte that names the protocol.
+    /// Like version 1, but the payload starts with a byte that names the protocol.
     Two,
 }
 
 impl Version {
-    /// What a link begins with.
+    /// Returns the first character of a link of this version.
     pub(super) fn character(self) -> char {
         match self {
             Version::One => '1',
@@ -27,7 +27,7 @@ impl Version {
     }
 }
 
-/// What the run of a link may have, and cost to play again.
+/// The limits on a link's number of processes, its highest branch id and the work of replaying it.
 pub(in super::super) struct LinkLimits {
     pub(super) processes: usize,
     pub(super) branch: BranchId,
@@ -35,7 +35,7 @@ pub(in super::super) struct LinkLimits {
 }
 
 impl LinkLimits {
-    /// Those of a link from anywhere.
+    /// Returns the limits for a link from a URL.
     pub(super) fn of_links() -> Self {
         Self {
             processes: LINK_PROCESSES,
@@ -44,7 +44,7 @@ impl LinkLimits {
         }
     }
 
-    /// Those of the runs of a kept session, all of which together cost at most so much.
+    /// Returns the limits for the links in a saved session, which together may cost `work` to replay.
     pub(in super::super) fn of_sessions(work: u64) -> Self {
         Self {
             processes: limits::PROCESSES,

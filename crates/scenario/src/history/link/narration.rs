@@ -1,4 +1,4 @@
-//! The narration at the end of a link.
+//! Encodes and decodes an author's notes ([`Narration`]), which are the last part of a link.
 
 use crate::protocol::Kind;
 use crate::scenario::{Anchor, EventNote, Narration, Subject};
@@ -16,7 +16,7 @@ pub fn write(out: &mut Writer, narration: &Narration) {
         out.text(&note.text);
         out.list(note.about.iter(), write_subject);
     });
-    // Older links end here, and so does one without this flag.
+    // The flag is written only if it is set, so links from before it existed stay the same.
     if narration.notes_only {
         out.byte(1);
     }

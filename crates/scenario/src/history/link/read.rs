@@ -1,4 +1,4 @@
-//! From the bytes of a link to a run.
+//! Decodes the payload of a link into the inputs of a run. `wire.rs` describes the layout.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ use super::wire::{
     BACKOFFS, INVARIANTS, OCCASIONS, OTHER_SCRIPTS, PROTOCOLS, RENAMED_VALUES, next_name,
 };
 
-/// What a link says, once it is well formed and what it says may stand in a scenario file.
+/// Decodes a payload, and checks that its contents would be valid in a scenario file. Does not replay the run.
 pub fn choices(
     version: Version,
     from: &mut Reader,
@@ -38,14 +38,14 @@ pub fn choices(
     }
     let (mut scenario, library) = story(from);
     processes(from, &mut setup);
-    // Before anything is done for each of them.
+    // Check the limit before doing any work per process.
     if setup.processes.len() > limits.processes {
         let most = limits.processes;
         return Err(ScenarioError(format!(
             "the link's cluster has more than {most} processes"
         )));
     }
-    // The notes of the library have the library's names.
+    // The notes of a built-in scenario use its process names, which the link may have changed.
     let library_notes = library
         .as_ref()
         .is_some_and(|its| its.notes == scenario.notes);
@@ -55,16 +55,16 @@ pub fn choices(
     scenario.places = usual_places(library.as_ref(), &setup);
     move_places(from, &mut scenario.places);
     settings(from, &mut setup);
-    // Commands name processes and values by number, so both lists come before them.
+    // Commands refer to processes and values by number, so both lists precede them.
     let known = Known::new(from.list(|from| Arc::from(from.text())), &setup);
     let mut at = 0_u64;
     scenario.script = from.list(|from| {
-        // As it was written: whatever comes out, the check below refuses what no file may say.
+        // Wrap around as the writer does. `check` below rejects times that are out of range.
         at = at.wrapping_add_signed(from.signed());
         (Millis(at), command(from, &known))
     });
     let mut branches: Vec<Branch> = Vec::new();
-    // Commands that several branches have in common are looked at once.
+    // Collect every command for validation. Commands that branches share are added once.
     let mut all = scenario.script.clone();
     for _ in 0..from.count() {
         let next = branch(from, &known, &branches, limits.branch, &mut all);
@@ -75,7 +75,7 @@ pub fn choices(
     let narration = from.has_more().then(|| narration::read(from));
     scenario.setup = setup;
     let script = (&*scenario.id, scenario.script.len());
-    // The notes of today tell another run than that of a link from then.
+    // The built-in scenario has changed since this link was made, so its current notes describe a different run.
     if library_notes && OTHER_SCRIPTS.contains(&script) {
         scenario.notes.clear();
     }
@@ -100,7 +100,8 @@ pub fn choices(
     Ok((choices, narration))
 }
 
-/// What the first links did not have: they end before it, and so does one that has none of it.
+/// Reads the optional trailing parts: recorded user commands, the subjects of notes, and Multi-Paxos expectations. A
+/// link ends before the parts that it does not need.
 fn additions(from: &mut Reader, known: &Known, scenario: &mut Scenario) {
     if !from.has_more() {
         return;
@@ -115,13 +116,13 @@ fn additions(from: &mut Reader, known: &Known, scenario: &mut Scenario) {
             scenario.expect.answered = from.maybe(Reader::flag);
         }
     } else if scenario.asked.is_empty() {
-        // One run has one link: an empty list would be a second way to write it.
+        // Each run has exactly one encoding, and a trailing empty list would be a second one.
         from.is_wrong::<()>("scenario has unknown flags");
     }
 }
 
-/// A link made before values of the library had other names has them as they were: so do the words
-/// that it takes from the library.
+/// If the link predates the renaming of a built-in scenario's values, puts the old values back into the notes and
+/// expectations that come from the library.
 fn call_values_as_then(scenario: &mut Scenario) {
     let renamed = RENAMED_VALUES.iter().filter(|(id, ..)| *id == scenario.id);
     for (_, now, then) in renamed.copied().collect::<Vec<_>>() {
@@ -129,7 +130,7 @@ fn call_values_as_then(scenario: &mut Scenario) {
             let mut script = scenario.script.iter();
             script.any(|(_, command)| matches!(command, Command::Propose { value, .. } if &**value == wanted))
         };
-        // It is a link from after the change, or of a run that has its own values.
+        // The link was made after the renaming, or its run uses other values.
         if proposes(now) || !proposes(then) {
             continue;
         }
@@ -148,7 +149,7 @@ fn call_values_as_then(scenario: &mut Scenario) {
     }
 }
 
-/// The branch that is shown, the moment, and where the line is cut, if it is.
+/// Reads the current branch, the cursor, and the position where undo has cut the branch, if any.
 fn view(from: &mut Reader, branches: &[Branch]) -> (BranchId, Position, Option<Position>) {
     let shown: u32 = from.number();
     let (shown, end) = match branches.get(shown as usize) {
@@ -159,7 +160,7 @@ fn view(from: &mut Reader, branches: &[Branch]) -> (BranchId, Position, Option<P
     (shown, cursor, from.maybe(|from| position(from, end)))
 }
 
-/// What the scenario has somebody ask for.
+/// Reads the scenario's recorded user commands ([`Scenario::asked`]).
 fn asked(from: &mut Reader, known: &Known) -> Vec<Asked> {
     let (mut at, mut after) = (0_u64, 0_u64);
     from.list(|from| {
@@ -173,15 +174,15 @@ fn asked(from: &mut Reader, known: &Known) -> Vec<Asked> {
     })
 }
 
-/// Where processes stand whom nobody has moved: as in the library's scenario those that are the
-/// same there, and the others tidily.
+/// Returns the default place of each process: its place in the built-in scenario, if it has the same index and name
+/// there, or else the automatic layout.
 pub fn usual_places(library: Option<&Scenario>, setup: &Setup) -> Vec<Place> {
     let mut places = tidy(&setup.processes);
     if let Some(library) = library {
         let known = library.setup.processes.iter().zip(&library.places);
         let all = setup.processes.iter().zip(&mut places);
         for ((spec, place), (known, usual)) in all.zip(known) {
-            // Somebody else may have that number by now, and must not stand in its place.
+            // After a removal, a different process may have this index.
             if spec.name == known.name {
                 *place = *usual;
             }
@@ -190,7 +191,8 @@ pub fn usual_places(library: Option<&Scenario>, setup: &Setup) -> Vec<Place> {
     places
 }
 
-/// A scenario of which only the words are right, and the one of the library.
+/// Reads the id, title, summary, notes, expectations and end time. Returns a scenario in which only those fields are
+/// valid, and the built-in scenario with that id, if any.
 fn story(from: &mut Reader) -> (Scenario, Option<Scenario>) {
     let id = from.text();
     let library = built_in(id);
@@ -239,7 +241,7 @@ fn processes(from: &mut Reader, setup: &mut Setup) {
     let cast = &mut setup.processes;
     for kind in kinds {
         let [proposer, acceptor, learner, follows, late, client] = unpacked(kind);
-        // Most names follow from the one before, as B does from A.
+        // Most names are implied by the previous one, as B follows A.
         let name = match follows {
             true => cast.last().and_then(|last| next_name(&last.name)),
             false => names.next().map(String::from),
@@ -271,7 +273,7 @@ fn move_places(from: &mut Reader, places: &mut [Place]) {
     }
 }
 
-/// Those of a list whose bits are set.
+/// Reads the seed, quorums, network settings, broken rules, timers and extensions.
 fn settings(from: &mut Reader, setup: &mut Setup) {
     setup.seed = from.whole();
     setup.phase1 = from.maybe(Reader::number);
@@ -347,7 +349,7 @@ fn uneven(from: &mut Reader, processes: usize) -> Uneven {
     }
 }
 
-/// The next branch; also notes which commands it has for itself.
+/// Reads the branch that follows those in `before`. Appends the commands that it does not share with them to `given`.
 fn branch(
     from: &mut Reader,
     known: &Known,
@@ -365,7 +367,7 @@ fn branch(
     if from.flag() {
         branch.rename(from.text());
     }
-    // Branches are named by how many places they are before: small numbers, which take one byte.
+    // A branch refers to an earlier one by their distance in the list, which usually fits into one byte.
     let back = |places: usize| {
         before
             .len()
@@ -375,7 +377,7 @@ fn branch(
     let parent: u32 = from.number();
     branch.parent = back(parent as usize).map(|parent| parent.id);
     let (like, same): (u32, u32) = (from.number(), from.number());
-    // What it has in common with another branch is written only there.
+    // Commands that the branch shares with an earlier one are stored only there.
     branch.commands = match back(like as usize) {
         Some(other) if same as usize <= other.commands.len() => {
             other.commands.prefix(same as usize)

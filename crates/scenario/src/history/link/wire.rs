@@ -1,42 +1,65 @@
-//! What stands in a link, in this order. Version 1 is a run of Paxos; version 2 begins with a byte that says
-//! which protocol it is of, and goes on like version 1.
+//! The layout of a link's payload, and the tables that give enum variants their numbers.
 //!
-//! | part | what |
+//! A payload has the following parts, in this order. In version 2, a byte that names the protocol precedes them.
+//!
+//! | part | contents |
 //! |---|---|
-//! | story | id; then, each only if it is not as in the library's scenario of that id: title, summary, notes, expectations, end |
-//! | cast | for each process a byte: 1 proposer, 2 acceptor, 4 learner, 8 if its name follows from that of the one before, 16 if it joins later, 32 client; the names of the others; those that do not stand where they would anyway: how many are skipped before, and the place in tenths |
-//! | settings | seed, quorums, delays, loss, duplicates, a byte (1 all messages are held, 2 no Nack, 4 Prepare only to as many as needed, 8 the network is in hand, 16 quorums are uneven, 32 leaders send heartbeats, 64 clients have a workload, 128 an extension is on), broken rules as bits in the order of `ProtocolName::mutations`, timeout, backoff; then, only if quorums are uneven: who weighs how much, the sets that promise, those that vote; only if leaders send heartbeats: the time between them; only with a workload: its pause; only with an extension: the window, the lease with its clock error, and the broken rules as bits in the order of `ExtensionRule::ALL` |
-//! | values | all values that are proposed, each once: commands name them by their place here |
-//! | script | for each entry how long after the one before, and the command |
+//! | description | the id; then title, summary, notes, expectations and end time, each only if it differs from the built-in scenario with that id |
+//! | processes | a flag byte per process; the names that are not implied; for each process that is not at its default place, the number of processes skipped and x and y in tenths |
+//! | settings | seed, quorum sizes, delay, loss, duplication, a flag byte, the broken rules as bits in the order of `ProtocolName::mutations`, timeout and backoff; then the fields that the flags announce |
+//! | values | each proposed value once; commands refer to a value by its index |
+//! | script | for each entry, the time since the previous entry, and the command |
 //! | branches | see below |
-//! | view | the place of the branch that is shown; the moment; where the line is cut, if it is: both counted from the end of that branch |
-//! | asked | only if there is any, or more follows: for each entry how long and how many events after the one before, and the command |
-//! | about | only if notes that are in the link speak of anything, or more follows: for each of them a list; a process is 0 and its name, a message 1, its kind, the names of its sender and receiver, and which one it is |
-//! | log | only if the scenario expects either: the command of each slot, and whether clients are answered |
+//! | view | the index of the current branch, the cursor, and the cut if there is one; both positions are relative to the branch's end |
+//! | user commands | for each entry of `Scenario::asked`, the time and the number of events since the previous entry, and the command |
+//! | subjects | a list for each note; a process is 0 and its name; a message is 1, its kind, the names of its sender and receiver, and `nth` |
+//! | log expectations | the expected command of each slot, and whether clients are expected to be answered |
+//! | narration | an author's title, trimming and notes; see `narration.rs` |
 //!
-//! A branch is: how many ids are left out before it; its name; how many places before it its parent
-//! is, or 0; how many places before it there is a branch with the same first commands, and how many
-//! those are; its other commands, each with the steps and the time after the one before, the id of
-//! the branch that it left and 1 more, or 0; its end, from the last command; where it left its
-//! parent and where the reader left it, from the end.
+//! The last four parts are optional. The payload ends after the last one that has content.
 //!
-//! Old links must stay readable. So the numbers below and in `command`, which stand for what the rest of
-//! the crate has names for, are never given to anything else: a list gets more at its end. Any other change
-//! is another version, to be read beside this one.
+//! # Flag bytes
+//!
+//! | bit | in processes | in settings |
+//! |---|---|---|
+//! | 1 | proposer | all messages are held |
+//! | 2 | acceptor | no `Nack` |
+//! | 4 | learner | `Prepare` goes only to a quorum |
+//! | 8 | the name is implied by the previous one ([`next_name`]) | manual delivery |
+//! | 16 | joins late | custom quorums; announces the weights, the phase 1 sets and the phase 2 sets |
+//! | 32 | client | heartbeats; announces their interval |
+//! | 64 | | a workload; announces its pause |
+//! | 128 | | extensions; announces the window, the lease with its clock error, and the broken rules as bits in the order of `ExtensionRule::ALL` |
+//!
+//! # A branch
+//!
+//! 1. The number of ids skipped since the previous branch.
+//! 2. Its optional name.
+//! 3. The distance back to its parent in the list, or 0 if it has none.
+//! 4. The distance back to a branch that starts with the same commands, and the number of those commands.
+//! 5. Its remaining commands. Each has the steps and time since the previous command, then 1 plus the id of the branch
+//!    that it forked from (or 0), then the command.
+//! 6. Its end, relative to its last command.
+//! 7. Its fork and the position where the user left it, both relative to its end.
+//!
+//! # Compatibility
+//!
+//! Old links must stay readable. Never reorder the tables below or reuse an opcode in `command.rs`; only append. Any
+//! other change needs a new version, which is read alongside the old ones.
 
 use crate::protocol::ProtocolName;
 use crate::protocol::single::{Invariant, Kind};
 use crate::scenario::Occasion;
 use crate::simulation::Backoff;
 
-/// The first byte of version 2.
+/// The protocols, indexed by the first byte of a version 2 payload.
 pub const PROTOCOLS: [ProtocolName; 3] = [
     ProtocolName::Paxos,
     ProtocolName::FirstVote,
     ProtocolName::MultiPaxos,
 ];
 
-/// Whether runs of this protocol fit version 1, which has no byte for the protocol.
+/// Returns whether runs of this protocol use version 1, which has no byte for the protocol.
 pub fn is_version_one(protocol: ProtocolName) -> bool {
     protocol == PROTOCOLS[0]
 }
@@ -82,7 +105,7 @@ pub const INVARIANTS: [Invariant; 13] = [
     Invariant::FreshReads,
 ];
 
-/// The name that follows from this one.
+/// Returns the successor of a process name, such as `B` for `A` or `P3` for `P2`.
 pub fn next_name(name: &str) -> Option<String> {
     let letters = name.trim_end_matches(|c: char| c.is_ascii_digit());
     let digits = &name[letters.len()..];
@@ -100,11 +123,11 @@ pub fn next_name(name: &str) -> Option<String> {
     ))
 }
 
-/// Scenarios of the library whose script was once so long: what is told of them now does not fit the
-/// runs of links from then.
+/// Built-in scenarios whose script has changed, each with the old script's length. The current notes do not fit a link
+/// with such a script.
 pub const OTHER_SCRIPTS: [(&str, usize); 1] = [("late-proposer", 2)];
 
-/// Values of the library that have another name now: the scenario, the name, and what it was.
+/// Values of built-in scenarios that were renamed: the scenario's id, the current text and the old text.
 pub const RENAMED_VALUES: [(&str, &str, &str); 3] = [
     ("highest-ballot-wins", "Monday", "red"),
     ("highest-ballot-wins", "Tuesday", "green"),

@@ -1,4 +1,4 @@
-//! From a run to the bytes of its link.
+//! Encodes a run as the payload of a link. `wire.rs` describes the layout.
 
 use std::sync::Arc;
 
@@ -18,13 +18,13 @@ use super::wire::{BACKOFFS, INVARIANTS, OCCASIONS, PROTOCOLS, is_version_one, ne
 
 pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     let scenario = &**run.scenario();
-    // What the library says too is not written. Its notes have the names that processes have here.
+    // Whatever matches the built-in scenario is omitted. Give its notes this run's process names before comparing.
     let mut library = built_in(&scenario.id);
     if let Some(library) = &mut library {
         library.refer_in(&scenario.setup);
     }
     let usual = usual_places(library.as_ref(), &scenario.setup);
-    // All values that are ever proposed, each once and in the order in which commands name them.
+    // Collect each proposed value once, in order of first use.
     let branches = run.branches();
     let mut values = Vec::new();
     let scripted = scenario.commands().map(|(_, command)| command);
@@ -41,7 +41,7 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
         }
     }
     let out = &mut Writer::default();
-    // Version 1 has no place for it, and is Paxos.
+    // Version 1 has no protocol byte, and implies single-decree Paxos.
     if !is_version_one(scenario.setup.protocol) {
         out.byte(place(&PROTOCOLS, &scenario.setup.protocol));
     }
@@ -69,7 +69,7 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     let Expect { log, answered, .. } = &scenario.expect;
     let expects = log.is_some() || answered.is_some() || run.narration().is_some();
     let speaks = expects || own && scenario.notes.iter().any(|note| !note.about.is_empty());
-    // These stand at the end, where older links end. Each can be found only behind the one before.
+    // The trailing parts are optional, but a later part needs all earlier ones to be present.
     if speaks || !scenario.asked.is_empty() {
         asked(out, &scenario.asked, &known);
     }
@@ -92,7 +92,7 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     std::mem::take(&mut out.0)
 }
 
-/// What the scenario has somebody ask for.
+/// Writes the scenario's recorded user commands ([`Scenario::asked`]).
 fn asked(out: &mut Writer, asked: &[Asked], known: &Known) {
     let (mut time, mut events) = (0, 0);
     out.list(asked.iter(), |out, asked| {
@@ -103,7 +103,7 @@ fn asked(out: &mut Writer, asked: &[Asked], known: &Known) {
     });
 }
 
-/// What the library's scenario of this id does not say in the same way.
+/// Writes the id, and each of title, summary, notes, expectations and end time that differs from the built-in scenario.
 fn story(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
     let own = |same: fn(&Scenario, &Scenario) -> bool| {
         let own = library.is_none_or(|library| !same(library, scenario));
@@ -145,7 +145,7 @@ fn story(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
     });
 }
 
-/// Nothing said, none, or this.
+/// Writes an expectation as two nested options.
 fn expected<T>(out: &mut Writer, what: &Expected<T>, write: impl FnOnce(&mut Writer, &T)) {
     let said = match what {
         Expected::Anything => None,
@@ -161,7 +161,7 @@ fn processes(out: &mut Writer, scenario: &Scenario, usual: &[Place]) {
     let mut next = None;
     out.list(0..setup.processes.len(), |out, index| {
         let ProcessSpec { name, roles } = &setup.processes[index];
-        // A, B, C or P1, P2, P3: most names follow from the one before, and take no room.
+        // Most names are implied by the previous one (A, B, C or P1, P2, P3) and take no space.
         let follows = next.as_deref() == Some(&**name);
         let late = setup.late.contains(ProcessId(index as u16));
         let Roles {
@@ -178,7 +178,7 @@ fn processes(out: &mut Writer, scenario: &Scenario, usual: &[Place]) {
         next = next_name(name);
     });
     out.list(names.iter(), |out, name| out.text(name));
-    // Only who does not stand where the reader would put it anyway.
+    // Write only the processes that are not at their default place.
     let mut moved = Vec::new();
     let mut skipped = 0_u16;
     for (place, usual) in places.iter().zip(usual) {
@@ -196,7 +196,7 @@ fn processes(out: &mut Writer, scenario: &Scenario, usual: &[Place]) {
 }
 
 fn tenths(number: f64) -> u16 {
-    // The plane is 1,000 wide, so a tenth is less than a pixel on any usual screen.
+    // The plane is 1,000 units wide, so a tenth is less than a pixel on common screens.
     (number * 10.0).round() as u16
 }
 
@@ -275,8 +275,8 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, known: &Known) {
     let (mut like, mut same) = (0, 0);
     for (place, other) in before.iter().enumerate() {
         let alike = commands.common(&other.commands, all_same);
-        // Branches share most of their commands. They are written once, and of equals the nearest has
-        // the smallest number.
+        // Refer to the earlier branch that shares the most commands. In a tie, the nearest has the smallest distance to
+        // encode.
         if alike > 0 && alike >= same {
             (like, same) = (back(place), alike);
         }

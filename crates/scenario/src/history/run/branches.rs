@@ -1,4 +1,7 @@
-//! Which future is shown: branches, undo and redo.
+//! The methods of [`Run`] that open, switch and delete branches, and implement undo and redo.
+//!
+//! Undo either returns to the branch from which a command forked, or *cuts* the current branch: it hides the command
+//! and everything after it.
 
 use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Command, Event};
@@ -15,15 +18,15 @@ impl<P: Protocol> Run<P> {
         self.last_command().map(|recorded| &recorded.command)
     }
 
-    /// Takes back the last command at the cursor, and shows the moment in which it was given.
-    /// Returns `false` if there is none.
+    /// Takes back the user's last command before the cursor, and moves the cursor to just before it. Returns `false` if
+    /// there is no such command.
     pub fn undo(&mut self) -> bool {
         let Some(last) = self.last_command().cloned() else {
             return false;
         };
         let from = self.place();
         self.leave();
-        // The branch that the command had left may be deleted by now.
+        // The branch from which the command forked may have been deleted since.
         let opened_from = last.opened_from.filter(|&id| self.index(id).is_ok());
         self.undone.push(Undone {
             from,
@@ -31,15 +34,15 @@ impl<P: Protocol> Run<P> {
         });
         self.show(Place {
             branch: opened_from.unwrap_or(from.branch),
-            // Back on the branch that it left, nothing has to be cut: the command was never there.
+            // The original branch never had the command, so it needs no cut.
             cut: opened_from.is_none().then_some(last.at),
             cursor: last.at,
         });
         true
     }
 
-    /// Takes back the command that was given after so many steps on the shown branch, as undo does,
-    /// and lets time pass without it. Nothing changes if there is none.
+    /// Restores a saved cut: undoes the command at step `at.steps` of the current branch, and advances the clock to
+    /// `at.time`. Does nothing if that step is not a command.
     pub(super) fn cut_at(&mut self, at: Position) {
         let commands = &self.branch().commands;
         let next = commands.get(commands_before(commands, at.steps)).cloned();
@@ -65,7 +68,7 @@ impl<P: Protocol> Run<P> {
         self.undone.last().map(|undone| &undone.command)
     }
 
-    /// Goes back to where the last undo was asked for. Returns `false` if nothing is undone.
+    /// Returns to the branch and position at which undo was last called. Returns `false` if there is nothing to redo.
     pub fn redo(&mut self) -> bool {
         let Some(undone) = self.undone.pop() else {
             return false;
@@ -80,19 +83,19 @@ impl<P: Protocol> Run<P> {
         &self.branches
     }
 
-    /// Returns the branch that is shown.
+    /// Returns the current branch.
     pub fn branch(&self) -> &Branch {
         &self.branches[self.shown]
     }
 
-    /// Leaves the shown branch for another one, whole, at the moment at which that was left.
+    /// Switches to a branch, without any cut, at the position where the user last left it.
     ///
     /// # Errors
-    /// If there is no such branch; then nothing changes.
+    /// Fails without changing anything if there is no such branch.
     pub fn switch(&mut self, id: BranchId) -> Result<(), BranchError> {
         let index = self.index(id)?;
         self.leave();
-        // Whoever goes to a branch by hand has another way in mind than back and on.
+        // An explicit switch ends the sequence of undo and redo.
         self.undone.clear();
         self.show(Place {
             branch: id,
@@ -102,21 +105,21 @@ impl<P: Protocol> Run<P> {
         Ok(())
     }
 
-    /// Gives a branch a name; an empty one takes the name away.
+    /// Names a branch. An empty name removes the current one.
     ///
     /// # Errors
-    /// If there is no such branch.
+    /// Fails if there is no such branch.
     pub fn rename_branch(&mut self, id: BranchId, name: &str) -> Result<(), BranchError> {
         let index = self.index(id)?;
         self.branches[index].rename(name);
         Ok(())
     }
 
-    /// Deletes a branch for good. Branches that left it stay whole, and now leave its parent. If it
-    /// is shown, its parent is shown instead, or the oldest of the others.
+    /// Deletes a branch permanently. Its children keep all their commands and become children of its parent. If it is
+    /// the current branch, the run switches to its parent, or else to the oldest other branch.
     ///
     /// # Errors
-    /// If there is no such branch, or no other one; then nothing changes.
+    /// Fails without changing anything if there is no such branch, or if it is the only one.
     pub fn delete(&mut self, id: BranchId) -> Result<(), BranchError> {
         let index = self.index(id)?;
         let others = self.branches.iter().map(Branch::id);
@@ -130,12 +133,12 @@ impl<P: Protocol> Run<P> {
         self.branches.remove(index);
         for child in &mut self.branches {
             if child.parent == Some(id) {
-                // They have all their commands themselves, so nothing of them is lost.
+                // Each branch stores all of its commands, so the child loses nothing.
                 child.parent = parent;
                 child.fork = child.fork.min(fork);
             }
         }
-        // Redo would lead to what is not there any more.
+        // Redo must not lead to the deleted branch.
         self.undone.retain(|undone| undone.from.branch != id);
         self.shown = self.index(shown)?;
         Ok(())
@@ -157,8 +160,6 @@ impl<P: Protocol> Run<P> {
     /// Returns how many of the user's commands lie before the cursor.
     #[doc(hidden)]
     pub fn commands_done(&self) -> usize {
-        // Without the command that was taken back, the past is the same as that of the branch in
-        // question.
         commands_before(&self.branch().commands, self.cursor.steps)
     }
 
@@ -168,19 +169,20 @@ impl<P: Protocol> Run<P> {
             .get(self.commands_done().checked_sub(1)?)
     }
 
-    /// Notes where the user was. A line that is cut is only a view of its branch.
+    /// Saves the cursor in the current branch before leaving it, unless the branch is cut, which is only a temporary
+    /// view.
     fn leave(&mut self) {
         if self.cut.is_none() {
             self.branch_mut().left_at = self.cursor;
         }
     }
 
-    /// Leaves the future that is known, for one that begins at the cursor.
+    /// Opens a new branch at the cursor and makes it current.
     pub(super) fn open_branch(&mut self) {
         self.leave();
         let at = self.cursor;
         let mut parent = self.branch();
-        // Before the fork of a branch its past is its parent's, so it is the parent that is left.
+        // Up to its fork, a branch is identical to its parent, so fork from the ancestor that this position belongs to.
         while let Some(id) = parent.parent
             && at <= parent.fork
             && let Ok(index) = self.index(id)
@@ -203,18 +205,18 @@ impl<P: Protocol> Run<P> {
         self.shown = self.branches.len() - 1;
         self.cut = None;
         self.line.truncate(at.steps);
-        // They are those of another future.
+        // The cached values may include some from the abandoned future. `record` refills them.
         self.values.clear();
     }
 
-    /// At the end of a line that undo has cut: if what comes next without any command is known as
-    /// a branch, go on there instead of opening it again.
+    /// At a cut, switches to an existing branch that continues from here without a further command, so that stepping
+    /// does not open a duplicate.
     pub(super) fn join_known_future(&mut self) {
         if self.cut.is_none() || self.cursor.steps < self.end().steps {
             return;
         }
         let commands = &self.branch().commands;
-        // The branch in question has done all that was done here, and nothing since.
+        // That branch has exactly the commands before the cursor, and more steps.
         let count = commands_before(commands, self.cursor.steps);
         let mut branches = self.branches.iter();
         let known = branches.find(|branch| {
@@ -229,14 +231,14 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Shows this place. Of another branch than the one that is shown, everything beyond what the
-    /// two have in common is played again.
+    /// Shows a branch with the given cut and cursor. If it is not the current branch, replays it from the point where
+    /// the two differ.
     fn show(&mut self, place: Place) {
         let index = self.index(place.branch);
         let index = index.expect("places of a deleted branch are forgotten with it");
         if index != self.shown {
             let branch = &self.branches[index];
-            // Both lines are the same up to their first different command: that much is not played again.
+            // Reuse the recording up to the first differing command.
             self.line.truncate(self.branch().common_steps(branch));
             let frame = self.line.keyframes.before(self.line.steps());
             let (mut cluster, steps) = (frame.cluster.clone(), frame.steps);
@@ -259,7 +261,7 @@ impl<P: Protocol> Run<P> {
         }
         self.cut = place.cut;
         self.on_events_changed();
-        // A run from elsewhere may name a branch on which that place is not.
+        // A run from a link or file may name a position that is not on this branch.
         self.go(self.nearest(place.cursor));
     }
 }
@@ -274,7 +276,7 @@ mod tests {
     use crate::scenario::built_in;
     use crate::simulation::{Command, Millis};
 
-    /// Another future, in which this process is down.
+    /// Opens a branch in which this process crashes.
     fn act(run: &mut Run, process: u16) {
         run.run_until(Millis(500));
         run.seek(Millis(20));
@@ -282,7 +284,7 @@ mod tests {
         run.apply(Command::Crash { process, amnesia });
     }
 
-    /// A run with a second branch, whose number is changed to this one.
+    /// Returns a run whose second branch has this id.
     fn with_branch(id: BranchId) -> Run {
         let mut run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
         act(&mut run, 1);

@@ -1,4 +1,4 @@
-//! Carries a run's branches, and what Redo would restore, over to another version of its protocol.
+//! Carries a run's branches and redo stack over to another version of its protocol, after the user edits a program.
 
 use crate::protocol::Protocol;
 
@@ -9,8 +9,10 @@ use super::Run;
 use super::restore::{Choices, Playing};
 
 impl<P: Protocol> Run<P> {
-    /// Returns this run with the protocol of `start`. For each branch, `lines` has a run from `start` that has followed
-    /// it, and the indices of the commands that were still possible.
+    /// Returns this run with the protocol of `start`.
+    ///
+    /// For each branch, `lines` has a run that began as `start` and repeated the branch's commands, and the indices of
+    /// the commands that were still possible.
     #[doc(hidden)]
     pub fn carried_over(&self, start: &Self, lines: &[(Self, Vec<usize>)]) -> Option<Self> {
         let branch = |(old, (new, followed)): (&Branch, &(Self, Vec<usize>))| {

@@ -1,4 +1,4 @@
-//! Which run this is, which of its lines is shown, and what its messages were.
+//! The methods of [`Run`] that identify the run, its current branch and its messages.
 
 use crate::protocol::{HasKind as _, Protocol};
 use crate::simulation::{Fact, MessageId};
@@ -7,12 +7,12 @@ use super::super::identity::{LineId, RunId, Sent};
 use super::Run;
 
 impl<P: Protocol + 'static> Run<P> {
-    /// Returns which run this is.
+    /// Returns the run's id, which its clones share.
     pub fn id(&self) -> RunId {
         self.id
     }
 
-    /// Returns which line is shown.
+    /// Returns an id for the current branch that is unique across runs.
     pub fn line_id(&self) -> LineId {
         LineId {
             run: self.id,
@@ -20,14 +20,14 @@ impl<P: Protocol + 'static> Run<P> {
         }
     }
 
-    /// Returns the message of this number that was sent before the cursor, if there was one.
+    /// Returns the message with this id, if it was sent before the cursor.
     pub fn sent(&self, id: MessageId) -> Option<Sent<P::Message>> {
         let events = self.events();
         let messages = events.iter().rev().filter_map(|event| match &event.fact {
             Fact::Sent(envelope) | Fact::Duplicated { envelope, .. } => Some(envelope),
             _ => None,
         });
-        // Their numbers rise, and mostly one of the latest is meant.
+        // Message ids increase, and callers usually want a recent one, so search backward and stop early.
         let mut messages = messages.take_while(|envelope| envelope.id >= id);
         let envelope = messages.find(|envelope| envelope.id == id)?;
         let value = envelope

@@ -1,4 +1,7 @@
-//! A run with its network taken in hand: the same happened, one act after the other.
+//! Converts a run to manual delivery, and a run in manual delivery to a script.
+//!
+//! In *manual delivery* nothing happens by itself. Each delivery, loss and timeout is an *action* of the user, and
+//! takes one unit of time.
 
 use crate::protocol::Protocol;
 use crate::scenario::Scenario;
@@ -11,15 +14,16 @@ use super::super::line::wait;
 use super::{Position, Run};
 
 impl<P: Protocol + 'static> Run<P> {
-    /// Returns the run as it is at the cursor, but with the network in hand from the start: what arrived, was lost or
-    /// timed out by itself is an act there, and what the script still wants waits for its turn. Notes are left out, for
-    /// their moments are times.
+    /// Returns the run up to the cursor, converted to manual delivery from the start.
     ///
-    /// Where a process talks to itself while something else reaches it at the same instant, the order of the two may be
-    /// another one.
+    /// Each delivery, loss and timeout becomes an explicit command. The script's remaining commands about processes and
+    /// links wait until the user picks them. Timed notes are dropped, because their times no longer apply.
+    ///
+    /// If a process sends itself a message in the same millisecond in which another message reaches it, the two may
+    /// change order.
     ///
     /// # Errors
-    /// If the run has leases, which need running clocks.
+    /// Fails if the run has leases, which need running clocks.
     pub fn in_hand(&self) -> Result<Self, SetupError> {
         let mut scenario = Scenario::clone(self.scenario());
         scenario.setup.network = Network::in_hand();
@@ -42,8 +46,7 @@ impl<P: Protocol + 'static> Run<P> {
         Ok(hand.run)
     }
 
-    /// Returns a run whose network is in hand as a scenario that plays it again: its script has each act at its time,
-    /// and nothing else.
+    /// Converts a run in manual delivery to a scenario whose script consists of exactly its actions.
     #[doc(hidden)]
     pub fn acts_as_script(&self) -> Scenario {
         let mut scenario = Scenario::clone(self.scenario());
@@ -52,13 +55,13 @@ impl<P: Protocol + 'static> Run<P> {
         scenario
     }
 
-    /// Returns what was done up to a place with the network in hand, each act with its time.
+    /// Returns the actions of a run in manual delivery up to position `to`, with their times.
     pub(super) fn acts(&self, to: Position) -> Vec<(Millis, Command)> {
         let mut before = Millis(0);
         let mut acts = Vec::new();
         self.walk(to, |command, cluster, _| {
             let now = cluster.now();
-            // What could not be followed took no time, and did nothing.
+            // A refused command took no time and had no effect, so leave it out.
             if let Some(command) = command
                 && (now > before || acts.is_empty())
             {
@@ -69,8 +72,8 @@ impl<P: Protocol + 'static> Run<P> {
         acts
     }
 
-    /// Plays the shown line again up to a place. After each step `each` sees the command that it was, if it was one, the
-    /// cluster, and what happened.
+    /// Replays the current branch up to `to`. After each step, calls `each` with the step's user or script command if
+    /// any, the cluster and the step's events.
     fn walk(&self, to: Position, mut each: impl FnMut(Option<&Command>, &Cluster<P>, &[Event<P>])) {
         let mut cluster = self.line.keyframes.before(0).cluster.clone();
         let mut given = self.commands().peekable();
@@ -94,9 +97,10 @@ impl<P: Protocol + 'static> Run<P> {
     }
 }
 
-/// Returns the command that a client has sent of its own accord in this step, if it has.
+/// Returns a `Propose` for the request that a client's workload issued in this step, if it issued one.
 fn workload<P: Protocol>(cluster: &Cluster<P>, events: &[Event<P>]) -> Option<Command> {
-    // A retry begins with a timeout, and a queued command with a delivery.
+    // Only a new request starts with the client's step. A retry starts with a timeout, and a queued request with a
+    // delivery.
     let Fact::Step { process, step } = &events.first()?.fact else {
         return None;
     };
@@ -109,7 +113,7 @@ fn workload<P: Protocol>(cluster: &Cluster<P>, events: &[Event<P>]) -> Option<Co
     })
 }
 
-/// Whether a command is about processes and links, and not about single messages or their time.
+/// Returns whether a command acts on processes or links, rather than on individual messages or on timing.
 fn is_of_processes(command: &Command) -> bool {
     match command {
         Command::Propose { .. }
@@ -134,15 +138,15 @@ fn is_of_processes(command: &Command) -> bool {
     }
 }
 
-/// The run whose network is in hand, while it follows the other one.
+/// Builds a run in manual delivery by mirroring the steps of the original run.
 struct Hand<P: Protocol> {
     run: Run<P>,
-    /// What the second ones of messages are called there and here, in ascending order.
+    /// For each duplicated message, the copy's id in the original run and in the new one, in ascending order.
     copies: Vec<(MessageId, MessageId)>,
 }
 
 impl<P: Protocol + 'static> Hand<P> {
-    /// Does what one step of the other run did.
+    /// Mirrors one step of the original run.
     fn follow(&mut self, command: Option<&Command>, events: &[Event<P>]) {
         if let Some(command) = command.filter(|its| is_of_processes(its)) {
             self.act(command.clone());
@@ -159,11 +163,11 @@ impl<P: Protocol + 'static> Hand<P> {
                         LossReason::Chance | LossReason::ByHand => {
                             self.act(Command::Drop { message })
                         }
-                        // It is lost as it arrives, here too.
+                        // Delivering the message loses it in the new run for the same reason.
                         LossReason::ReceiverDown | LossReason::CutOnTheWay => {
                             self.act(Command::Deliver { message });
                         }
-                        // Nobody has to do anything for it.
+                        // The new run loses this message too, without any action.
                         LossReason::CutWhenSent => {}
                     }
                 }
@@ -181,7 +185,7 @@ impl<P: Protocol + 'static> Hand<P> {
                     by_hand: false,
                     ..
                 } => self.act(Command::Timeout { process: *process }),
-                // A leader's or a program's timer has fired, and there was nothing to give up.
+                // A heartbeat timer or a program's timer has fired, which produces no `TimedOut` event.
                 Fact::Step { process, step }
                     if command.is_none()
                         && matches!(P::summary(step).name, "heartbeat-sent" | "fired") =>
@@ -193,7 +197,7 @@ impl<P: Protocol + 'static> Hand<P> {
         }
     }
 
-    /// A message of the other run, as it is called here.
+    /// Returns the selector for a message of the original run in the new one.
     fn message(&self, id: MessageId, name: Nth) -> Selector {
         match self.copies.binary_search_by_key(&id, |(there, _)| *there) {
             Ok(place) => Selector::Id(self.copies[place].1),
@@ -202,7 +206,7 @@ impl<P: Protocol + 'static> Hand<P> {
     }
 
     fn act(&mut self, command: Command) {
-        // What was refused there did nothing, and is no act.
+        // Skip a command that would be refused: it had no effect in the original run either.
         if self.run.cluster().check(&command).is_ok() {
             self.run.apply(command);
         }

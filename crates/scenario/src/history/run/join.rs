@@ -1,4 +1,4 @@
-//! Somebody joins a run that goes on.
+//! Adds a process to a run in progress, without invalidating what is recorded.
 
 use std::fmt;
 use std::sync::Arc;
@@ -10,19 +10,19 @@ use crate::simulation::{Command, Refusal, Roles, SetupError, refusal};
 use super::Run;
 use super::restore::{Choices, Playing};
 
-/// Steps and events of all branches together that are played again for somebody to join.
+/// The work limit for replaying all branches when a process is added.
 const PLAYED: u64 = 2_000_000;
 
-/// Why nobody can join.
+/// The reason why a process cannot join a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum JoinError {
-    /// An acceptor would: the acceptors are the configuration of the run.
+    /// The process is an acceptor. Acceptors define the quorums, so they can join only through [`Run::add_server`].
     Acceptor,
     /// The membership change is refused.
     Refused(Refusal),
-    /// The cluster would be unsound.
+    /// The setup would be invalid with the new process.
     Setup(SetupError),
-    /// The run is so long that it cannot be played again for that.
+    /// The run is too long to replay, which adding a process requires.
     TooLong,
 }
 
@@ -43,13 +43,14 @@ impl fmt::Display for JoinError {
 impl std::error::Error for JoinError {}
 
 impl Run {
-    /// A proposer or a learner joins now; in the past this opens a branch. All that has happened
-    /// stays as it is, on every branch: the newcomer has heard none of it.
+    /// Adds a proposer or learner at the cursor, which opens a branch if the cursor is in the past. The recorded events
+    /// of all branches stay the same, and the new process knows nothing of them.
     ///
-    /// Whoever has left with a command that was taken back joins again, under the same name.
+    /// If an earlier join with the same roles was undone, that process joins again under the same name.
     ///
     /// # Errors
-    /// If it is an acceptor, or there is no room for one more; then nothing changes.
+    /// Fails without changing anything if the process is an acceptor, the cluster is full, or the run is too long to
+    /// replay.
     pub fn join(&mut self, roles: Roles, place: Place) -> Result<ProcessId, JoinError> {
         if roles.acceptor {
             return Err(JoinError::Acceptor);
@@ -59,10 +60,11 @@ impl Run {
         Ok(process)
     }
 
-    /// A new server joins, and the leader proposes to add it, or to swap it for the one that it `replaces`.
+    /// Starts a new Multi-Paxos server, and has the leader propose a membership change that adds it and removes
+    /// `replaces`, if given.
     ///
     /// # Errors
-    /// If the change is refused, or there is no room for one more; then nothing changes.
+    /// Fails without changing anything if the change is refused, the cluster is full, or the run is too long to replay.
     pub fn add_server(
         &mut self,
         roles: Roles,
@@ -77,9 +79,9 @@ impl Run {
         Ok(server)
     }
 
-    /// Returns a process with these roles that can join now, and puts it in this place.
+    /// Finds or creates an absent process with these roles, and moves it to `place`.
     fn absent(&mut self, roles: Roles, place: Place) -> Result<ProcessId, JoinError> {
-        // A process whose joining was undone keeps its name. One that the script will add is not free.
+        // Reuse a process whose join was undone, but not one that the script is going to add.
         let setup = &self.scenario.setup;
         let is_planned = |id| {
             self.cluster.planned().any(|(.., command)| matches!(command, Command::Reconfigure { change, .. } if change.add.contains(&id)))
@@ -94,7 +96,7 @@ impl Run {
         Ok(process)
     }
 
-    /// Makes the run one in which one more process may join.
+    /// Adds a late process to the setup, which is absent until it joins.
     fn add_late(&mut self, roles: Roles, place: Place) -> Result<ProcessId, JoinError> {
         let mut scenario = Scenario::clone(&self.scenario);
         let process = scenario.add_late(roles, place);
@@ -103,7 +105,7 @@ impl Run {
         Ok(process)
     }
 
-    /// Plays all branches again in a scenario in which the same things happen.
+    /// Replaces the scenario with one that produces the same steps, and replays all branches in it.
     pub(in super::super) fn replay_as(&mut self, scenario: Scenario) -> Result<(), JoinError> {
         let choices = Choices {
             scenario: Arc::new(scenario),
@@ -112,11 +114,11 @@ impl Run {
             cut: self.cut,
             cursor: self.cursor,
         };
-        // The same was played before: only its length can be in the way.
+        // These commands were played before, so only the work limit can make the replay fail.
         let again = Run::rebuild(choices, &mut Playing::at_most(PLAYED));
         let again = again.map_err(|_| JoinError::TooLong)?;
         *self = Self {
-            // It is the same run to all who have its id.
+            // Keep the id, because callers still regard this as the same run.
             id: self.id,
             next_branch: self.next_branch,
             narration: self.narration.take(),

@@ -1,4 +1,5 @@
-//! A run without notes narrates itself from its key events.
+//! Picks the *key events* of a run, such as proposals, choices, faults and violations, and writes their captions. They
+//! narrate a run that has no notes.
 
 use crate::base::Ballot;
 use crate::protocol::{Invariant, Milestone, Protocol};
@@ -7,12 +8,12 @@ use crate::simulation::{Event, Fact, LossReason, Names};
 use super::super::stops::Stops;
 use super::Run;
 
-/// A run stops at no more key events than this. The least important ones go first.
+/// The maximum number of key events at which playback stops. The least important are dropped first.
 const MOST: usize = 24;
-/// How many events back the latest key event is looked for.
+/// The maximum number of events that a search for key events examines.
 const RECENT: usize = 2_000;
 
-/// Why an event is worth a stop, from the least important reason to the most.
+/// The kind of a key event, from least to most important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Importance {
     Progress,
@@ -28,7 +29,7 @@ pub(super) enum Importance {
 pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
     Some(match fact {
         Fact::Violated { .. } => Importance::Violation,
-        // A replicated log chooses a value for every command.
+        // A replicated log chooses a value for every command, so each choice matters less.
         Fact::Chosen {
             before: None, slot, ..
         } => slot.map_or(Importance::Choice, |_| Importance::Command),
@@ -39,7 +40,7 @@ pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
                 (Some(Milestone::Adopted), _) => Importance::Adoption,
                 (_, "ballot-started" | "suggested" | "proposed") => Importance::Proposal,
                 (_, "command-asked" | "narrated" | "handled") => Importance::Progress,
-                // The table shows what each server knows of each slot.
+                // The page's table already shows what each server knows about each slot.
                 _ if step.slot.is_some() => return None,
                 (Some(Milestone::Learned), _) => Importance::Learning,
                 _ => step.quorum.map(|_| Importance::Progress)?,
@@ -62,13 +63,13 @@ pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
     })
 }
 
-/// Whether an event is a fault or its repair.
+/// Returns whether an event is a fault or its repair.
 #[doc(hidden)]
 pub fn is_fault<P: Protocol>(fact: &Fact<P>) -> bool {
     importance(fact) == Some(Importance::Fault)
 }
 
-/// An event as a caption. Unlike a row of the event list, it ends with a period.
+/// Formats an event as a caption. Unlike a row of the event list, it ends with a period.
 pub(super) fn sentence<P: Protocol>(names: &Names<P>, fact: &Fact<P>) -> String {
     let text = match fact {
         Fact::Partitioned { groups } if groups.len() == 2 => {
@@ -82,7 +83,8 @@ pub(super) fn sentence<P: Protocol>(names: &Names<P>, fact: &Fact<P>) -> String 
 }
 
 impl<P: Protocol> Run<P> {
-    /// The caption of a recorded event. That of a violation says who did what to cause it.
+    /// Returns the caption of the recorded event at `index`. The caption of a violation includes the event that caused
+    /// it.
     fn caption_of(&self, index: usize, names: &Names<P>) -> String {
         let events = self.recorded();
         let Fact::Violated { invariant } = events[index].fact else {
@@ -113,7 +115,7 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// The ballot of the latest key event that has one.
+    /// Returns the ballot of the latest key event that has one.
     #[doc(hidden)]
     pub fn key_ballot(&self) -> Option<Ballot> {
         let recent = self.events().iter().rev().take(RECENT);
@@ -125,8 +127,8 @@ impl<P: Protocol> Run<P> {
         })
     }
 
-    /// A caption for the events after the first `steps` steps: a violation of agreement, or else the latest key
-    /// event, or else the first notable event.
+    /// Returns one caption for the events between step `steps` and the cursor: that of a violation of agreement, or
+    /// else of the latest key event, or else of the first notable event.
     #[doc(hidden)]
     pub fn caption_since(
         &self,
@@ -161,7 +163,7 @@ impl<P: Protocol> Run<P> {
         index.map(|it| self.caption_of(it, names))
     }
 
-    /// The longest caption that a recorded key event has.
+    /// Returns the longest caption of a key event, among the first 2,000 recorded events.
     #[doc(hidden)]
     pub fn longest_caption(&self, names: &Names<P>) -> Option<String> {
         let events = self.recorded().iter().take(RECENT).enumerate();
@@ -171,7 +173,7 @@ impl<P: Protocol> Run<P> {
             .max_by_key(String::len)
     }
 
-    /// Returns `stops` with a stop at each recorded key event of its shown part.
+    /// Adds a stop for each of the most important recorded key events within the trimmed range of `stops`.
     #[doc(hidden)]
     pub fn with_key_events(&self, mut stops: Stops, names: &Names<P>) -> Stops {
         let mut found = Vec::new();
@@ -180,7 +182,7 @@ impl<P: Protocol> Run<P> {
                 continue;
             };
             let moment = self.line.at_event(index, self.end());
-            // One step is one stop.
+            // A step gets at most one stop, for its most important event.
             match found.last_mut().filter(|(_, at, _)| *at == moment) {
                 Some(last) if last.0 < rank => *last = (rank, moment, index),
                 None if stops.shows(moment) => found.push((rank, moment, index)),

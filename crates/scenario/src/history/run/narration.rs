@@ -1,4 +1,6 @@
-//! Finds the events of an author's notes on the shown branch.
+//! The methods of [`Run`] for a [`Narration`]: an author's notes, each attached to an event instead of a time.
+//!
+//! They find each note's event on the current branch, which gives the *stops* at which playback pauses.
 
 use std::sync::{Arc, OnceLock};
 
@@ -11,12 +13,12 @@ use super::key_events::{importance, sentence};
 use super::{Position, Run};
 
 impl<P: Protocol> Run<P> {
-    /// The author's notes, if the run has any in place of its scenario's.
+    /// Returns the author's notes, if the run has any in place of its scenario's.
     pub fn narration(&self) -> Option<&Narration> {
         self.narration.as_deref()
     }
 
-    /// Whether the author has written at least one note.
+    /// Returns whether the author has written at least one note.
     #[doc(hidden)]
     pub fn has_notes(&self) -> bool {
         self.narration().is_some_and(|it| !it.notes.is_empty())
@@ -28,14 +30,14 @@ impl<P: Protocol> Run<P> {
         self.stops = OnceLock::new();
     }
 
-    /// The author's title, or else the scenario's.
+    /// Returns the author's title, or else the scenario's.
     pub fn title(&self) -> &str {
         let title = self.narration().map(|narration| &narration.title);
         let title = title.filter(|title| !title.trim().is_empty());
         title.unwrap_or(&self.scenario.title)
     }
 
-    /// The shown branch has other events from now on, so a narration's stops must be found again.
+    /// Discards a narration's cached stops, because the events of the current branch have changed.
     pub(super) fn on_events_changed(&mut self) {
         if self.narration.is_some() {
             self.stops = OnceLock::new();
@@ -44,7 +46,7 @@ impl<P: Protocol> Run<P> {
 }
 
 impl<P: Protocol + 'static> Run<P> {
-    /// The stops of the shown branch. The first call after a change may play the run ahead.
+    /// Returns the stops of the current branch. The first call after a change may play a copy of the run ahead.
     #[doc(hidden)]
     pub fn stops(&self) -> &Stops {
         self.stops.get_or_init(|| {
@@ -59,7 +61,7 @@ impl<P: Protocol + 'static> Run<P> {
         })
     }
 
-    /// Whether the scenario's timed notes are about this branch as it is.
+    /// Returns whether the scenario has timed notes that still describe the current branch.
     fn has_own_notes(&self) -> bool {
         let story = self.story();
         !story.beats.is_empty()
@@ -67,7 +69,8 @@ impl<P: Protocol + 'static> Run<P> {
             && (self.scenario.asked.is_empty() || story.left_out.is_empty())
     }
 
-    /// Whether the last beat is a lesson's suggestion of an experiment, which the reader of a figure cannot try.
+    /// Returns whether the last stop is a lesson's suggestion of an experiment, which the reader of a figure cannot
+    /// try.
     #[doc(hidden)]
     pub fn ends_with_suggestion(&self) -> bool {
         let last = self.beats().last();
@@ -86,7 +89,8 @@ impl<P: Protocol + 'static> Run<P> {
         is_silent
     }
 
-    /// The narration to edit. It starts with the notes of an unchanged lesson, counterexample or trace.
+    /// Returns the narration to edit. If the run has none, converts the timed notes of an unchanged lesson,
+    /// counterexample or trace.
     #[doc(hidden)]
     pub fn editable_narration(&self) -> Narration {
         if self.narration.is_some() || !self.has_own_notes() {
@@ -108,11 +112,11 @@ impl<P: Protocol + 'static> Run<P> {
         narration
     }
 
-    /// A note on the main event of the last step before the cursor, with that event's sentence.
+    /// Creates a note on the main event of the last step before the cursor, with that event's sentence as its text.
     #[doc(hidden)]
     pub fn note_here(&self) -> EventNote {
         let (events, names) = (self.events(), self.names());
-        // That a message left or arrived matters less than what came of it.
+        // Sending or delivering a message matters less than its effect.
         let rank = |fact: &Fact<P>| {
             let is_transit = matches!(fact, Fact::Sent(_) | Fact::Delivered(_));
             (importance(fact), !is_transit)
@@ -133,7 +137,7 @@ impl<P: Protocol + 'static> Run<P> {
         EventNote::new(Some(anchor), text.chars().take(limits::TEXT).collect())
     }
 
-    /// How a note refers to a message.
+    /// Returns the subject by which a note refers to this message.
     #[doc(hidden)]
     pub fn subject_of(&self, envelope: &Envelope<P::Message>) -> Subject {
         let names = self.names();
@@ -145,7 +149,7 @@ impl<P: Protocol + 'static> Run<P> {
         }
     }
 
-    /// A copy that is played on to the scenario's end, or until that has cost `work` more.
+    /// Returns a copy of the run that is played to the scenario's end, or until that has cost `work` more.
     #[doc(hidden)]
     pub fn played_ahead(&self, work: u64) -> Self {
         let mut ahead = self.clone();
@@ -160,14 +164,15 @@ impl<P: Protocol + 'static> Run<P> {
         ahead
     }
 
-    /// Shows the moment of a stop, which may be beyond what is recorded.
+    /// Moves the cursor to a stop, taking new steps if it lies beyond the recording.
     #[doc(hidden)]
     pub fn play_to(&mut self, moment: Position) {
         self.seek_to(moment);
         while self.cursor.steps < moment.steps && self.step() {}
     }
 
-    /// Where a figure of the run ends: where the run comes to rest, or else as far as it has played.
+    /// Returns a copy of the run whose cursor is where a figure of it should end: at the end of the scenario if the run
+    /// terminates or is untouched, or else as far as it has been played.
     #[doc(hidden)]
     pub fn completed(&self) -> Self {
         let ahead = self.played_ahead(limits::STORY_EVENTS);
@@ -228,7 +233,7 @@ impl<P: Protocol + 'static> Run<P> {
         stops
     }
 
-    /// The moment directly after a recorded event.
+    /// Returns the position directly after the recorded event that `anchor` identifies.
     fn find(&self, anchor: &Anchor) -> Option<Position> {
         let names = self.names();
         let events = self.recorded().iter().enumerate();

@@ -1,4 +1,4 @@
-//! What was done in one run, done again in another.
+//! Repeats the commands of one run in another, such as a run of the same cluster with one more acceptor.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -6,24 +6,24 @@ use crate::simulation::{Command, Fact, Millis, Nth, Refusal, Selector};
 
 use super::Run;
 
-/// No more steps than this are let happen to do again what was done.
+/// The maximum number of simulator steps that [`Run::repeat`] takes between commands, in total.
 const STEPS: u32 = 200_000;
 
-/// What was done, and when.
+/// A command from the script or the user, in a form that another run can repeat.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GivenCommand {
-    /// When it was done.
+    /// The time at which the command was given.
     pub at: Millis,
-    /// The command. A message is named by its kind, its ends and its count: its number means nothing in
-    /// another run.
+    /// The command. It selects a message by kind, sender, receiver and ordinal, because message ids differ between
+    /// runs.
     pub command: Command,
 }
 
 impl<P: Protocol + 'static> Run<P> {
-    /// Returns what was done up to the cursor, by the script and by the user, in its order.
+    /// Returns the commands that the script and the user have given up to the cursor, in order.
     pub fn given_commands(&self) -> Vec<GivenCommand> {
         if self.cluster().is_in_hand() {
-            // Whoever does what the script wants does it in its place, and it is there only once.
+            // In manual delivery, the user triggers the script's commands, so the actions already include them.
             let acts = self.acts(self.cursor()).into_iter();
             return acts
                 .map(|(at, command)| GivenCommand { at, command })
@@ -32,7 +32,7 @@ impl<P: Protocol + 'static> Run<P> {
         let scenario = self.scenario();
         let mut left = vec![false; scenario.script.len()];
         let mut unnumbered = Vec::new();
-        // What the script still plans, and what was dropped from it, was not done.
+        // Exclude the script's commands that are still pending or were canceled.
         let mut leave = |entry: Option<u32>, command: &Command| match entry {
             Some(entry) => left[entry as usize] = true,
             None => unnumbered.push(command.clone()),
@@ -45,7 +45,8 @@ impl<P: Protocol + 'static> Run<P> {
                 leave(*entry, command);
             }
         }
-        // They are the tail of `asked`, followed by any commands that were waiting for a message.
+        // Pending commands without an entry number are the tail of `asked`, followed by any commands that were waiting
+        // for a message.
         let is_tail = |from: &usize| {
             let tail = &scenario.asked[*from..];
             tail.iter()
@@ -56,13 +57,12 @@ impl<P: Protocol + 'static> Run<P> {
         let asked = (0..count).find(is_tail).unwrap_or(count);
         let mut all: Vec<GivenCommand> = Vec::new();
         let mut add = |at: Millis, command: &Command| {
-            // In the other run everybody is there from the start, and what was dropped is not done.
+            // In the other run all processes exist from the start, and canceled commands are already left out.
             if matches!(command, Command::Join { .. } | Command::Cancel { .. }) {
                 return;
             }
             let command = self.by_count(command.clone());
-            // Script and user are two lists in order; together they are in the order in which things
-            // were done.
+            // Merge the script's and the user's commands by time.
             let place = all.partition_point(|given| given.at <= at);
             all.insert(place, GivenCommand { at, command });
         };
@@ -82,7 +82,7 @@ impl<P: Protocol + 'static> Run<P> {
         all
     }
 
-    /// Returns the same command, with its message named by its count.
+    /// Rewrites a command to select its message by kind, sender, receiver and ordinal instead of by id.
     #[doc(hidden)]
     pub fn by_count(&self, mut command: Command) -> Command {
         if let Some(Selector::Id(id)) = command.message()
@@ -94,17 +94,18 @@ impl<P: Protocol + 'static> Run<P> {
         command
     }
 
-    /// Does again here what was done in another run, and lets pass as much time as had passed
-    /// there. Returns what could not be done, with the reason; without one, this run had become too
-    /// long by then.
+    /// Repeats the commands of `other` in this run, and advances to the time of its cursor.
+    ///
+    /// Returns the commands that could not be repeated, each with the reason. The reason is `None` if the step limit
+    /// had been reached.
     pub fn repeat(&mut self, other: &Self) -> Vec<(GivenCommand, Option<Refusal>)> {
         let mut undone = Vec::new();
         let mut steps = STEPS;
-        // There each act takes its own time, and one that is left out leaves no gap.
+        // In manual delivery each action advances the clock itself, so a skipped action leaves no gap.
         let hand = self.cluster().is_in_hand();
         for given in other.given_commands() {
             let GivenCommand { at, mut command } = given.clone();
-            // All that happened before that instant comes first, as it did there.
+            // First take all steps before this millisecond, as the other run did.
             if let Some(before) = at.0.checked_sub(1).filter(|_| !hand) {
                 self.pass(Millis(before), &mut steps);
             }
@@ -112,11 +113,11 @@ impl<P: Protocol + 'static> Run<P> {
                 undone.push((given, None));
                 continue;
             }
-            // What is due at this very instant comes after, as after what a script does.
+            // Steps that are due in this very millisecond come after the command, as they do after a script's command.
             if !hand && self.next_due().is_none_or(|due| due > at) {
                 self.run_until(at);
             }
-            // By name: in another cluster the numbers may be those of others.
+            // Match processes by name, because their ids may differ between the clusters.
             let here = |id: ProcessId| {
                 let name = &other
                     .scenario()
@@ -132,7 +133,7 @@ impl<P: Protocol + 'static> Run<P> {
                 false => Err(Refusal::UnknownProcess),
             };
             match checked {
-                // A command about a message that is still to be sent waits for it.
+                // A command about a message that has not been sent yet waits for it, except in manual delivery.
                 Ok(()) => self.apply(command),
                 Err(Refusal::MessageNotSent) if !hand => self.apply(command),
                 Err(why) => undone.push((given, Some(why))),
@@ -144,7 +145,7 @@ impl<P: Protocol + 'static> Run<P> {
         undone
     }
 
-    /// Lets time pass up to and at this time, with no more steps than these.
+    /// Advances to `time`, including the steps due then, unless the budget in `steps` runs out first.
     fn pass(&mut self, time: Millis, steps: &mut u32) {
         while self.next_due().is_some_and(|due| due <= time) {
             if *steps == 0 || !self.step() {
@@ -172,7 +173,7 @@ mod tests {
         Run::new(Arc::new(built_in("hello").unwrap())).unwrap()
     }
 
-    /// A run of the same cluster with another acceptor, in which nothing was done.
+    /// Returns a new run of the same cluster with one more acceptor and an empty script.
     fn larger(run: &Run) -> Run {
         let mut scenario = Scenario::clone(run.scenario());
         scenario.add(Roles::ACCEPTOR, SPOT);
@@ -219,7 +220,7 @@ mod tests {
         }
         let mut new = larger(&run);
         let undone = new.repeat(&run);
-        // With two promises of four there is no quorum yet, so P has not asked for votes.
+        // Two promises of four are not a quorum, so P has not sent its Accepts.
         assert!(!undone.is_empty());
         let sent =
             |(_, why): &(GivenCommand, Option<Refusal>)| *why == Some(Refusal::MessageNotSent);

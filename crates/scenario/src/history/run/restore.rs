@@ -1,4 +1,4 @@
-//! A run made again from what was chosen in it: a kept session and a link both come back this way.
+//! Rebuilds a run from its inputs by replaying them. Links and saved sessions are both opened this way.
 
 use std::sync::Arc;
 
@@ -9,21 +9,21 @@ use super::super::branch::{BRANCH_COST, Branch, BranchId};
 use super::super::position::Position;
 use super::Run;
 
-/// What was chosen in a run, from which all else follows.
+/// The inputs that determine a run: its scenario, the commands of its branches, and what the user is looking at.
 ///
-/// It may come from anywhere: [`Run::rebuild`] believes none of it before it was played.
+/// They are untrusted. [`Run::rebuild`] validates them by replaying them.
 #[derive(Clone)]
 pub(in super::super) struct Choices {
     pub(in super::super) scenario: Arc<Scenario>,
     pub(in super::super) branches: Vec<Branch>,
     pub(in super::super) shown: BranchId,
-    /// Where the shown line was cut by taking a command back.
+    /// The position where undo has cut the current branch, if it has.
     pub(in super::super) cut: Option<Position>,
     pub(in super::super) cursor: Position,
 }
 
-/// Why choices make no run: what is wrong about the branch in this place of the list, or else
-/// about which one is shown.
+/// The reason why a run cannot be rebuilt. `branch` is the index of the invalid branch, or `None` if the current branch
+/// does not exist.
 #[derive(Debug)]
 pub(in super::super) struct Wrong {
     pub(in super::super) branch: Option<usize>,
@@ -46,8 +46,8 @@ impl Run {
 }
 
 impl<P: Protocol> Run<P> {
-    /// Plays again what was chosen, as long as what is left of the budget does for its steps and
-    /// events. A place that is on no line becomes the nearest one before.
+    /// Replays each branch from `start`, a new run, and charges the work to `playing`. A saved fork or cursor that is
+    /// not on its branch is moved to the nearest earlier position.
     pub(in super::super) fn rebuild_from(
         start: &Self,
         choices: Choices,
@@ -63,14 +63,14 @@ impl<P: Protocol> Run<P> {
             if branches.last().is_some_and(|last| last.id >= branch.id) {
                 return Err(wrong("must have a higher id than earlier branches".into()));
             }
-            // Their ids rise, and there may be many.
+            // The ids are sorted, and there may be many.
             let known = |id| branches.binary_search_by_key(&id, Branch::id).is_ok();
             if branch.parent.is_some_and(|id| !known(id)) {
                 let why = "must have an earlier branch as its parent";
                 return Err(wrong(why.into()));
             }
-            // Each from the start, also what it has in common with others: a text may say anything of
-            // its branches, and only what was played is known to be possible.
+            // Replay each branch from the start, even what it shares with others: the input is untrusted, and only a
+            // replay shows that a branch is possible.
             let run = playing.play(start, &branch).map_err(wrong)?;
             branch.fork = run.nearest(branch.fork);
             branch.left_at = run.nearest(branch.left_at);
@@ -86,7 +86,7 @@ impl<P: Protocol> Run<P> {
                 why: "is not a branch".into(),
             });
         };
-        // Numbers are never given again, also not those of branches that were deleted.
+        // Continue after the highest id, so that the gaps left by deleted branches are not reused.
         run.next_branch = branches.last().map_or(1, |last| last.id.0 + 1);
         run.branches = branches;
         run.shown = index;
@@ -97,8 +97,8 @@ impl<P: Protocol> Run<P> {
         Ok(run)
     }
 
-    /// Returns whether the same was chosen in both: they differ at most in how far they were
-    /// played, in what is shown and in names.
+    /// Returns whether two runs have the same setup, script, narration and user commands. They may still differ in how
+    /// far they were played, in their cursors and in the names of branches.
     pub fn is_same_choice(&self, other: &Self) -> bool {
         let same = |(one, other): (&Branch, &Branch)| {
             one.id == other.id && one.has_only(&other.commands, other.commands.len())
@@ -113,7 +113,7 @@ impl<P: Protocol> Run<P> {
     }
 }
 
-/// What may still be played: steps of all branches together, and what they cost.
+/// The remaining and the total work for replaying untrusted runs, in events. It covers all of their branches together.
 pub(in super::super) struct Playing {
     left: u64,
     of: u64,
@@ -127,24 +127,22 @@ impl Playing {
         }
     }
 
-    /// Returns the start of every branch.
+    /// Creates the new run from which every branch is replayed.
     fn begin(&mut self, scenario: &Arc<Scenario>) -> Result<Run, String> {
         self.spend(scenario.setup.processes.len() as u64)?;
         Run::new(scenario.clone()).map_err(|error| format!("cannot be run: {error}"))
     }
 
-    /// A run that has only this branch, played to its end.
+    /// Replays one branch to its end, and returns a run that has only that branch.
     fn play<P: Protocol>(&mut self, start: &Run<P>, branch: &Branch) -> Result<Run<P>, String> {
         let size = start.scenario.setup.processes.len() as u64;
-        // Also a branch in which nothing happens costs something: a text may have a million of
-        // them.
+        // Charge even for an empty branch, because the input could contain a million of them.
         self.spend(BRANCH_COST + size)?;
         let mut run = start.clone();
         for recorded in branch.commands.range(0..branch.commands.len()) {
             self.drive(&mut run, recorded.at)?;
             let named = recorded.command.processes();
-            // A cluster may rely on it that whoever is named has been there from the start, or is
-            // to join.
+            // The cluster assumes that a command names only processes of its setup.
             if named.iter().any(|id| u64::from(id.0) >= size) {
                 return Err("names an unknown process".into());
             }
@@ -156,7 +154,7 @@ impl Playing {
         Ok(run)
     }
 
-    /// Plays on to a place that was seen before.
+    /// Takes simulator steps up to a recorded position. Fails if the run does not pass through it.
     fn drive<P: Protocol>(&mut self, run: &mut Run<P>, to: Position) -> Result<(), String> {
         while run.cursor.steps < to.steps {
             let before = run.cluster.work();
@@ -165,8 +163,7 @@ impl Playing {
             }
             self.spend(1 + run.cluster.work() - before)?;
         }
-        // Between the last step and this place nothing may be due, or the place lies after something
-        // that did not happen.
+        // No step may be due between the last step and this position, or the position would skip it.
         let early = run.cluster.next_due().is_some_and(|due| due <= to.time);
         if run.cursor.steps > to.steps || run.cursor.time > to.time {
             return Err("goes back in time".into());

@@ -1,5 +1,7 @@
-//! The story of a run: which beat of its scenario belongs to the moment that is shown, and playing
-//! from one beat to another.
+//! Navigation between a run's *stops*: the positions at which playback pauses to show a note. The API calls a stop a
+//! [`Beat`].
+//!
+//! A scenario's notes describe the run that its author saw, so they no longer apply after the user's first command.
 
 use std::sync::Arc;
 
@@ -9,7 +11,7 @@ use crate::simulation::Millis;
 
 use super::{Position, Run};
 
-/// Where the moment of a beat is on a line that nobody has changed.
+/// Returns the position of a stop, assuming that the user has not changed the run.
 fn moment(beat: &Beat) -> Position {
     Position {
         steps: beat.steps,
@@ -18,46 +20,46 @@ fn moment(beat: &Beat) -> Position {
 }
 
 impl<P: Protocol + 'static> Run<P> {
-    /// The beats of the run's narration or else of its scenario, and the notes that are left out.
+    /// Returns the stops of the run's narration or else of its scenario, and the notes that have no stop.
     ///
-    /// The first time, this plays the scenario as far as its last note.
+    /// The first call plays the scenario up to its last note.
     pub fn story(&self) -> &Arc<Story> {
         &self.stops().story
     }
 
-    /// The beats, in their order.
+    /// Returns the stops, in order.
     pub fn beats(&self) -> &[Beat] {
         &self.story().beats
     }
 
-    /// How many events there are before the moment of a beat, and at it; `None` if it has never come on this line.
+    /// Returns the number of events up to a stop, or `None` if the current branch has not been played that far.
     pub fn events_before(&self, beat: &Beat) -> Option<usize> {
         (beat.steps <= self.end().steps).then(|| self.line.events_at(beat.steps))
     }
 
-    /// The beat whose note belongs to the moment that is shown: of those whose moment has come, the
-    /// last. None before the first, and none once somebody has changed the run.
+    /// Returns the index of the last stop at or before the cursor. Returns `None` before the first stop, and once the
+    /// user has changed the run.
     pub fn beat(&self) -> Option<usize> {
         let come = |beat: &Beat| moment(beat) <= self.cursor;
         let come = self.beats().partition_point(come);
         come.checked_sub(1).filter(|_| !self.is_changed())
     }
 
-    /// Once somebody has changed the run: the last beat before that.
+    /// If the user has changed the run, returns the index of the last stop before the first change.
     pub fn beat_before_change(&self) -> Option<usize> {
-        // The first change counts: up to there the run was as its author knew it.
+        // Up to the first change, the run is the one that the notes describe.
         let (changed, _) = self.commands().next().filter(|_| self.is_changed())?;
         let come = |beat: &Beat| moment(beat) <= changed;
         self.beats().partition_point(come).checked_sub(1)
     }
 
-    /// Whether the moment of this beat has come.
+    /// Returns whether the cursor has reached the stop with this index, in an unchanged run.
     pub fn has_come(&self, beat: usize) -> bool {
         self.beat().is_some_and(|last| beat <= last)
     }
 
-    /// Whether somebody did something in the run up to the moment that is shown: what the
-    /// scenario's notes say need not be so any more. A narration follows the run, so it is never out of date.
+    /// Returns whether a user command before the cursor may have made the scenario's notes untrue. A narration follows
+    /// the run's events, so it never becomes outdated.
     pub fn is_changed(&self) -> bool {
         let asked = self.scenario.asked.first();
         let asked = asked.filter(|_| self.narration.is_none());
@@ -68,7 +70,7 @@ impl<P: Protocol + 'static> Run<P> {
             })
     }
 
-    /// Whether the shown line reaches this beat before the user's first command.
+    /// Returns whether the current branch reaches the stop with this index before the user's first command.
     #[doc(hidden)]
     pub fn leads_to_beat(&self, beat: usize) -> bool {
         let first = self.first_change();
@@ -76,18 +78,18 @@ impl<P: Protocol + 'static> Run<P> {
         self.beats().get(beat).is_some_and(is_before)
     }
 
-    /// Whether the reader did something on the shown line before this place.
+    /// Returns whether the user changed the current branch before this position.
     fn is_changed_at(&self, place: Position) -> bool {
         self.first_change().is_some_and(|at| at.steps < place.steps)
     }
 
-    /// Where the shown line leaves the run that its notes are about.
+    /// Returns the position of the user's first command, from which on the timed notes no longer apply.
     fn first_change(&self) -> Option<Position> {
         let (at, _) = self.commands().next()?;
         self.narration.is_none().then_some(at)
     }
 
-    /// The time of the next beat, if it comes before whatever happens next.
+    /// Returns the time of the next stop, if it comes before the next step.
     pub fn next_beat(&self) -> Option<Millis> {
         let beats = self.beats();
         let next = beats.partition_point(|beat| moment(beat) <= self.cursor);
@@ -96,8 +98,8 @@ impl<P: Protocol + 'static> Run<P> {
         due.is_none_or(|due| next.time < due).then_some(next.time)
     }
 
-    /// Lets time pass up to this one, but not beyond the moment of a beat, and nothing new happen
-    /// once the run costs so much ([`Run::work`]). Whether the beat's moment has come.
+    /// Plays toward the stop with index `beat`, but not past `time`. Takes no new step once [`Run::work`] reaches
+    /// `most`. Returns whether the stop was reached.
     pub fn play_to_beat(&mut self, beat: usize, time: Millis, most: u64) -> bool {
         let Some(to) = self.beats().get(beat).map(moment) else {
             return false;
@@ -107,7 +109,7 @@ impl<P: Protocol + 'static> Run<P> {
                 return false;
             }
         }
-        // What else is due at the instant of the beat comes after it.
+        // Other steps in the stop's millisecond come after the stop.
         let time = time.min(to.time);
         if self.cursor.time < time {
             self.run_until(time);
@@ -115,9 +117,8 @@ impl<P: Protocol + 'static> Run<P> {
         self.has_come(beat)
     }
 
-    /// Shows the moment of a beat. What has not happened yet is let happen, but nothing new once the
-    /// run costs so much ([`Run::work`]). `false` if its moment does not come on this line: then the
-    /// moment that is shown stays.
+    /// Moves the cursor to the stop with index `beat`, taking new steps as needed until [`Run::work`] reaches `most`.
+    /// Returns `false` and leaves the cursor where it was if the stop cannot be reached on this branch.
     pub fn go_to_beat(&mut self, beat: usize, most: u64) -> bool {
         let Some(to) = self.beats().get(beat).map(moment) else {
             return false;
@@ -134,9 +135,9 @@ impl<P: Protocol + 'static> Run<P> {
         found
     }
 
-    /// Lets the next thing happen, if it has happened before or the run costs less than this.
+    /// Takes the next step if it is already recorded or the run's work is below `most`.
     fn step_within(&mut self, most: u64) -> bool {
-        // What is recorded costs nothing more to keep, however full the session is.
+        // A recorded step adds no work to the session, so it is always allowed.
         let new = self.cursor.steps == self.end().steps;
         !(new && self.work() >= most) && self.step()
     }

@@ -1,4 +1,4 @@
-//! The same run under other rules.
+//! Replays a run with different protocol rules, for comparing the two.
 
 use std::sync::Arc;
 
@@ -9,12 +9,11 @@ use crate::simulation::{Command, Refusal, Setup, SetupError};
 use super::{Position, Run};
 
 impl Run {
-    /// Returns the shown line of this run as it goes under other rules: the same cluster with the same
-    /// seed and script, and what the user did on this line, at the same moments as far as there are
-    /// such. A command that cannot be followed there is left out.
+    /// Returns the current branch replayed with other rules. The new run has the same cluster, seed and script, and
+    /// gets the user's commands at the same positions or times. Commands that it would refuse are left out.
     ///
     /// # Errors
-    /// If the protocol of the run has no such rule.
+    /// Fails if the run's protocol lacks one of the rules.
     pub fn under(&self, mutations: Mutations) -> Result<Run, SetupError> {
         self.under_setup(Setup {
             mutations,
@@ -22,14 +21,14 @@ impl Run {
         })
     }
 
-    /// The same for a setup that differs from this run's only in its rules.
+    /// Like [`Run::under`], for a setup that differs from this run's only in its rules.
     pub(crate) fn under_setup(&self, setup: Setup) -> Result<Run, SetupError> {
         let mut scenario = Scenario::clone(&self.scenario);
         scenario.forget_story();
         scenario.summary = "The same with other rules.".into();
         scenario.setup = setup;
         let mut run = Run::new(Arc::new(scenario))?;
-        // A message is known by its number only once it was sent, also if that lies ahead.
+        // `by_count` finds only messages that were sent before the cursor, so move to the end.
         let mut whole = self.clone();
         whole.seek_event(usize::MAX);
         for (at, command) in whole.commands() {
@@ -40,8 +39,8 @@ impl Run {
 }
 
 impl<P: Protocol> Run<P> {
-    /// Plays on to a moment of a similar run, unless that makes this one cost more than `most`. Until the two runs
-    /// differ this is the same position, and after that the same time.
+    /// Plays up to the position `at` of a similar run, stopping early if the work reaches `most`. While the runs agree
+    /// this reaches the same position, and afterward the same time.
     #[doc(hidden)]
     pub fn reach(&mut self, at: Position, most: u64) {
         let is_before = |run: &Self| {
@@ -54,7 +53,7 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Gives a command of a similar run at its moment, if it can be followed here.
+    /// Plays up to the position `at` of a similar run and applies that run's command, unless it would be refused.
     #[doc(hidden)]
     pub fn follow(&mut self, at: Position, command: Command, most: u64) {
         self.reach(at, most);

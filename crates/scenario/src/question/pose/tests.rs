@@ -1,10 +1,12 @@
+//! Tests of building a single-decree model from a question and a scenario.
+
 use super::*;
 use crate::question::{AboutProposal, Forgets};
 use crate::scenario::{Place, built_in};
 use crate::simulation::Command;
 use crate::simulation::NAME_LIMIT;
 
-/// P and Q propose, A to E vote, E proposes too and D learns too, L learns.
+/// Returns a scenario with proposers P and Q, acceptors A to E and learner L. E also proposes, and D also learns.
 fn scenario(script: &str) -> Scenario {
     let text = format!(
         r#"{{"version": 1, "processes": [
@@ -45,11 +47,11 @@ fn a_scenario_has_a_ballot_for_each_proposal_in_the_order_of_its_script() {
     assert_eq!((model.phase1, model.phase2), (4, 2));
     assert_eq!(model.own_values, Some(vec![0, 1, 1]));
     assert_eq!(model.mutations, Mutations::of([Mutation::LowestVote]));
-    // E proposes nothing, and nothing is made up for it.
+    // E proposes nothing, and no value is added for it.
     assert_eq!(texts(&names.values), ["Hello", "World"]);
     assert_eq!(texts(&names.acceptors), ["A", "B", "C", "D", "E"]);
     assert_eq!(texts(&names.learners), ["L"]);
-    // A name stands for one ballot.
+    // Each ballot has its own proposer name.
     assert_eq!(texts(&names.proposers), ["P", "Q", "P·1"]);
     let asked = Question::default();
     assert_eq!(
@@ -78,7 +80,7 @@ fn the_ballots_are_limited_unless_told_and_two_values_come_first() {
     let sentence = "left out: “4” from P, “5” from P and “6” from P, since there are 3 ballots for 6 proposals; \
      set ballots to 6 to include as many as possible";
     assert!(left.iter().any(|says| says == sentence), "{left:?}");
-    // Five ask for one value before the sixth asks for another.
+    // Three proposals of one value come before the first proposal of another.
     let mut alike = scenario("");
     for (name, value, at) in [("P", "a", 1), ("Q", "a", 2), ("E", "a", 3), ("P", "b", 4)] {
         let process = alike.setup.id_of(name).unwrap();
@@ -115,7 +117,7 @@ fn a_second_value_is_added_by_an_idle_proposer_or_by_one_that_is_invented() {
     assert!(said(&few, &asked).iter().any(|says| says == why));
     few.script.clear();
     assert_eq!(added(&few), [one("P", "Hello"), one("Q", "World")]);
-    // For a second one there is no ballot.
+    // A single ballot leaves no room for a second value.
     let alone = said(&few, &one_ballot());
     let (does, why) = ("P proposes “Hello”", "since the scenario proposes nothing");
     assert_eq!(
@@ -255,7 +257,7 @@ fn what_is_alike_counts_once_as_far_as_it_is_sound() {
         "it costs time"
     );
     assert_eq!(symmetry(Some("none"), None, Some(&own)), ("none", false));
-    // A file in which each ballot has a value of its own cannot use it.
+    // Value symmetry is unsound if each ballot has its own value.
     assert_eq!(symmetry(Some("values"), None, Some(&own)), ("none", true));
     assert_eq!(
         symmetry(Some("both"), None, Some(&own)),
@@ -290,7 +292,7 @@ fn how_often_acceptors_may_forget_is_said_and_can_be_limited() {
         "{:?}",
         any.about.says
     );
-    // By name, or by number where that is nobody's name.
+    // Acceptors are given by name, or by number if no acceptor has that name.
     let some = pose(&[("B", 1), ("0", 2)]).unwrap();
     assert_eq!(some.model.forgets, Some(vec![2, 1, 0]));
     let says = "forgetting: an acceptor may forget its promise and its vote: A at most 2 times and B at most once, and no other";

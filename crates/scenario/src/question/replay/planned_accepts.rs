@@ -1,5 +1,7 @@
-//! What the proposers of a trace have to want, and which promises have to reach them first, so that
-//! they send what the trace has them send.
+//! Works out how a simulated proposer can be made to send each `Accept` of a trace.
+//!
+//! A trace says only that an `Accept` with some value is sent. A simulated proposer derives that value from its own
+//! value and the promises that it receives, so both have to be reconstructed.
 
 use crate::base::{Ballot, ProcessId, Round, Value, Vote};
 use crate::protocol::single::{Acceptor, AcceptorStep};
@@ -7,32 +9,32 @@ use crate::protocol::single::{Acceptor, AcceptorStep};
 use crate::checker::Choice;
 use crate::checker::{Action, Model};
 
-/// What the proposer of a ballot wants, and which promises lead it to what it sends.
+/// The inputs that make a ballot's proposer send an `Accept` for the value `sent`: its own value, `wanted`, and the
+/// promises to deliver.
 pub(in crate::question) struct PlannedAccept {
     pub(in crate::question) ballot: u32,
     pub(in crate::question) sent: u32,
     pub(in crate::question) wanted: u32,
-    /// In the order in which they arrive.
+    /// The promises, in order of delivery.
     pub(in crate::question) promises: Vec<Given>,
 }
 
-/// A promise of the trace.
+/// A promise that an acceptor sends in the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::question) struct Given {
     pub(in crate::question) acceptor: u32,
     pub(in crate::question) ballot: u32,
-    /// The vote that it reports.
+    /// The vote that the promise reports.
     pub(in crate::question) vote: Option<Vote>,
 }
 
-/// For each `Accept` of the trace: promises that lead a proposer to it, among those sent by then,
-/// and what the proposer has to want.
+/// Plans each `Accept` of the trace, using only promises that were sent before it.
 pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> Vec<PlannedAccept> {
     let number = |ballot| Ballot {
         round: Round(ballot),
         proposer: ProcessId(0),
     };
-    // What a promise reports is not in the trace, so the protocol's own acceptors are asked again.
+    // The trace does not say which vote a promise reports, so recompute that with the real acceptor code.
     let mut acceptors = vec![Acceptor::default(); model.acceptors as usize];
     let mut promises: Vec<Given> = Vec::new();
     let mut planned_accepts = Vec::new();
@@ -74,13 +76,13 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
     planned_accepts
 }
 
-/// A quorum's promises that lead to this value, and how.
+/// Finds a quorum among the promises `given`, and an own value, that make the proposer send `sent`.
 fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<PlannedAccept> {
     let need = match model.counts_messages() {
         true => 1,
         false => model.phase1 as usize,
     };
-    // As few of these as are enough.
+    // Cuts a list of promises down to one quorum.
     let enough = |given: &[Given]| {
         if model.promise_sets.is_empty() || model.counts_messages() {
             return Some(given.get(..need)?.to_vec());
@@ -94,7 +96,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<Pla
     };
     let of = |acceptor| given.iter().filter(move |its| its.acceptor == acceptor);
     let planned = |wanted, mut promises: Vec<Given>| {
-        // Where promises are counted, the same one comes until there are enough.
+        // If the proposer counts messages instead of senders, repeat one promise until the count is reached.
         let last = promises.last().copied();
         let missing = if model.counts_messages() {
             model.phase1 as usize - need
@@ -109,19 +111,19 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<Pla
             promises,
         }
     };
-    // One promise of each acceptor all of whose promises pass.
+    // Picks one promise from each acceptor whose reports all pass the filter.
     let quorum = |pass: &dyn Fn(Option<Vote>) -> bool| {
         let acceptors = (0..model.acceptors).filter(|&acceptor| {
             of(acceptor).next().is_some() && of(acceptor).all(|its| pass(its.vote))
         });
-        // Where an acceptor has promised twice with different reports, all of them have to pass: the
-        // cluster decides which one arrives.
+        // If an acceptor has promised twice with different reports, both must pass, because the cluster decides which
+        // one arrives.
         let first = acceptors.filter_map(|acceptor| of(acceptor).next().copied());
         first.collect::<Vec<_>>()
     };
     let choice = Choice::of(model);
     let free = quorum(&|vote| choice == Choice::Own || vote.is_none());
-    // The plain way first: nothing binds the proposer, so it only has to want this value.
+    // The simple case: no reported vote constrains the proposer, so `sent` can be its own value.
     if model.free_values(ballot) & 1 << sent != 0
         && let Some(free) = enough(&free)
     {
@@ -144,25 +146,25 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<Pla
         let Some(place) = quorum.iter().position(same) else {
             continue;
         };
-        // First, so that it is among those that are enough where any so many are.
+        // Move the deciding promise to the front, so that it stays when the list is cut down to a quorum.
         quorum[..=place].rotate_right(1);
         let Some(mut quorum) = enough(&quorum) else {
             continue;
         };
         quorum.retain(|its| !same(its));
-        // Of equal votes a proposer keeps the first; without any order it takes the last.
+        // A proposer keeps the first of equally ranked votes. One that ignores ballots keeps the last.
         match choice {
             Choice::Any => quorum.push(promise),
             _ => quorum.insert(0, promise),
         }
-        // It would have liked another one, if there is one that it may want.
+        // Give the proposer a different own value if possible, so that the adoption is visible.
         return Some(planned(another(model, ballot, sent), quorum));
     }
     None
 }
 
-/// So many of these promises of which most report this value, one that does first: of values that are
-/// reported as often a proposer takes the one that it heard of first.
+/// Finds `need` promises among which `value` is reported most often. Promises that report it come first, because a
+/// proposer breaks a tie by arrival order.
 fn most_reported(need: usize, value: u32, promises: &[Given]) -> Option<Vec<Given>> {
     let reports = |its: &Given| its.vote.map(|vote| vote.value.0);
     let sets = (0..1_u64 << promises.len()).filter(|set| set.count_ones() as usize == need);
@@ -238,18 +240,18 @@ mod tests {
             let from = planned.promises.iter().map(|its| its.acceptor);
             Some((planned.wanted, from.collect::<Vec<_>>()))
         };
-        // The vote that decides comes first; the highest one is for 1.
+        // The deciding promise comes first. The highest vote is for value 1.
         assert_eq!(wished(&model, 1), Some((0, vec![2, 0, 1])));
         assert_eq!(wished(&model, 0), Some((1, vec![0, 1, 3])));
         model.mutations = Mutations::of([Mutation::LowestVote]);
         assert_eq!(wished(&model, 1), Some((0, vec![2, 1, 3])));
-        // Whoever takes any vote takes the last.
+        // A proposer that takes any vote takes the last.
         model.mutations = Mutations::of([Mutation::AnyVote]);
         assert_eq!(wished(&model, 1), Some((0, vec![0, 1, 2])));
-        // Of three promises two are for 0.
+        // Two of the three promises report value 0.
         model.mutations = Mutations::of([Mutation::MostVotes]);
         assert_eq!(wished(&model, 0), Some((1, vec![0, 1, 2])));
-        // Two without a vote are no quorum, three are.
+        // With a quorum of two, the two promises without a vote suffice.
         model.phase1 = 2;
         model.mutations = Mutations::NONE;
         assert_eq!(wished(&model, 0), Some((0, vec![1, 3])));

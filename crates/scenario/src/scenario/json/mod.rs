@@ -1,8 +1,8 @@
-//! JSON, as much of it as a scenario needs: a tree that remembers where in the text each value
-//! stands, so that an error can say so.
+//! A small JSON parser and writer. Each value in the tree remembers its offset in the text, so that errors can name a
+//! line and column.
 //!
-//! It is our own because of that, and because the page has to be small: with serde_json and a
-//! derived reader of only a part of the format the page was larger.
+//! The page also has to be small, and was larger with serde_json, even with a derived reader for only part of the
+//! format.
 
 mod read;
 
@@ -11,10 +11,10 @@ use std::fmt::Write as _;
 
 pub use read::{Problem, parse, parse_start};
 
-/// A value and where it begins.
+/// A JSON value with its offset in the text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node<'a> {
-    /// The position in the text, in bytes.
+    /// The byte offset at which the value starts.
     pub at: usize,
     /// The value.
     pub json: Json<'a>,
@@ -27,18 +27,18 @@ pub enum Json<'a> {
     Null,
     /// `true` or `false`
     Bool(bool),
-    /// A number as it is written, for nothing to be lost.
+    /// A number, as its original text so that no precision is lost.
     Number(&'a str),
-    /// A text, without its escapes.
+    /// A string, with its escapes decoded.
     Text(Cow<'a, str>),
     /// `[…]`
     List(Vec<Node<'a>>),
-    /// `{…}`, in the order of the text; the parser lets no name stand twice.
+    /// `{…}`, with the fields in the order of the text. The strict parser rejects duplicate names.
     Object(Vec<(Cow<'a, str>, Node<'a>)>),
 }
 
 impl Json<'_> {
-    /// What kind of value it is, with its article.
+    /// Describes the value's type for an error message, such as "a list".
     pub fn kind(&self) -> &'static str {
         match self {
             Json::Null => "null",
@@ -52,22 +52,22 @@ impl Json<'_> {
     }
 }
 
-/// A position as people count it: line and column from 1, the column in characters.
+/// A line and column in a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Position {
-    /// The line.
+    /// The line, from 1.
     pub line: usize,
-    /// The character in the line.
+    /// The column in characters, from 1.
     pub column: usize,
 }
 
 impl Position {
-    /// The position that is so many bytes into the text.
+    /// Returns the line and column of the byte offset `at`.
     pub fn of(text: &str, at: usize) -> Self {
         let before = &text.as_bytes()[..at.min(text.len())];
         let start = before.iter().rposition(|&byte| byte == b'\n');
         let start = start.map_or(0, |newline| newline + 1);
-        // Every byte but the later ones of a character.
+        // Count characters by skipping UTF-8 continuation bytes.
         let characters = before[start..].iter().filter(|&&byte| byte & 0xc0 != 0x80);
         Self {
             line: before.iter().filter(|&&byte| byte == b'\n').count() + 1,
@@ -76,7 +76,7 @@ impl Position {
     }
 }
 
-/// Adds a text to some JSON, in quotation marks and with its escapes.
+/// Appends `text` as a JSON string, with quotation marks and escapes.
 pub fn quote(into: &mut String, text: &str) {
     into.push('"');
     for c in text.chars() {
@@ -84,8 +84,8 @@ pub fn quote(into: &mut String, text: &str) {
             '"' => into.push_str("\\\""),
             '\\' => into.push_str("\\\\"),
             '\n' => into.push_str("\\n"),
-            // The others that have to be escaped, those that some scripts take for a new line, and
-            // the one with which a text could end the script element that it stands in.
+            // Escape control characters, the separators that JavaScript may treat as newlines, and `<`, which could
+            // close an enclosing script element.
             c if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}' | '<') => {
                 let _ = write!(into, "\\u{:04x}", u32::from(c));
             }
@@ -95,7 +95,7 @@ pub fn quote(into: &mut String, text: &str) {
     into.push('"');
 }
 
-/// Adds a list to some JSON, each item as it is written by `each`.
+/// Appends a JSON list, calling `each` to write each item.
 pub fn list<T>(
     into: &mut String,
     items: impl IntoIterator<Item = T>,

@@ -1,25 +1,25 @@
-//! The parser: RFC 8259, strictly, and with a limit to how deep values can be nested.
+//! The JSON parser. It follows RFC 8259 strictly, except in [`parse_start`], and limits the nesting depth.
 
 use std::borrow::Cow;
 
 use super::{Json, Node};
 
-/// How deep values can be nested. A scenario needs 5.
+/// The maximum nesting depth. A scenario needs 5.
 const DEPTH_LIMIT: u32 = 16;
 
-/// Where and why a text is no JSON.
+/// A JSON syntax error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The position in the text, in bytes.
+    /// The byte offset of the error.
     pub at: usize,
-    /// Why, as the end of a sentence.
+    /// A description of the error, in lowercase and without a period.
     pub why: Cow<'static, str>,
 }
 
-/// Reads a JSON text.
+/// Parses a JSON text.
 ///
 /// # Errors
-/// Where it is no JSON, and why.
+/// Fails with the offset and description of the first syntax error.
 pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
     let mut parser = Parser {
         text,
@@ -27,7 +27,7 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
         depth: 0,
         is_lenient: false,
     };
-    // Some editors put a mark at the start of a file.
+    // Some editors start a file with a byte order mark.
     if text.starts_with('\u{feff}') {
         parser.at = '\u{feff}'.len_utf8();
     }
@@ -39,11 +39,13 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
     }
 }
 
-/// Reads the value with which a text begins, and returns it with its length. This is for traces, which loggers write and
-/// people edit: it allows comments, trailing commas, a field repeated with the same value, and any number of fields.
+/// Parses the JSON value at the start of a text, and returns it with its length in bytes.
+///
+/// This is for traces, which loggers write and people edit. It allows comments, trailing commas, a field repeated with
+/// the same value, and any number of fields.
 ///
 /// # Errors
-/// Where the text is invalid, and why.
+/// Fails with the offset and description of the first syntax error.
 pub fn parse_start(text: &str) -> Result<(Node<'_>, usize), Problem> {
     let mut parser = Parser {
         text,
@@ -70,7 +72,7 @@ impl<'a> Parser<'a> {
 
     fn wrong<T>(&self, why: &'static str) -> Parsed<T> {
         let at = self.at;
-        // A text that was cut off lacks more than what is expected next.
+        // Recognize common mistakes, such as truncated input, whose cause is more helpful than the expected token.
         let (before, rest) = self.text.as_bytes().split_at(at.min(self.text.len()));
         let why = match rest {
             [] => "unexpected end of input",
@@ -89,7 +91,7 @@ impl<'a> Parser<'a> {
 
     #[inline]
     fn space(&mut self) {
-        // Most JSON from programs has no space at all.
+        // Most generated JSON has no whitespace at all.
         if self.peek().is_some_and(|byte| byte <= b' ' || byte == b'/') {
             self.skip_space();
         }
@@ -113,7 +115,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// After a comma, takes the closing bracket if trailing commas are allowed.
+    /// After a comma, consumes the closing bracket if trailing commas are allowed.
     fn ends_after_comma(&mut self, close: u8) -> bool {
         self.space();
         self.is_lenient && self.take(close)
@@ -154,7 +156,7 @@ impl<'a> Parser<'a> {
     }
 
     fn nested(&mut self, inside: fn(&mut Self) -> Parsed<Json<'a>>) -> Parsed<Json<'a>> {
-        // Each level takes a frame of the stack, and a text from anywhere must not overflow it.
+        // Each level takes a stack frame, and untrusted input must not overflow the stack.
         if self.depth == DEPTH_LIMIT * if self.is_lenient { 4 } else { 1 } {
             return self.wrong("values are nested too deeply");
         }
@@ -209,7 +211,7 @@ impl<'a> Parser<'a> {
                 return self.wrong("expected a colon");
             }
             let value = self.value()?;
-            // Of two equal fields most readers take the last one, in silence.
+            // Reject a duplicate field, where most parsers silently take the last.
             let mut first = fields.iter().take(FIELD_LIMIT);
             if first.any(|(other, known)| {
                 *other == name && !(self.is_lenient && known.json == value.json)
@@ -276,13 +278,12 @@ impl<'a> Parser<'a> {
     fn string(&mut self) -> Parsed<Cow<'a, str>> {
         self.at += 1;
         let start = self.at;
-        // Quotation marks and backslashes never are a part of another character.
+        // Scanning bytes is safe, because a quotation mark or backslash is never part of a multi-byte character.
         self.skip_plain();
         if self.take(b'"') {
             return Ok(Cow::Borrowed(&self.text[start..self.at - 1]));
         }
-        // Most texts have no escape and are borrowed. From the first backslash on this one has to be
-        // put together.
+        // This string has an escape or an error, so it cannot be borrowed.
         let mut text = self.text[start..self.at].to_owned();
         loop {
             let plain = self.at;
@@ -316,7 +317,7 @@ impl<'a> Parser<'a> {
             Some(b'u') => {
                 self.at += 1;
                 let first = self.unit()?;
-                // JSON writes a character beyond U+FFFF as two halves, as UTF-16 has them.
+                // JSON escapes a character beyond U+FFFF as a UTF-16 surrogate pair.
                 let paired = (0xd800..0xdc00).contains(&first) && self.take(b'\\');
                 let code = match paired && self.take(b'u') {
                     true => {
@@ -337,7 +338,7 @@ impl<'a> Parser<'a> {
         Ok(c)
     }
 
-    /// Four hexadecimal digits.
+    /// Reads the four hexadecimal digits of a UTF-16 code unit.
     fn unit(&mut self) -> Parsed<u32> {
         let mut unit = 0;
         for _ in 0..4 {
@@ -352,7 +353,8 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// More fields than any object of a scenario has; with it, looking for doubles takes no time.
+/// The maximum number of fields in an object. It is more than a scenario needs, and keeps the quadratic search for
+/// duplicates fast.
 const FIELD_LIMIT: usize = 64;
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Identifies an event by what happens, so that it is found again when its time changes.
+//! [`Anchor`]: identifies an event by its content, so that it can be found again when its time changes.
 
 use std::sync::Arc;
 
@@ -10,12 +10,12 @@ use crate::simulation::{Fact, Names};
 /// Only this many characters of a value are compared, to keep links short.
 const VALUE: usize = 40;
 
-/// An event: the nth one with this kind, these processes, this ballot and this value.
+/// A reference to an event: the nth one with a given kind, processes, ballot and value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anchor {
-    /// In the order of [`Anchor::FIELDS`]. An empty field does not apply to the event.
+    /// The event's properties, in the order of [`Anchor::FIELDS`]. An empty field does not apply to the event.
     pub(crate) fields: [String; 7],
-    /// From 1.
+    /// The event's ordinal among those with the same fields, from 1.
     pub(crate) nth: u32,
 }
 
@@ -24,7 +24,7 @@ impl Anchor {
     pub(crate) const FIELDS: [&str; 7] =
         ["event", "process", "kind", "from", "to", "ballot", "value"];
 
-    /// The first event like this one. `values` has the text of each value.
+    /// Returns the anchor of the first event with the same fields as `fact`. `values` has the text of each value.
     pub(crate) fn first<P: Protocol>(
         fact: &Fact<P>,
         names: &Names<P>,
@@ -73,7 +73,7 @@ impl Anchor {
         }
     }
 
-    /// Whether an event counts toward `nth`.
+    /// Returns whether an event has this anchor's fields, and so counts toward `nth`.
     pub(crate) fn is_like<P: Protocol>(
         &self,
         fact: &Fact<P>,

@@ -1,4 +1,4 @@
-//! The `narration` field of a scenario file.
+//! Reads and writes the `narration` field of a scenario file.
 
 use crate::scenario::fields::{Field, Object, Read};
 use crate::scenario::file::{list, subject};
@@ -11,7 +11,7 @@ impl Narration {
     /// Reads the narration of a scenario file, if it has one. [`Scenario::parse`] reads the rest.
     ///
     /// # Errors
-    /// If the text is not JSON, or a field of the narration is unknown, missing or invalid.
+    /// Fails if the text is not JSON, or a field of the narration is unknown, missing or invalid.
     pub fn parse(file: &str) -> Result<Option<Self>, ScenarioError> {
         let invalid = |why| ScenarioError(format!("the scenario is not valid JSON: {why}"));
         let tree = json::parse(file).map_err(|problem| invalid(problem.why))?;
@@ -102,7 +102,7 @@ fn anchor(parent: &Object, name: &'static str) -> Read<Option<Anchor>> {
     Ok(Some(Anchor { fields, nth }))
 }
 
-/// An optional text.
+/// Reads an optional string. A missing string is empty.
 fn text(object: &Object, name: &'static str, limit: usize) -> Read<String> {
     let text = object.get(name).map(|it| it.text(limit).map(String::from));
     Ok(text.transpose()?.unwrap_or_default())

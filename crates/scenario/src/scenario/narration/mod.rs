@@ -1,4 +1,5 @@
-//! What an author says about a run: notes that stay with their events, a title, and the part that is shown.
+//! [`Narration`]: an author's title and notes for a run, and the part of the run to show. Each note is attached to an
+//! event instead of a time, so it stays in place when the run changes.
 
 mod anchor;
 mod json;
@@ -9,15 +10,16 @@ use super::Subject;
 
 pub use anchor::Anchor;
 
-/// An author's notes on a run. They replace the scenario's timed notes. Without any, the run's key events narrate it.
+/// An author's notes on a run. They replace the scenario's timed notes. If there are none, the run's key events narrate
+/// it.
 ///
-/// A scenario file has it in its `narration` field, which [`Narration::parse`] reads.
+/// A scenario file stores this in its `narration` field, which [`Narration::parse`] reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Narration {
-    /// Replaces the scenario's title, unless it is empty.
+    /// A title that replaces the scenario's, unless it is empty.
     pub title: String,
-    /// The notes. Those of one event are read in this order.
+    /// The notes. Notes on the same event are shown in this order.
     pub notes: Vec<EventNote>,
     /// The first event that is shown, if the start is trimmed.
     pub start: Option<Anchor>,
@@ -27,7 +29,7 @@ pub struct Narration {
     pub notes_only: bool,
 }
 
-/// A note that is read when its event happens.
+/// A note that is shown when its event happens.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct EventNote {
@@ -35,14 +37,14 @@ pub struct EventNote {
     pub event: Option<Anchor>,
     /// A heading, which may be empty.
     pub title: String,
-    /// Plain text.
+    /// The body of the note, as plain text.
     pub text: String,
-    /// The processes and messages that it points at.
+    /// The processes and messages that the note highlights.
     pub about: Vec<Subject>,
 }
 
 impl EventNote {
-    /// A note without a heading that points at nothing.
+    /// Creates a note without a heading or highlights.
     pub fn new(event: Option<Anchor>, text: String) -> Self {
         Self {
             event,
@@ -53,7 +55,7 @@ impl EventNote {
 }
 
 impl Narration {
-    /// Follows a process that is renamed.
+    /// Updates all references to a process that has been renamed.
     pub(crate) fn rename(&mut self, old: &str, new: &str) {
         let rename = |name: &mut Arc<str>| {
             if **name == *old {
