@@ -52,7 +52,10 @@ impl<'a> Pair<'a> {
         }
         let others: Vec<&Envelope> = self.there.under_way().collect();
         for envelope in self.here.under_way() {
-            if !others.iter().any(|other| self.says_same(envelope, other)) {
+            if !others
+                .iter()
+                .any(|other| self.is_same_message(envelope, other))
+            {
                 all.push(About::Message(envelope.id));
             }
         }
@@ -74,7 +77,7 @@ impl<'a> Pair<'a> {
             && self.ballots(promised, others_promise)
             && self.votes(vote, others_vote)
             && self.votes(learned(one), learned(other))
-            && self.is_as_far(one, other)
+            && self.has_same_progress(one, other)
             && self.has_same_log(one, other)
     }
 
@@ -99,7 +102,7 @@ impl<'a> Pair<'a> {
     }
 
     /// Returns whether two proposers have the same phase, ballot, value and number of replies.
-    fn is_as_far(&self, one: &Process, other: &Process) -> bool {
+    fn has_same_progress(&self, one: &Process, other: &Process) -> bool {
         let (Some(one), Some(other)) = (one.node.attempt(), other.node.attempt()) else {
             return one.node.attempt().is_some() == other.node.attempt().is_some();
         };
@@ -110,7 +113,7 @@ impl<'a> Pair<'a> {
             && self.values(one.value.or(one.own_value), other.value.or(other.own_value))
     }
 
-    fn says_same(&self, one: &Envelope, other: &Envelope) -> bool {
+    fn is_same_message(&self, one: &Envelope, other: &Envelope) -> bool {
         let (a, b) = (&one.message, &other.message);
         self.is_namesake(one.from, other.from)
             && self.is_namesake(one.to, other.to)

@@ -21,8 +21,8 @@
 //! therefore the first step that the rule affects.
 
 mod differing;
+mod divergence;
 mod outcome;
-mod parting;
 mod rule;
 
 use crate::history::Run;
@@ -33,8 +33,8 @@ use crate::simulation::{Millis, SetupError};
 use outcome::Outcome;
 
 pub use differing::differing;
+pub use divergence::Parting;
 pub use outcome::Standing;
-pub use parting::Parting;
 
 /// One of the two runs of a [`Comparison`].
 #[derive(Clone, Debug)]
@@ -156,7 +156,7 @@ impl Comparison {
 
     fn of_rule_within(run: &Run, rule: AnyMutation, most: u64) -> Result<Self, SetupError> {
         let (run, other) = (run.clone(), rule::toggled(run, rule)?);
-        let (kept, broken) = match run.scenario().setup.has_rule(rule) {
+        let (intact, broken) = match run.scenario().setup.has_rule(rule) {
             true => (other, run),
             false => (run, other),
         };
@@ -165,7 +165,7 @@ impl Comparison {
             rule: rule.single(),
             any_rule: Some(rule),
             ..Self::new([
-                Side::within(kept, "With the rule".into(), with.into(), most),
+                Side::within(intact, "With the rule".into(), with.into(), most),
                 Side::within(broken, "Without it".into(), without.into(), most),
             ])
         })
@@ -185,14 +185,14 @@ impl Comparison {
         let setup = &run.scenario().setup;
         // Every rule is tried, so each gets only a fraction of the work limit.
         let most = limits::LINK_EVENTS / 10;
-        let tells = |rule: &AnyMutation| match Self::of_rule_within(run, *rule, most) {
+        let score = |rule: &AnyMutation| match Self::of_rule_within(run, *rule, most) {
             Ok(both) if both.sides[1].standing(usize::MAX).wrong => 3,
             Ok(both) if both.parting.is_some() => 2,
             Ok(_) => 1,
             Err(_) => 0,
         };
         // `max_by_key` returns the last of equal maxima, so reverse the list to get the first.
-        let telling = || setup.possible_rules().into_iter().rev().max_by_key(tells);
+        let telling = || setup.possible_rules().into_iter().rev().max_by_key(score);
         let rule = setup.rules().first().copied().or_else(telling);
         rule.unwrap_or(Mutation::PromiseHidesVote.into())
     }

@@ -8,7 +8,7 @@ use crate::simulation::SetupError;
 pub fn toggled(run: &Run, rule: AnyMutation) -> Result<Run, SetupError> {
     let mut setup = run.scenario().setup.clone();
     setup.set_rule(rule, !setup.has_rule(rule));
-    run.under_setup(setup)
+    run.with_setup(setup)
 }
 
 /// Returns short titles for the run with the rule and for the run without it.

@@ -60,14 +60,14 @@ fn with_the_rule_one_value_is_chosen_and_without_it_two() {
         assert!(!with.starts_with("Two"), "{id}: {with}");
         assert!(!broken.sides[0].standing(usize::MAX).wrong, "{id}");
         // Starting from the other side gives the same comparison.
-        let kept = Comparison::of_rule(&broken.sides[0].run, rule).unwrap();
-        assert_eq!(kept.parting, broken.parting);
-        assert_eq!(ends(&kept), ends(&broken));
+        let intact = Comparison::of_rule(&broken.sides[0].run, rule).unwrap();
+        assert_eq!(intact.parting, broken.parting);
+        assert_eq!(ends(&intact), ends(&broken));
     }
 }
 
 #[test]
-fn before_the_parting_nothing_differs_and_after_it_something_does() {
+fn nothing_differs_before_the_divergence() {
     for (id, _) in BUILT_IN {
         for rule in Mutation::ALL {
             let Ok(both) = Comparison::of_rule(&started(id), rule) else {
@@ -87,7 +87,7 @@ fn before_the_parting_nothing_differs_and_after_it_something_does() {
 }
 
 #[test]
-fn the_first_event_that_differs_is_said_for_both_sides() {
+fn divergence_describes_the_first_differing_event_of_both_sides() {
     let both = Comparison::of_rule(&started("own-value-always"), Mutation::OwnValueAlways);
     let both = both.unwrap();
     let parting = both.parting.clone().unwrap();
@@ -99,7 +99,7 @@ fn the_first_event_that_differs_is_said_for_both_sides() {
 }
 
 #[test]
-fn two_branches_part_where_one_left_the_other() {
+fn two_branches_diverge_at_their_fork() {
     let mut run = started("hello");
     run.run_until(Millis(1_000));
     let first = side(&run);
@@ -123,7 +123,7 @@ fn two_branches_part_where_one_left_the_other() {
 }
 
 #[test]
-fn who_is_only_on_one_side_differs_and_others_are_found_by_their_names() {
+fn processes_are_matched_by_name_and_unmatched_ones_differ() {
     let run = started("hello");
     let mut larger = Scenario::clone(run.scenario());
     larger.add(Roles::ACCEPTOR, Place { x: 0.0, y: 0.0 });
@@ -154,7 +154,7 @@ fn who_is_only_on_one_side_differs_and_others_are_found_by_their_names() {
 }
 
 #[test]
-fn the_longer_run_says_how_long_both_are() {
+fn comparison_ends_with_the_longer_run() {
     let short = started("hello");
     let mut long = short.clone();
     long.run_until(Millis(2_000));
@@ -182,7 +182,7 @@ fn a_run_that_never_ends_is_played_to_the_end_of_its_scenario() {
 }
 
 #[test]
-fn the_rule_that_is_offered_is_the_one_that_is_broken_or_does_harm() {
+fn suggested_rule_is_already_broken_or_causes_a_violation() {
     let broken = started("accept-keeps-promise");
     let rule = Comparison::telling_rule(&broken);
     assert_eq!(rule, Mutation::AcceptKeepsPromise);

@@ -3,23 +3,23 @@
 //! The code calls a challenge a [`Goal`]. [`StartedGoal::begin`] returns the scenario in which the user attempts it,
 //! and [`StartedGoal::standing`] checks whether an [`Attempt`] solves it.
 
-mod goal;
-mod homework;
-mod logs;
-mod puzzles;
+mod challenge;
+mod manual_delivery;
+mod multi_paxos;
+mod single_decree;
 #[cfg(test)]
 mod tests;
 
-pub use goal::{Attempt, Goal, Standing, StartedGoal};
+pub use challenge::{Attempt, Goal, Standing, StartedGoal};
 
-use homework::HOMEWORK;
-use logs::LOGS;
-use puzzles::PUZZLES;
+use manual_delivery::MANUAL_DELIVERY;
+use multi_paxos::MULTI_PAXOS;
+use single_decree::SINGLE_DECREE;
 
 /// All challenges: single-decree Paxos from easy to hard, then those in manual delivery, then Multi-Paxos.
 pub const GOALS: [Goal; 13] = {
-    let [a, b, c, d, e, f, g] = PUZZLES;
-    let [one, two, three] = HOMEWORK;
-    let [x, y, z] = LOGS;
+    let [a, b, c, d, e, f, g] = SINGLE_DECREE;
+    let [one, two, three] = MANUAL_DELIVERY;
+    let [x, y, z] = MULTI_PAXOS;
     [a, b, c, d, e, f, g, one, two, three, x, y, z]
 };

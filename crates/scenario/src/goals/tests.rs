@@ -23,7 +23,7 @@ fn propose(process: ProcessId, value: &str) -> Command {
 }
 
 fn named(id: &str) -> &'static Goal {
-    GOALS.iter().find(|goal| goal.id == id).unwrap()
+    GOALS.iter().find(|challenge| challenge.id == id).unwrap()
 }
 
 /// A challenge's id, the rules to break, and the commands with their times in milliseconds.
@@ -31,8 +31,8 @@ type Solution = (&'static str, &'static [Mutation], Vec<(u64, Command)>);
 
 /// Applies the commands at their times, plays the run to its end, and returns the challenge's status.
 fn attempt(id: &str, broken: &[Mutation], commands: &[(u64, Command)]) -> Standing {
-    let goal = named(id);
-    let (started, mut scenario) = StartedGoal::begin(goal);
+    let challenge = named(id);
+    let (started, mut scenario) = StartedGoal::begin(challenge);
     scenario.setup.mutations = Mutations::of(broken.iter().copied());
     let mut cluster = scenario.cluster().unwrap();
     let mut events = Vec::new();
@@ -59,10 +59,14 @@ fn is_reached(standing: Standing) -> bool {
 }
 
 #[test]
-fn each_has_a_solution_and_is_not_reached_by_doing_nothing() {
-    for goal in GOALS.iter().filter(|goal| !goal.by_hand) {
-        let idle = attempt(goal.id, &[], &[]);
-        assert!(matches!(idle, Standing::Open(_)), "{} {idle:?}", goal.id);
+fn each_challenge_has_a_solution_and_is_not_solved_by_doing_nothing() {
+    for challenge in GOALS.iter().filter(|challenge| !challenge.by_hand) {
+        let idle = attempt(challenge.id, &[], &[]);
+        assert!(
+            matches!(idle, Standing::Open(_)),
+            "{} {idle:?}",
+            challenge.id
+        );
     }
     let world = || propose(Q, "World");
     let solutions: [Solution; 6] = [
@@ -99,17 +103,17 @@ fn each_has_a_solution_and_is_not_reached_by_doing_nothing() {
     let solved = solutions.iter().map(|(id, ..)| *id);
     // The challenges in manual delivery are solved in their own file, and those about Multi-Paxos in
     // `tests/logs/parity.rs`.
-    let possible = GOALS
-        .iter()
-        .filter(|goal| !goal.impossible && !goal.by_hand && !super::LOGS.contains(goal));
+    let possible = GOALS.iter().filter(|challenge| {
+        !challenge.impossible && !challenge.by_hand && !super::MULTI_PAXOS.contains(challenge)
+    });
     assert!(
-        possible.map(|goal| goal.id).eq(solved),
+        possible.map(|challenge| challenge.id).eq(solved),
         "all are solved here"
     );
 }
 
 #[test]
-fn what_does_not_count_is_said() {
+fn forbidden_faults_and_broken_rules_do_not_solve_a_challenge() {
     let world = || propose(Q, "World");
     let broken = attempt("overtake", &[Mutation::OwnValueAlways], &[(0, world())]);
     assert!(matches!(broken, Standing::Void(_)));
@@ -131,7 +135,7 @@ fn what_does_not_count_is_said() {
 }
 
 #[test]
-fn the_impossible_one_is_not_reached_by_a_rival_and_a_crash_at_any_time() {
+fn impossible_challenge_is_not_solved_by_a_rival_and_a_crash() {
     let world = || propose(Q, "World");
     for at in (0..300).step_by(7) {
         let standing = attempt("no-way", &[], &[(at, world()), (at + 40, crash(A))]);
@@ -140,7 +144,7 @@ fn the_impossible_one_is_not_reached_by_a_rival_and_a_crash_at_any_time() {
 }
 
 #[test]
-fn held_news_may_still_come() {
+fn a_held_message_does_not_count_as_never_learned() {
     let news = |to| {
         Selector::Nth(Nth {
             kind: Kind::Accepted,
@@ -167,17 +171,17 @@ fn held_news_may_still_come() {
 }
 
 #[test]
-fn each_goal_is_itself() {
-    for (index, goal) in GOALS.iter().enumerate() {
+fn challenge_ids_are_unique() {
+    for (index, challenge) in GOALS.iter().enumerate() {
         for (other, another) in GOALS.iter().enumerate() {
-            assert_eq!(goal == another, index == other);
+            assert_eq!(challenge == another, index == other);
         }
-        assert_eq!(named(goal.id), goal);
+        assert_eq!(named(challenge.id), challenge);
     }
 }
 
 #[test]
-fn with_one_more_it_is_another_cluster_and_without_them_again_it_is_not() {
+fn a_join_voids_the_attempt_until_it_is_undone() {
     let (started, scenario) = StartedGoal::begin(named("overtake"));
     let mut run = crate::history::Run::new(scenario.into()).unwrap();
     let standing = |run: &crate::history::Run| {
@@ -212,13 +216,13 @@ fn after_proof(id: &str, checked: fn(&mut Setup), tried: fn(&mut Setup)) -> Stan
 }
 
 #[test]
-fn only_a_proof_about_this_cluster_with_every_rule_settles_the_impossible() {
+fn impossible_challenge_needs_a_proof_about_its_unchanged_cluster() {
     let same: fn(&mut Setup) = |_| {};
-    let lawless: fn(&mut Setup) = |setup| setup.mutations = Mutations::of([Mutation::Amnesia]);
+    let with_amnesia: fn(&mut Setup) = |setup| setup.mutations = Mutations::of([Mutation::Amnesia]);
     let larger: fn(&mut Setup) = |setup| setup.phase1 = Some(3);
     let smaller: fn(&mut Setup) = |setup| drop(setup.processes.remove(1));
     assert!(is_reached(after_proof("no-way", same, same)));
-    for other in [lawless, larger, smaller] {
+    for other in [with_amnesia, larger, smaller] {
         let standing = after_proof("no-way", other, same);
         assert!(matches!(standing, Standing::Open(_)), "{standing:?}");
         let standing = after_proof("overtake", same, other);

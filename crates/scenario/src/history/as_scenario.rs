@@ -27,10 +27,12 @@ impl Run {
     /// # Errors
     /// Fails if the run exceeds the work limit. The setup of a run is always valid.
     pub fn played(&self) -> Result<Played, PlayError> {
-        Ok(self.played_silently()?.narrated(self.narration().cloned()))
+        Ok(self
+            .played_without_narration()?
+            .narrated(self.narration().cloned()))
     }
 
-    fn played_silently(&self) -> Result<Played, PlayError> {
+    fn played_without_narration(&self) -> Result<Played, PlayError> {
         // Allow as much work as a saved session may hold.
         let limit = Limit::of_events(limits::KEPT_EVENTS);
         if self.cluster().is_in_hand() {

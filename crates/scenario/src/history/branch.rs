@@ -6,8 +6,8 @@ use std::fmt;
 
 use crate::simulation::{Command, shorten};
 
-use super::log::Log;
 use super::position::Position;
+use super::shared_list::SharedList;
 
 /// The fixed work that replaying a branch costs, in events. Each process adds one more.
 pub(super) const BRANCH_COST: u64 = 4;
@@ -22,9 +22,9 @@ pub struct BranchId(pub u32);
 impl BranchId {
     /// The highest id that a link may contain. It is far below the limit of a session, so that the user can open more
     /// branches after a link and still save them.
-    pub(super) const LINKED: Self = Self(1_000_000);
+    pub(super) const MAX_IN_LINK: Self = Self(1_000_000);
     /// The highest id that a saved session may contain. It leaves room for new branches without overflow.
-    pub(super) const KEPT: Self = Self(u32::MAX / 2);
+    pub(super) const MAX_IN_SESSION: Self = Self(u32::MAX / 2);
 }
 
 /// A command of the user, with the position at which it was given.
@@ -51,7 +51,7 @@ pub struct Branch {
     pub(super) fork: Position,
     pub(super) end: Position,
     /// All commands from the start of the run, including those before the fork.
-    pub(super) commands: Log<Recorded>,
+    pub(super) commands: SharedList<Recorded>,
     /// The cursor at the time when the user last left this branch.
     pub(super) left_at: Position,
     /// The work of replaying the branch, in events.
@@ -88,7 +88,7 @@ impl Branch {
             parent: None,
             fork: Position::default(),
             end: Position::default(),
-            commands: Log::default(),
+            commands: SharedList::default(),
             left_at: Position::default(),
             work: 0,
         }
@@ -132,7 +132,9 @@ impl Branch {
     /// the shorter branch.
     pub(super) fn common_steps(&self, other: &Self) -> u64 {
         // The steps between commands are deterministic, so it is enough to compare the commands.
-        let same = self.commands.common(&other.commands, Recorded::is_same);
+        let same = self
+            .commands
+            .common_prefix_len(&other.commands, Recorded::is_same);
         let own = |branch: &Self| {
             let next = branch.commands.get(same);
             next.map_or(branch.end.steps, |recorded| recorded.at.steps)
@@ -141,13 +143,14 @@ impl Branch {
     }
 
     /// Returns whether this branch's commands are exactly the first `count` of `commands`.
-    pub(super) fn has_only(&self, commands: &Log<Recorded>, count: usize) -> bool {
-        self.commands.len() == count && self.commands.common(commands, Recorded::is_same) >= count
+    pub(super) fn has_only(&self, commands: &SharedList<Recorded>, count: usize) -> bool {
+        self.commands.len() == count
+            && self.commands.common_prefix_len(commands, Recorded::is_same) >= count
     }
 }
 
 /// Returns how many of the commands lie within the first `steps` steps. Each command is itself one step.
-pub(super) fn commands_before(commands: &Log<Recorded>, steps: u64) -> usize {
+pub(super) fn commands_before(commands: &SharedList<Recorded>, steps: u64) -> usize {
     commands.partition_point(commands.len(), |recorded| recorded.at.steps < steps)
 }
 
@@ -156,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_that_is_given_again_stays_as_it_is() {
+    fn renaming_a_branch_is_idempotent() {
         let long = "x".repeat(BRANCH_NAME_LIMIT + 5);
         for name in ["C is down", "שלום", "\u{7}bell\u{7}", "a\u{202e}b", &long] {
             let mut branch = Branch::first();

@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn within_the_limit_they_are_evenly_apart() {
+    fn keyframes_within_the_budget_are_evenly_spaced() {
         assert_eq!(gaps(&frames(10, 100, 55)), [10; 5]);
     }
 
@@ -170,13 +170,13 @@ mod tests {
     }
 
     #[test]
-    fn if_one_is_too_much_only_the_start_is_left() {
+    fn a_tiny_budget_leaves_only_the_first_keyframe() {
         assert_eq!(frames(10, 1, 1_000).len(), 1);
         assert_eq!(frames(10, 0, 1_000).len(), 1);
     }
 
     #[test]
-    fn a_cut_line_has_no_keyframes_beyond_the_cut() {
+    fn truncating_drops_later_keyframes() {
         let mut frames = frames(10, 100, 100);
         frames.truncate(45);
         assert_eq!(gaps(&frames), [10; 4]);

@@ -55,7 +55,7 @@ use crate::protocol::Protocol;
 use crate::scenario::{Narration, Scenario, ScenarioError};
 use crate::simulation::Command;
 
-use super::run::restore::{Choices, Playing, Wrong};
+use super::run::restore::{RebuildError, ReplayBudget, RunInputs};
 use super::{Branch, Position, Run};
 use limits::Version;
 
@@ -79,7 +79,7 @@ impl<P: Protocol> Run<P> {
             false => Version::Two,
         };
         let mut link = String::from(version.character());
-        bytes::to_characters(&bytes, &mut link);
+        bytes::to_base64url(&bytes, &mut link);
         link
     }
 }
@@ -91,11 +91,11 @@ impl Run {
     /// Fails with a one-sentence message if the link has an unknown version, is damaged, describes an impossible run,
     /// or exceeds a limit.
     pub fn from_link(link: &str) -> Result<Self, ScenarioError> {
-        let wrong = |why: String| Err(ScenarioError(why));
+        let error = |why: String| Err(ScenarioError(why));
         // Check the length first, so that an oversized link is never decoded.
         let length = link.chars().count();
         if length > LINK_LIMIT {
-            return wrong(format!(
+            return error(format!(
                 "the link has {length} characters, but the limit is {LINK_LIMIT}"
             ));
         }
@@ -107,17 +107,17 @@ impl Run {
         link: &str,
         limits: &mut LinkLimits,
     ) -> Result<Self, ScenarioError> {
-        let Unplayed { choices, narration } = Unplayed::read(link, limits)?;
-        let run = Run::rebuild(choices, &mut limits.playing);
+        let Unplayed { inputs, narration } = Unplayed::read(link, limits)?;
+        let run = Run::rebuild(inputs, &mut limits.budget);
         narrated(run, narration)
     }
 }
 
 fn narrated<P: Protocol>(
-    run: Result<Run<P>, Wrong>,
+    run: Result<Run<P>, RebuildError>,
     narration: Option<Narration>,
 ) -> Result<Run<P>, ScenarioError> {
-    let mut run = run.map_err(|Wrong { branch, why }| {
+    let mut run = run.map_err(|RebuildError { branch, why }| {
         let which = branch.map_or(0, |index| index + 1);
         ScenarioError(format!("the link's branch {which} {why}"))
     })?;
@@ -130,7 +130,7 @@ fn narrated<P: Protocol>(
 #[doc(hidden)]
 #[derive(Clone)]
 pub struct Unplayed {
-    choices: Choices,
+    inputs: RunInputs,
     narration: Option<Narration>,
 }
 
@@ -142,50 +142,50 @@ impl Unplayed {
 
     /// Returns the link's scenario.
     pub fn scenario(&self) -> &Scenario {
-        &self.choices.scenario
+        &self.inputs.scenario
     }
 
     /// Returns the commands and the end position of each branch.
     pub fn lines(&self) -> Vec<(Vec<(Position, Command)>, Position)> {
-        let line = |branch: &Branch| {
+        let commands_and_end = |branch: &Branch| {
             let commands = branch.commands.range(0..branch.commands.len());
             (
                 commands.map(|it| (it.at, it.command.clone())).collect(),
                 branch.end,
             )
         };
-        self.choices.branches.iter().map(line).collect()
+        self.inputs.branches.iter().map(commands_and_end).collect()
     }
 
     /// Replays the link from `start`, a new run of its scenario. Fails if that takes more than `work`.
     pub fn play<P: Protocol>(self, start: &Run<P>, work: u64) -> Result<Run<P>, ScenarioError> {
         narrated(
-            Run::rebuild_from(start, self.choices, &mut Playing::at_most(work)),
+            Run::rebuild_from(start, self.inputs, &mut ReplayBudget::at_most(work)),
             self.narration,
         )
     }
 
     fn read(link: &str, limits: &LinkLimits) -> Result<Self, ScenarioError> {
-        let wrong = |why: String| Err(ScenarioError(why));
+        let error = |why: String| Err(ScenarioError(why));
         let mut versions = [Version::One, Version::Two].into_iter();
         let known = versions.find_map(|its| Some((its, link.strip_prefix(its.character())?)));
         let Some((version, rest)) = known else {
             let first: String = link.chars().take(1).collect();
-            return wrong(format!(
+            return error(format!(
                 "the link begins with “{first}”, but the known versions are 1 and 2"
             ));
         };
-        let Some(bytes) = bytes::from_characters(rest) else {
-            return wrong("the link is damaged: it is cut off or has invalid characters".into());
+        let Some(bytes) = bytes::from_base64url(rest) else {
+            return error("the link is damaged: it is cut off or has invalid characters".into());
         };
         match bytes.split_last_chunk() {
             // Mail programs truncate long URLs. Without the checksum, half a link might open as a different run.
-            Some((said, sum)) if *sum == checksum(said) => {
-                let (choices, narration) =
-                    read::choices(version, &mut bytes::Reader::new(said), limits)?;
-                Ok(Self { choices, narration })
+            Some((payload, sum)) if *sum == checksum(payload) => {
+                let (inputs, narration) =
+                    read::inputs(version, &mut bytes::Reader::new(payload), limits)?;
+                Ok(Self { inputs, narration })
             }
-            _ => wrong("the link is damaged: some of it is missing or was changed".into()),
+            _ => error("the link is damaged: some of it is missing or was changed".into()),
         }
     }
 }

@@ -11,11 +11,11 @@ const ALLOCATION: usize = 24;
 /// The message counters of one sender and receiver: one for each message kind.
 const PAIR: usize = size_of::<u32>() * Kind::ALL.len();
 /// The state that the invariant monitor and the network's links store per process.
-const WATCHED: usize = 64;
+const MONITOR_PER_PROCESS: usize = 64;
 
 /// One entry of the invariant monitor. It stores one per `Accept` that may still get votes, one per slot for its votes,
 /// and one per executed slot.
-const REMEMBERED: usize = 96;
+const MONITOR_ENTRY: usize = 96;
 
 /// Returns the heap size of a set of processes.
 fn set(processes: usize) -> usize {
@@ -23,7 +23,7 @@ fn set(processes: usize) -> usize {
 }
 
 /// One command of the script, which all states of a run share.
-pub(super) const SCHEDULED: usize = size_of::<Command>() + 16;
+pub(super) const SCRIPT_ENTRY: usize = size_of::<Command>() + 16;
 
 /// Returns the size of a cluster, without its script.
 pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
@@ -55,17 +55,17 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
     // The three sets per process are two for a proposer and one for its links. A list may have twice the capacity that
     // it needs.
     size_of::<Cluster<P>>()
-        + count * (size_of::<Process<P>>() + ALLOCATION + 3 * set(count) + WATCHED)
+        + count * (size_of::<Process<P>>() + ALLOCATION + 3 * set(count) + MONITOR_PER_PROCESS)
         + tallies * tally
         + logs
-        + cluster.watched() * REMEMBERED
+        + cluster.watched() * MONITOR_ENTRY
         + (messages * if cluster.names_messages() { 3 } else { 1 } + cluster.waiting().len())
             * queued
         + pairs * PAIR
 }
 
 /// Returns the heap size of an event.
-pub(super) fn beside_event<P: Protocol>(event: &Event<P>, processes: usize) -> usize {
+pub(super) fn of_event<P: Protocol>(event: &Event<P>, processes: usize) -> usize {
     match &event.fact {
         Fact::Step { step, .. } => {
             let summary = P::summary(step);

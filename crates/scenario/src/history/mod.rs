@@ -75,15 +75,15 @@ mod as_scenario;
 mod branch;
 mod identity;
 mod keyframes;
-mod line;
 mod link;
-mod log;
 mod memory;
 mod position;
+mod recording;
 mod run;
+mod saved_session;
+mod saved_session_v1;
 mod session;
-mod session_json;
-mod session_text;
+mod shared_list;
 mod stops;
 mod undone;
 
@@ -93,9 +93,9 @@ pub use keyframes::KeyframePolicy;
 #[doc(hidden)]
 pub use link::Unplayed;
 pub use link::{LINK_LIMIT, LINK_PROCESSES};
-pub use log::{Events, EventsIter};
 pub use position::Position;
 pub use run::{GivenCommand, JoinError, Run, is_fault};
 pub use session::Session;
+pub use shared_list::{Events, EventsIter};
 #[doc(hidden)]
 pub use stops::{Caption, Stops};

@@ -6,14 +6,14 @@
 mod branches;
 mod carry_over;
 mod identity;
-mod in_hand;
 mod join;
 mod key_events;
+mod manual_delivery;
 mod narration;
+mod other_rules;
+mod playback;
 mod repeat;
 pub(super) mod restore;
-mod story;
-mod under;
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -26,10 +26,10 @@ use crate::simulation::{Cluster, Command, Event, Millis, SetupError};
 use super::branch::{BRANCH_COST, Branch, Recorded, commands_before};
 use super::identity::RunId;
 use super::keyframes::KeyframePolicy;
-use super::line::{Line, replay, wait};
-use super::log::Events;
 use super::memory;
 use super::position::Position;
+use super::recording::{Recording, advance_clock, replay};
+use super::shared_list::Events;
 use super::stops::Stops;
 use super::undone::Undone;
 
@@ -65,7 +65,7 @@ pub struct Run<P: Protocol = Any> {
     /// The state at the cursor.
     cluster: Cluster<P>,
     /// The recording of the whole current branch, including what lies beyond the cursor and the cut.
-    line: Line<P>,
+    recording: Recording<P>,
     /// The texts of all values on the current branch, indexed by value number.
     values: Vec<Arc<str>>,
     /// The redo stack, with the most recent undo last.
@@ -182,7 +182,7 @@ impl<P: Protocol> Run<P> {
 
     /// Lets the cluster take a new step, and returns whether it did. Rolls the cluster back if the step has to wait for
     /// another thread.
-    fn attempt(&mut self, step: impl FnOnce(&mut Cluster<P>) -> bool) -> bool {
+    fn try_step(&mut self, step: impl FnOnce(&mut Cluster<P>) -> bool) -> bool {
         let before = self.cluster.is_waiting().map(|_| self.cluster.clone());
         let has_happened = step(&mut self.cluster);
         match before.filter(|_| self.is_waiting()) {
@@ -211,7 +211,7 @@ impl<P: Protocol> Run<P> {
         let script = scenario.commands().count();
         Self {
             id: RunId::next(),
-            line: Line::new(&cluster, script, policy),
+            recording: Recording::new(&cluster, script, policy),
             scenario,
             narration: None,
             stops: OnceLock::new(),
@@ -259,12 +259,18 @@ impl<P: Protocol> Run<P> {
 
     /// Returns the events up to the cursor.
     pub fn events(&self) -> Events<'_, P> {
-        Events::of(&self.line.events, self.line.events_at(self.cursor.steps))
+        Events::of(
+            &self.recording.events,
+            self.recording.events_at(self.cursor.steps),
+        )
     }
 
     /// Returns all recorded events of the current branch, including those after the cursor.
     pub fn recorded(&self) -> Events<'_, P> {
-        Events::of(&self.line.events, self.line.events_at(self.end().steps))
+        Events::of(
+            &self.recording.events,
+            self.recording.events_at(self.end().steps),
+        )
     }
 
     /// Returns the texts of all recorded values, indexed by value number. The cluster at the cursor may know fewer.
@@ -274,19 +280,22 @@ impl<P: Protocol> Run<P> {
 
     /// Returns the number of events before a position on the current branch.
     pub(super) fn events_at(&self, place: Position) -> usize {
-        self.line.events_at(place.steps)
+        self.recording.events_at(place.steps)
     }
 
     /// Returns the index of the first event of the last step before the cursor.
     pub fn last_step(&self) -> usize {
-        self.line.events_at(self.cursor.steps.saturating_sub(1))
+        self.recording
+            .events_at(self.cursor.steps.saturating_sub(1))
     }
 
     /// Returns the cluster as it was one step before the cursor, or `None` at the start.
     pub fn before_last_step(&self) -> Option<Cluster<P>> {
-        let to = self.line.stop(self.cursor.steps.checked_sub(1)?);
+        let to = self
+            .recording
+            .after_steps(self.cursor.steps.checked_sub(1)?);
         // Only the keyframes and the state at the cursor are stored, so replay from a keyframe.
-        let frame = self.line.keyframes.before(to.steps);
+        let frame = self.recording.keyframes.before(to.steps);
         let mut cluster = frame.cluster.clone();
         let commands = &self.branch().commands;
         replay(&mut cluster, frame.steps, to, commands, |_, _| ());
@@ -330,7 +339,7 @@ impl<P: Protocol> Run<P> {
     pub fn next_due(&self) -> Option<Millis> {
         // The recording takes precedence, because its next step may be a user command.
         if self.cursor.steps < self.end().steps {
-            return self.line.time_of_next(self.cursor.steps);
+            return self.recording.time_of_next(self.cursor.steps);
         }
         self.cluster.next_due().filter(|_| !self.is_waiting())
     }
@@ -342,7 +351,7 @@ impl<P: Protocol> Run<P> {
             cluster.apply(command.clone(), &mut events);
             true
         };
-        if !self.attempt(apply) {
+        if !self.try_step(apply) {
             return;
         }
         // As in an editor, a new command clears the redo stack.
@@ -367,13 +376,13 @@ impl<P: Protocol> Run<P> {
     /// Takes the next step, which is the recorded one if the cursor is in the past. Returns `false` if no step is
     /// pending.
     pub fn step(&mut self) -> bool {
-        self.join_known_future();
+        self.reuse_matching_branch();
         if self.cursor.steps < self.end().steps {
-            self.go(self.line.stop(self.cursor.steps + 1));
+            self.move_cursor(self.recording.after_steps(self.cursor.steps + 1));
             return true;
         }
         let mut events = Vec::new();
-        let happened = self.attempt(|cluster| cluster.step(&mut events));
+        let happened = self.try_step(|cluster| cluster.step(&mut events));
         if happened {
             self.record(&mut events);
         }
@@ -383,13 +392,15 @@ impl<P: Protocol> Run<P> {
     /// Moves the cursor to the end of the last step if time has passed since, or else back by one step. Returns `false`
     /// at the start.
     pub fn step_back(&mut self) -> bool {
-        let after = self.line.stop(self.cursor.steps);
+        let after = self.recording.after_steps(self.cursor.steps);
         if after < self.cursor {
-            self.go(after);
+            self.move_cursor(after);
             return true;
         }
         let before = self.cursor.steps.checked_sub(1);
-        before.map(|steps| self.go(self.line.stop(steps))).is_some()
+        before
+            .map(|steps| self.move_cursor(self.recording.after_steps(steps)))
+            .is_some()
     }
 
     /// Takes every step that is due by `time`, recorded ones first, and advances the clock to `time`. Never moves
@@ -400,7 +411,7 @@ impl<P: Protocol> Run<P> {
         if self.cursor.time >= time || self.is_waiting() {
             return;
         }
-        wait(&mut self.cluster, time);
+        advance_clock(&mut self.cluster, time);
         self.cursor.time = time;
         // After the last step, the passing of time extends the branch. Before it, only the cursor moves.
         if self.cursor.steps == self.end().steps {
@@ -413,25 +424,25 @@ impl<P: Protocol> Run<P> {
     /// Moves the cursor to `time`, after all recorded steps of that millisecond, or to the end of the branch if that is
     /// earlier. Takes no new step.
     pub fn seek(&mut self, time: Millis) {
-        self.go(self.line.at_time(time, self.end()));
+        self.move_cursor(self.recording.at_time(time, self.end()));
     }
 
     /// Moves the cursor to just after the step that produced the event at `index` in [`Run::recorded`], or after the
     /// last step if `index` is too large.
     pub fn seek_event(&mut self, index: usize) {
-        self.go(self.line.at_event(index, self.end()));
+        self.move_cursor(self.recording.at_event(index, self.end()));
     }
 
     /// Moves the cursor to `position`, or to the nearest earlier position if that is not on the current branch.
     pub fn seek_to(&mut self, position: Position) {
-        self.go(self.nearest(position));
+        self.move_cursor(self.nearest(position));
     }
 
     /// Clamps a position to one that exists on the current branch.
     fn nearest(&self, position: Position) -> Position {
         let end = self.end();
         let steps = position.steps.min(end.steps);
-        let stop = self.line.stop(steps);
+        let stop = self.recording.after_steps(steps);
         let commands = &self.branch().commands;
         let next = commands.get(commands_before(commands, steps));
         // Find the latest time that the clock can show before the next step.
@@ -443,7 +454,7 @@ impl<P: Protocol> Run<P> {
             (Some(command), true) => command.at.time,
             // The simulator takes a step as soon as it is due, so stop one millisecond earlier.
             (None, true) => {
-                let due = self.line.time_of_next(steps);
+                let due = self.recording.time_of_next(steps);
                 Millis(due.map_or(0, |due| due.0.saturating_sub(1)))
             }
         };
@@ -454,12 +465,12 @@ impl<P: Protocol> Run<P> {
     /// Returns the run's memory use in bytes, estimated on the high side.
     pub fn memory(&self) -> usize {
         let mut seen = BTreeSet::new();
-        let beside = |recorded: &Recorded| memory::of_command(&recorded.command);
+        let heap_size = |recorded: &Recorded| memory::of_command(&recorded.command);
         let mut branch =
-            |branch: &Branch| size_of::<Branch>() + branch.commands.bytes(&mut seen, beside);
+            |branch: &Branch| size_of::<Branch>() + branch.commands.bytes(&mut seen, heap_size);
         let branches: usize = self.branches.iter().map(&mut branch).sum();
         let undone = self.undone.capacity() * size_of::<Undone>();
-        size_of::<Self>() + self.line.bytes(&self.cluster) + branches + undone
+        size_of::<Self>() + self.recording.bytes(&self.cluster) + branches + undone
     }
 
     /// Returns the work of replaying all branches, as opening a link or saved session does, in events.
@@ -472,7 +483,7 @@ impl<P: Protocol> Run<P> {
 
     /// Returns the number of keyframes of the current branch.
     pub fn keyframes(&self) -> usize {
-        self.line.keyframes.len()
+        self.recording.keyframes.len()
     }
 
     fn branch_mut(&mut self) -> &mut Branch {
@@ -485,7 +496,7 @@ impl<P: Protocol> Run<P> {
         if self.cursor.steps < self.branch().end.steps {
             self.open_branch();
         }
-        self.line.push(events, &self.cluster);
+        self.recording.push(events, &self.cluster);
         // The cluster's values and the cached ones share a prefix, so copy only the new ones.
         let new = self.cluster.values().get(self.values.len()..);
         self.values.extend_from_slice(new.unwrap_or_default());
@@ -502,18 +513,18 @@ impl<P: Protocol> Run<P> {
     }
 
     /// Moves the cursor to a position that exists on the current branch.
-    fn go(&mut self, to: Position) {
-        let frame = self.line.keyframes.before(to.steps);
+    fn move_cursor(&mut self, to: Position) {
+        let frame = self.recording.keyframes.before(to.steps);
         let ahead = self.cursor.steps <= to.steps && self.cursor.time <= to.time;
         // At a cut, the clock may have run past the time of the undone command, so the current state is not on the
         // recorded branch.
-        let next = self.line.time_of_next(self.cursor.steps);
-        let on_line = self.cursor.steps == to.steps || next >= Some(self.cursor.time);
+        let next = self.recording.time_of_next(self.cursor.steps);
+        let on_branch = self.cursor.steps == to.steps || next >= Some(self.cursor.time);
         // Copying a keyframe costs about as much as replaying a few hundred events.
-        let done = self.line.events_at(self.cursor.steps);
+        let done = self.recording.events_at(self.cursor.steps);
         let near = frame.events <= done + 256;
         // A cluster only runs forward. Start from a keyframe to go back, or if that is faster.
-        let from = if ahead && near && on_line {
+        let from = if ahead && near && on_branch {
             self.cursor.steps
         } else {
             self.cluster = frame.cluster.clone();

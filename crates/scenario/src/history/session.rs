@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn another_configuration_is_another_run_and_the_old_one_is_kept() {
+    fn a_new_configuration_adds_a_run_and_preserves_the_old_one() {
         let mut session = session();
         session.run_mut().run_until(Millis(100));
         let (first, seen) = (session.run().id(), session.run().events().to_vec());
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_can_take_the_place_of_another() {
+    fn a_new_run_can_replace_the_current_one() {
         let mut session = session();
         session.run_mut().run_until(Millis(100));
         let same = session.run().scenario().clone();
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_script_does_does_not_touch_a_run_and_what_somebody_asks_for_does() {
+    fn only_user_commands_mark_a_run_as_touched() {
         let mut session = session();
         session.run_mut().run_until(Millis(100));
         assert!(!session.run().is_touched());
@@ -168,11 +168,11 @@ mod tests {
     }
 
     #[test]
-    fn what_lies_ahead_is_told_with_its_values() {
+    fn events_after_the_cursor_are_described_with_their_values() {
         for (id, _) in crate::scenario::BUILT_IN {
             let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
             run.run_until(Millis(3_000));
-            let told = |run: &Run| -> Vec<String> {
+            let sentences = |run: &Run| -> Vec<String> {
                 let names = Names::new(&run.scenario().setup, run.cluster());
                 let names = names.knowing(run.values());
                 let recorded = run.recorded();
@@ -184,23 +184,23 @@ mod tests {
                     .map(|says| says.split(". Result: ").next().unwrap().to_owned())
                     .collect()
             };
-            let at_the_end = told(&run);
+            let at_the_end = sentences(&run);
             run.seek(Millis(0));
-            assert_eq!(told(&run), at_the_end, "{id}");
+            assert_eq!(sentences(&run), at_the_end, "{id}");
             let Some(process) = run.scenario().setup.id_of("P") else {
                 continue;
             };
             let value = "something else".into();
             run.apply(Command::Propose { process, value });
             run.run_until(Millis(3_000));
-            let other = told(&run);
+            let other = sentences(&run);
             run.seek(Millis(0));
-            assert_eq!(told(&run), other, "{id}, on a branch");
+            assert_eq!(sentences(&run), other, "{id}, on a branch");
         }
     }
 
     #[test]
-    fn an_unfinished_stage_is_kept_and_shared_too() {
+    fn an_incomplete_cluster_can_be_saved_and_linked() {
         let mut session = session();
         let mut empty = Scenario::clone(session.run().scenario());
         empty.script.clear();
@@ -208,14 +208,14 @@ mod tests {
             assert_eq!(session.begin(Arc::new(empty.clone()), true), Ok(()));
             let shared = Run::from_link(&session.run().to_link()).unwrap();
             assert_eq!(shared.scenario().setup, empty.setup, "{left} left");
-            let kept = Session::restore(&session.save()).unwrap();
-            assert_eq!(kept.run().scenario().setup, empty.setup, "{left} left");
+            let restored = Session::restore(&session.save()).unwrap();
+            assert_eq!(restored.run().scenario().setup, empty.setup, "{left} left");
             empty.remove(ProcessId(left as u16));
         }
     }
 
     #[test]
-    fn an_unsound_scenario_changes_nothing() {
+    fn an_invalid_scenario_leaves_the_session_unchanged() {
         let mut session = session();
         session.run_mut().run_until(Millis(100));
         let mut unsound = Scenario::clone(session.run().scenario());

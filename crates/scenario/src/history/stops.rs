@@ -49,14 +49,14 @@ impl Stops {
     pub fn add(&mut self, caption: Caption, moment: Option<Position>, about: Vec<About>) {
         if let Some(Position { steps, time }) = moment.filter(|&moment| self.shows(moment)) {
             let beats = &mut Arc::make_mut(&mut self.story).beats;
-            let beat = Beat {
+            let stop = Beat {
                 note: self.captions.len(),
                 steps,
                 time,
                 about,
                 reading: reading(&caption),
             };
-            beats.insert(beats.partition_point(|it| it.steps <= steps), beat);
+            beats.insert(beats.partition_point(|it| it.steps <= steps), stop);
         }
         self.captions.push(caption);
     }

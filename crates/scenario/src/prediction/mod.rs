@@ -5,10 +5,10 @@
 //! wrong ones are other values and processes of the same run. A question is asked before anything on screen reveals its
 //! answer, and always has at least one wrong answer.
 
-mod log;
+mod multi_paxos;
 mod question;
-mod watch;
-mod words;
+mod single_decree;
+mod wording;
 
 use paxos_sim::with_protocol;
 
@@ -19,23 +19,23 @@ use crate::scenario::{Beat, Limit, Meter, Scenario, limits};
 
 pub use question::{Answer, Prediction, Subject, Verdict};
 
-use watch::Watch;
+use single_decree::QuestionFinder;
 
-/// A quiz has one question per `NOTES` notes, or up to `WITHOUT_NOTES` questions if the scenario has no notes.
-const NOTES: usize = 3;
-const WITHOUT_NOTES: usize = 3;
+/// A quiz has one question per `NOTES_PER_QUESTION` notes, or up to `QUESTIONS_WITHOUT_NOTES` questions if the scenario has no notes.
+const NOTES_PER_QUESTION: usize = 3;
+const QUESTIONS_WITHOUT_NOTES: usize = 3;
 
-/// Generates the quiz questions for a scenario, in the order in which they are asked. `beats` are the stops of its
+/// Generates the quiz questions for a scenario, in the order in which they are asked. `stops` are the stops of its
 /// notes.
 ///
 /// This plays the scenario up to its last note, within [`limits::STORY_EVENTS`].
-pub fn predictions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
-    let most = match beats.len() {
-        0 => WITHOUT_NOTES,
-        notes => (notes / NOTES).max(1),
+pub fn predictions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {
+    let most = match stops.len() {
+        0 => QUESTIONS_WITHOUT_NOTES,
+        notes => (notes / NOTES_PER_QUESTION).max(1),
     };
     let find = with_protocol!(scenario.setup.protocol, P => P::QUESTIONS);
-    chosen(&find(scenario, beats), most)
+    select(&find(scenario, stops), most)
 }
 
 /// What each protocol supplies to quiz mode.
@@ -45,51 +45,51 @@ trait Quiz {
 }
 
 impl Quiz for Single {
-    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = about_one_value;
+    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = single_decree_questions;
 }
 
 impl Quiz for Naive {
-    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = about_one_value;
+    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = single_decree_questions;
 }
 
 impl Quiz for Multi {
-    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = log::questions;
+    const QUESTIONS: fn(&Scenario, &[Beat]) -> Vec<Prediction> = multi_paxos::questions;
 }
 
-fn about_one_value(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
+fn single_decree_questions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {
     let Ok(mut cluster) = scenario.cluster() else {
         return Vec::new();
     };
-    let mut watch = Watch::new(scenario, beats, &cluster);
+    let mut finder = QuestionFinder::new(scenario, stops, &cluster);
     let mut meter = Meter::new(Limit::of_events(limits::STORY_EVENTS), &cluster);
     let mut events = Vec::new();
     while cluster.next_due().is_some_and(|due| due <= scenario.until)
         && meter.reached(&cluster, scenario.until).is_none()
-        && !watch.is_done()
+        && !finder.is_done()
     {
         cluster.step(&mut events);
-        watch.see(&cluster, &events);
+        finder.observe(&cluster, &events);
         events.clear();
     }
-    watch.end()
+    finder.finish()
 }
 
 /// Selects at most `most` questions, in run order: at most one of each kind, and none that would be asked while another
 /// is still open.
-fn chosen(found: &[Prediction], most: usize) -> Vec<Prediction> {
-    let mut kept: Vec<Prediction> = Vec::new();
+fn select(found: &[Prediction], most: usize) -> Vec<Prediction> {
+    let mut selected: Vec<Prediction> = Vec::new();
     for rank in RANKS {
         let apart = |question: &&Prediction| {
-            let mut kept = kept.iter();
-            kept.all(|other| question.steps >= other.decided || question.decided <= other.steps)
+            let mut selected = selected.iter();
+            selected.all(|other| question.steps >= other.decided || question.decided <= other.steps)
         };
         let mut found = found.iter().filter(|question| rank(question.subject));
-        if let Some(question) = found.find(apart).filter(|_| kept.len() < most) {
-            let place = kept.partition_point(|other| other.steps < question.steps);
-            kept.insert(place, question.clone());
+        if let Some(question) = found.find(apart).filter(|_| selected.len() < most) {
+            let place = selected.partition_point(|other| other.steps < question.steps);
+            selected.insert(place, question.clone());
         }
     }
-    kept
+    selected
 }
 
 /// The kinds of question in order of preference. Those closest to the reason why Paxos is safe come first.

@@ -109,7 +109,7 @@ impl Prediction {
     /// reveal the right one. Answers that name acceptors keep their order.
     pub(super) fn shuffled(mut self) -> Self {
         if self.answers.iter().all(|answer| answer.acceptor.is_none()) {
-            let key = |answer: &Answer| mixed(self.steps, &answer.text);
+            let key = |answer: &Answer| hash(self.steps, &answer.text);
             let mut answers: Vec<Answer> = Vec::new();
             for answer in std::mem::take(&mut self.answers) {
                 let place = answers.partition_point(|other| key(other) < key(&answer));
@@ -121,14 +121,14 @@ impl Prediction {
     }
 
     /// Returns whether the question has both a right and a wrong answer.
-    pub(super) fn is_open(&self) -> bool {
+    pub(super) fn has_right_and_wrong_answers(&self) -> bool {
         let is = |right: bool| self.answers.iter().any(|answer| answer.right == right);
         is(true) && is(false)
     }
 }
 
 /// Hashes both arguments with FNV-1a, which is the same on every platform, unlike the standard library's hasher.
-fn mixed(steps: u64, answer: &str) -> u64 {
+fn hash(steps: u64, answer: &str) -> u64 {
     let bytes = steps.to_le_bytes().into_iter().chain(answer.bytes());
     bytes.fold(0xcbf2_9ce4_8422_2325, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)

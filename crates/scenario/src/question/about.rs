@@ -17,7 +17,7 @@ use crate::protocol::{Invariant, Mutation, ProtocolName};
 use crate::simulation::{shorten_value, write_quorums};
 
 use super::Question;
-use super::proposals::{Proposal, Proposals, Slot, StandIn};
+use super::proposals::{BallotProposer, Proposal, Proposals, StandIn};
 use crate::scenario::Scenario;
 
 /// A description of what a model check covers.
@@ -203,14 +203,14 @@ impl About {
         };
         // The sentences come last, because they are built from the fields.
         let mut says = match model.protocol.has_ballots() {
-            true => about.ballots_say(&proposals.ballots),
-            false => about.votes_say(&proposals.ballots),
+            true => about.describe_ballots(&proposals.ballots),
+            false => about.describe_without_ballots(&proposals.ballots),
         };
-        says.extend(about.quorums_say(model, names));
-        says.extend(about.additions_say(model, proposals));
-        says.extend(about.property_says(model));
-        says.extend(about.symmetry_says(question, model));
-        says.extend(about.forgets_say(model));
+        says.extend(about.describe_quorums(model, names));
+        says.extend(about.describe_changed_proposals(model, proposals));
+        says.extend(about.describe_property(model));
+        says.extend(about.describe_symmetry(question, model));
+        says.extend(about.describe_amnesia(model));
         about.says = says;
         about
     }
@@ -270,7 +270,7 @@ impl About {
 
     /// Describes who proposes which value in each ballot.
     #[cold]
-    fn ballots_say(&self, slots: &[Slot]) -> Vec<String> {
+    fn describe_ballots(&self, slots: &[BallotProposer]) -> Vec<String> {
         // If every ballot may propose any value, one line covers them all.
         if self
             .proposals
@@ -304,7 +304,7 @@ impl About {
 
     /// Describes a protocol without ballots, its proposals, and how many crashes it tolerates.
     #[cold]
-    fn votes_say(&self, slots: &[Slot]) -> Vec<String> {
+    fn describe_without_ballots(&self, slots: &[BallotProposer]) -> Vec<String> {
         let meaning = ProtocolName::named(self.protocol).map_or("", ProtocolName::meaning);
         let meaning = meaning.trim_end_matches('.').to_ascii_lowercase();
         let mut says = vec![format!("protocol {}: {meaning}", self.protocol)];
@@ -329,7 +329,7 @@ impl About {
 
     /// Describes explicit quorum sets, and whether they intersect.
     #[cold]
-    pub(super) fn quorums_say(&self, model: &Model, names: &ModelNames) -> Option<String> {
+    pub(super) fn describe_quorums(&self, model: &Model, names: &ModelNames) -> Option<String> {
         let [promises, votes] = self.quorums.as_ref()?;
         let list = |set: &ProcessSet| {
             let members = set
@@ -347,7 +347,7 @@ impl About {
     }
 
     #[cold]
-    fn additions_say(&self, model: &Model, proposals: &Proposals) -> Vec<String> {
+    fn describe_changed_proposals(&self, model: &Model, proposals: &Proposals) -> Vec<String> {
         let mut says = Vec::new();
         if !self.added.is_empty() {
             let mut added = Vec::new();
@@ -403,12 +403,12 @@ impl About {
     }
 
     #[cold]
-    fn property_says(&self, model: &Model) -> Vec<String> {
+    fn describe_property(&self, model: &Model) -> Vec<String> {
         if matches!(model.property, Property::All | Property::Reach) {
             return Vec::new();
         }
         if let (Property::Decides, Some(Wanted::Rest(fair))) = (model.property, &model.wanted) {
-            return vec![self.fair_says(*fair)];
+            return vec![self.describe_fairness(*fair)];
         }
         let expected = match self.property_because {
             "expected" => ", which the scenario expects to fail",
@@ -423,7 +423,7 @@ impl About {
 
     /// Describes the fairness assumption: the processes that must keep taking steps.
     #[cold]
-    pub(super) fn fair_says(&self, fair: Fair) -> String {
+    pub(super) fn describe_fairness(&self, fair: Fair) -> String {
         let bits = |set: u32, names: &[String]| {
             let all = names.iter().enumerate();
             let meant = all.filter(|(place, _)| set >> place & 1 == 1);
@@ -454,7 +454,7 @@ impl About {
     }
 
     #[cold]
-    fn symmetry_says(&self, question: &Question, model: &Model) -> Vec<String> {
+    fn describe_symmetry(&self, question: &Question, model: &Model) -> Vec<String> {
         let mut says = Vec::new();
         let asked = question.symmetry.unwrap_or_default();
         if asked.values && !model.symmetry.values {
@@ -476,7 +476,7 @@ impl About {
     }
 
     #[cold]
-    pub(super) fn forgets_say(&self, model: &Model) -> Option<String> {
+    pub(super) fn describe_amnesia(&self, model: &Model) -> Option<String> {
         let lost = model.mutations.amnesia();
         let votes = if self.slots.is_some() {
             "its votes"
@@ -531,7 +531,7 @@ pub(super) fn texts(names: &[Arc<str>]) -> Vec<String> {
 
 /// Returns a parenthesis that says which process a ballot's proposer represents and why, or an empty string.
 #[cold]
-fn stands_in(slot: &Slot) -> String {
+fn stands_in(slot: &BallotProposer) -> String {
     match &slot.stands_for {
         Some((who, StandIn::Votes)) => format!(" (a stand-in for {who}, which also votes)"),
         Some((who, StandIn::Again)) => format!(" ({who} again)"),
@@ -580,7 +580,7 @@ fn quorums(model: &Model, names: &ModelNames) -> Option<[String; 2]> {
 }
 
 #[cold]
-fn ballots(model: &Model, names: &ModelNames, slots: &[Slot]) -> Vec<AboutBallot> {
+fn ballots(model: &Model, names: &ModelNames, slots: &[BallotProposer]) -> Vec<AboutBallot> {
     let all = (0..model.ballots).zip(&names.proposers);
     let ballots = all.map(|(ballot, proposer)| {
         let slot = slots.get(ballot as usize);
@@ -620,12 +620,12 @@ fn quoted(value: &str) -> String {
     format!("“{}”", shorten_value(value))
 }
 
-/// Joins items as in `a, b and c`, with the conjunction `last_by`.
+/// Joins items as in `a, b and c`, with the conjunction `conjunction`.
 #[cold]
-pub(super) fn listed(last_by: &str, mut items: Vec<String>) -> String {
+pub(super) fn listed(conjunction: &str, mut items: Vec<String>) -> String {
     let last = items.pop().unwrap_or_default();
     match items.is_empty() {
         true => last,
-        false => format!("{} {last_by} {last}", items.join(", ")),
+        false => format!("{} {conjunction} {last}", items.join(", ")),
     }
 }

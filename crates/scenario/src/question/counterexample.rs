@@ -8,7 +8,7 @@ use crate::simulation::{Command, Millis, Nth, Selector};
 use super::evidence;
 use super::pose::Posed;
 use super::replay::{Replay, ReplayError, replay};
-use super::wanted;
+use super::target;
 
 impl Posed {
     /// Returns the verdict's trace as a scenario, if it has one. The trace leads to a violation, to the state that was
@@ -24,24 +24,24 @@ impl Posed {
                 Some(scenario) => scenario.counterexample(model, trace, *invariant, names),
                 None => counterexample(model, trace, *invariant, names),
             },
-            Verdict::Found { trace } => self.way(trace).map(|mut way| {
+            Verdict::Found { trace } => self.path(trace).map(|mut path| {
                 if let Some(scenario) = scenario {
-                    scenario.place(&mut way);
+                    scenario.place(&mut path);
                 }
-                way
+                path
             }),
             Verdict::Holds | Verdict::Incomplete(_) => return None,
         })
     }
 
     /// Returns the path to the state that was searched for, as a scenario.
-    fn way(&self, trace: &[Action]) -> Result<Scenario, ReplayError> {
+    fn path(&self, trace: &[Action]) -> Result<Scenario, ReplayError> {
         // The trace violates no invariant. Agreement is a placeholder, for which `replay` adds no extra steps.
         let played = replay(&self.model, trace, Invariant::Agreement, &self.names)?;
         let mut scenario = Scenario::new(played.setup, played.script);
-        drop_the_rest(&mut scenario);
+        drop_undelivered(&mut scenario);
         scenario.until = played.end;
-        tell_way(
+        annotate_path(
             &mut scenario,
             self.about.reach.as_deref(),
             "nothing chosen",
@@ -53,15 +53,20 @@ impl Posed {
 
 /// Adds a title and notes to a scenario that leads to the state `reach`, or else gets stuck. `lack` completes "stuck
 /// with", as in "nothing chosen".
-pub(super) fn tell_way(scenario: &mut Scenario, reach: Option<&str>, lack: &str, steps: usize) {
-    let there = reach.map_or_else(|| format!("the run is stuck with {lack}"), wanted::describe);
+pub(super) fn annotate_path(
+    scenario: &mut Scenario,
+    reach: Option<&str>,
+    lack: &str,
+    steps: usize,
+) {
+    let there = reach.map_or_else(|| format!("the run is stuck with {lack}"), target::describe);
     scenario.id = format!("there-in-{steps}-steps");
     scenario.title = format!(
         "Shortest path to “{}”: {steps} steps",
         reach.unwrap_or("stuck")
     );
     scenario.summary = "No schedule gets there sooner. Each ballot has its own proposer.".into();
-    scenario.notes = evidence::notes_of_way(scenario, &there, steps);
+    scenario.notes = evidence::notes_of_path(scenario, &there, steps);
     // With a broken rule, the run may violate an invariant before it reaches the state.
     if let Ok(cluster) = scenario.play(|_, _| ()) {
         let failed = cluster.invariants();
@@ -115,7 +120,7 @@ impl Scenario {
 
 /// Extends the script to drop each message that would stay held until the end, right after it is sent. The trace never
 /// receives those messages, and they would clutter the stage.
-pub(super) fn drop_the_rest(scenario: &mut Scenario) {
+pub(super) fn drop_undelivered(scenario: &mut Scenario) {
     let Ok(cluster) = scenario.play(|_, _| ()) else {
         return;
     };
@@ -149,7 +154,7 @@ pub fn counterexample(
     let Replay { setup, script, end } = replay(model, trace, invariant, names)?;
     let steps = trace.len();
     let mut scenario = Scenario::new(setup, script);
-    drop_the_rest(&mut scenario);
+    drop_undelivered(&mut scenario);
     scenario.id = format!("{}-in-{steps}-steps", invariant.name());
     scenario.title = format!(
         "Shortest counterexample to {}: {steps} steps",

@@ -8,7 +8,7 @@ use crate::scenario::Scenario;
 
 use super::about::About;
 use super::pose::Posed;
-use super::report::{PosedModel, Report, Step, more_room};
+use super::report::{PosedModel, Report, Step, raise_limit_advice};
 
 impl<'a> Report<'a> {
     /// [`Report::new`] for single-decree Paxos.
@@ -114,7 +114,7 @@ fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> V
     if model.property == Property::All && has_ballots {
         advice.push("checking only agreement needs less memory per state".into());
     }
-    advice.extend(more_room(stop));
+    advice.extend(raise_limit_advice(stop));
     // The TLA+ export needs a scenario.
     if about.scenario.is_some() && has_ballots {
         // TLC keeps a fingerprint of 8 bytes for each state.

@@ -14,12 +14,12 @@ use crate::simulation::{
     Cluster, Command, Envelope, Millis, Network, Nth, ProcessSpec, Selector, Setup,
 };
 
-use super::counterexample::drop_the_rest;
+use super::counterexample::drop_undelivered;
 
 /// The number of times that the scenario repeats the cycle.
 const ROUNDS: usize = 4;
 /// The delay of each message. `STEP` leaves time for a request and its reply.
-const WAY: Millis = Millis(50);
+const DELAY: Millis = Millis(50);
 const STEP: Millis = Millis(120);
 
 /// The result of the livelock search, as one JSON object.
@@ -109,7 +109,7 @@ pub fn play(found: &Duel, acceptors: u32) -> Option<(Scenario, Vec<(Millis, Mill
     }
     let mut scenario = Scenario::new(player.setup, player.script);
     scenario.until = player.now;
-    drop_the_rest(&mut scenario);
+    drop_undelivered(&mut scenario);
     scenario.id = "endless-duel".into();
     scenario.title = "An endless duel".into();
     scenario.summary = format!(
@@ -168,7 +168,8 @@ impl Player {
                 .collect(),
             network: Network {
                 hold: true,
-                ..Network::with_delay(WAY.0 as u32, WAY.0 as u32).expect("a range of one number")
+                ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32)
+                    .expect("a range of one number")
             },
             ..Setup::default()
         };
@@ -232,7 +233,7 @@ impl Player {
                 }
                 let answers = [Kind::Promise, Kind::Accepted, Kind::Nack];
                 for its in all {
-                    self.deliver(WAY.after(Millis(1)), its, me, &answers);
+                    self.deliver(DELAY.after(Millis(1)), its, me, &answers);
                 }
             }
         }
@@ -247,7 +248,7 @@ mod tests {
     use crate::checker::duel;
 
     #[test]
-    fn the_scenario_goes_round_and_nothing_is_chosen() {
+    fn livelock_scenario_raises_ballots_and_chooses_nothing() {
         for acceptors in [1, 3] {
             let found = duel(acceptors, Patience::None);
             let (scenario, rounds) = play(&found, acceptors).unwrap();

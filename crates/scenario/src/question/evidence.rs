@@ -6,7 +6,7 @@ use crate::simulation::{Command, Event, Fact, Millis, Names};
 
 use crate::scenario::{Note, Scenario, When, limits};
 
-use super::steps::{self, referring};
+use super::steps::{self, with_references};
 
 /// Returns the notes for a scenario that violates `invariant` in `steps` steps of the model.
 pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> Vec<Note> {
@@ -26,7 +26,7 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
         ),
         about: Vec::new(),
     };
-    let mut broken = event_that_breaks(scenario, invariant).map(|(at, evidence)| Note {
+    let mut broken = violating_event(scenario, invariant).map(|(at, evidence)| Note {
         when: When::At(at),
         title: match agreement {
             true => "Two values are chosen".into(),
@@ -46,11 +46,11 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
         broken.text += &last.why();
         broken.about = last.note.about;
     }
-    let told = steps.into_iter().map(|step| Note {
+    let step_notes = steps.into_iter().map(|step| Note {
         text: step.note.text.clone() + &step.why(),
         ..step.note
     });
-    let notes = [opening].into_iter().chain(told).chain(broken);
+    let notes = [opening].into_iter().chain(step_notes).chain(broken);
     // Drop notes that are too long for a scenario file.
     notes
         .filter(|note| note.text.chars().count() <= limits::TEXT)
@@ -92,25 +92,25 @@ pub(super) fn cause(scenario: &Scenario) -> String {
 }
 
 /// Returns the notes for a scenario that reaches the state that `there` describes in `steps` steps.
-pub(super) fn notes_of_way(scenario: &Scenario, there: &str, steps: usize) -> Vec<Note> {
+pub(super) fn notes_of_path(scenario: &Scenario, there: &str, steps: usize) -> Vec<Note> {
     let opening = Note {
         when: When::At(Millis(0)),
         title: "Where this leads".into(),
         text: format!("After {steps} steps, {there}. No schedule gets there sooner."),
         about: Vec::new(),
     };
-    let told = steps::steps(scenario, steps).into_iter().map(|step| Note {
+    let step_notes = steps::steps(scenario, steps).into_iter().map(|step| Note {
         text: step.note.text.clone() + &step.why(),
         ..step.note
     });
-    let notes = [opening].into_iter().chain(told);
+    let notes = [opening].into_iter().chain(step_notes);
     notes
         .filter(|note| note.text.chars().count() <= limits::TEXT)
         .collect()
 }
 
 /// Returns the time of the first violation of `invariant`, and the text of a note about the event that caused it.
-fn event_that_breaks(scenario: &Scenario, invariant: Invariant) -> Option<(Millis, String)> {
+fn violating_event(scenario: &Scenario, invariant: Invariant) -> Option<(Millis, String)> {
     let mut last: Option<Event> = None;
     let mut found = None;
     let play = scenario.play(|_, events| {
@@ -151,11 +151,11 @@ fn event_that_breaks(scenario: &Scenario, invariant: Invariant) -> Option<(Milli
                 });
             let all = first.map(|first| names.fact(&first));
             let all = all.chain([names.fact(&fact)]);
-            all.map(|phrase| referring(scenario, &phrase) + ".")
+            all.map(|phrase| with_references(scenario, &phrase) + ".")
                 .collect::<Vec<_>>()
                 .join(" ")
         }
-        _ => referring(scenario, &names.fact(&fact)) + ".",
+        _ => with_references(scenario, &names.fact(&fact)) + ".",
     };
     Some((at, sentence))
 }
@@ -197,7 +197,7 @@ mod tests {
     ];
 
     #[test]
-    fn what_broke_is_told_when_it_has_broken_and_not_before() {
+    fn last_note_appears_at_the_time_of_the_violation() {
         for (mutation, invariant, ballots) in CASES {
             let scenario = found(mutation, invariant, ballots);
             let [opening, steps @ .., broken] = scenario.notes.as_slice() else {
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn two_values_are_told_with_the_votes_for_each() {
+    fn agreement_note_lists_the_votes_for_both_values() {
         let mut scenario = found(Mutation::OwnValueAlways, Invariant::Agreement, 2);
         let steps = "In 12 steps, two values are chosen. No schedule does it in fewer. \
                      Broken rule: own-value-always (Proposers insist on their own value).";
@@ -247,12 +247,12 @@ mod tests {
     }
 
     #[test]
-    fn any_other_invariant_is_told_by_the_step_that_broke_it() {
-        let told = |mutation, invariant, ballots| {
+    fn note_on_another_invariant_names_the_violating_step() {
+        let step_notes = |mutation, invariant, ballots| {
             let scenario = found(mutation, invariant, ballots);
             scenario.filled_in(&scenario.notes.last().unwrap().text)
         };
-        let text = told(Mutation::SharedBallots, Invariant::OneValuePerBallot, 1);
+        let text = step_notes(Mutation::SharedBallots, Invariant::OneValuePerBallot, 1);
         assert!(text.contains(" votes for “World” in ballot 1.P"), "{text}");
         assert!(
             text.contains(

@@ -107,6 +107,6 @@ impl Extension {
 pub(super) const EXTENDED: ProtocolName = ProtocolName::MultiPaxos;
 
 /// Builds an error about the option `field`.
-pub(super) fn refusal(field: &'static str, why: String) -> ModelError {
+pub(super) fn option_error(field: &'static str, why: String) -> ModelError {
     ModelError::Quorums { field, why }
 }

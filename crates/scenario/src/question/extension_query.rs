@@ -4,7 +4,7 @@ use crate::checker::{ModelError, Symmetry};
 use crate::protocol::{ExtensionRule, ExtensionRules};
 use crate::scenario::Scenario;
 
-use super::extension::{Extension, refusal};
+use super::extension::{Extension, option_error};
 use super::query::Query;
 
 impl Extension {
@@ -41,7 +41,7 @@ impl Extension {
         }
         let mut given = query.options();
         if let Some(field) = given.find(|field| !self.takes(field)) {
-            return Err(refusal(
+            return Err(option_error(
                 field,
                 format!("the model {} does not take this option", self.name()),
             ));
@@ -129,14 +129,14 @@ impl Query {
     #[cold]
     pub(super) fn without_extension(&self) -> Result<(), ModelError> {
         if let Some((field, extension)) = self.extension_options().next() {
-            return Err(refusal(
+            return Err(option_error(
                 field,
                 format!("this option needs the model {}", extension.name()),
             ));
         }
         for name in &self.broken {
             if let Some(extension) = ExtensionRule::named(name).map(Extension::of_rule) {
-                return Err(refusal(
+                return Err(option_error(
                     "break",
                     format!(
                         "{name} needs the model {}, which does not take the other options",

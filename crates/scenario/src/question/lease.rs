@@ -9,11 +9,11 @@ use crate::protocol::multi::Property;
 use crate::scenario::Scenario;
 
 use super::about::{About, AboutModel, because, listed};
-use super::extension::{EXTENDED, Extension, refusal};
+use super::extension::{EXTENDED, Extension, option_error};
 use super::lease_replay;
 use super::log::{LogQuestion, PosedLog, fill};
 use super::query::Query;
-use super::report::{PosedModel, Step, more_room};
+use super::report::{PosedModel, Step, raise_limit_advice};
 
 /// The lease model that answers a query.
 pub(super) struct PosedLease {
@@ -127,7 +127,7 @@ pub(super) fn pose_recovery(
         || query.broken.iter().any(|name| name != rule)
         || property.unwrap_or_default() != LeaseProperty::FreshReads
     {
-        return Err(refusal(
+        return Err(option_error(
             "break",
             format!(
                 "{rule} has a model without clocks, which takes no other rule, property or time"
@@ -245,7 +245,10 @@ impl PosedModel for PosedLease {
 
     fn advice(&self, stop: Stop, _: &Progress) -> Vec<String> {
         let smaller = "fewer acceptors or a shorter lease give far fewer states".into();
-        [smaller].into_iter().chain(more_room(stop)).collect()
+        [smaller]
+            .into_iter()
+            .chain(raise_limit_advice(stop))
+            .collect()
     }
 
     fn replay(

@@ -9,31 +9,31 @@ use crate::protocol::{ExtensionRule, ExtensionRules, Invariant, Kind, LeaseTerms
 use crate::scenario::Scenario;
 use crate::simulation::{Command, Millis};
 
-use super::director::{Director, LEADERS, acceptor, cast};
 use super::replay::STEP;
+use super::script_builder::{LEADERS, ScriptBuilder, acceptor, two_leader_setup};
 
 /// Creates a cluster with leases in which no timer fires for `quiet` milliseconds. Also returns its two clients.
-fn direct(
+fn lease_cluster(
     names: &ModelNames,
     terms: LeaseTerms,
     broken: ExtensionRules,
     quiet: u64,
-) -> Result<(Director, [ProcessId; 2]), String> {
-    let mut setup = cast(names, &["Ann", "Ben"]);
+) -> Result<(ScriptBuilder, [ProcessId; 2]), String> {
+    let mut setup = two_leader_setup(names, &["Ann", "Ben"]);
     (setup.heartbeat, setup.retry.timeout) = (Some(Millis(quiet)), Millis(quiet + 1));
     (setup.extensions.lease, setup.extensions.broken) = (Some(terms), broken);
     let clients = [0, 1].map(|place| acceptor(names.acceptors.len() as u32 + place));
-    Ok((Director::new(setup)?, clients))
+    Ok((ScriptBuilder::new(setup)?, clients))
 }
 
 /// Delivers a client's command to `leader`. A client tries the first leader first, so reaching the second takes a
 /// timeout.
-fn ask(director: &mut Director, client: ProcessId, command: &str, leader: ProcessId) {
-    director.propose(client, command);
+fn request(script: &mut ScriptBuilder, client: ProcessId, command: &str, leader: ProcessId) {
+    script.propose(client, command);
     if leader != LEADERS[0] {
-        director.command(Command::Timeout { process: client });
+        script.command(Command::Timeout { process: client });
     }
-    director.deliver(Kind::Request, Some(client), leader, None);
+    script.deliver(Kind::Request, Some(client), leader, None);
 }
 
 /// Plays a trace of the lease model.
@@ -50,7 +50,7 @@ pub(super) fn of_lease(
     let ticks = trace
         .iter()
         .filter(|action| matches!(action, LeaseAction::Tick | LeaseAction::SlowTick));
-    let (mut director, [reader, writer]) = direct(
+    let (mut script, [reader, writer]) = lease_cluster(
         names,
         terms,
         model.broken,
@@ -58,68 +58,68 @@ pub(super) fn of_lease(
     )?;
     let [holder, rival] = LEADERS;
     // The model starts with the leaseholder already elected, so elect it here. It then requests its lease at once.
-    director.command(Command::Timeout { process: holder });
+    script.command(Command::Timeout { process: holder });
     for number in 0..=model.acceptors / 2 {
-        director.deliver(Kind::Prepare, Some(holder), acceptor(number), None);
+        script.deliver(Kind::Prepare, Some(holder), acceptor(number), None);
     }
-    director.deliver(Kind::Promise, None, holder, None);
+    script.deliver(Kind::Promise, None, holder, None);
     let mut has_rival = false;
     for action in trace {
         match *action {
             LeaseAction::Request | LeaseAction::Read => {}
             LeaseAction::Grant(who) => {
-                director.deliver(Kind::Heartbeat, Some(holder), acceptor(who), None)
+                script.deliver(Kind::Heartbeat, Some(holder), acceptor(who), None)
             }
             LeaseAction::Answer(who) => {
-                director.deliver(Kind::Grant, Some(acceptor(who)), holder, None)
+                script.deliver(Kind::Grant, Some(acceptor(who)), holder, None)
             }
-            LeaseAction::Tick => director.wait(Millis(tick.into())),
+            LeaseAction::Tick => script.wait(Millis(tick.into())),
             LeaseAction::SlowTick => {
-                director.command(Command::Clock {
+                script.command(Command::Clock {
                     process: holder,
                     speed: 0,
                 });
-                director.wait(Millis(tick.into()));
-                director.command(Command::Clock {
+                script.wait(Millis(tick.into()));
+                script.command(Command::Clock {
                     process: holder,
                     speed: 100,
                 });
             }
             LeaseAction::Restart(who) => {
                 let (process, amnesia) = (acceptor(who), Amnesia::NONE);
-                director.command(Command::Crash { process, amnesia });
-                director.wait(STEP);
-                director.command(Command::Restart { process });
+                script.command(Command::Crash { process, amnesia });
+                script.wait(STEP);
+                script.command(Command::Restart { process });
             }
             LeaseAction::Promise(who) => {
                 if !std::mem::replace(&mut has_rival, true) {
-                    ask(&mut director, writer, "set x 1", rival);
+                    request(&mut script, writer, "set x 1", rival);
                 }
-                director.deliver(Kind::Prepare, Some(rival), acceptor(who), None);
+                script.deliver(Kind::Prepare, Some(rival), acceptor(who), None);
             }
             LeaseAction::Vote(who) => {
-                director.deliver(Kind::Promise, None, rival, None);
-                director.deliver(Kind::Accept, Some(rival), acceptor(who), None);
+                script.deliver(Kind::Promise, None, rival, None);
+                script.deliver(Kind::Accept, Some(rival), acceptor(who), None);
             }
             LeaseAction::Acknowledge => {
-                director.deliver(Kind::Accepted, None, rival, None);
-                director.deliver(Kind::Reply, None, writer, None);
+                script.deliver(Kind::Accepted, None, rival, None);
+                script.deliver(Kind::Reply, None, writer, None);
             }
         }
     }
-    ask(&mut director, reader, "get x", holder);
-    director.deliver(Kind::Reply, None, reader, None);
+    request(&mut script, reader, "get x", holder);
+    script.deliver(Kind::Reply, None, reader, None);
     let summary = format!(
         "It adds the first leader's election and the clients' messages to the model's steps. A tick lasts {tick} ms."
     );
-    director.finish(Invariant::FreshReads, trace.len(), &summary)
+    script.finish(Invariant::FreshReads, trace.len(), &summary)
 }
 
 /// Plays a trace in which a new leader reads before it has caught up.
 pub(super) fn of_recovery(names: &ModelNames, trace: &[LogAction]) -> Result<Scenario, String> {
     let duration = (2 * trace.len() + 8) as u32 * STEP.0 as u32;
     let broken = ExtensionRules::default().with(ExtensionRule::ReadsBeforeRecovery, true);
-    let (mut director, [reader, writer]) = direct(
+    let (mut script, [reader, writer]) = lease_cluster(
         names,
         LeaseTerms {
             duration,
@@ -133,38 +133,38 @@ pub(super) fn of_recovery(names: &ModelNames, trace: &[LogAction]) -> Result<Sce
     let mut promisers = Vec::new();
     for action in trace {
         match *action {
-            LogAction::Phase1a { ballot: 0 } => ask(&mut director, writer, "set x 1", old),
-            LogAction::Phase1a { .. } => director.command(Command::Timeout { process: new }),
+            LogAction::Phase1a { ballot: 0 } => request(&mut script, writer, "set x 1", old),
+            LogAction::Phase1a { .. } => script.command(Command::Timeout { process: new }),
             LogAction::Phase1b {
                 acceptor: who,
                 ballot,
             } => {
                 promisers.extend((ballot == 1).then_some(acceptor(who)));
-                director.deliver(Kind::Prepare, Some(leader(ballot)), acceptor(who), None);
+                script.deliver(Kind::Prepare, Some(leader(ballot)), acceptor(who), None);
             }
             LogAction::Phase2a { ballot, .. } => {
-                director.deliver(Kind::Promise, None, leader(ballot), None)
+                script.deliver(Kind::Promise, None, leader(ballot), None)
             }
             LogAction::Phase2b {
                 acceptor: who,
                 ballot,
                 ..
-            } => director.deliver(Kind::Accept, Some(leader(ballot)), acceptor(who), None),
+            } => script.deliver(Kind::Accept, Some(leader(ballot)), acceptor(who), None),
             LogAction::Execute { replica, .. } => {
-                director.deliver(Kind::Accepted, None, leader(replica), None)
+                script.deliver(Kind::Accepted, None, leader(replica), None)
             }
-            LogAction::Answer { .. } => director.deliver(Kind::Reply, None, writer, None),
+            LogAction::Answer { .. } => script.deliver(Kind::Reply, None, writer, None),
             LogAction::Read { .. } | LogAction::Forget { .. } => {}
         }
     }
-    director.deliver(Kind::Promise, None, new, None);
+    script.deliver(Kind::Promise, None, new, None);
     for granter in promisers {
-        director.deliver(Kind::Heartbeat, Some(new), granter, None);
+        script.deliver(Kind::Heartbeat, Some(new), granter, None);
     }
-    director.deliver(Kind::Grant, None, new, None);
-    ask(&mut director, reader, "get x", new);
-    director.deliver(Kind::Reply, None, reader, None);
+    script.deliver(Kind::Grant, None, new, None);
+    request(&mut script, reader, "get x", new);
+    script.deliver(Kind::Reply, None, reader, None);
     let summary =
         "It adds the second leader's lease and the clients' messages to the model's steps.";
-    director.finish(Invariant::FreshReads, trace.len(), summary)
+    script.finish(Invariant::FreshReads, trace.len(), summary)
 }

@@ -7,7 +7,7 @@ use crate::scenario::Scenario;
 
 use super::about::About;
 use super::cluster::{QuorumSets, budgets};
-use super::wanted;
+use super::target;
 
 /// A model-checker query about Multi-Paxos. A field that is not set comes from the scenario, or else has a default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -63,7 +63,7 @@ impl LogQuestion {
     /// Fails if a number is out of range, or a name is not in the model.
     #[cold]
     pub fn pose(&self, scenario: Option<&Scenario>) -> Result<PosedLog, ModelError> {
-        let (model, names) = self.answered_by(scenario)?;
+        let (model, names) = self.build_model(scenario)?;
         let mut about = About::of_log(self, scenario, &model, &names);
         if let Some(scenario) = scenario {
             let own = scenario.quorum_model(model.commands, model.ballots);
@@ -84,11 +84,11 @@ impl LogQuestion {
     /// # Errors
     /// Fails like [`LogQuestion::pose`].
     pub fn model(&self, scenario: Option<&Scenario>) -> Result<LogModel, ModelError> {
-        Ok(self.answered_by(scenario)?.0)
+        Ok(self.build_model(scenario)?.0)
     }
 
     #[cold]
-    fn answered_by(
+    fn build_model(
         &self,
         scenario: Option<&Scenario>,
     ) -> Result<(LogModel, ModelNames), ModelError> {
@@ -110,10 +110,10 @@ impl LogQuestion {
         }
         let reach = self.reach.as_deref();
         let named = reach
-            .and_then(wanted::highest_slot)
+            .and_then(target::highest_slot)
             .filter(|slot| (3..=LOG_LIMIT).contains(slot));
         model.slots = self.slots.or(named).unwrap_or(model.slots);
-        model.ballots = wanted::ballots(self.ballots, reach, LOG_LIMIT).unwrap_or(model.ballots);
+        model.ballots = target::ballots(self.ballots, reach, LOG_LIMIT).unwrap_or(model.ballots);
         model.style = self.style;
         let sizes = [self.phase1, self.phase2];
         let mut one_slot = model.one_slot();
@@ -134,10 +134,10 @@ impl LogQuestion {
         model.validate()?;
         fill(&mut names, &model);
         let one_slot = model.one_slot();
-        model.fair = wanted::fair(&self.fair, &one_slot, &names)?;
+        model.fair = target::fair(&self.fair, &one_slot, &names)?;
         if model.property == Property::Reach {
             model.wanted =
-                wanted::state_of_log(reach.unwrap_or_default(), model.slots, &one_slot, &names)?;
+                target::state_of_log(reach.unwrap_or_default(), model.slots, &one_slot, &names)?;
         }
         let both = Symmetry {
             acceptors: true,

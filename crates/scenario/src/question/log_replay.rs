@@ -13,10 +13,10 @@ use crate::simulation::{
     Cluster, Command, Envelope, Millis, Network, Nth, ProcessSpec, Roles, Selector, Setup, Uneven,
 };
 
-use super::counterexample::{drop_the_rest, tell_way};
+use super::counterexample::{annotate_path, drop_undelivered};
 use super::evidence;
 use super::log::PosedLog;
-use super::replay::{ReplayError, STEP, WAY, sets};
+use super::replay::{DELAY, ReplayError, STEP, sets};
 
 impl PosedLog {
     /// Returns the verdict's trace as a scenario, if it has one.
@@ -40,7 +40,7 @@ impl PosedLog {
         trace: &[LogAction],
         violated: Option<Invariant>,
     ) -> Result<Scenario, ReplayError<LogAction>> {
-        let mut traces = vec![begun_late(trace)];
+        let mut traces = vec![with_late_phase1(trace)];
         // With this rule broken, the model's leader may send a no-op where the one log that it adopted is empty. A
         // simulated leader proposes a command in that slot, which causes the same violation.
         if self.model.mutations.has(Mutation::TakesOneWholeLog) && self.about.reach.is_none() {
@@ -65,7 +65,7 @@ impl PosedLog {
                     ..Player::new(self, trace)
                 };
                 match player.play_all(violated) {
-                    Ok(scenario) => return Ok(self.told(scenario, violated, trace.len())),
+                    Ok(scenario) => return Ok(self.annotate(scenario, violated, trace.len())),
                     Err(why) => failure = failure.or(Some(why)),
                 }
             }
@@ -74,10 +74,15 @@ impl PosedLog {
     }
 
     /// Adds a title, notes and the expected violation.
-    fn told(&self, mut scenario: Scenario, violated: Option<Invariant>, steps: usize) -> Scenario {
-        drop_the_rest(&mut scenario);
+    fn annotate(
+        &self,
+        mut scenario: Scenario,
+        violated: Option<Invariant>,
+        steps: usize,
+    ) -> Scenario {
+        drop_undelivered(&mut scenario);
         if matches!(self.model.property, Property::Reach | Property::Decides) {
-            tell_way(
+            annotate_path(
                 &mut scenario,
                 self.about.reach.as_deref(),
                 "an empty log or a gap",
@@ -95,7 +100,7 @@ impl PosedLog {
         scenario.notes = match violated {
             Some(invariant) => evidence::notes(&scenario, invariant, steps),
             // The simulator does not watch this: correct Multi-Paxos does it with three ballots.
-            None => evidence::notes_of_way(&scenario, "a command is chosen in two slots", steps),
+            None => evidence::notes_of_path(&scenario, "a command is chosen in two slots", steps),
         };
         scenario.expect.violation = violated.map_or(scenario.expect.violation, Expected::Just);
         scenario
@@ -126,7 +131,7 @@ fn without_noops(trace: &[LogAction], commands: u32) -> Vec<LogAction> {
 
 /// Reorders a trace so that each leader's phase 1 happens as late as possible. A leader then starts after the replies
 /// that precede its commands, and the viewer sees one leader at a time.
-fn begun_late(trace: &[LogAction]) -> Vec<LogAction> {
+fn with_late_phase1(trace: &[LogAction]) -> Vec<LogAction> {
     let mut steps = trace.to_vec();
     for begin in (0..steps.len()).rev() {
         let mut at = begin;
@@ -225,14 +230,14 @@ impl<'a> Player<'a> {
             LogAction::Phase1a { ballot } => self.begin(ballot),
             LogAction::Phase1b { acceptor, ballot } => {
                 let to = self.acceptor(acceptor);
-                let asks = |envelope: &Envelope| {
+                let is_prepare = |envelope: &Envelope| {
                     (envelope.from, envelope.to) == (leader(ballot), to)
                         && envelope.message.kind() == Kind::Prepare
                 };
                 // A leader that skips phase 1 has sent no `Prepare`, so there is nothing to deliver.
                 let skipped = self.breaks(Mutation::NoPhase1);
                 let again = self.trace[index + 1..].contains(&action);
-                self.receive(again, asks).or(skipped.then_some(()))?;
+                self.receive(again, is_prepare).or(skipped.then_some(()))?;
             }
             LogAction::Phase2a {
                 ballot,
@@ -289,7 +294,7 @@ impl<'a> Player<'a> {
                     process,
                     amnesia: lost,
                 });
-                self.now = self.now.after(WAY);
+                self.now = self.now.after(DELAY);
                 self.cluster.run_before(self.now, &mut Vec::new());
                 self.command(Command::Restart { process });
             }
@@ -360,16 +365,23 @@ impl<'a> Player<'a> {
             });
             all = longer.collect();
             // Try shorter sequences first: a leader that is already elected may need only one more promise.
-            let led = all.iter().find_map(|order| self.led(ballot, order, sends));
-            if led.is_some() {
-                return led;
+            let after_promises = all
+                .iter()
+                .find_map(|order| self.after_promises(ballot, order, sends));
+            if after_promises.is_some() {
+                return after_promises;
             }
         }
         None
     }
 
     /// Returns a copy of the player in which the leader has received these promises, if it then sends `sends`.
-    fn led(&self, ballot: u32, promises: &[Nth], sends: &[(u32, Option<u32>)]) -> Option<Self> {
+    fn after_promises(
+        &self,
+        ballot: u32,
+        promises: &[Nth],
+        sends: &[(u32, Option<u32>)],
+    ) -> Option<Self> {
         let mut next = self.clone();
         for nth in promises {
             let message = Some(Selector::Nth(*nth));
@@ -387,16 +399,16 @@ impl<'a> Player<'a> {
         Some(next)
     }
 
-    /// Delivers votes for a command in a slot to `who` until `is_so` returns `Some`.
+    /// Delivers votes for a command in a slot to `who` until `is_done` returns `Some`.
     fn learn(
         &mut self,
         who: ProcessId,
         slot: u32,
         command: Option<u32>,
-        is_so: impl Fn(&Self) -> Option<()>,
+        is_done: impl Fn(&Self) -> Option<()>,
     ) -> Option<()> {
         let value = self.value(slot, command)?;
-        while is_so(self).is_none() {
+        while is_done(self).is_none() {
             self.receive(false, |envelope| {
                 envelope.to == who && is_about(envelope, Kind::Accepted, slot, value)
             })?;
@@ -511,7 +523,7 @@ fn setup(posed: &PosedLog, trace: &[LogAction]) -> Setup {
         },
         network: Network {
             hold: true,
-            ..Network::with_delay(WAY.0 as u32, WAY.0 as u32).expect("a range of one number")
+            ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32).expect("a range of one number")
         },
         // Each crash in the script specifies what it loses, so the storage rules are not needed.
         log_mutations: Mutations::of(
@@ -534,7 +546,7 @@ mod tests {
 
     /// The number of threads can affect which of the shortest counterexamples is found.
     #[test]
-    fn whatever_way_is_found_is_played() {
+    fn counterexample_replays_for_every_thread_count() {
         let question = LogQuestion {
             mutations: Mutations::of([Mutation::TakesOneWholeLog]),
             ..LogQuestion::default()
@@ -552,7 +564,7 @@ mod tests {
     }
 
     #[test]
-    fn two_rules_that_are_harmless_alone_turn_commands_round_in_a_cluster_too() {
+    fn two_individually_safe_rules_reorder_commands_in_the_simulator() {
         let both = [Mutation::GapGetsCommand, Mutation::AckWhenChosen];
         let question = LogQuestion {
             mutations: Mutations::of(both),
@@ -573,7 +585,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_goes_the_way_of_each_broken_rule() {
+    fn counterexample_of_each_broken_rule_replays_in_the_simulator() {
         let watched = ProtocolName::MultiPaxos.invariants();
         let mut played = 0;
         for mutation in Mutation::ALL {

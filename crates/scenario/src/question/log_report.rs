@@ -8,7 +8,7 @@ use crate::protocol::{Invariant, ProtocolName};
 use crate::scenario::Scenario;
 
 use super::about::{because, listed};
-use super::report::{PosedModel, more_room};
+use super::report::{PosedModel, raise_limit_advice};
 use super::{About, AboutBallot, LogQuestion, PosedLog, Report, Step};
 
 impl<'a> Report<'a> {
@@ -136,19 +136,19 @@ impl About {
             format!("commands: {}{stand_ins}", listed("and", commands.collect())),
             format!("style {}: {}", model.style.name(), model.style.meaning()),
         ];
-        says.extend(about.quorums_say(&one_slot, names));
-        says.extend(property_says(model));
+        says.extend(about.describe_quorums(&one_slot, names));
+        says.extend(describe_property(model));
         if model.property == Property::Decides {
-            says.push(about.fair_says(model.fair));
+            says.push(about.describe_fairness(model.fair));
         }
-        says.extend(about.forgets_say(&one_slot));
+        says.extend(about.describe_amnesia(&one_slot));
         about.says = says;
         about
     }
 }
 
 /// Describes which properties are checked and which are not.
-fn property_says(model: &LogModel) -> Vec<String> {
+fn describe_property(model: &LogModel) -> Vec<String> {
     let named = |checked: bool| {
         let all = Property::ALL
             .into_iter()
@@ -212,7 +212,7 @@ fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
     if model.property == Property::All && model.executes() {
         advice.push("checking only agreement gives far fewer states".into());
     }
-    advice.extend(more_room(stop));
+    advice.extend(raise_limit_advice(stop));
     advice
 }
 

@@ -44,7 +44,6 @@ mod cluster;
 mod counterexample;
 mod coverage;
 mod decree_report;
-mod director;
 mod duel;
 mod evidence;
 mod extension;
@@ -62,8 +61,9 @@ mod reconfiguration;
 mod reconfiguration_replay;
 mod replay;
 mod report;
+mod script_builder;
 mod steps;
-mod wanted;
+mod target;
 
 pub use about::{About, AboutBallot, AboutModel, AboutProposal, AboutScenario, Forgets};
 pub use check::Check;
@@ -84,7 +84,7 @@ pub use proposals::most_ballots;
 pub use query::Query;
 pub use replay::{Replay, ReplayError, replay};
 pub use report::{ActionOf, PosedModel, Report, Step};
-pub use wanted::EVENTS;
+pub use target::EVENTS;
 
 use crate::checker::{Property, Symmetry};
 use crate::protocol::Mutation;

@@ -12,7 +12,7 @@ use super::Question;
 use super::about::About;
 use super::cluster::{QuorumSets, budgets};
 use super::proposals::{Proposals, numbered};
-use super::wanted;
+use super::target;
 use crate::scenario::{Expected, Scenario};
 
 /// A single-decree model that is ready to be searched, with what is needed to explain the result.
@@ -33,7 +33,7 @@ impl Question {
     /// Fails if a number is out of range, or overrides one that the scenario fixes.
     #[cold]
     pub fn pose(&self, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
-        let (model, names, proposals) = self.answered_by(scenario)?;
+        let (model, names, proposals) = self.build_model(scenario)?;
         let mut about = About::of(self, scenario, &model, &names, &proposals);
         if let Some(scenario) = scenario {
             let (own, _) = scenario.model_of(&proposals);
@@ -57,13 +57,13 @@ impl Question {
     /// Fails like [`Question::pose`].
     #[cold]
     pub fn model(&self, scenario: Option<&Scenario>) -> Result<(Model, ModelNames), ModelError> {
-        let (model, names, _) = self.answered_by(scenario)?;
+        let (model, names, _) = self.build_model(scenario)?;
         Ok((model, names))
     }
 
     #[cold]
     #[inline(never)]
-    fn answered_by(
+    fn build_model(
         &self,
         scenario: Option<&Scenario>,
     ) -> Result<(Model, ModelNames, Proposals), ModelError> {
@@ -75,7 +75,7 @@ impl Question {
                 let model = Model::new(
                     acceptors,
                     values,
-                    wanted::ballots(self.ballots, self.reach.as_deref(), BALLOT_LIMIT).unwrap_or(2),
+                    target::ballots(self.ballots, self.reach.as_deref(), BALLOT_LIMIT).unwrap_or(2),
                 );
                 (model, ModelNames::default(), Proposals::default())
             }
@@ -96,7 +96,7 @@ impl Question {
         names.fill(&model);
         self.quorums
             .set_sets([self.phase1, self.phase2], &mut model, &names)?;
-        self.want(&mut model, &names)?;
+        self.set_target(&mut model, &names)?;
         model.symmetry = match (self.symmetry, scenario) {
             // Use only the part of the requested symmetry that is sound for this model.
             (Some(asked), _) => asked.within(&model),
@@ -110,9 +110,9 @@ impl Question {
 
     /// Sets the model's search target for a liveness check or a `reach` query.
     #[cold]
-    fn want(&self, model: &mut Model, names: &ModelNames) -> Result<(), ModelError> {
+    fn set_target(&self, model: &mut Model, names: &ModelNames) -> Result<(), ModelError> {
         if model.property == Property::Decides {
-            let rounds = [
+            let cyclic_rules = [
                 Mutation::AcceptIgnoresPromise,
                 Mutation::AcceptKeepsPromise,
                 Mutation::Amnesia,
@@ -123,23 +123,23 @@ impl Question {
             let is_limited = |its: Mutation| {
                 !self.forgets.is_empty() && !Mutations::of([its]).amnesia().is_none()
             };
-            if let Some(mutation) = rounds
+            if let Some(mutation) = cyclic_rules
                 .into_iter()
                 .find(|its| model.mutations.has(*its) && !is_limited(*its))
             {
                 let mutation = mutation.name();
                 return Err(ModelError::NeverRests { mutation });
             }
-            model.wanted = Some(Wanted::Rest(wanted::fair(&self.fair, model, names)?));
+            model.wanted = Some(Wanted::Rest(target::fair(&self.fair, model, names)?));
         }
         let Some(text) = &self.reach else {
             return Ok(());
         };
-        let wanted = wanted::state(text, model, names, false)?;
+        let wanted = target::state(text, model, names, false)?;
         if wanted == Wanted::State(vec![Term::GaveWay]) && model.own_values.is_none() {
             // A proposer can adopt a value other than its own only if it has one, so assign values to the ballots.
-            let wishes = (0..model.ballots).map(|ballot| ballot % model.values);
-            model.own_values = Some(wishes.collect());
+            let own_values = (0..model.ballots).map(|ballot| ballot % model.values);
+            model.own_values = Some(own_values.collect());
         }
         model.wanted = Some(wanted);
         Ok(())
@@ -161,7 +161,7 @@ impl Question {
         }
         let mut proposals = Proposals::of(
             scenario,
-            wanted::ballots(self.ballots, self.reach.as_deref(), BALLOT_LIMIT),
+            target::ballots(self.ballots, self.reach.as_deref(), BALLOT_LIMIT),
             self.values.is_some(),
         );
         if !protocol.has_ballots() {

@@ -30,7 +30,7 @@ pub fn most_ballots(acceptors: usize) -> u32 {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Proposals {
     /// The proposer and value of each ballot, lowest ballot first. Empty if the scenario has no proposer.
-    pub(super) ballots: Vec<Slot>,
+    pub(super) ballots: Vec<BallotProposer>,
     /// The number of ballots.
     pub(super) count: u32,
     /// The proposals that were added so that two values compete.
@@ -62,7 +62,7 @@ impl Proposal {
 
 /// A ballot's proposer in the model, and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Slot {
+pub(super) struct BallotProposer {
     /// The proposer's name, which differs from that of every acceptor and every other ballot's proposer.
     pub(super) name: Arc<str>,
     /// If the proposer is a stand-in, the name of the process that it represents, and the reason.
@@ -230,7 +230,7 @@ impl Names {
 
     /// Names the proposer of the next ballot. A process keeps its own name for its first ballot, unless it is also an
     /// acceptor.
-    fn slot(&mut self, scenario: &Scenario, proposal: &Proposal) -> Slot {
+    fn slot(&mut self, scenario: &Scenario, proposal: &Proposal) -> BallotProposer {
         let votes = |id| scenario.setup.spec(id).roles.acceptor;
         let stands_in = match proposal.process {
             Some(id) if votes(id) => Some(StandIn::Votes),
@@ -242,7 +242,7 @@ impl Names {
             None => proposal.proposer.clone(),
         };
         self.used.push(name.clone());
-        Slot {
+        BallotProposer {
             name,
             stands_for: stands_in.map(|why| (proposal.proposer.clone(), why)),
             value: proposal.value.clone(),

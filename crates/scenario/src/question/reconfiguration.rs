@@ -12,10 +12,10 @@ use crate::scenario::Scenario;
 use crate::simulation::Command;
 
 use super::about::{About, AboutModel, because};
-use super::extension::{EXTENDED, Extension, refusal};
+use super::extension::{EXTENDED, Extension, option_error};
 use super::query::Query;
 use super::reconfiguration_replay;
-use super::report::{PosedModel, Step, more_room};
+use super::report::{PosedModel, Step, raise_limit_advice};
 
 /// The most characters in an acceptor's name.
 const NAME_LENGTH: usize = 24;
@@ -41,7 +41,7 @@ fn configuration(
                 "{:?} is not a name: use 1 to {NAME_LENGTH} letters, digits, hyphens, underscores or dots",
                 shorten_name(name, NAME_LENGTH)
             );
-            return Err(refusal(field, why));
+            return Err(option_error(field, why));
         }
         let place = acceptors
             .iter()
@@ -54,10 +54,10 @@ fn configuration(
             let why = format!(
                 "the two configurations may have at most {RECONFIGURATION_ACCEPTORS} acceptors together"
             );
-            return Err(refusal(field, why));
+            return Err(option_error(field, why));
         }
         if set >> place & 1 == 1 {
-            return Err(refusal(field, format!("{name} is listed twice")));
+            return Err(option_error(field, format!("{name} is listed twice")));
         }
         set |= 1 << place;
     }
@@ -303,7 +303,10 @@ impl PosedModel for PosedReconfiguration {
 
     fn advice(&self, stop: Stop, _: &Progress) -> Vec<String> {
         let smaller = "fewer acceptors, slots, ballots or values give far fewer states".into();
-        [smaller].into_iter().chain(more_room(stop)).collect()
+        [smaller]
+            .into_iter()
+            .chain(raise_limit_advice(stop))
+            .collect()
     }
 
     fn replay(

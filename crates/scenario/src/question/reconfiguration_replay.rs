@@ -10,7 +10,7 @@ use crate::protocol::{Change, ExtensionRule, ExtensionRules, Invariant, Kind};
 use crate::scenario::Scenario;
 use crate::simulation::Command;
 
-use super::director::{Director, LEADERS, acceptor, cast};
+use super::script_builder::{LEADERS, ScriptBuilder, acceptor, two_leader_setup};
 
 /// Returns the process ids of a bit set of acceptors.
 fn members(set: u32) -> Vec<ProcessId> {
@@ -30,16 +30,16 @@ fn disjoint_majorities(old: u32, new: u32) -> Option<[Vec<ProcessId>; 2]> {
     Some([of_old, of_new.get(..majority(new))?.to_vec()])
 }
 
-fn elect(director: &mut Director, leader: ProcessId, by: &[ProcessId]) {
+fn elect(script: &mut ScriptBuilder, leader: ProcessId, by: &[ProcessId]) {
     for &acceptor in by {
-        director.deliver(Kind::Prepare, Some(leader), acceptor, None);
+        script.deliver(Kind::Prepare, Some(leader), acceptor, None);
     }
-    director.deliver(Kind::Promise, None, leader, None);
+    script.deliver(Kind::Promise, None, leader, None);
 }
 
-fn vote(director: &mut Director, leader: ProcessId, slot: u32, by: &[ProcessId]) {
+fn vote(script: &mut ScriptBuilder, leader: ProcessId, slot: u32, by: &[ProcessId]) {
     for &acceptor in by {
-        director.deliver(Kind::Accept, Some(leader), acceptor, Some(slot));
+        script.deliver(Kind::Accept, Some(leader), acceptor, Some(slot));
     }
 }
 
@@ -55,13 +55,13 @@ pub(super) fn replay(
         add: members(model.new & !model.old),
         remove: members(model.old & !model.new),
     };
-    let mut setup = cast(names, &[]);
+    let mut setup = two_leader_setup(names, &[]);
     setup.late = change.add.iter().copied().collect();
     (setup.extensions.window, setup.extensions.broken) = (
         Some(model.alpha),
         ExtensionRules::default().with(rule, true),
     );
-    let mut director = Director::new(setup)?;
+    let mut script = ScriptBuilder::new(setup)?;
     let [first, second] = LEADERS;
     let reconfigure = Command::Reconfigure {
         process: Some(first),
@@ -69,33 +69,33 @@ pub(super) fn replay(
     };
     let (contested, promisers) = if rule == ExtensionRule::TakesEffectAtOnce {
         // The second leader hears of the change in slot 2 before it hears of slot 1.
-        director.propose(first, "set x 1");
-        director.command(reconfigure);
-        elect(&mut director, first, &old);
-        (1..=2).for_each(|slot| vote(&mut director, first, slot, &old));
-        director.deliver(Kind::Accepted, None, second, Some(2));
+        script.propose(first, "set x 1");
+        script.command(reconfigure);
+        elect(&mut script, first, &old);
+        (1..=2).for_each(|slot| vote(&mut script, first, slot, &old));
+        script.deliver(Kind::Accepted, None, second, Some(2));
         (1, &new)
     } else {
         let contested = 1 + model.alpha;
-        director.command(reconfigure);
-        (1..contested).for_each(|number| director.propose(first, &format!("set x {number}")));
-        elect(&mut director, first, &old);
-        (1..contested).for_each(|slot| vote(&mut director, first, slot, &old));
+        script.command(reconfigure);
+        (1..contested).for_each(|number| script.propose(first, &format!("set x {number}")));
+        elect(&mut script, first, &old);
+        (1..contested).for_each(|slot| vote(&mut script, first, slot, &old));
         if rule != ExtensionRule::WindowIgnored {
-            director.deliver(Kind::Accepted, None, first, Some(1));
+            script.deliver(Kind::Accepted, None, first, Some(1));
         }
-        (1..contested).for_each(|slot| director.deliver(Kind::Accepted, None, second, Some(slot)));
+        (1..contested).for_each(|slot| script.deliver(Kind::Accepted, None, second, Some(slot)));
         let (voters, promisers) = if rule == ExtensionRule::Phase1InOldConfig {
             (&new, &old)
         } else {
             (&old, &new)
         };
-        vote(&mut director, first, contested, voters);
+        vote(&mut script, first, contested, voters);
         (contested, promisers)
     };
-    director.propose(second, "set x 9");
-    elect(&mut director, second, promisers);
-    vote(&mut director, second, contested, &new);
+    script.propose(second, "set x 9");
+    elect(&mut script, second, promisers);
+    vote(&mut script, second, contested, &new);
     let summary = "It has the model's cluster and broken rule, with the steps in an order that real leaders take.";
-    director.finish(Invariant::Agreement, steps, summary)
+    script.finish(Invariant::Agreement, steps, summary)
 }

@@ -18,7 +18,7 @@ use crate::simulation::{
 
 use crate::checker::{Action, Model};
 use crate::checker::{ModelNames, Sets, first_free};
-use planned_accepts::{Given, PlannedAccept, planned_accepts};
+use planned_accepts::{PlannedAccept, SentPromise, planned_accepts};
 
 /// A setup and a script that make a simulated cluster follow a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +53,7 @@ impl<A: fmt::Debug> fmt::Display for ReplayError<A> {
 impl<A: fmt::Debug> std::error::Error for ReplayError<A> {}
 
 /// The delay of every message.
-pub(super) const WAY: Millis = Millis(60);
+pub(super) const DELAY: Millis = Millis(60);
 // The time per step of the trace. It exceeds the delay, so that a released message arrives before the next step.
 pub(super) const STEP: Millis = Millis(100);
 
@@ -78,7 +78,7 @@ pub fn replay(
     }
     // The model has no learner processes. In the cluster, a learner errs only if the votes are delivered to it.
     if invariant == Invariant::LearnedImpliesChosen {
-        player.tell_learners();
+        player.deliver_votes_to_learners();
     }
     Ok(Replay {
         setup: player.setup,
@@ -102,7 +102,7 @@ struct Player<'a> {
     planned_accepts: Vec<PlannedAccept>,
     /// The value for a proposer whose value the trace leaves open. It differs from the value of the trace's last
     /// `Accept`, so that the two can conflict.
-    otherwise: u32,
+    default_value: u32,
 }
 
 /// The process that plays a ballot's proposer.
@@ -135,7 +135,7 @@ impl<'a> Player<'a> {
         let zero = matches!(last, Some(Action::Phase2a { value: 0, .. }));
         Self {
             planned_accepts: planned_accepts(model, trace),
-            otherwise: u32::from(zero && model.values > 1),
+            default_value: u32::from(zero && model.values > 1),
             model,
             names,
             setup,
@@ -219,7 +219,7 @@ impl<'a> Player<'a> {
                 let amnesia = lost;
                 self.command(0, Command::Crash { process, amnesia });
                 // Restart before the next step, because an acceptor is never down in the model.
-                self.command(WAY.0 / 2, Command::Restart { process });
+                self.command(DELAY.0 / 2, Command::Restart { process });
                 Some(())
             }
         }?;
@@ -254,9 +254,9 @@ impl<'a> Player<'a> {
             let owned = self.model.own_values.as_ref();
             let owned = owned.map(|own_values| own_values[ballot as usize]);
             let wanted = value
-                .or(planned.map(|planned| planned.wanted))
+                .or(planned.map(|planned| planned.own_value))
                 .or(owned)
-                .unwrap_or(self.otherwise);
+                .unwrap_or(self.default_value);
             let value = self.names.values[wanted as usize].clone();
             self.command(0, Command::Propose { process, value });
             if self.shares() {
@@ -279,7 +279,7 @@ impl<'a> Player<'a> {
         let promises = planned.promises.clone();
         // A promise that is used again, now or for a later `Accept`, needs a copy.
         let later = self.planned_accepts[place + 1..].iter();
-        let later: Vec<Given> = later.flat_map(|its| its.promises.clone()).collect();
+        let later: Vec<SentPromise> = later.flat_map(|its| its.promises.clone()).collect();
         // With shared ballots, each value has its own proposer, so none has to forget.
         let forgets = self.model.mutations.has(Mutation::ForgetfulProposer) && !self.shares();
         if forgets
@@ -287,13 +287,13 @@ impl<'a> Player<'a> {
                 .iter()
                 .any(|its| its.ballot == ballot)
         {
-            self.forget(to, planned.wanted);
+            self.forget(to, planned.own_value);
         }
         for (index, promise) in promises.iter().enumerate() {
             let again = promises[index + 1..].contains(promise) || later.contains(promise);
             if promises[..index].contains(promise) {
                 // The copy has the same selector as the original, so wait until the original has arrived.
-                self.now = self.now.after(WAY).after(Millis(1));
+                self.now = self.now.after(DELAY).after(Millis(1));
                 self.cluster.run_until(self.now, &mut Vec::new());
             }
             let from = self.acceptor(promise.acceptor);
@@ -325,7 +325,7 @@ impl<'a> Player<'a> {
     }
 
     /// Delivers every vote to every learner.
-    fn tell_learners(&mut self) {
+    fn deliver_votes_to_learners(&mut self) {
         let mut held = self.cluster.held().cloned().collect::<Vec<Envelope>>();
         held.retain(|envelope| {
             let learns = self.setup.spec(envelope.to).roles.learner;
@@ -482,7 +482,7 @@ fn setup(
         },
         network: Network {
             hold: true,
-            ..Network::with_delay(WAY.0 as u32, WAY.0 as u32).expect("a range of one number")
+            ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32).expect("a range of one number")
         },
         mutations: without_amnesia(model.mutations),
         // The model has no `Nack` messages, so they would stay held forever.

@@ -185,7 +185,7 @@ impl<'a> Report<'a> {
 }
 
 /// Returns the advice to raise the limit that stopped the search.
-pub(super) fn more_room(stop: Stop) -> Option<String> {
+pub(super) fn raise_limit_advice(stop: Stop) -> Option<String> {
     let advice = match stop {
         Stop::Memory => "raise max-memory to store more states",
         Stop::States => "raise max-states to explore more states",

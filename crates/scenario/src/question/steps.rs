@@ -13,15 +13,15 @@ pub(super) struct Step {
     /// The note that describes the step.
     pub(super) note: Note,
     /// A sentence about what correct Paxos would have done, if that differs.
-    by_the_rules: Option<String>,
+    in_correct_paxos: Option<String>,
 }
 
 impl Step {
     /// Returns the sentence to append to the note if a broken rule affected the step, or else an empty string.
     pub(super) fn why(&self) -> String {
-        let why = self.by_the_rules.as_ref();
-        why.map_or_else(String::new, |rightly| {
-            format!(" In correct Paxos: {rightly}")
+        let why = self.in_correct_paxos.as_ref();
+        why.map_or_else(String::new, |expected| {
+            format!(" In correct Paxos: {expected}")
         })
     }
 }
@@ -32,35 +32,35 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
     let (Ok(mut cluster), Ok(intact)) = (scenario.cluster(), intact(&scenario.setup)) else {
         return Vec::new();
     };
-    let mut told = Vec::new();
+    let mut described = Vec::new();
     let mut events = Vec::new();
     while cluster.next_due().is_some_and(|due| due <= scenario.until) {
-        let mut kept = cluster.under_rules_of(&intact);
+        let mut correct = cluster.under_rules_of(&intact);
         cluster.step(&mut events);
-        told.extend(step(scenario, &cluster, &events, &mut kept));
+        described.extend(step(scenario, &cluster, &events, &mut correct));
         events.clear();
     }
     // Skip the unused ballots that the replay starts before the first step of the trace.
-    let at_start = told
+    let at_start = described
         .iter()
         .take_while(|step| step.note.when == When::At(Millis(1)));
-    told.drain(
+    described.drain(
         ..at_start
             .count()
             .saturating_sub(1)
-            .min(told.len().saturating_sub(steps)),
+            .min(described.len().saturating_sub(steps)),
     );
     // One step of a Multi-Paxos leader can cover several steps of the model, so the counts may differ.
-    let all = told.len();
-    for (index, step) in told.iter_mut().enumerate() {
+    let all = described.len();
+    for (index, step) in described.iter_mut().enumerate() {
         let number = index + 1;
-        step.note.title = match step.by_the_rules {
+        step.note.title = match step.in_correct_paxos {
             Some(_) => format!("Why is step {number} allowed?"),
             None if all == steps => format!("Step {number} of {steps}"),
             None => format!("Step {number}"),
         };
     }
-    told
+    described
 }
 
 /// Returns a cluster with the same processes and no broken rule.
@@ -75,13 +75,13 @@ fn intact(setup: &Setup) -> Result<Cluster, SetupError> {
     })
 }
 
-/// Describes the step that produced `events`, if it was a crash or sent a message. `kept` is the cluster before that
+/// Describes the step that produced `events`, if it was a crash or sent a message. `correct` is the cluster before that
 /// step, with all rules intact.
 fn step(
     scenario: &Scenario,
     cluster: &Cluster,
     events: &[Event],
-    kept: &mut Cluster,
+    correct: &mut Cluster,
 ) -> Option<Step> {
     let is_step = |event: &&Event| matches!(event.fact, Fact::Step { .. } | Fact::Crashed { .. });
     let step = events.iter().find(is_step)?;
@@ -107,18 +107,18 @@ fn step(
 
     let says = |cluster: &Cluster, event: &Event| {
         let names = Names::new(&scenario.setup, cluster);
-        referring(scenario, &names.fact(&event.fact)) + "."
+        with_references(scenario, &names.fact(&event.fact)) + "."
     };
     // Take the same step with all rules intact. Any difference is due to a broken rule.
     let mut others = Vec::new();
-    kept.step(&mut others);
+    correct.step(&mut others);
     let both = events
         .iter()
         .filter(is_step)
         .zip(others.iter().filter(is_step));
     let differ = both
         .into_iter()
-        .find(|(done, rightly)| done.fact != rightly.fact);
+        .find(|(done, expected)| done.fact != expected.fact);
     let mut text = says(cluster, step);
     // The difference may be in a later event of the step: a proposer that completes its quorum also picks its value.
     if let Some((done, _)) = differ.filter(|(done, _)| done.fact != step.fact) {
@@ -132,12 +132,12 @@ fn step(
             text,
             about,
         },
-        by_the_rules: differ.map(|(_, rightly)| says(kept, rightly)),
+        in_correct_paxos: differ.map(|(_, expected)| says(correct, expected)),
     })
 }
 
 /// Formats a sentence as the text of a note, with references such as `{P}` in place of process names.
-pub(super) fn referring(scenario: &Scenario, phrase: &Phrase) -> String {
+pub(super) fn with_references(scenario: &Scenario, phrase: &Phrase) -> String {
     let name = |name: &str| format!("{{{name}}}");
     let parts = phrase.0.iter().map(|part| match part {
         Token::Words(words) => words.to_string(),
@@ -161,7 +161,7 @@ mod tests {
     const WHY: &str = " In correct Paxos: ";
 
     /// Returns the notes of the shortest counterexample to agreement with this rule broken.
-    fn told(mutation: Mutation) -> Vec<String> {
+    fn described(mutation: Mutation) -> Vec<String> {
         let mut model = Model::new(3, 2, 2);
         model.mutations = Mutations::of([mutation]);
         model.property = Property::One(Invariant::Agreement);
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn the_step_that_a_rule_forbids_says_what_the_rules_ask_for() {
+    fn only_the_forbidden_step_says_what_correct_paxos_does() {
         let cases = [
             (Mutation::OwnValueAlways, "it must send Accept(1.Q, Hello)"),
             (
@@ -197,12 +197,12 @@ mod tests {
                 "It reports its vote for “Hello”",
             ),
         ];
-        for (mutation, by_the_rules) in cases {
-            let told = told(mutation);
-            let whys: Vec<&String> = told.iter().filter(|text| text.contains(WHY)).collect();
-            assert_eq!(whys.len(), 1, "{told:#?}");
+        for (mutation, in_correct_paxos) in cases {
+            let described = described(mutation);
+            let whys: Vec<&String> = described.iter().filter(|text| text.contains(WHY)).collect();
+            assert_eq!(whys.len(), 1, "{described:#?}");
             let (_, by) = whys[0].split_once(WHY).unwrap();
-            assert!(by.contains(by_the_rules), "{by}");
+            assert!(by.contains(in_correct_paxos), "{by}");
         }
     }
 }

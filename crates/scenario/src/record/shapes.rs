@@ -82,7 +82,7 @@ pub struct Flight {
 }
 
 /// Returns the first slot that a Multi-Paxos `Prepare` covers.
-fn first_asked(message: &AnyMessage) -> Option<u32> {
+fn first_prepared_slot(message: &AnyMessage) -> Option<u32> {
     match message {
         AnyMessage::Multi(multi::Message::Prepare { from, .. }) => Some(*from),
         _ => None,
@@ -166,7 +166,10 @@ impl<'a> Shapes<'a> {
             nth: envelope.nth,
             // Without ballots the field is empty instead of omitted, so that every protocol has the same fields.
             ballot: self.ballot(envelope.message.ballot().unwrap_or(Ballot::NONE)),
-            slot: envelope.message.slot().or(first_asked(&envelope.message)),
+            slot: envelope
+                .message
+                .slot()
+                .or(first_prepared_slot(&envelope.message)),
             value: value.map(|value| self.value(value)),
             vote: envelope.message.reported().map(|vote| self.vote(vote)),
             votes: self.votes(&envelope.message),

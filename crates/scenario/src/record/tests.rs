@@ -18,7 +18,7 @@ fn json(value: &impl Serialize) -> serde_json::Value {
 }
 
 #[test]
-fn a_state_says_what_each_role_holds_and_what_is_on_its_way() {
+fn snapshot_has_the_state_of_each_role_and_the_messages_in_flight() {
     let (scenario, cluster, events) = hello_until(176);
     let state = json(&Snapshot::of(&scenario, &cluster, &events));
     assert_eq!(state["time"], 176);
@@ -109,7 +109,7 @@ fn an_event_carries_its_evidence() {
 }
 
 #[test]
-fn an_event_says_when_what_and_in_which_ballot() {
+fn an_event_has_its_time_value_and_ballot() {
     let (scenario, cluster, events) = hello_until(1_000);
     let first = json(&Record::of(&scenario.setup, &cluster, &events[0]));
     assert_eq!(first["at"], 0);
@@ -134,7 +134,7 @@ fn an_event_says_when_what_and_in_which_ballot() {
 }
 
 #[test]
-fn ballots_of_long_names_do_not_read_alike() {
+fn ballots_of_proposers_with_long_names_are_not_shortened() {
     let mut scenario = built_in("duel").unwrap();
     let names = ["one", "two"].map(|middle| format!("proposer of {middle} in the datacenter"));
     for (spec, name) in scenario.setup.processes.iter_mut().zip(&names) {
@@ -153,7 +153,7 @@ fn ballots_of_long_names_do_not_read_alike() {
 }
 
 #[test]
-fn why_a_message_is_lost_has_a_word_of_its_own() {
+fn each_loss_reason_has_a_stable_name() {
     use crate::simulation::LossReason::{ByHand, Chance, CutOnTheWay, CutWhenSent, ReceiverDown};
     let reasons = [ReceiverDown, CutWhenSent, CutOnTheWay, Chance, ByHand];
     assert_eq!(

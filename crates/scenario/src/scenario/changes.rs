@@ -48,7 +48,7 @@ impl Scenario {
     /// Resolves the late processes: one for whose name `joined` is true becomes present from the start, and the others
     /// are removed. Servers that a membership change adds stay late.
     pub fn settle(&mut self, joined: &dyn Fn(&str) -> bool) {
-        self.settle_those(&|_, _| true, joined);
+        self.settle_matching(&|_, _| true, joined);
     }
 
     /// Like [`Scenario::settle`], but only for late processes that have no `Join` command in this scenario.
@@ -64,12 +64,12 @@ impl Scenario {
             .iter()
             .filter(|spec| spec.roles.acceptor);
         let servers: Vec<Arc<str>> = servers.map(|spec| spec.name.clone()).collect();
-        self.settle_those(&is_unscripted, &|name| {
+        self.settle_matching(&is_unscripted, &|name| {
             joined(name) && servers.iter().all(|server| **server != *name)
         });
     }
 
-    fn settle_those(
+    fn settle_matching(
         &mut self,
         meant: &dyn Fn(&Self, ProcessId) -> bool,
         joined: &dyn Fn(&str) -> bool,
@@ -109,7 +109,7 @@ impl Scenario {
         self.keep_entries(&mut |_, command| stays(command));
         self.asked.retain(|asked| stays(&asked.command));
         if extensions.window.is_none() {
-            self.settle_those(
+            self.settle_matching(
                 &|scenario, id| scenario.setup.spec(id).roles.acceptor,
                 &|_| false,
             );
@@ -299,7 +299,7 @@ mod tests {
     }
 
     #[test]
-    fn who_would_join_later_is_settled_by_who_has_joined() {
+    fn settling_keeps_only_the_late_processes_that_joined() {
         let (hello, late, _) = later();
         let settled = |joined: &[&str]| {
             let mut hello = hello.clone();
@@ -311,18 +311,21 @@ mod tests {
         assert_eq!(settled(&[]), ("P A B C L".into(), 1));
         assert_eq!(settled(&["Q"]), ("P A B C L Q".into(), 1));
         assert_eq!(settled(&["M"]), ("P A B C L M".into(), 1));
-        let mut told = hello.clone();
-        told.settle_unscripted(&|_| false);
-        assert_eq!(names(&told).join(" "), "P A B C L Q");
-        assert_eq!((told.setup.late.len(), told.script.len()), (1, 2));
-        told = hello.clone();
-        told.settle_unscripted(&|_| true);
-        assert_eq!(names(&told).join(" "), "P A B C L Q M");
-        assert_eq!(told.setup.late.iter().collect::<Vec<_>>(), [late]);
+        let mut unscripted = hello.clone();
+        unscripted.settle_unscripted(&|_| false);
+        assert_eq!(names(&unscripted).join(" "), "P A B C L Q");
+        assert_eq!(
+            (unscripted.setup.late.len(), unscripted.script.len()),
+            (1, 2)
+        );
+        unscripted = hello.clone();
+        unscripted.settle_unscripted(&|_| true);
+        assert_eq!(names(&unscripted).join(" "), "P A B C L Q M");
+        assert_eq!(unscripted.setup.late.iter().collect::<Vec<_>>(), [late]);
     }
 
     #[test]
-    fn who_joins_later_moves_down_with_the_others_and_an_acceptor_is_there_from_the_start() {
+    fn late_processes_are_renumbered_and_acceptors_are_never_late() {
         let (mut hello, late, stranger) = later();
         hello.remove(ProcessId(0));
         let moved = [late, stranger].map(|id| ProcessId(id.0 - 1));
@@ -333,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn what_drops_an_entry_by_its_number_follows_it() {
+    fn cancel_commands_are_renumbered_with_their_entries() {
         let (mut hello, late, _) = later();
         let cancel = |entry| Command::Cancel { entry: Some(entry) };
         let asked = [0, 1].map(|entry| Asked {

@@ -11,9 +11,9 @@ use crate::simulation::{
 
 use super::fields::{Field, Object, Read};
 use super::json::{self, Position};
+use super::notes::{Expect, Expected, Note, Occasion, Subject, When};
 use super::script::{entry, entry_after};
-use super::settings::{Demand, millis, network_change};
-use super::story::{Expect, Expected, Note, Occasion, Subject, When};
+use super::settings::{Strictness, millis, network_change};
 use super::{PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, ScenarioError, layout, limits};
 
 /// The default end time of a run.
@@ -58,7 +58,7 @@ impl Scenario {
     /// # Errors
     /// Fails if the text is not JSON, or a field is unknown, missing or invalid.
     pub fn parse(text: &str) -> Result<Self, ScenarioError> {
-        read(text, Demand::Complete)
+        read(text, Strictness::Complete)
     }
 
     /// Like [`Scenario::parse`], for a scenario from a link or saved session. It has higher limits, and need not have
@@ -67,13 +67,13 @@ impl Scenario {
     /// # Errors
     /// Fails like [`Scenario::parse`].
     pub(crate) fn parse_unfinished(text: &str) -> Result<Self, ScenarioError> {
-        read(text, Demand::Unfinished)
+        read(text, Strictness::Unfinished)
     }
 
     /// Reads a scenario from JSON that is already parsed.
     #[doc(hidden)]
     pub fn from_field(root: &Field) -> Result<Self, ScenarioError> {
-        scenario(root, Demand::Complete)
+        scenario(root, Strictness::Complete)
     }
 
     /// Parses a scenario from the bytes of a file.
@@ -89,7 +89,7 @@ fn read_bytes(bytes: &[u8]) -> Read<Scenario> {
     too_large(bytes.len(), limits::FILE)?;
     // The input is untrusted, so its size was checked before decoding it.
     match std::str::from_utf8(bytes) {
-        Ok(text) => read(text, Demand::Complete),
+        Ok(text) => read(text, Strictness::Complete),
         Err(error) => Err(ScenarioError(format!(
             "the scenario is not valid UTF-8 at byte {}",
             error.valid_up_to() + 1
@@ -106,8 +106,8 @@ fn too_large(bytes: usize, limit: usize) -> Read<()> {
     Ok(())
 }
 
-fn read(text: &str, demand: Demand) -> Read<Scenario> {
-    too_large(text.len(), demand.bytes())?;
+fn read(text: &str, strictness: Strictness) -> Read<Scenario> {
+    too_large(text.len(), strictness.bytes())?;
     let tree = json::parse(text).map_err(|problem| {
         let Position { line, column } = Position::of(text, problem.at);
         let why = problem.why;
@@ -115,7 +115,7 @@ fn read(text: &str, demand: Demand) -> Read<Scenario> {
             "the scenario is not valid JSON: {why} (line {line}, column {column})"
         ))
     })?;
-    scenario(&Field::root(text, &tree), demand)
+    scenario(&Field::root(text, &tree), strictness)
 }
 
 /// The names of all top-level fields.
@@ -144,7 +144,7 @@ const FIELDS: [&str; 22] = [
     "$schema",
 ];
 
-fn scenario(root: &Field, demand: Demand) -> Read<Scenario> {
+fn scenario(root: &Field, strictness: Strictness) -> Read<Scenario> {
     // Check the version first, because another version may have other fields or other meanings.
     root.peek("version")?.whole(1..=1)?;
     if let Ok(program) = root.peek("program") {
@@ -162,22 +162,22 @@ fn scenario(root: &Field, demand: Demand) -> Read<Scenario> {
     let (id, title) = (text("id", limits::ID)?, text("title", limits::TITLE)?);
     let summary = text("summary", limits::TEXT)?;
     // Commands refer to processes, so read the setup first, wherever it is in the file.
-    let (setup, places) = self::setup(&file, demand)?;
-    let names = super::script::Names::read_by(&setup, demand);
-    let commands = demand.commands();
+    let (setup, places) = self::setup(&file, strictness)?;
+    let names = super::script::Names::with_strictness(&setup, strictness);
+    let commands = strictness.commands();
     let script = list(&file, "script", commands, |item| {
-        entry(item, &names, demand)
+        entry(item, &names, strictness)
     })?;
     let asked = list(&file, "asked", commands, |item| {
-        entry_after(item, &names, demand)
+        entry_after(item, &names, strictness)
     })?;
-    let notes = list(&file, "notes", limits::NOTES, |item| note(item, demand))?;
+    let notes = list(&file, "notes", limits::NOTES, |item| note(item, strictness))?;
     let expect = match file.get("expect") {
         Some(field) => expect(&field, setup.protocol)?,
         None => Expect::default(),
     };
     let until = match file.get("until") {
-        Some(field) => millis(&field, demand)?,
+        Some(field) => millis(&field, strictness)?,
         None => UNTIL,
     };
     Ok(Scenario {
@@ -211,7 +211,7 @@ pub(super) fn list<T>(
 }
 
 /// Reads the cluster's setup and the places of its processes.
-fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
+fn setup(file: &Object, strictness: Strictness) -> Read<(Setup, Vec<Place>)> {
     let mut setup = Setup::default();
     if let Some(protocol) = file.get("protocol") {
         let known = ProtocolName::ALL.map(|protocol| (protocol.name(), protocol));
@@ -238,7 +238,7 @@ fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
         }
         setup.extensions.lease = Some(terms);
     }
-    let places = processes(&file.need("processes")?, demand, &mut setup)?;
+    let places = processes(&file.need("processes")?, strictness, &mut setup)?;
     // The valid quorum sizes depend on the acceptors, so this comes after the processes.
     if let Some(quorum) = file.get("quorum") {
         super::quorums::read(&quorum, &mut setup)?;
@@ -285,7 +285,7 @@ fn setup(file: &Object, demand: Demand) -> Read<(Setup, Vec<Place>)> {
 }
 
 /// Reads the processes into `setup`, and returns their places.
-fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>> {
+fn processes(list: &Field, strictness: Strictness, setup: &mut Setup) -> Read<Vec<Place>> {
     let mut places = Vec::new();
     let mut names = std::collections::BTreeSet::new();
     for item in list.items(limits::PROCESSES)? {
@@ -293,15 +293,15 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
         let process = field.object(&["id", "roles", "late", "x", "y"])?;
         let id = process.need("id")?;
         let name = id.text(limits::NAME)?;
-        if demand == Demand::Complete && !is_name(name) {
+        if strictness == Strictness::Complete && !is_name(name) {
             return id.wrong(
                 "must have a visible character, and no control, invisible or text-direction characters",
             );
         }
         let name = Arc::<str>::from(name);
         // Names that look alike would make sentences ambiguous. Old links may have them, so only files are checked.
-        let read = match demand {
-            Demand::Complete => as_read(&name),
+        let read = match strictness {
+            Strictness::Complete => as_read(&name),
             _ => name.to_string(),
         };
         if !names.insert(read) {
@@ -329,7 +329,7 @@ fn processes(list: &Field, demand: Demand, setup: &mut Setup) -> Read<Vec<Place>
     let acceptor = setup
         .ids()
         .any(|id| setup.spec(id).roles.acceptor && !setup.late.contains(id));
-    if demand == Demand::Complete && !acceptor {
+    if strictness == Strictness::Complete && !acceptor {
         return list.wrong("must include an acceptor, or nothing can be chosen");
     }
     // The automatic layout depends on all processes, so compute it last.
@@ -382,10 +382,10 @@ fn rules(field: &Field, setup: &mut Setup) -> Read<()> {
     Ok(())
 }
 
-fn note(field: &Field, demand: Demand) -> Read<Note> {
+fn note(field: &Field, strictness: Strictness) -> Read<Note> {
     let note = field.object(&["at", "on", "title", "text", "about"])?;
     let when = match (note.get("at"), note.get("on")) {
-        (Some(at), None) => When::At(millis(&at, demand)?),
+        (Some(at), None) => When::At(millis(&at, strictness)?),
         (None, Some(on)) => When::On(on.word(&Occasion::NAMES)?),
         _ => return field.wrong("must have either at or on"),
     };

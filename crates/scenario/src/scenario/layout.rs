@@ -22,11 +22,11 @@ pub struct Place {
 }
 
 /// The most acceptors on an open arc. More go on a full ellipse.
-const OPEN: usize = 5;
+const MAX_ON_ARC: usize = 5;
 /// The most acceptors on an ellipse. More would touch, so they go in rows.
-const ROUND: usize = 25;
+const MAX_ON_ELLIPSE: usize = 25;
 /// The most proposers or learners in one column.
-const ROWS: usize = 10;
+const MAX_IN_COLUMN: usize = 10;
 
 /// Returns the automatic layout: a place for each process.
 pub fn tidy(processes: &[ProcessSpec]) -> Vec<Place> {
@@ -46,7 +46,7 @@ pub fn tidy(processes: &[ProcessSpec]) -> Vec<Place> {
     processes
         .iter()
         .map(|spec| {
-            if spec.roles.acceptor && acceptors > ROUND {
+            if spec.roles.acceptor && acceptors > MAX_ON_ELLIPSE {
                 in_rows(next(&mut middle), acceptors)
             } else if spec.roles.acceptor {
                 on_arc(next(&mut middle), acceptors, alone)
@@ -65,7 +65,7 @@ fn is_left(spec: &ProcessSpec) -> bool {
 
 /// Places an acceptor on an arc that bulges to the right, or on a full ellipse if there are many or they are `alone`.
 fn on_arc(index: usize, count: usize, alone: bool) -> Place {
-    let (x, turn, wide) = if count > OPEN || alone {
+    let (x, turn, wide) = if count > MAX_ON_ARC || alone {
         // Start a quarter turn back, so that the first acceptor is at the top.
         let turn = index as f64 / count as f64 - 0.25;
         (0.5, turn, 240.0)
@@ -112,7 +112,7 @@ pub fn sine(turn: f64) -> f64 {
 /// Places a proposer or learner in evenly filled columns. The first column is at `x`, and each further one is offset by
 /// up to `aside`.
 fn in_column(index: usize, count: usize, x: f64, aside: f64) -> Place {
-    let columns = count.div_ceil(ROWS);
+    let columns = count.div_ceil(MAX_IN_COLUMN);
     let rows = count.div_ceil(columns);
     let (column, row) = (index / rows, index % rows);
     // The last column may have fewer processes, but is also spread over the whole height.
@@ -135,7 +135,7 @@ mod tests {
     use super::*;
     use crate::simulation::Roles;
 
-    fn cast(proposers: usize, acceptors: usize, learners: usize) -> Vec<ProcessSpec> {
+    fn specs(proposers: usize, acceptors: usize, learners: usize) -> Vec<ProcessSpec> {
         let roles = [
             (proposers, Roles::PROPOSER),
             (acceptors, Roles::ACCEPTOR),
@@ -161,7 +161,7 @@ mod tests {
     #[test]
     fn acceptors_are_the_corners_of_a_convex_figure_between_the_others() {
         for acceptors in 3..=25 {
-            let places = tidy(&cast(2, acceptors, 2));
+            let places = tidy(&specs(2, acceptors, 2));
             let (left, rest) = places.split_at(2);
             let (middle, right) = rest.split_at(acceptors);
             assert!(is_convex(middle), "{middle:?}");
@@ -172,8 +172,8 @@ mod tests {
     }
 
     #[test]
-    fn a_hundred_acceptors_stand_apart() {
-        let places = tidy(&cast(1, 101, 1));
+    fn a_hundred_acceptors_do_not_overlap() {
+        let places = tidy(&specs(1, 101, 1));
         for (index, one) in places.iter().enumerate() {
             for other in &places[..index] {
                 let apart = (one.x - other.x).hypot(one.y - other.y);
@@ -199,7 +199,7 @@ mod tests {
             (3, 0, 0),
             (9, 7, 9),
         ] {
-            let places = tidy(&cast(p, a, l));
+            let places = tidy(&specs(p, a, l));
             for (index, one) in places.iter().enumerate() {
                 for other in &places[..index] {
                     let apart = (one.x - other.x).hypot(one.y - other.y);
@@ -212,8 +212,8 @@ mod tests {
     #[test]
     fn any_number_of_processes_has_places_on_the_plane() {
         for places in [
-            tidy(&cast(1_000, 0, 0)),
-            tidy(&cast(300, 400, 300)),
+            tidy(&specs(1_000, 0, 0)),
+            tidy(&specs(300, 400, 300)),
             tidy(&[]),
         ] {
             let inside = |place: &Place| {
@@ -238,9 +238,9 @@ mod tests {
     }
 
     #[test]
-    fn up_to_five_acceptors_are_a_bow_and_more_a_ring() {
+    fn up_to_five_acceptors_form_an_arc_and_more_a_ring() {
         assert_eq!(
-            points(&cast(1, 3, 1)),
+            points(&specs(1, 3, 1)),
             [
                 (90.0, 300.0),
                 (515.0, 101.0),
@@ -249,10 +249,10 @@ mod tests {
                 (910.0, 300.0)
             ]
         );
-        let bow = points(&cast(1, 5, 0));
+        let bow = points(&specs(1, 5, 0));
         assert!(bow[1..].iter().all(|(x, _)| *x > 450.0), "{bow:?}");
         assert_eq!((bow[3], bow[1].0), ((610.0, 300.0), bow[5].0));
-        for alone_or_many in [cast(0, 4, 0), cast(1, 8, 0)] {
+        for alone_or_many in [specs(0, 4, 0), specs(1, 8, 0)] {
             let ring = points(&alone_or_many);
             let ring = &ring[ring.len() / 5..];
             let [top, bottom] = [0, ring.len() / 2].map(|at| ring[at]);
@@ -262,14 +262,14 @@ mod tests {
 
     #[test]
     fn a_column_has_ten_at_most_and_the_next_is_closer_to_the_middle() {
-        let few = points(&cast(3, 1, 0));
+        let few = points(&specs(3, 1, 0));
         assert_eq!(few[..3], [(90.0, 100.0), (90.0, 300.0), (90.0, 500.0)]);
-        let two = points(&cast(0, 1, 15));
+        let two = points(&specs(0, 1, 15));
         assert_eq!(two[1], (910.0, 38.0));
         assert_eq!(two[8], (910.0, 563.0));
         assert_eq!(two[9], (855.0, 43.0), "seven in the second");
         assert_eq!(two[15], (855.0, 557.0));
-        let five = points(&cast(50, 1, 0));
+        let five = points(&specs(50, 1, 0));
         let columns = [0, 10, 20, 30, 40].map(|at| five[at].0);
         assert_eq!(columns, [90.0, 123.0, 156.0, 189.0, 222.0]);
     }

@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn all_built_in_scenarios_are_sound_and_named_as_they_say() {
+    fn built_in_scenarios_are_valid_and_match_their_ids() {
         for (id, text) in BUILT_IN {
             let read = Scenario::parse(text).unwrap_or_else(|why| panic!("{id}: {why}"));
             assert_eq!(read.id, *id);

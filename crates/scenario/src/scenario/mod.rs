@@ -26,7 +26,6 @@
 //! | `until` | the time at which the run ends, in ms | 60,000 |
 //! | `$schema` | the location of `schema/scenario.schema.json`, for editors; it is never fetched | |
 
-mod beats;
 mod changes;
 #[doc(hidden)]
 pub mod fields;
@@ -37,10 +36,11 @@ mod layout;
 mod library;
 pub mod limits;
 mod narration;
+mod notes;
+mod placeholders;
 mod play;
 mod played;
 mod quorums;
-mod refer;
 mod replace_value;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod schema;
@@ -48,7 +48,7 @@ mod script;
 mod settings;
 #[doc(hidden)]
 pub mod sniff;
-mod story;
+mod stops;
 mod write;
 
 use std::fmt;
@@ -57,7 +57,6 @@ use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Command, Millis, Setup, SetupError};
 
 pub use crate::simulation::Asked;
-pub use beats::{About, Beat, LeftOut, Story, Watch, reading};
 #[doc(hidden)]
 pub use layout::sine;
 pub use layout::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
@@ -65,11 +64,12 @@ pub use layout::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
 pub use library::COURSE;
 pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, LIVE, Lesson, built_in, first};
 pub use narration::{Anchor, EventNote, Narration};
+pub use notes::{Expect, Expected, Missed, Note, Occasion, Subject, When};
 pub use play::{Limit, Meter, PlayError, Reached};
 pub use played::Played;
 #[doc(hidden)]
 pub use quorums::read as read_quorum;
-pub use story::{Expect, Expected, Missed, Note, Occasion, Subject, When};
+pub use stops::{About, Beat, LeftOut, Story, Watch, reading};
 
 /// The id of a scenario that plays a validated trace.
 pub const TRACE: &str = "judged-log";
@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_changed_scenario_can_be_read_again_however_long_its_title_is() {
+    fn marking_a_long_title_as_changed_stays_within_the_limit() {
         let mut scenario = built_in("hello").unwrap();
         scenario.title = "ż".repeat(limits::TITLE);
         scenario.forget_story();
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn a_command_by_itself_says_what_is_wrong_with_it() {
+    fn an_invalid_single_command_gets_a_specific_error() {
         let hello = built_in("hello").unwrap();
         let wrong = |name, needs| hello.command(name, needs).unwrap_err().to_string();
         let crash = wrong("crash", r#"{"process": "Z"}"#);

@@ -78,18 +78,18 @@ pub struct Meter {
     limit: Limit,
     /// The cluster's work and event count when the meter was created.
     begun: (u64, u64),
-    asked: u64,
+    calls: u64,
 }
 
 impl Meter {
     /// Creates a meter that counts work from the cluster's current state on.
     pub fn new(limit: Limit, cluster: &Cluster) -> Self {
         let begun = (cluster.work(), cluster.recorded());
-        let asked = 0;
+        let calls = 0;
         Self {
             limit,
             begun,
-            asked,
+            calls,
         }
     }
 
@@ -98,9 +98,9 @@ impl Meter {
     pub fn reached(&mut self, cluster: &Cluster, until: Millis) -> Option<Reached> {
         let next = cluster.next_due().filter(|&due| due <= until)?;
         // Counting the stored items visits every process, so do it only every 256 calls.
-        let look = self.asked.is_multiple_of(256).then(|| cluster.kept());
+        let look = self.calls.is_multiple_of(256).then(|| cluster.kept());
         let kept = look.filter(|kept| *kept >= self.limit.kept);
-        self.asked += 1;
+        self.calls += 1;
         let work = cluster.work() - self.begun.0;
         (kept.is_some() || work >= self.limit.events).then(|| Reached {
             limit: self.limit,

@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_read_is_written_and_read_again() {
+    fn quorums_round_trip_through_json() {
         for quorum in [
             r#"{"phase1": 3, "phase2": 2}"#,
             r#"{"phase1": [["A", "B"], ["C", "D"]], "phase2": "1 of A,B + 1 of C,D"}"#,
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_named() {
+    fn errors_name_the_invalid_field() {
         for (quorum, why) in [
             (
                 r#"{"phase1": [["A", "P"]]}"#,

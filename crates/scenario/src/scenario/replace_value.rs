@@ -23,7 +23,7 @@ impl Scenario {
             .filter(|(_, (_, its))| proposes(its));
         // The notes can survive only if the process proposes exactly once.
         let only = match (planned.next(), planned.next()) {
-            (Some((only, _)), None) if self.may_be_called(only, value) => Some(only),
+            (Some((only, _)), None) if self.changes_only_text(only, value) => Some(only),
             _ => None,
         };
         if let Some(only) = only {
@@ -40,7 +40,7 @@ impl Scenario {
 
     /// Returns whether putting `value` into this script entry changes only the value's text. The entry must be at time
     /// 0, no other command may propose the old or new value, and no note may mention the old value literally.
-    fn may_be_called(&self, index: usize, value: &Arc<str>) -> bool {
+    fn changes_only_text(&self, index: usize, value: &Arc<str>) -> bool {
         let (at, Command::Propose { value: old, .. }) = &self.script[index] else {
             return false;
         };
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn another_word_for_the_value_is_the_same_run() {
+    fn changing_only_the_text_of_a_value_preserves_the_run() {
         let before = built_in("late-proposer").unwrap();
         let (scenario, goes_on) = instead("late-proposer", "P", "Ahoy");
         assert!(goes_on);
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_becomes_another_one_has_no_story() {
+    fn a_change_that_alters_the_run_drops_the_notes() {
         for (id, process, value) in [
             // The proposal would move to another time.
             ("late-proposer", "Q", "Ahoy"),
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn a_note_that_says_the_value_by_itself_gives_way() {
+    fn notes_are_dropped_if_one_mentions_the_old_value_literally() {
         let mut scenario = built_in("hello").unwrap();
         let process = scenario.setup.id_of("P").unwrap();
         scenario.notes[1].text = "It sends Accept(1.P, Hello).".into();

@@ -15,7 +15,7 @@ use crate::simulation::Setup;
 const SCHEMA: &str = include_str!("../../../../schema/scenario.schema.json");
 
 /// Parts of the error messages for constraints between fields, which the schema cannot express.
-const BEYOND: [&str; 6] = [
+const PARSER_ONLY_ERRORS: [&str; 6] = [
     "there is no such process",
     "which is already in use",
     "must not exceed the number of acceptors",
@@ -51,7 +51,7 @@ fn at(path: &str) -> Value {
 }
 
 #[test]
-fn words_are_those_of_the_code() {
+fn schema_enums_match_the_code() {
     let definition = |name: &str, what: &str| at(&format!("/definitions/{name}/{what}"));
     for (name, is_variant) in [("rule", false), ("variant", true)] {
         let all = Mutation::ALL.into_iter();
@@ -90,7 +90,7 @@ fn words_are_those_of_the_code() {
 }
 
 #[test]
-fn each_do_has_the_fields_that_it_has_in_the_code() {
+fn schema_commands_have_the_same_fields_as_the_code() {
     let forms = FORMS.map(|(name, _)| name);
     assert_eq!(at("/definitions/entry/properties/do/enum"), json!(forms));
     for (index, (name, fields)) in FORMS.iter().enumerate() {
@@ -119,7 +119,7 @@ fn each_do_has_the_fields_that_it_has_in_the_code() {
 }
 
 #[test]
-fn limits_and_defaults_are_those_of_the_code() {
+fn schema_limits_and_defaults_match_the_code() {
     let limits: [(&str, u64); 32] = [
         ("/properties/id/maxLength", limits::ID as u64),
         ("/properties/title/maxLength", limits::TITLE as u64),
@@ -271,7 +271,7 @@ const EVERYTHING: &str = r#"{
   "until": 500}"#;
 
 #[test]
-fn what_is_kept_is_taken_by_both() {
+fn valid_files_are_accepted_by_parser_and_schema() {
     let validator = Validator::new();
     for file in files() {
         let read = Scenario::parse(&file.to_string());
@@ -282,7 +282,7 @@ fn what_is_kept_is_taken_by_both() {
 }
 
 /// Calls `each` with copies of `whole` that each have one change at or below `path`, where `file` is.
-fn spoilt(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, Value)) {
+fn mutated(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, Value)) {
     // One character more than the longest text may have.
     let long = "x".repeat(2_001);
     let others = [
@@ -308,9 +308,9 @@ fn spoilt(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, V
         json!({"id": 1, "kind": "nack"}),
     ];
     let replaced = |other: Value| {
-        let mut spoilt = whole.clone();
-        *spoilt.pointer_mut(path).unwrap() = other;
-        spoilt
+        let mut mutated = whole.clone();
+        *mutated.pointer_mut(path).unwrap() = other;
+        mutated
     };
     for other in others {
         each(path, replaced(other));
@@ -324,14 +324,14 @@ fn spoilt(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, V
                 let mut less = fields.clone();
                 less.remove(name);
                 each(path, replaced(less.into()));
-                spoilt(field, &format!("{path}/{name}"), whole, each);
+                mutated(field, &format!("{path}/{name}"), whole, each);
             }
         }
         Value::Array(items) => {
             let twice = items.iter().chain(items.first()).cloned().collect();
             each(path, replaced(twice));
             for (index, item) in items.iter().enumerate() {
-                spoilt(item, &format!("{path}/{index}"), whole, each);
+                mutated(item, &format!("{path}/{index}"), whole, each);
             }
         }
         _ => {}
@@ -339,24 +339,26 @@ fn spoilt(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, V
 }
 
 #[test]
-fn a_file_with_something_wrong_is_refused_by_both() {
+fn parser_and_schema_agree_on_mutated_files() {
     let validator = Validator::new();
     let (mut refused, mut taken, mut beyond) = (0, 0, BTreeSet::new());
     let everything: Value = serde_json::from_str(EVERYTHING).unwrap();
     let awkward: Value = serde_json::from_str(AWKWARD).unwrap();
     for file in [everything, awkward] {
-        spoilt(&file, "", &file, &mut |path, spoilt| {
+        mutated(&file, "", &file, &mut |path, mutated| {
             let (read, valid) = (
-                Scenario::parse(&spoilt.to_string()),
-                validator.takes(&spoilt),
+                Scenario::parse(&mutated.to_string()),
+                validator.takes(&mutated),
             );
             match read {
                 Ok(_) => {
                     taken += 1;
-                    assert!(valid, "only the parser takes {path}: {spoilt}");
+                    assert!(valid, "only the parser takes {path}: {mutated}");
                 }
                 Err(why) if valid => {
-                    let known = BEYOND.iter().find(|known| why.0.contains(**known));
+                    let known = PARSER_ONLY_ERRORS
+                        .iter()
+                        .find(|known| why.0.contains(**known));
                     let known =
                         known.unwrap_or_else(|| panic!("only the schema takes {path}: {why}"));
                     beyond.insert(*known);
@@ -367,11 +369,15 @@ fn a_file_with_something_wrong_is_refused_by_both() {
     }
     // Make sure that the test really compared many files.
     assert!(refused > 3_000 && taken > 300, "{refused} {taken}");
-    assert_eq!(beyond, BTreeSet::from(BEYOND), "each of them is met");
+    assert_eq!(
+        beyond,
+        BTreeSet::from(PARSER_ONLY_ERRORS),
+        "each of them is met"
+    );
 }
 
 #[test]
-fn other_mistakes_are_refused_by_both() {
+fn other_mistakes_are_rejected_by_parser_and_schema() {
     let validator = Validator::new();
     let everything: Value = serde_json::from_str(EVERYTHING).unwrap();
     let taken_by_either = |path: &str, other: Value| {
@@ -417,7 +423,7 @@ fn other_mistakes_are_refused_by_both() {
 }
 
 #[test]
-fn where_the_schema_is_changes_nothing() {
+fn schema_field_does_not_affect_the_scenario() {
     let mut file: Value = serde_json::from_str(BUILT_IN[0].1).unwrap();
     let without = Scenario::parse(&file.to_string()).unwrap();
     file["$schema"] = json!("https://example.org/scenario.schema.json");

@@ -13,7 +13,7 @@ use crate::simulation::{
 use super::fields::{Field, Object, Read, one_of, quoted};
 use super::json::{list, quote};
 use super::settings::{
-    Demand, chance_json, delay_json, delay_range, millis, named, network_change,
+    Strictness, chance_json, delay_json, delay_range, millis, named, network_change,
 };
 use super::{Asked, Scenario, ScenarioError, json, limits};
 
@@ -70,10 +70,10 @@ impl<'a> Names<'a> {
 
     /// Like [`Names::of`], but validates log commands only in a scenario file. A saved run may contain anything that
     /// the user typed.
-    pub fn read_by(setup: &'a Setup, demand: Demand) -> Self {
+    pub fn with_strictness(setup: &'a Setup, strictness: Strictness) -> Self {
         let names = Self::of(setup);
         Self {
-            log: names.log && demand == Demand::Complete,
+            log: names.log && strictness == Strictness::Complete,
             ..names
         }
     }
@@ -92,17 +92,17 @@ impl<'a> Names<'a> {
 }
 
 /// Reads one entry of `script`.
-pub fn entry(field: &Field, names: &Names, demand: Demand) -> Read<(Millis, Command)> {
+pub fn entry(field: &Field, names: &Names, strictness: Strictness) -> Read<(Millis, Command)> {
     let (entry, what) = form(field, &[])?;
-    let at = millis(&entry.need("at")?, demand)?;
+    let at = millis(&entry.need("at")?, strictness)?;
     Ok((at, command(what, field, &entry, names)?))
 }
 
 /// Reads one entry of `asked`, which also has the number of events before it.
-pub fn entry_after(field: &Field, names: &Names, demand: Demand) -> Read<Asked> {
+pub fn entry_after(field: &Field, names: &Names, strictness: Strictness) -> Read<Asked> {
     let (entry, what) = form(field, &["after"])?;
     Ok(Asked {
-        at: millis(&entry.need("at")?, demand)?,
+        at: millis(&entry.need("at")?, strictness)?,
         after: entry.need("after")?.whole(0..=limits::SEED)?,
         command: command(what, field, &entry, names)?,
     })

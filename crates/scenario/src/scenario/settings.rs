@@ -7,7 +7,7 @@ use super::limits;
 
 /// How strictly a scenario is validated.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Demand {
+pub enum Strictness {
     /// For a scenario file: the normal limits apply, and there must be an acceptor.
     Complete,
     /// For a link or saved session, whose cluster may be half built. Whatever the user did must be readable again, so
@@ -15,34 +15,34 @@ pub enum Demand {
     Unfinished,
 }
 
-impl Demand {
+impl Strictness {
     pub fn bytes(self) -> usize {
         match self {
-            Demand::Complete => limits::FILE,
-            Demand::Unfinished => limits::KEPT,
+            Strictness::Complete => limits::FILE,
+            Strictness::Unfinished => limits::KEPT,
         }
     }
 
     /// Returns the maximum number of entries in each of `script` and `asked`.
     pub fn commands(self) -> usize {
         match self {
-            Demand::Complete => limits::SCRIPT,
-            Demand::Unfinished => limits::KEPT,
+            Strictness::Complete => limits::SCRIPT,
+            Strictness::Unfinished => limits::KEPT,
         }
     }
 
     /// Returns the maximum time, in milliseconds.
     fn latest(self) -> u64 {
         match self {
-            Demand::Complete => limits::MILLIS.into(),
-            Demand::Unfinished => limits::LATEST,
+            Strictness::Complete => limits::MILLIS.into(),
+            Strictness::Unfinished => limits::LATEST,
         }
     }
 }
 
 /// Reads a time in milliseconds.
-pub fn millis(field: &Field, demand: Demand) -> Read<Millis> {
-    Ok(Millis(field.whole(0..=demand.latest())?))
+pub fn millis(field: &Field, strictness: Strictness) -> Read<Millis> {
+    Ok(Millis(field.whole(0..=strictness.latest())?))
 }
 
 /// Reads the network settings that can change during a run: delay, loss and duplication.

@@ -9,18 +9,18 @@ use crate::simulation::{Backoff, Chance, Command, Network, PrepareTo, Retry, Set
 use super::Scenario;
 use super::file::{BACKOFFS, PREPARE_TO, UNTIL};
 use super::json::{list, quote};
+use super::notes::{Expected, Subject, When};
 use super::script;
 use super::settings::{chance_json, delay_json, named};
-use super::story::{Expected, Subject, When};
 
 /// A JSON writer.
-pub(super) struct Out {
+pub(super) struct JsonWriter {
     text: String,
     /// Whether the next field or item needs a comma before it.
     comma: bool,
 }
 
-impl Out {
+impl JsonWriter {
     fn next(&mut self) {
         if self.comma {
             self.text.push(',');
@@ -110,7 +110,7 @@ impl Out {
     /// Writes a top-level object on one line. An empty object is omitted.
     fn line_object(&mut self, name: &str, inside: impl FnOnce(&mut Self)) {
         // Write into a separate buffer first, to find out whether the object is empty.
-        let mut object = Out::new();
+        let mut object = JsonWriter::new();
         object.object(inside);
         if object.text != "{}" {
             self.line(name);
@@ -136,15 +136,15 @@ impl Scenario {
     }
 
     /// Like [`Scenario::to_json`], but lets `more` append top-level fields.
-    pub(super) fn to_json_with(&self, more: &dyn Fn(&mut Out)) -> String {
+    pub(super) fn to_json_with(&self, more: &dyn Fn(&mut JsonWriter)) -> String {
         write(self, more)
     }
 }
 
-fn write(scenario: &Scenario, more: &dyn Fn(&mut Out)) -> String {
-    let mut out = Out::new();
+fn write(scenario: &Scenario, more: &dyn Fn(&mut JsonWriter)) -> String {
+    let mut out = JsonWriter::new();
     out.object(|out| {
-        whole(out, scenario);
+        all_fields(out, scenario);
         more(out);
     });
     // Put the closing brace on its own line.
@@ -153,7 +153,7 @@ fn write(scenario: &Scenario, more: &dyn Fn(&mut Out)) -> String {
     out.text
 }
 
-fn whole(out: &mut Out, scenario: &Scenario) {
+fn all_fields(out: &mut JsonWriter, scenario: &Scenario) {
     let setup = &scenario.setup;
     out.line("version");
     out.text.push('1');
@@ -233,7 +233,7 @@ fn whole(out: &mut Out, scenario: &Scenario) {
     }
 }
 
-fn expected<T>(out: &mut Out, name: &str, what: &Expected<T>, text: impl Fn(&T) -> &str) {
+fn expected<T>(out: &mut JsonWriter, name: &str, what: &Expected<T>, text: impl Fn(&T) -> &str) {
     match what {
         Expected::Anything => {}
         Expected::Nothing => out.raw(name, "null"),
@@ -241,7 +241,7 @@ fn expected<T>(out: &mut Out, name: &str, what: &Expected<T>, text: impl Fn(&T) 
     }
 }
 
-fn settings(out: &mut Out, setup: &Setup) {
+fn settings(out: &mut JsonWriter, setup: &Setup) {
     out.line_object("quorum", |out| {
         for (name, json) in super::quorums::write(setup) {
             out.raw(name, json);
@@ -306,7 +306,7 @@ fn settings(out: &mut Out, setup: &Setup) {
     });
 }
 
-pub(super) fn subject(out: &mut Out, subject: &Subject) {
+pub(super) fn subject(out: &mut JsonWriter, subject: &Subject) {
     match subject {
         Subject::Process(name) => quote(&mut out.text, name),
         Subject::Message {
@@ -326,7 +326,7 @@ pub(super) fn subject(out: &mut Out, subject: &Subject) {
 }
 
 /// Writes a command's fields other than `at` and `do`.
-fn arguments(out: &mut Out, setup: &Setup, command: &Command) {
+fn arguments(out: &mut JsonWriter, setup: &Setup, command: &Command) {
     for (name, json) in script::arguments(setup, command) {
         out.raw(name, json);
     }

@@ -9,7 +9,7 @@
 const CHARACTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 /// Appends the bytes to `into` as base64url, without padding.
-pub fn to_characters(bytes: &[u8], into: &mut String) {
+pub fn to_base64url(bytes: &[u8], into: &mut String) {
     for group in bytes.chunks(3) {
         let bits = (0..3).fold(0, |bits, at| {
             bits << 8 | usize::from(*group.get(at).unwrap_or(&0))
@@ -36,7 +36,7 @@ fn six_bits(character: u8) -> Option<usize> {
 }
 
 /// Decodes base64url without padding. Returns `None` if the text is invalid.
-pub fn from_characters(text: &str) -> Option<Vec<u8>> {
+pub fn from_base64url(text: &str) -> Option<Vec<u8>> {
     let mut bytes = Vec::new();
     for group in text.as_bytes().chunks(4) {
         let mut bits = 0_usize;
@@ -68,11 +68,11 @@ impl Writer {
     }
 
     pub fn number(&mut self, number: impl Into<u64>) {
-        self.whole(number.into());
+        self.varint(number.into());
     }
 
     #[inline(never)]
-    fn whole(&mut self, mut number: u64) {
+    fn varint(&mut self, mut number: u64) {
         while number > 0x7f {
             self.byte(number as u8 | 0x80);
             number >>= 7;
@@ -82,16 +82,16 @@ impl Writer {
 
     pub fn signed(&mut self, number: i64) {
         // Zigzag encoding keeps numbers near 0 short, whatever their sign.
-        self.whole((number << 1 ^ number >> 63) as u64);
+        self.varint((number << 1 ^ number >> 63) as u64);
     }
 
     #[inline(never)]
     pub fn text(&mut self, text: &str) {
-        self.whole(text.len() as u64);
+        self.varint(text.len() as u64);
         self.0.extend_from_slice(text.as_bytes());
     }
 
-    pub fn maybe<T>(&mut self, what: Option<T>, write: impl FnOnce(&mut Self, T)) {
+    pub fn option<T>(&mut self, what: Option<T>, write: impl FnOnce(&mut Self, T)) {
         self.byte(u8::from(what.is_some()));
         if let Some(what) = what {
             write(self, what);
@@ -103,7 +103,7 @@ impl Writer {
         items: impl ExactSizeIterator<Item = T>,
         mut write: impl FnMut(&mut Self, T),
     ) {
-        self.whole(items.len() as u64);
+        self.varint(items.len() as u64);
         items.for_each(|item| write(self, item));
     }
 }
@@ -114,37 +114,37 @@ impl Writer {
 /// the caller checks [`Reader::end`] once, after reading everything.
 pub struct Reader<'a> {
     rest: &'a [u8],
-    wrong: Option<&'static str>,
+    error: Option<&'static str>,
 }
 
 impl<'a> Reader<'a> {
     pub fn new(rest: &'a [u8]) -> Self {
-        let wrong = None;
-        Self { rest, wrong }
+        let error = None;
+        Self { rest, error }
     }
 
     /// Records an error, unless there is one already, and returns a default value.
-    pub fn is_wrong<T: Default>(&mut self, what: &'static str) -> T {
-        self.stop(what);
+    pub fn fail<T: Default>(&mut self, what: &'static str) -> T {
+        self.record_error(what);
         T::default()
     }
 
     #[inline(never)]
-    fn stop(&mut self, what: &'static str) {
-        self.wrong.get_or_insert(what);
+    fn record_error(&mut self, what: &'static str) {
+        self.error.get_or_insert(what);
         // With no input left, every later list has length 0, so reading ends quickly.
         self.rest = &[];
     }
 
     /// Returns whether input remains. After an error, none does.
     pub fn has_more(&self) -> bool {
-        self.wrong.is_none() && !self.rest.is_empty()
+        self.error.is_none() && !self.rest.is_empty()
     }
 
     /// Returns the first error, if any. Unread input counts as an error.
     pub fn end(&self) -> Option<&'static str> {
         let more = "scenario has trailing data";
-        self.wrong.or((!self.rest.is_empty()).then_some(more))
+        self.error.or((!self.rest.is_empty()).then_some(more))
     }
 
     #[inline(never)]
@@ -154,12 +154,12 @@ impl<'a> Reader<'a> {
                 self.rest = rest;
                 *byte
             }
-            None => self.is_wrong("scenario is cut off"),
+            None => self.fail("scenario is cut off"),
         }
     }
 
     #[inline(never)]
-    pub fn whole(&mut self) -> u64 {
+    pub fn varint(&mut self) -> u64 {
         let mut number = 0;
         for place in 0..10 {
             let byte = self.byte();
@@ -173,20 +173,20 @@ impl<'a> Reader<'a> {
                 return number;
             }
         }
-        self.is_wrong("numbers are too large")
+        self.fail("numbers are too large")
     }
 
     /// Reads an unsigned integer that must fit into `T`.
     pub fn number<T: TryFrom<u64> + Default>(&mut self) -> T {
-        match T::try_from(self.whole()) {
+        match T::try_from(self.varint()) {
             Ok(number) => number,
-            Err(_) => self.is_wrong("numbers are too large"),
+            Err(_) => self.fail("numbers are too large"),
         }
     }
 
     #[inline(never)]
     pub fn signed(&mut self) -> i64 {
-        let number = self.whole();
+        let number = self.varint();
         (number >> 1) as i64 ^ -((number & 1) as i64)
     }
 
@@ -197,7 +197,7 @@ impl<'a> Reader<'a> {
         self.rest = rest;
         match std::str::from_utf8(text) {
             Ok(text) => text,
-            Err(_) => self.is_wrong("text is not valid UTF-8"),
+            Err(_) => self.fail("text is not valid UTF-8"),
         }
     }
 
@@ -207,22 +207,22 @@ impl<'a> Reader<'a> {
         match self.byte() {
             0 => false,
             1 => true,
-            _ => self.is_wrong("flags are invalid"),
+            _ => self.fail("flags are invalid"),
         }
     }
 
-    pub fn maybe<T>(&mut self, read: impl FnOnce(&mut Self) -> T) -> Option<T> {
+    pub fn option<T>(&mut self, read: impl FnOnce(&mut Self) -> T) -> Option<T> {
         self.flag().then(|| read(self))
     }
 
     /// Reads the length of a list or string. It cannot exceed the remaining bytes, since each item takes at least one.
     #[inline(never)]
     pub fn count(&mut self) -> usize {
-        let count = self.whole();
+        let count = self.varint();
         match usize::try_from(count) {
             // Without this check, a few bytes could request an enormous allocation.
             Ok(count) if count <= self.rest.len() => count,
-            _ => self.is_wrong("lists or strings are longer than the link"),
+            _ => self.fail("lists or strings are longer than the link"),
         }
     }
 
@@ -234,7 +234,7 @@ impl<'a> Reader<'a> {
     pub fn listed<T: Copy>(&mut self, list: &[T]) -> Option<T> {
         let place = self.byte();
         let found = list.get(usize::from(place)).copied();
-        found.or_else(|| self.is_wrong("scenario has an unknown kind of entry"))
+        found.or_else(|| self.fail("scenario has an unknown kind of entry"))
     }
 }
 
@@ -259,7 +259,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bytes_become_characters_and_come_back() {
+    fn base64url_round_trips_and_rejects_invalid_text() {
         let known = [
             ("", ""),
             ("f", "Zg"),
@@ -269,40 +269,40 @@ mod tests {
         ];
         for (bytes, characters) in known {
             let mut text = String::new();
-            to_characters(bytes.as_bytes(), &mut text);
+            to_base64url(bytes.as_bytes(), &mut text);
             assert_eq!(text, characters);
             assert_eq!(
-                from_characters(characters).as_deref(),
+                from_base64url(characters).as_deref(),
                 Some(bytes.as_bytes())
             );
         }
-        for wrong in ["Z", "Zh", "Zm9vY", "Zm9=", "Zm+v", "Zmż"] {
-            assert_eq!(from_characters(wrong), None, "{wrong}");
+        for error in ["Z", "Zh", "Zm9vY", "Zm9=", "Zm+v", "Zmż"] {
+            assert_eq!(from_base64url(error), None, "{error}");
         }
     }
 
     #[test]
-    fn every_character_has_its_place() {
+    fn six_bits_matches_the_alphabet() {
         let places = (0..=u8::MAX).map(six_bits);
         let known = |character| CHARACTERS.iter().position(|&known| known == character);
         assert!(places.eq((0..=u8::MAX).map(known)));
     }
 
     #[test]
-    fn numbers_come_back_and_what_is_no_number_is_said() {
+    fn integers_round_trip_and_invalid_ones_are_reported() {
         let mut writer = Writer::default();
         let numbers = [0, 1, 127, 128, 300, u64::MAX];
         numbers.iter().for_each(|&number| writer.number(number));
         let signed = [0, -1, 1, -64, 64, i64::MIN, i64::MAX];
         signed.iter().for_each(|&number| writer.signed(number));
         let mut reader = Reader::new(&writer.0);
-        assert_eq!(numbers.map(|_| reader.whole()), numbers);
+        assert_eq!(numbers.map(|_| reader.varint()), numbers);
         assert_eq!(signed.map(|_| reader.signed()), signed);
         assert_eq!(reader.end(), None);
         assert_eq!(reader.byte(), 0);
         assert_eq!(reader.end(), Some("scenario is cut off"));
         let mut endless = Reader::new(&[0xff; 11]);
-        endless.whole();
+        endless.varint();
         assert_eq!(endless.end(), Some("numbers are too large"));
     }
 }

@@ -5,7 +5,7 @@ use crate::scenario::{Narration, Scenario, ScenarioError};
 use crate::simulation::{Command, Millis, Setup};
 
 /// The approximate number of characters of script to validate at once.
-const PIECE: usize = 500_000;
+const CHUNK: usize = 500_000;
 
 /// Validates a scenario with `script` as its script, in chunks.
 ///
@@ -16,7 +16,7 @@ pub fn check(mut scenario: Scenario, script: &[(Millis, Command)]) -> Result<(),
     loop {
         let mut length = 0;
         scenario.script.clear();
-        while length < PIECE
+        while length < CHUNK
             && let Some(entry) = script.next()
         {
             length += length_in_file(&entry.1);

@@ -36,14 +36,14 @@ mod opcode {
 }
 
 /// The context for encoding commands: the values and processes that they refer to by number.
-pub struct Known<'a> {
+pub struct CommandContext<'a> {
     pub values: Vec<Arc<str>>,
     pub setup: &'a Setup,
     /// The number that links give to the first script entry. They count the cluster's initial election timers first.
     first_entry: u32,
 }
 
-impl<'a> Known<'a> {
+impl<'a> CommandContext<'a> {
     pub fn new(values: Vec<Arc<str>>, setup: &'a Setup) -> Self {
         let cluster = setup.heartbeat.and_then(|_| Cluster::new(setup).ok());
         let first_entry = cluster.map_or(0, |cluster| cluster.initial_timers);
@@ -67,8 +67,8 @@ fn shifted(entry: u32, by: u32) -> u32 {
     }
 }
 
-/// Writes a command. A proposed value is written as its index in `known.values`.
-pub fn write(out: &mut Writer, command: &Command, known: &Known) {
+/// Writes a command. A proposed value is written as its index in `context.values`.
+pub fn write(out: &mut Writer, command: &Command, context: &CommandContext) {
     let about = |out: &mut Writer, code, process: ProcessId| {
         out.byte(code);
         out.number(process.0);
@@ -77,7 +77,7 @@ pub fn write(out: &mut Writer, command: &Command, known: &Known) {
         Command::Propose { process, value } => {
             about(out, opcode::PROPOSE, *process);
             // A link stores each value once, however often it is proposed.
-            let place = known.values.iter().position(|text| text == value);
+            let place = context.values.iter().position(|text| text == value);
             out.number(place.unwrap_or(0) as u64);
         }
         Command::Crash { process, amnesia } => {
@@ -89,7 +89,7 @@ pub fn write(out: &mut Writer, command: &Command, known: &Known) {
         Command::Join { process } => about(out, opcode::JOIN, *process),
         Command::Reconfigure { process, change } => {
             out.byte(opcode::RECONFIGURE);
-            out.maybe(process.map(|id| id.0), Writer::number);
+            out.option(process.map(|id| id.0), Writer::number);
             for servers in [&change.add, &change.remove] {
                 out.list(servers.iter(), |out, id| out.number(id.0));
             }
@@ -100,8 +100,8 @@ pub fn write(out: &mut Writer, command: &Command, known: &Known) {
         }
         Command::Cancel { entry } => {
             out.byte(opcode::CANCEL);
-            let entry = entry.map(|entry| shifted(entry, known.first_entry));
-            out.maybe(entry, Writer::number);
+            let entry = entry.map(|entry| shifted(entry, context.first_entry));
+            out.option(entry, Writer::number);
         }
         Command::Cut { link } => {
             out.byte(opcode::CUT);
@@ -109,7 +109,7 @@ pub fn write(out: &mut Writer, command: &Command, known: &Known) {
         }
         Command::Heal { link } => {
             out.byte(opcode::HEAL);
-            out.maybe(*link, write_link);
+            out.option(*link, write_link);
         }
         Command::Partition { groups } => {
             out.byte(opcode::PARTITION);
@@ -119,137 +119,137 @@ pub fn write(out: &mut Writer, command: &Command, known: &Known) {
         }
         Command::Network { change } => {
             out.byte(opcode::NETWORK);
-            out.maybe(change.delay, write_delay);
-            out.maybe(change.loss, write_chance);
-            out.maybe(change.duplicate, write_chance);
+            out.option(change.delay, write_delay);
+            out.option(change.loss, write_chance);
+            out.option(change.duplicate, write_chance);
         }
         Command::Link { link, delay } => {
             out.byte(opcode::LINK);
             write_link(out, *link);
-            out.maybe(*delay, write_delay);
+            out.option(*delay, write_delay);
         }
-        Command::Drop { message } => write_about(out, opcode::DROP, *message),
-        Command::Duplicate { message } => write_about(out, opcode::DUPLICATE, *message),
-        Command::Hold { message } => write_about_any(out, opcode::HOLD, *message),
-        Command::Release { message } => write_about_any(out, opcode::RELEASE, *message),
-        Command::Deliver { message } => write_about(out, opcode::DELIVER, *message),
+        Command::Drop { message } => write_on_message(out, opcode::DROP, *message),
+        Command::Duplicate { message } => write_on_message(out, opcode::DUPLICATE, *message),
+        Command::Hold { message } => write_on_message_or_all(out, opcode::HOLD, *message),
+        Command::Release { message } => write_on_message_or_all(out, opcode::RELEASE, *message),
+        Command::Deliver { message } => write_on_message(out, opcode::DELIVER, *message),
         Command::Delay { message, by } => {
-            write_about(out, opcode::DELAY, *message);
+            write_on_message(out, opcode::DELAY, *message);
             out.number(*by);
         }
     }
 }
 
 /// Reads a command.
-pub fn read(from: &mut Reader, known: &Known) -> Command {
+pub fn read(from: &mut Reader, context: &CommandContext) -> Command {
     let code = from.byte();
     match code {
         opcode::PROPOSE => {
-            let process = process(from, known);
+            let process = process(from, context);
             let place: u32 = from.number();
-            let value = known.values.get(place as usize).cloned();
-            let value = value.unwrap_or_else(|| from.is_wrong("commands propose an unknown value"));
+            let value = context.values.get(place as usize).cloned();
+            let value = value.unwrap_or_else(|| from.fail("commands propose an unknown value"));
             Command::Propose { process, value }
         }
         opcode::CRASH => {
-            let process = process(from, known);
+            let process = process(from, context);
             let [promise, vote] = unpacked(from.byte());
             let amnesia = Amnesia { promise, vote };
             Command::Crash { process, amnesia }
         }
         opcode::RESTART => Command::Restart {
-            process: process(from, known),
+            process: process(from, context),
         },
         opcode::TIMEOUT => Command::Timeout {
-            process: process(from, known),
+            process: process(from, context),
         },
         opcode::JOIN => Command::Join {
-            process: process(from, known),
+            process: process(from, context),
         },
         opcode::RECONFIGURE => {
-            let asked = from.maybe(|from| process(from, known));
-            let [add, remove] = [(); 2].map(|()| from.list(|from| process(from, known)));
+            let asked = from.option(|from| process(from, context));
+            let [add, remove] = [(); 2].map(|()| from.list(|from| process(from, context)));
             Command::Reconfigure {
                 process: asked,
                 change: Change { add, remove },
             }
         }
         opcode::CLOCK => Command::Clock {
-            process: process(from, known),
+            process: process(from, context),
             speed: from.byte(),
         },
         opcode::CANCEL => Command::Cancel {
-            entry: from.maybe(|from| shifted(from.number(), ENTRIES - known.first_entry)),
+            entry: from.option(|from| shifted(from.number(), ENTRIES - context.first_entry)),
         },
         opcode::CUT => Command::Cut {
-            link: read_link(from, known),
+            link: read_link(from, context),
         },
         opcode::HEAL => Command::Heal {
-            link: from.maybe(|from| read_link(from, known)),
+            link: from.option(|from| read_link(from, context)),
         },
         opcode::PARTITION => Command::Partition {
-            groups: from.list(|from| from.list(|from| process(from, known))),
+            groups: from.list(|from| from.list(|from| process(from, context))),
         },
         opcode::NETWORK => Command::Network {
             change: NetworkChange {
-                delay: from.maybe(read_delay),
-                loss: from.maybe(read_chance),
-                duplicate: from.maybe(read_chance),
+                delay: from.option(read_delay),
+                loss: from.option(read_chance),
+                duplicate: from.option(read_chance),
             },
         },
         opcode::LINK => Command::Link {
-            link: read_link(from, known),
-            delay: from.maybe(read_delay),
+            link: read_link(from, context),
+            delay: from.option(read_delay),
         },
-        _ => read_about_message(code, from, known),
+        _ => read_on_message(code, from, context),
     }
 }
 
-fn write_about(out: &mut Writer, code: u8, message: Selector) {
+fn write_on_message(out: &mut Writer, code: u8, message: Selector) {
     out.byte(code);
     write_message(out, message);
 }
 
 /// Writes a command that applies to one message, or to all messages if `message` is `None`.
-fn write_about_any(out: &mut Writer, code: u8, message: Option<Selector>) {
+fn write_on_message_or_all(out: &mut Writer, code: u8, message: Option<Selector>) {
     out.byte(code);
-    out.maybe(message, write_message);
+    out.option(message, write_message);
 }
 
-fn read_about_message(code: u8, from: &mut Reader, known: &Known) -> Command {
+fn read_on_message(code: u8, from: &mut Reader, context: &CommandContext) -> Command {
     match code {
         opcode::DROP => Command::Drop {
-            message: read_message(from, known),
+            message: read_message(from, context),
         },
         opcode::DUPLICATE => Command::Duplicate {
-            message: read_message(from, known),
+            message: read_message(from, context),
         },
         opcode::HOLD => Command::Hold {
-            message: from.maybe(|from| read_message(from, known)),
+            message: from.option(|from| read_message(from, context)),
         },
         opcode::RELEASE => Command::Release {
-            message: from.maybe(|from| read_message(from, known)),
+            message: from.option(|from| read_message(from, context)),
         },
         opcode::DELIVER => Command::Deliver {
-            message: read_message(from, known),
+            message: read_message(from, context),
         },
         opcode::DELAY => Command::Delay {
-            message: read_message(from, known),
+            message: read_message(from, context),
             by: from.number(),
         },
         _ => {
-            from.is_wrong::<()>("commands are of an unknown kind");
+            from.fail::<()>("commands are of an unknown kind");
             // This placeholder is never used, because the error rejects the whole link.
             Command::Heal { link: None }
         }
     }
 }
 
-fn process(from: &mut Reader, known: &Known) -> ProcessId {
+fn process(from: &mut Reader, context: &CommandContext) -> ProcessId {
     let id: u16 = from.number();
-    match usize::from(id) < known.setup.processes.len() {
+    match usize::from(id) < context.setup.processes.len() {
         true => ProcessId(id),
-        false => ProcessId(from.is_wrong("commands name an unknown process")),
+        false => ProcessId(from.fail("commands name an unknown process")),
     }
 }
 
@@ -259,10 +259,10 @@ fn write_link(out: &mut Writer, link: Link) {
     out.byte(u8::from(link.one_way));
 }
 
-fn read_link(from: &mut Reader, known: &Known) -> Link {
+fn read_link(from: &mut Reader, context: &CommandContext) -> Link {
     Link {
-        from: process(from, known),
-        to: process(from, known),
+        from: process(from, context),
+        to: process(from, context),
         one_way: from.flag(),
     }
 }
@@ -288,13 +288,13 @@ fn write_message(out: &mut Writer, message: Selector) {
     }
 }
 
-fn read_message(from: &mut Reader, known: &Known) -> Selector {
+fn read_message(from: &mut Reader, context: &CommandContext) -> Selector {
     match from.flag() {
-        false => Selector::Id(MessageId(from.whole())),
+        false => Selector::Id(MessageId(from.varint())),
         true => Selector::Nth(Nth {
             kind: from.listed(&KINDS).unwrap_or(Kind::Prepare),
-            from: process(from, known),
-            to: process(from, known),
+            from: process(from, context),
+            to: process(from, context),
             nth: from.number(),
         }),
     }
@@ -309,7 +309,7 @@ pub fn write_delay(out: &mut Writer, delay: DelayRange) {
 /// Reads a range of message delays.
 pub fn read_delay(from: &mut Reader) -> DelayRange {
     let range = DelayRange::new(from.number(), from.number());
-    range.unwrap_or_else(|_| from.is_wrong("minimum delay exceeds its maximum"))
+    range.unwrap_or_else(|_| from.fail("minimum delay exceeds its maximum"))
 }
 
 /// Writes a probability, in parts per million.
@@ -320,5 +320,5 @@ pub fn write_chance(out: &mut Writer, chance: Chance) {
 /// Reads a probability, in parts per million.
 pub fn read_chance(from: &mut Reader) -> Chance {
     let chance = Chance::per_million_of(from.number());
-    chance.unwrap_or_else(|| from.is_wrong("probabilities exceed 1"))
+    chance.unwrap_or_else(|| from.fail("probabilities exceed 1"))
 }

@@ -3,7 +3,7 @@
 use crate::scenario::limits;
 
 use super::super::branch::BranchId;
-use super::super::run::restore::Playing;
+use super::super::run::restore::ReplayBudget;
 
 /// The maximum number of processes in a link.
 pub const LINK_PROCESSES: usize = 300;
@@ -31,7 +31,7 @@ impl Version {
 pub(in super::super) struct LinkLimits {
     pub(super) processes: usize,
     pub(super) branch: BranchId,
-    pub(in super::super) playing: Playing,
+    pub(in super::super) budget: ReplayBudget,
 }
 
 impl LinkLimits {
@@ -39,8 +39,8 @@ impl LinkLimits {
     pub(super) fn of_links() -> Self {
         Self {
             processes: LINK_PROCESSES,
-            branch: BranchId::LINKED,
-            playing: Playing::at_most(limits::LINK_EVENTS),
+            branch: BranchId::MAX_IN_LINK,
+            budget: ReplayBudget::at_most(limits::LINK_EVENTS),
         }
     }
 
@@ -48,8 +48,8 @@ impl LinkLimits {
     pub(in super::super) fn of_sessions(work: u64) -> Self {
         Self {
             processes: limits::PROCESSES,
-            branch: BranchId::KEPT,
-            playing: Playing::at_most(work),
+            branch: BranchId::MAX_IN_SESSION,
+            budget: ReplayBudget::at_most(work),
         }
     }
 }

@@ -8,10 +8,10 @@ use super::wire::KINDS;
 
 pub fn write(out: &mut Writer, narration: &Narration) {
     out.text(&narration.title);
-    out.maybe(narration.start.as_ref(), write_anchor);
-    out.maybe(narration.end.as_ref(), write_anchor);
+    out.option(narration.start.as_ref(), write_anchor);
+    out.option(narration.end.as_ref(), write_anchor);
     out.list(narration.notes.iter(), |out, note| {
-        out.maybe(note.event.as_ref(), write_anchor);
+        out.option(note.event.as_ref(), write_anchor);
         out.text(&note.title);
         out.text(&note.text);
         out.list(note.about.iter(), write_subject);
@@ -25,16 +25,15 @@ pub fn write(out: &mut Writer, narration: &Narration) {
 pub fn read(from: &mut Reader) -> Narration {
     Narration {
         title: from.text().into(),
-        start: from.maybe(read_anchor),
-        end: from.maybe(read_anchor),
+        start: from.option(read_anchor),
+        end: from.option(read_anchor),
         notes: from.list(|from| EventNote {
-            event: from.maybe(read_anchor),
+            event: from.option(read_anchor),
             title: from.text().into(),
             text: from.text().into(),
             about: from.list(read_subject),
         }),
-        notes_only: from.has_more()
-            && (from.flag() || from.is_wrong("narration has unknown flags")),
+        notes_only: from.has_more() && (from.flag() || from.fail("narration has unknown flags")),
     }
 }
 

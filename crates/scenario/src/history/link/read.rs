@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use crate::base::ProcessId;
 use crate::history::branch::{Branch, Recorded};
-use crate::history::log::Log;
-use crate::history::run::restore::Choices;
+use crate::history::run::restore::RunInputs;
+use crate::history::shared_list::SharedList;
 use crate::history::{BranchId, Position};
 use crate::protocol::{ExtensionRule, LeaseTerms};
 use crate::scenario::limits::LATEST;
@@ -19,24 +19,24 @@ use crate::simulation::{
 
 use super::bytes::{Reader, unpacked};
 use super::check::{check, check_narration};
-use super::command::{Known, read as command, read_chance, read_delay};
+use super::command::{CommandContext, read as command, read_chance, read_delay};
 use super::limits::{LinkLimits, Version};
 use super::narration;
 use super::wire::{
-    BACKOFFS, INVARIANTS, OCCASIONS, OTHER_SCRIPTS, PROTOCOLS, RENAMED_VALUES, next_name,
+    BACKOFFS, INVARIANTS, OCCASIONS, OLD_SCRIPTS, PROTOCOLS, RENAMED_VALUES, next_name,
 };
 
 /// Decodes a payload, and checks that its contents would be valid in a scenario file. Does not replay the run.
-pub fn choices(
+pub fn inputs(
     version: Version,
     from: &mut Reader,
     limits: &LinkLimits,
-) -> Result<(Choices, Option<Narration>), ScenarioError> {
+) -> Result<(RunInputs, Option<Narration>), ScenarioError> {
     let mut setup = Setup::default();
     if version == Version::Two {
         setup.protocol = from.listed(&PROTOCOLS).unwrap_or_default();
     }
-    let (mut scenario, library) = story(from);
+    let (mut scenario, library) = description(from);
     processes(from, &mut setup);
     // Check the limit before doing any work per process.
     if setup.processes.len() > limits.processes {
@@ -50,13 +50,13 @@ pub fn choices(
         .as_ref()
         .is_some_and(|its| its.notes == scenario.notes);
     if library_notes {
-        scenario.refer_in(&setup);
+        scenario.rename_in_notes(&setup);
     }
-    scenario.places = usual_places(library.as_ref(), &setup);
+    scenario.places = default_places(library.as_ref(), &setup);
     move_places(from, &mut scenario.places);
     settings(from, &mut setup);
     // Commands refer to processes and values by number, so both lists precede them.
-    let known = Known::new(from.list(|from| Arc::from(from.text())), &setup);
+    let known = CommandContext::new(from.list(|from| Arc::from(from.text())), &setup);
     let mut at = 0_u64;
     scenario.script = from.list(|from| {
         // Wrap around as the writer does. `check` below rejects times that are out of range.
@@ -71,15 +71,15 @@ pub fn choices(
         branches.push(next);
     }
     let (shown, cursor, cut) = view(from, &branches);
-    additions(from, &known, &mut scenario);
+    trailing_parts(from, &known, &mut scenario);
     let narration = from.has_more().then(|| narration::read(from));
     scenario.setup = setup;
     let script = (&*scenario.id, scenario.script.len());
     // The built-in scenario has changed since this link was made, so its current notes describe a different run.
-    if library_notes && OTHER_SCRIPTS.contains(&script) {
+    if library_notes && OLD_SCRIPTS.contains(&script) {
         scenario.notes.clear();
     }
-    call_values_as_then(&mut scenario);
+    restore_old_values(&mut scenario);
     if let Some(why) = from.end() {
         return Err(ScenarioError(format!("the link's {why}")));
     }
@@ -90,19 +90,19 @@ pub fn choices(
             "the link's scenario is invalid: {why}"
         )));
     }
-    let choices = Choices {
+    let inputs = RunInputs {
         scenario: Arc::new(scenario),
         branches,
         shown,
         cut,
         cursor,
     };
-    Ok((choices, narration))
+    Ok((inputs, narration))
 }
 
 /// Reads the optional trailing parts: recorded user commands, the subjects of notes, and Multi-Paxos expectations. A
 /// link ends before the parts that it does not need.
-fn additions(from: &mut Reader, known: &Known, scenario: &mut Scenario) {
+fn trailing_parts(from: &mut Reader, known: &CommandContext, scenario: &mut Scenario) {
     if !from.has_more() {
         return;
     }
@@ -111,19 +111,19 @@ fn additions(from: &mut Reader, known: &Known, scenario: &mut Scenario) {
         let notes = scenario.notes.iter_mut();
         notes.for_each(|note| note.about = from.list(narration::read_subject));
         if from.has_more() {
-            let command = |from: &mut Reader| from.maybe(|from| Arc::from(from.text()));
-            scenario.expect.log = from.maybe(|from| from.list(command));
-            scenario.expect.answered = from.maybe(Reader::flag);
+            let command = |from: &mut Reader| from.option(|from| Arc::from(from.text()));
+            scenario.expect.log = from.option(|from| from.list(command));
+            scenario.expect.answered = from.option(Reader::flag);
         }
     } else if scenario.asked.is_empty() {
         // Each run has exactly one encoding, and a trailing empty list would be a second one.
-        from.is_wrong::<()>("scenario has unknown flags");
+        from.fail::<()>("scenario has unknown flags");
     }
 }
 
 /// If the link predates the renaming of a built-in scenario's values, puts the old values back into the notes and
 /// expectations that come from the library.
-fn call_values_as_then(scenario: &mut Scenario) {
+fn restore_old_values(scenario: &mut Scenario) {
     let renamed = RENAMED_VALUES.iter().filter(|(id, ..)| *id == scenario.id);
     for (_, now, then) in renamed.copied().collect::<Vec<_>>() {
         let proposes = |wanted: &str| {
@@ -154,14 +154,14 @@ fn view(from: &mut Reader, branches: &[Branch]) -> (BranchId, Position, Option<P
     let shown: u32 = from.number();
     let (shown, end) = match branches.get(shown as usize) {
         Some(shown) => (shown.id, shown.end),
-        None => (BranchId(0), from.is_wrong("current branch does not exist")),
+        None => (BranchId(0), from.fail("current branch does not exist")),
     };
     let cursor = position(from, end);
-    (shown, cursor, from.maybe(|from| position(from, end)))
+    (shown, cursor, from.option(|from| position(from, end)))
 }
 
 /// Reads the scenario's recorded user commands ([`Scenario::asked`]).
-fn asked(from: &mut Reader, known: &Known) -> Vec<Asked> {
+fn asked(from: &mut Reader, known: &CommandContext) -> Vec<Asked> {
     let (mut at, mut after) = (0_u64, 0_u64);
     from.list(|from| {
         at = at.wrapping_add_signed(from.signed());
@@ -176,7 +176,7 @@ fn asked(from: &mut Reader, known: &Known) -> Vec<Asked> {
 
 /// Returns the default place of each process: its place in the built-in scenario, if it has the same index and name
 /// there, or else the automatic layout.
-pub fn usual_places(library: Option<&Scenario>, setup: &Setup) -> Vec<Place> {
+pub fn default_places(library: Option<&Scenario>, setup: &Setup) -> Vec<Place> {
     let mut places = tidy(&setup.processes);
     if let Some(library) = library {
         let known = library.setup.processes.iter().zip(&library.places);
@@ -193,7 +193,7 @@ pub fn usual_places(library: Option<&Scenario>, setup: &Setup) -> Vec<Place> {
 
 /// Reads the id, title, summary, notes, expectations and end time. Returns a scenario in which only those fields are
 /// valid, and the built-in scenario with that id, if any.
-fn story(from: &mut Reader) -> (Scenario, Option<Scenario>) {
+fn description(from: &mut Reader) -> (Scenario, Option<Scenario>) {
     let id = from.text();
     let library = built_in(id);
     let new = || Scenario::new(Setup::default(), Vec::new());
@@ -208,7 +208,7 @@ fn story(from: &mut Reader) -> (Scenario, Option<Scenario>) {
     if from.flag() {
         scenario.notes = from.list(|from| Note {
             when: match from.flag() {
-                false => When::At(Millis(from.whole())),
+                false => When::At(Millis(from.varint())),
                 true => When::On(from.listed(&OCCASIONS).unwrap_or(Occasion::Chosen)),
             },
             title: from.text().into(),
@@ -223,13 +223,13 @@ fn story(from: &mut Reader) -> (Scenario, Option<Scenario>) {
         scenario.expect.violation = expected(from, |from| from.listed(&INVARIANTS));
     }
     if from.flag() {
-        scenario.until = Millis(from.whole());
+        scenario.until = Millis(from.varint());
     }
     (scenario, library)
 }
 
 fn expected<T>(from: &mut Reader, read: impl Fn(&mut Reader) -> Option<T>) -> Expected<T> {
-    match from.maybe(|from| from.maybe(read)) {
+    match from.option(|from| from.option(read)) {
         None => Expected::Anything,
         Some(said) => said.flatten().map_or(Expected::Nothing, Expected::Just),
     }
@@ -238,15 +238,15 @@ fn expected<T>(from: &mut Reader, read: impl Fn(&mut Reader) -> Option<T>) -> Ex
 fn processes(from: &mut Reader, setup: &mut Setup) {
     let kinds = from.list(Reader::byte);
     let mut names = from.list(Reader::text).into_iter();
-    let cast = &mut setup.processes;
+    let specs = &mut setup.processes;
     for kind in kinds {
         let [proposer, acceptor, learner, follows, late, client] = unpacked(kind);
         // Most names are implied by the previous one, as B follows A.
         let name = match follows {
-            true => cast.last().and_then(|last| next_name(&last.name)),
+            true => specs.last().and_then(|last| next_name(&last.name)),
             false => names.next().map(String::from),
         };
-        let name = name.unwrap_or_else(|| from.is_wrong("cluster has a process without a name"));
+        let name = name.unwrap_or_else(|| from.fail("cluster has a process without a name"));
         let roles = Roles {
             proposer,
             acceptor,
@@ -255,9 +255,9 @@ fn processes(from: &mut Reader, setup: &mut Setup) {
         };
         let name = name.into();
         if late {
-            setup.late.insert(ProcessId(cast.len() as u16));
+            setup.late.insert(ProcessId(specs.len() as u16));
         }
-        cast.push(ProcessSpec { name, roles });
+        specs.push(ProcessSpec { name, roles });
     }
 }
 
@@ -268,16 +268,16 @@ fn move_places(from: &mut Reader, places: &mut [Place]) {
         let [x, y] = [(); 2].map(|()| f64::from(from.number::<u16>()) / 10.0);
         match rest.nth(usize::from(skipped)) {
             Some(place) => *place = Place { x, y },
-            None => from.is_wrong("cluster has more positions than processes"),
+            None => from.fail("cluster has more positions than processes"),
         }
     }
 }
 
 /// Reads the seed, quorums, network settings, broken rules, timers and extensions.
 fn settings(from: &mut Reader, setup: &mut Setup) {
-    setup.seed = from.whole();
-    setup.phase1 = from.maybe(Reader::number);
-    setup.phase2 = from.maybe(Reader::number);
+    setup.seed = from.varint();
+    setup.phase1 = from.option(Reader::number);
+    setup.phase2 = from.option(Reader::number);
     setup.network.delay = read_delay(from);
     setup.network.loss = read_chance(from);
     setup.network.duplicate = read_chance(from);
@@ -302,21 +302,21 @@ fn settings(from: &mut Reader, setup: &mut Setup) {
         setup.set_rule(rule, bits >> place & 1 == 1);
     }
     setup.retry = Retry {
-        timeout: Millis(from.whole()),
+        timeout: Millis(from.varint()),
         backoff: from.listed(&BACKOFFS).unwrap_or(Backoff::None),
     };
     if has_uneven {
         setup.uneven = uneven(from, setup.processes.len());
     }
     if has_heartbeats {
-        setup.heartbeat = Some(Millis(from.whole()));
+        setup.heartbeat = Some(Millis(from.varint()));
     }
     if has_workload {
-        setup.workload = Some(Millis(from.whole()));
+        setup.workload = Some(Millis(from.varint()));
     }
     if has_extensions {
-        setup.extensions.window = from.maybe(Reader::number);
-        setup.extensions.lease = from.maybe(|from| LeaseTerms {
+        setup.extensions.window = from.option(Reader::number);
+        setup.extensions.lease = from.option(|from| LeaseTerms {
             duration: from.number(),
             clock_error: from.number(),
         });
@@ -332,7 +332,7 @@ fn uneven(from: &mut Reader, processes: usize) -> Uneven {
         let id = from.number();
         match usize::from(id) < processes {
             true => ProcessId(id),
-            false => ProcessId(from.is_wrong("quorums name an unknown process")),
+            false => ProcessId(from.fail("quorums name an unknown process")),
         }
     };
     let weights = from.list(|from| (member(from), from.number()));
@@ -352,7 +352,7 @@ fn uneven(from: &mut Reader, processes: usize) -> Uneven {
 /// Reads the branch that follows those in `before`. Appends the commands that it does not share with them to `given`.
 fn branch(
     from: &mut Reader,
-    known: &Known,
+    known: &CommandContext,
     before: &[Branch],
     highest: BranchId,
     given: &mut Vec<(Millis, Command)>,
@@ -362,7 +362,7 @@ fn branch(
     let skipped = from.number();
     branch.id = match lowest.checked_add(skipped) {
         Some(id) if id <= highest.0 => BranchId(id),
-        _ => BranchId(from.is_wrong("branches have numbers that are too high")),
+        _ => BranchId(from.fail("branches have numbers that are too high")),
     };
     if from.flag() {
         branch.rename(from.text());
@@ -382,17 +382,17 @@ fn branch(
         Some(other) if same as usize <= other.commands.len() => {
             other.commands.prefix(same as usize)
         }
-        _ => Log::default(),
+        _ => SharedList::default(),
     };
     if branch.commands.len() < same as usize || (parent > 0 && branch.parent.is_none()) {
-        from.is_wrong::<()>("branches refer to an unknown branch");
+        from.fail::<()>("branches refer to an unknown branch");
     }
     let last = branch.commands.len().checked_sub(1);
     let last = last.and_then(|last| branch.commands.get(last));
     let mut at = last.map_or_else(Position::default, |last| last.at);
     for _ in 0..from.count() {
-        at.steps = at.steps.saturating_add(from.whole());
-        at.time.0 = at.time.0.saturating_add(from.whole());
+        at.steps = at.steps.saturating_add(from.varint());
+        at.time.0 = at.time.0.saturating_add(from.varint());
         let opened: u32 = from.number();
         let command = command(from, known);
         given.push((at.time, command.clone()));
@@ -416,6 +416,6 @@ fn position(from: &mut Reader, start: Position) -> Position {
             steps,
             time: Millis(time),
         },
-        _ => from.is_wrong("times are out of range"),
+        _ => from.fail("times are out of range"),
     }
 }

@@ -125,7 +125,7 @@ pub fn next_name(name: &str) -> Option<String> {
 
 /// Built-in scenarios whose script has changed, each with the old script's length. The current notes do not fit a link
 /// with such a script.
-pub const OTHER_SCRIPTS: [(&str, usize); 1] = [("late-proposer", 2)];
+pub const OLD_SCRIPTS: [(&str, usize); 1] = [("late-proposer", 2)];
 
 /// Values of built-in scenarios that were renamed: the scenario's id, the current text and the old text.
 pub const RENAMED_VALUES: [(&str, &str, &str); 3] = [

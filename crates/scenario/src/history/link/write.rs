@@ -11,9 +11,9 @@ use crate::scenario::{Asked, Expect, Expected, Place, Scenario, When, built_in};
 use crate::simulation::{Command, PrepareTo, ProcessSpec, Roles, Setup, Uneven};
 
 use super::bytes::{Writer, packed, place};
-use super::command::{Known, write as command, write_chance, write_delay};
+use super::command::{CommandContext, write as command, write_chance, write_delay};
 use super::narration;
-use super::read::usual_places;
+use super::read::default_places;
 use super::wire::{BACKOFFS, INVARIANTS, OCCASIONS, PROTOCOLS, is_version_one, next_name};
 
 pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
@@ -21,9 +21,9 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     // Whatever matches the built-in scenario is omitted. Give its notes this run's process names before comparing.
     let mut library = built_in(&scenario.id);
     if let Some(library) = &mut library {
-        library.refer_in(&scenario.setup);
+        library.rename_in_notes(&scenario.setup);
     }
-    let usual = usual_places(library.as_ref(), &scenario.setup);
+    let usual = default_places(library.as_ref(), &scenario.setup);
     // Collect each proposed value once, in order of first use.
     let branches = run.branches();
     let mut values = Vec::new();
@@ -45,46 +45,46 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     if !is_version_one(scenario.setup.protocol) {
         out.byte(place(&PROTOCOLS, &scenario.setup.protocol));
     }
-    story(out, scenario, library.as_ref());
+    description(out, scenario, library.as_ref());
     processes(out, scenario, &usual);
     settings(out, &scenario.setup);
     out.list(values.iter(), |out, value| out.text(value));
-    let known = Known::new(values, &scenario.setup);
+    let context = CommandContext::new(values, &scenario.setup);
     let mut before = 0;
     out.list(scenario.script.iter(), |out, (at, command)| {
         out.signed(at.0.wrapping_sub(before) as i64);
         before = at.0;
-        self::command(out, command, &known);
+        self::command(out, command, &context);
     });
     out.list(0..branches.len(), |out, index| {
-        branch(out, branches, index, &known);
+        branch(out, branches, index, &context);
     });
     let end = run.branch().end();
     let mut shown = branches.iter().map(Branch::id);
     let shown = shown.position(|id| id == run.branch().id());
     out.number(shown.unwrap_or(0) as u64);
     position(out, run.cursor(), end);
-    out.maybe(run.cut(), |out, cut| position(out, cut, end));
+    out.option(run.cut(), |out, cut| position(out, cut, end));
     let own = library.is_none_or(|library| library.notes != scenario.notes);
     let Expect { log, answered, .. } = &scenario.expect;
     let expects = log.is_some() || answered.is_some() || run.narration().is_some();
-    let speaks = expects || own && scenario.notes.iter().any(|note| !note.about.is_empty());
+    let has_subjects = expects || own && scenario.notes.iter().any(|note| !note.about.is_empty());
     // The trailing parts are optional, but a later part needs all earlier ones to be present.
-    if speaks || !scenario.asked.is_empty() {
-        asked(out, &scenario.asked, &known);
+    if has_subjects || !scenario.asked.is_empty() {
+        asked(out, &scenario.asked, &context);
     }
-    if speaks {
+    if has_subjects {
         for note in &scenario.notes {
             out.list(note.about.iter(), narration::write_subject);
         }
     }
     if expects {
-        out.maybe(log.as_ref(), |out, log| {
+        out.option(log.as_ref(), |out, log| {
             out.list(log.iter(), |out, command| {
-                out.maybe(command.as_deref(), Writer::text)
+                out.option(command.as_deref(), Writer::text)
             });
         });
-        out.maybe(*answered, |out, answered| out.byte(answered.into()));
+        out.option(*answered, |out, answered| out.byte(answered.into()));
     }
     if let Some(narration) = run.narration() {
         narration::write(out, narration);
@@ -93,30 +93,30 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
 }
 
 /// Writes the scenario's recorded user commands ([`Scenario::asked`]).
-fn asked(out: &mut Writer, asked: &[Asked], known: &Known) {
+fn asked(out: &mut Writer, asked: &[Asked], context: &CommandContext) {
     let (mut time, mut events) = (0, 0);
     out.list(asked.iter(), |out, asked| {
         out.signed(asked.at.0.wrapping_sub(time) as i64);
         out.signed(asked.after.wrapping_sub(events) as i64);
         (time, events) = (asked.at.0, asked.after);
-        command(out, &asked.command, known);
+        command(out, &asked.command, context);
     });
 }
 
 /// Writes the id, and each of title, summary, notes, expectations and end time that differs from the built-in scenario.
-fn story(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
+fn description(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
     let own = |same: fn(&Scenario, &Scenario) -> bool| {
         let own = library.is_none_or(|library| !same(library, scenario));
         own.then_some(scenario)
     };
     out.text(&scenario.id);
-    out.maybe(own(|a, b| a.title == b.title), |out, its| {
+    out.option(own(|a, b| a.title == b.title), |out, its| {
         out.text(&its.title);
     });
-    out.maybe(own(|a, b| a.summary == b.summary), |out, its| {
+    out.option(own(|a, b| a.summary == b.summary), |out, its| {
         out.text(&its.summary);
     });
-    out.maybe(own(|a, b| a.notes == b.notes), |out, its| {
+    out.option(own(|a, b| a.notes == b.notes), |out, its| {
         out.list(its.notes.iter(), |out, note| {
             match note.when {
                 When::At(at) => {
@@ -132,7 +132,7 @@ fn story(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
             out.text(&note.text);
         });
     });
-    out.maybe(own(|a, b| a.expect == b.expect), |out, its| {
+    out.option(own(|a, b| a.expect == b.expect), |out, its| {
         let text = |out: &mut Writer, text: &Arc<str>| out.text(text);
         expected(out, &its.expect.chosen, text);
         expected(out, &its.expect.learned, text);
@@ -140,7 +140,7 @@ fn story(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
             out.byte(place(&INVARIANTS, its));
         });
     });
-    out.maybe(own(|a, b| a.until == b.until), |out, its| {
+    out.option(own(|a, b| a.until == b.until), |out, its| {
         out.number(its.until.0);
     });
 }
@@ -152,7 +152,7 @@ fn expected<T>(out: &mut Writer, what: &Expected<T>, write: impl FnOnce(&mut Wri
         Expected::Nothing => Some(None),
         Expected::Just(what) => Some(Some(what)),
     };
-    out.maybe(said, |out, said| out.maybe(said, write));
+    out.option(said, |out, said| out.option(said, write));
 }
 
 fn processes(out: &mut Writer, scenario: &Scenario, usual: &[Place]) {
@@ -203,8 +203,8 @@ fn tenths(number: f64) -> u16 {
 fn settings(out: &mut Writer, setup: &Setup) {
     let network = &setup.network;
     out.number(setup.seed);
-    out.maybe(setup.phase1, Writer::number);
-    out.maybe(setup.phase2, Writer::number);
+    out.option(setup.phase1, Writer::number);
+    out.option(setup.phase2, Writer::number);
     write_delay(out, network.delay);
     write_chance(out, network.loss);
     write_chance(out, network.duplicate);
@@ -232,8 +232,8 @@ fn settings(out: &mut Writer, setup: &Setup) {
     }
     let extensions = setup.extensions;
     if extensions != Extensions::default() {
-        out.maybe(extensions.window, Writer::number);
-        out.maybe(extensions.lease, |out, terms| {
+        out.option(extensions.window, Writer::number);
+        out.option(extensions.lease, |out, terms| {
             out.number(terms.duration);
             out.number(terms.clock_error);
         });
@@ -260,7 +260,7 @@ fn uneven(out: &mut Writer, uneven: &Uneven) {
     }
 }
 
-fn branch(out: &mut Writer, branches: &[Branch], index: usize, known: &Known) {
+fn branch(out: &mut Writer, branches: &[Branch], index: usize, context: &CommandContext) {
     let branch = &branches[index];
     let (before, commands) = (&branches[..index], &branch.commands);
     let back = |place: usize| (index - place) as u64;
@@ -268,13 +268,13 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, known: &Known) {
         Some(other) => branch.id.0 - other.id.0 - 1,
         None => branch.id.0,
     });
-    out.maybe(branch.name(), Writer::text);
+    out.option(branch.name(), Writer::text);
     let parent = before.iter().position(|its| Some(its.id) == branch.parent);
     out.number(parent.map_or(0, back));
     let all_same = |a: &Recorded, b: &Recorded| a.is_same(b) && a.opened_from == b.opened_from;
     let (mut like, mut same) = (0, 0);
     for (place, other) in before.iter().enumerate() {
-        let alike = commands.common(&other.commands, all_same);
+        let alike = commands.common_prefix_len(&other.commands, all_same);
         // Refer to the earlier branch that shares the most commands. In a tie, the nearest has the smallest distance to
         // encode.
         if alike > 0 && alike >= same {
@@ -291,7 +291,7 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, known: &Known) {
         out.number(at.steps.wrapping_sub(last.steps));
         out.number(at.time.0.wrapping_sub(last.time.0));
         out.number(recorded.opened_from.map_or(0, |BranchId(id)| id + 1));
-        command(out, &recorded.command, known);
+        command(out, &recorded.command, context);
         last = at;
     }
     position(out, branch.end, last);
@@ -312,7 +312,7 @@ mod tests {
     use crate::scenario::Occasion;
 
     #[test]
-    fn everything_that_has_a_name_has_a_number() {
+    fn wire_tables_list_every_variant() {
         assert!(
             ProtocolName::ALL
                 .iter()

@@ -7,9 +7,9 @@ use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Command, Event};
 
 use super::super::branch::{Branch, BranchError, BranchId, Recorded, commands_before};
-use super::super::line::replay;
 use super::super::position::Position;
-use super::super::undone::{Place, Undone};
+use super::super::recording::replay;
+use super::super::undone::{Bookmark, Undone};
 use super::Run;
 
 impl<P: Protocol> Run<P> {
@@ -24,7 +24,7 @@ impl<P: Protocol> Run<P> {
         let Some(last) = self.last_command().cloned() else {
             return false;
         };
-        let from = self.place();
+        let from = self.bookmark();
         self.leave();
         // The branch from which the command forked may have been deleted since.
         let opened_from = last.opened_from.filter(|&id| self.index(id).is_ok());
@@ -32,7 +32,7 @@ impl<P: Protocol> Run<P> {
             from,
             command: last.command,
         });
-        self.show(Place {
+        self.show(Bookmark {
             branch: opened_from.unwrap_or(from.branch),
             // The original branch never had the command, so it needs no cut.
             cut: opened_from.is_none().then_some(last.at),
@@ -50,14 +50,14 @@ impl<P: Protocol> Run<P> {
             return;
         };
         self.undone.push(Undone {
-            from: Place {
-                cursor: self.line.stop(at.steps + 1),
-                ..self.place()
+            from: Bookmark {
+                cursor: self.recording.after_steps(at.steps + 1),
+                ..self.bookmark()
             },
             command: next.command,
         });
         self.cut = Some(next.at);
-        self.go(next.at);
+        self.move_cursor(next.at);
         if self.next_due().is_none_or(|due| due > at.time) {
             self.run_until(at.time);
         }
@@ -97,7 +97,7 @@ impl<P: Protocol> Run<P> {
         self.leave();
         // An explicit switch ends the sequence of undo and redo.
         self.undone.clear();
-        self.show(Place {
+        self.show(Bookmark {
             branch: id,
             cut: None,
             cursor: self.branches[index].left_at,
@@ -149,8 +149,8 @@ impl<P: Protocol> Run<P> {
         found.map_err(|_| BranchError::Unknown(id))
     }
 
-    pub(super) fn place(&self) -> Place {
-        Place {
+    pub(super) fn bookmark(&self) -> Bookmark {
+        Bookmark {
             branch: self.branch().id,
             cut: self.cut,
             cursor: self.cursor,
@@ -204,14 +204,14 @@ impl<P: Protocol> Run<P> {
         self.branches.push(branch);
         self.shown = self.branches.len() - 1;
         self.cut = None;
-        self.line.truncate(at.steps);
+        self.recording.truncate(at.steps);
         // The cached values may include some from the abandoned future. `record` refills them.
         self.values.clear();
     }
 
     /// At a cut, switches to an existing branch that continues from here without a further command, so that stepping
     /// does not open a duplicate.
-    pub(super) fn join_known_future(&mut self) {
+    pub(super) fn reuse_matching_branch(&mut self) {
         if self.cut.is_none() || self.cursor.steps < self.end().steps {
             return;
         }
@@ -223,7 +223,7 @@ impl<P: Protocol> Run<P> {
             branch.end.steps > self.cursor.steps && branch.has_only(commands, count)
         });
         if let Some(branch) = known.map(Branch::id) {
-            self.show(Place {
+            self.show(Bookmark {
                 branch,
                 cut: None,
                 cursor: self.cursor,
@@ -233,20 +233,20 @@ impl<P: Protocol> Run<P> {
 
     /// Shows a branch with the given cut and cursor. If it is not the current branch, replays it from the point where
     /// the two differ.
-    fn show(&mut self, place: Place) {
-        let index = self.index(place.branch);
+    fn show(&mut self, bookmark: Bookmark) {
+        let index = self.index(bookmark.branch);
         let index = index.expect("places of a deleted branch are forgotten with it");
         if index != self.shown {
             let branch = &self.branches[index];
             // Reuse the recording up to the first differing command.
-            self.line.truncate(self.branch().common_steps(branch));
-            let frame = self.line.keyframes.before(self.line.steps());
+            self.recording.truncate(self.branch().common_steps(branch));
+            let frame = self.recording.keyframes.before(self.recording.steps());
             let (mut cluster, steps) = (frame.cluster.clone(), frame.steps);
-            let common = self.line.stop(self.line.steps());
+            let common = self.recording.after_steps(self.recording.steps());
             replay(&mut cluster, steps, common, &branch.commands, |_, _| ());
-            let line = &mut self.line;
+            let recording = &mut self.recording;
             let record =
-                |cluster: &Cluster<P>, events: &mut Vec<Event<P>>| line.push(events, cluster);
+                |cluster: &Cluster<P>, events: &mut Vec<Event<P>>| recording.push(events, cluster);
             replay(
                 &mut cluster,
                 common.steps,
@@ -259,10 +259,10 @@ impl<P: Protocol> Run<P> {
             self.cluster = cluster;
             self.cursor = branch.end;
         }
-        self.cut = place.cut;
+        self.cut = bookmark.cut;
         self.on_events_changed();
         // A run from a link or file may name a position that is not on this branch.
-        self.go(self.nearest(place.cursor));
+        self.move_cursor(self.nearest(bookmark.cursor));
     }
 }
 
@@ -294,22 +294,26 @@ mod tests {
     }
 
     #[test]
-    fn there_is_always_a_number_for_one_more_branch() {
+    fn id_limits_leave_room_for_another_branch() {
         let after = |BranchId(id)| BranchId(id + 1);
         let linked = |id| Run::from_link(&with_branch(id).to_link());
-        assert!(linked(after(BranchId::LINKED)).is_err());
-        let mut run = linked(BranchId::LINKED).unwrap();
+        assert!(linked(after(BranchId::MAX_IN_LINK)).is_err());
+        let mut run = linked(BranchId::MAX_IN_LINK).unwrap();
         act(&mut run, 2);
-        let kept = |run| Session::restore(&Session::from_run(run).save());
-        let session = kept(run).unwrap();
+        let restored = |run| Session::restore(&Session::from_run(run).save());
+        let session = restored(run).unwrap();
         let ids: Vec<BranchId> = session.run().branches.iter().map(Branch::id).collect();
         assert_eq!(
             ids,
-            [BranchId(0), BranchId::LINKED, after(BranchId::LINKED)]
+            [
+                BranchId(0),
+                BranchId::MAX_IN_LINK,
+                after(BranchId::MAX_IN_LINK)
+            ]
         );
 
-        assert!(kept(with_branch(BranchId::KEPT)).is_ok());
-        let why = kept(with_branch(after(BranchId::KEPT))).unwrap_err();
+        assert!(restored(with_branch(BranchId::MAX_IN_SESSION)).is_ok());
+        let why = restored(with_branch(after(BranchId::MAX_IN_SESSION))).unwrap_err();
         assert!(
             why.to_string().contains("numbers that are too high"),
             "{why}"

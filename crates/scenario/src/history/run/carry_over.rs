@@ -3,20 +3,20 @@
 use crate::protocol::Protocol;
 
 use super::super::branch::{Branch, Recorded, commands_before};
-use super::super::log::Log;
-use super::super::undone::{Place, Undone};
+use super::super::shared_list::SharedList;
+use super::super::undone::{Bookmark, Undone};
 use super::Run;
-use super::restore::{Choices, Playing};
+use super::restore::{ReplayBudget, RunInputs};
 
 impl<P: Protocol> Run<P> {
     /// Returns this run with the protocol of `start`.
     ///
-    /// For each branch, `lines` has a run that began as `start` and repeated the branch's commands, and the indices of
+    /// For each branch, `replays` has a run that began as `start` and repeated the branch's commands, and the indices of
     /// the commands that were still possible.
     #[doc(hidden)]
-    pub fn carried_over(&self, start: &Self, lines: &[(Self, Vec<usize>)]) -> Option<Self> {
+    pub fn carried_over(&self, start: &Self, replays: &[(Self, Vec<usize>)]) -> Option<Self> {
         let branch = |(old, (new, followed)): (&Branch, &(Self, Vec<usize>))| {
-            let mut commands = Log::default();
+            let mut commands = SharedList::default();
             for ((at, command), &index) in new.commands().zip(followed) {
                 commands.push(Recorded {
                     at,
@@ -31,27 +31,28 @@ impl<P: Protocol> Run<P> {
             }
         };
         // A cut moves to the first of the undone commands that is still possible.
-        let moved = |place: Place| {
-            let cut = place.cut.and_then(|cut| {
-                let index = self.index(place.branch).ok()?;
+        let moved = |bookmark: Bookmark| {
+            let cut = bookmark.cut.and_then(|cut| {
+                let index = self.index(bookmark.branch).ok()?;
                 let done = commands_before(&self.branches[index].commands, cut.steps);
-                let (new, followed) = &lines[index];
+                let (new, followed) = &replays[index];
                 Some(
                     new.commands()
                         .nth(followed.partition_point(|&it| it < done))?
                         .0,
                 )
             });
-            Place { cut, ..place }
+            Bookmark { cut, ..bookmark }
         };
-        let choices = Choices {
+        let inputs = RunInputs {
             scenario: start.scenario.clone(),
-            branches: self.branches.iter().zip(lines).map(branch).collect(),
+            branches: self.branches.iter().zip(replays).map(branch).collect(),
             shown: self.branch().id,
-            cut: moved(self.place()).cut,
+            cut: moved(self.bookmark()).cut,
             cursor: self.cursor,
         };
-        let mut run = Self::rebuild_from(start, choices, &mut Playing::at_most(u64::MAX)).ok()?;
+        let mut run =
+            Self::rebuild_from(start, inputs, &mut ReplayBudget::at_most(u64::MAX)).ok()?;
         if run.cursor != self.cursor {
             run.seek(self.cursor.time);
         }

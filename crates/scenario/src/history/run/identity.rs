@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_in_the_place_of_another_is_another_and_a_copy_is_the_same() {
+    fn a_new_run_gets_a_new_id_and_a_clone_does_not() {
         let mut session = Session::new(hello()).unwrap();
         let first = session.run().clone();
         assert_eq!(first.id(), session.run().id());
@@ -77,20 +77,20 @@ mod tests {
     }
 
     #[test]
-    fn another_branch_is_another_line() {
+    fn each_branch_has_its_own_id() {
         let mut run = Run::new(hello()).unwrap();
         run.run_until(Millis(500));
-        let line = run.line_id();
+        let branch = run.line_id();
         run.seek(Millis(0));
-        assert_eq!(run.line_id(), line, "to look elsewhere changes nothing");
+        assert_eq!(run.line_id(), branch, "to look elsewhere changes nothing");
         propose(&mut run, "World");
-        assert_ne!(run.line_id(), line);
+        assert_ne!(run.line_id(), branch);
         run.undo();
-        assert_eq!(run.line_id(), line);
+        assert_eq!(run.line_id(), branch);
     }
 
     #[test]
-    fn a_number_is_another_message_on_another_line_also_if_only_its_text_differs() {
+    fn messages_with_equal_ids_on_two_branches_differ_by_value() {
         let mut scenario = built_in("hello").unwrap();
         scenario.script.clear();
         let mut run = Run::new(Arc::new(scenario)).unwrap();

@@ -8,10 +8,10 @@ use crate::scenario::{Place, Scenario};
 use crate::simulation::{Command, Refusal, Roles, SetupError, refusal};
 
 use super::Run;
-use super::restore::{Choices, Playing};
+use super::restore::{ReplayBudget, RunInputs};
 
 /// The work limit for replaying all branches when a process is added.
-const PLAYED: u64 = 2_000_000;
+const MAX_REPLAY_WORK: u64 = 2_000_000;
 
 /// The reason why a process cannot join a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ impl fmt::Display for JoinError {
             JoinError::Setup(error) => error.fmt(f),
             JoinError::TooLong => write!(
                 f,
-                "the run and its branches have more than {PLAYED} events, too many to add a process"
+                "the run and its branches have more than {MAX_REPLAY_WORK} events, too many to add a process"
             ),
         }
     }
@@ -107,7 +107,7 @@ impl Run {
 
     /// Replaces the scenario with one that produces the same steps, and replays all branches in it.
     pub(in super::super) fn replay_as(&mut self, scenario: Scenario) -> Result<(), JoinError> {
-        let choices = Choices {
+        let inputs = RunInputs {
             scenario: Arc::new(scenario),
             branches: self.branches.clone(),
             shown: self.branch().id(),
@@ -115,7 +115,7 @@ impl Run {
             cursor: self.cursor,
         };
         // These commands were played before, so only the work limit can make the replay fail.
-        let again = Run::rebuild(choices, &mut Playing::at_most(PLAYED));
+        let again = Run::rebuild(inputs, &mut ReplayBudget::at_most(MAX_REPLAY_WORK));
         let again = again.map_err(|_| JoinError::TooLong)?;
         *self = Self {
             // Keep the id, because callers still regard this as the same run.

@@ -9,9 +9,9 @@ use super::super::stops::Stops;
 use super::Run;
 
 /// The maximum number of key events at which playback stops. The least important are dropped first.
-const MOST: usize = 24;
+const MAX_STOPS: usize = 24;
 /// The maximum number of events that a search for key events examines.
-const RECENT: usize = 2_000;
+const MAX_SCANNED: usize = 2_000;
 
 /// The kind of a key event, from least to most important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -118,7 +118,7 @@ impl<P: Protocol> Run<P> {
     /// Returns the ballot of the latest key event that has one.
     #[doc(hidden)]
     pub fn key_ballot(&self) -> Option<Ballot> {
-        let recent = self.events().iter().rev().take(RECENT);
+        let recent = self.events().iter().rev().take(MAX_SCANNED);
         let mut key_events = recent.filter(|event| importance(&event.fact).is_some());
         key_events.find_map(|event| match &event.fact {
             Fact::Chosen { vote, .. } => Some(vote.ballot),
@@ -137,8 +137,8 @@ impl<P: Protocol> Run<P> {
         is_notable: &dyn Fn(&Fact<P>) -> bool,
     ) -> Option<String> {
         let events = self.events();
-        let start = self.line.events_at(steps);
-        let mut indices = start.max(events.len().saturating_sub(RECENT))..events.len();
+        let start = self.recording.events_at(steps);
+        let mut indices = start.max(events.len().saturating_sub(MAX_SCANNED))..events.len();
         let rank = |&index: &usize| {
             let Event { fact, at, .. } = &events[index];
             (
@@ -166,7 +166,7 @@ impl<P: Protocol> Run<P> {
     /// Returns the longest caption of a key event, among the first 2,000 recorded events.
     #[doc(hidden)]
     pub fn longest_caption(&self, names: &Names<P>) -> Option<String> {
-        let events = self.recorded().iter().take(RECENT).enumerate();
+        let events = self.recorded().iter().take(MAX_SCANNED).enumerate();
         let key_events = events.filter(|(_, event)| importance(&event.fact).is_some());
         key_events
             .map(|(index, _)| self.caption_of(index, names))
@@ -181,14 +181,14 @@ impl<P: Protocol> Run<P> {
             let Some(rank) = importance(&event.fact) else {
                 continue;
             };
-            let moment = self.line.at_event(index, self.end());
+            let moment = self.recording.at_event(index, self.end());
             // A step gets at most one stop, for its most important event.
             match found.last_mut().filter(|(_, at, _)| *at == moment) {
                 Some(last) if last.0 < rank => *last = (rank, moment, index),
                 None if stops.shows(moment) => found.push((rank, moment, index)),
                 _ => {}
             }
-            if found.len() > MOST {
+            if found.len() > MAX_STOPS {
                 let ranks = found.iter().enumerate().rev();
                 let least = ranks.min_by_key(|(_, (rank, ..))| *rank);
                 found.remove(least.map_or(0, |(index, _)| index));

@@ -98,8 +98,8 @@ impl<P: Protocol + 'static> Run<P> {
         }
         let mut ahead = self.clone();
         let mut narration = Narration::default();
-        let told = self.beats().len() - usize::from(self.ends_with_suggestion());
-        for (index, beat) in self.beats()[..told].iter().enumerate() {
+        let count = self.beats().len() - usize::from(self.ends_with_suggestion());
+        for (index, beat) in self.beats()[..count].iter().enumerate() {
             ahead.go_to_beat(index, u64::MAX);
             let [title, text] = &self.stops().captions[beat.note];
             narration.notes.push(EventNote {
@@ -239,7 +239,7 @@ impl<P: Protocol + 'static> Run<P> {
         let events = self.recorded().iter().enumerate();
         let mut alike = events.filter(|(_, it)| anchor.is_like(&it.fact, &names, &self.values));
         let (index, _) = alike.nth(anchor.nth.checked_sub(1)? as usize)?;
-        Some(self.line.at_event(index, self.end()))
+        Some(self.recording.at_event(index, self.end()))
     }
 
     fn find_subject(&self, subject: &Subject) -> Option<About> {

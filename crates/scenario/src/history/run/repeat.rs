@@ -7,7 +7,7 @@ use crate::simulation::{Command, Fact, Millis, Nth, Refusal, Selector};
 use super::Run;
 
 /// The maximum number of simulator steps that [`Run::repeat`] takes between commands, in total.
-const STEPS: u32 = 200_000;
+const MAX_STEPS: u32 = 200_000;
 
 /// A command from the script or the user, in a form that another run can repeat.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,8 +24,8 @@ impl<P: Protocol + 'static> Run<P> {
     pub fn given_commands(&self) -> Vec<GivenCommand> {
         if self.cluster().is_in_hand() {
             // In manual delivery, the user triggers the script's commands, so the actions already include them.
-            let acts = self.acts(self.cursor()).into_iter();
-            return acts
+            let actions = self.actions(self.cursor()).into_iter();
+            return actions
                 .map(|(at, command)| GivenCommand { at, command })
                 .collect();
         }
@@ -99,22 +99,22 @@ impl<P: Protocol + 'static> Run<P> {
     /// Returns the commands that could not be repeated, each with the reason. The reason is `None` if the step limit
     /// had been reached.
     pub fn repeat(&mut self, other: &Self) -> Vec<(GivenCommand, Option<Refusal>)> {
-        let mut undone = Vec::new();
-        let mut steps = STEPS;
+        let mut skipped = Vec::new();
+        let mut steps = MAX_STEPS;
         // In manual delivery each action advances the clock itself, so a skipped action leaves no gap.
-        let hand = self.cluster().is_in_hand();
+        let is_manual = self.cluster().is_in_hand();
         for given in other.given_commands() {
             let GivenCommand { at, mut command } = given.clone();
             // First take all steps before this millisecond, as the other run did.
-            if let Some(before) = at.0.checked_sub(1).filter(|_| !hand) {
+            if let Some(before) = at.0.checked_sub(1).filter(|_| !is_manual) {
                 self.pass(Millis(before), &mut steps);
             }
             if steps == 0 {
-                undone.push((given, None));
+                skipped.push((given, None));
                 continue;
             }
             // Steps that are due in this very millisecond come after the command, as they do after a script's command.
-            if !hand && self.next_due().is_none_or(|due| due > at) {
+            if !is_manual && self.next_due().is_none_or(|due| due > at) {
                 self.run_until(at);
             }
             // Match processes by name, because their ids may differ between the clusters.
@@ -135,14 +135,14 @@ impl<P: Protocol + 'static> Run<P> {
             match checked {
                 // A command about a message that has not been sent yet waits for it, except in manual delivery.
                 Ok(()) => self.apply(command),
-                Err(Refusal::MessageNotSent) if !hand => self.apply(command),
-                Err(why) => undone.push((given, Some(why))),
+                Err(Refusal::MessageNotSent) if !is_manual => self.apply(command),
+                Err(why) => skipped.push((given, Some(why))),
             }
         }
-        if !hand {
+        if !is_manual {
             self.pass(other.cursor().time, &mut steps);
         }
-        undone
+        skipped
     }
 
     /// Advances to `time`, including the steps due then, unless the budget in `steps` runs out first.
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_script_and_the_user_did_is_done_again_in_another_configuration() {
+    fn script_and_user_commands_are_repeated_in_a_larger_cluster() {
         let mut run = hello();
         run.run_until(Millis(30));
         let first = run.cluster().in_flight().next().unwrap().id;
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn by_hand_what_was_done_is_done_again_and_what_is_not_sent_there_does_not_wait() {
+    fn manual_delivery_skips_actions_on_unsent_messages() {
         let mut run = hello().in_hand().unwrap();
         run.apply(run.cluster().possible()[0].clone());
         let last = run.cluster().held().last().unwrap().id;
@@ -219,19 +219,19 @@ mod tests {
             run.apply(act);
         }
         let mut new = larger(&run);
-        let undone = new.repeat(&run);
+        let skipped = new.repeat(&run);
         // Two promises of four are not a quorum, so P has not sent its Accepts.
-        assert!(!undone.is_empty());
+        assert!(!skipped.is_empty());
         let sent =
             |(_, why): &(GivenCommand, Option<Refusal>)| *why == Some(Refusal::MessageNotSent);
-        assert!(undone.iter().all(sent), "{undone:?}");
+        assert!(skipped.iter().all(sent), "{skipped:?}");
         assert!(new.cluster().waiting().is_empty());
-        let acts = run.commands().count() - undone.len();
-        assert_eq!(new.cursor().time, Millis(acts as u64), "no gaps");
+        let actions = run.commands().count() - skipped.len();
+        assert_eq!(new.cursor().time, Millis(actions as u64), "no gaps");
     }
 
     #[test]
-    fn what_lies_ahead_and_what_was_dropped_was_not_done() {
+    fn given_commands_exclude_future_and_canceled_ones() {
         let mut run = hello();
         assert_eq!(run.given_commands(), [], "nothing yet");
         run.apply(Command::Cancel { entry: Some(0) });
@@ -245,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_done_again_is_said() {
+    fn commands_that_cannot_be_repeated_are_reported() {
         let mut run = hello();
         run.run_until(Millis(20));
         let c = run.scenario().setup.id_of("C").unwrap();
@@ -255,9 +255,9 @@ mod tests {
         scenario.remove(c);
         scenario.script.clear();
         let mut new = Run::new(Arc::new(scenario)).unwrap();
-        let undone = new.repeat(&run);
-        let [(given, why)] = undone.as_slice() else {
-            panic!("{undone:?}")
+        let skipped = new.repeat(&run);
+        let [(given, why)] = skipped.as_slice() else {
+            panic!("{skipped:?}")
         };
         assert_eq!(given.command, Command::Cut { link });
         assert_eq!(*why, Some(Refusal::UnknownProcess));
@@ -283,13 +283,17 @@ mod tests {
         let (process, amnesia) = (ProcessId(0), Amnesia::NONE);
         other.seek(end.time);
         other.apply(Command::Crash { process, amnesia });
-        let undone = run.repeat(&other);
-        assert_eq!(undone.last().map(|(_, why)| *why), Some(None), "{undone:?}");
-        assert!(run.recorded().len() < 10 * STEPS as usize);
+        let skipped = run.repeat(&other);
+        assert_eq!(
+            skipped.last().map(|(_, why)| *why),
+            Some(None),
+            "{skipped:?}"
+        );
+        assert!(run.recorded().len() < 10 * MAX_STEPS as usize);
     }
 
     #[test]
-    fn a_repeated_run_is_kept_like_any_other() {
+    fn a_repeated_run_can_be_saved_and_linked() {
         let mut run = hello();
         run.run_until(Millis(60));
         let mut new = larger(&run);

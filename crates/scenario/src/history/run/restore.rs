@@ -13,7 +13,7 @@ use super::Run;
 ///
 /// They are untrusted. [`Run::rebuild`] validates them by replaying them.
 #[derive(Clone)]
-pub(in super::super) struct Choices {
+pub(in super::super) struct RunInputs {
     pub(in super::super) scenario: Arc<Scenario>,
     pub(in super::super) branches: Vec<Branch>,
     pub(in super::super) shown: BranchId,
@@ -25,7 +25,7 @@ pub(in super::super) struct Choices {
 /// The reason why a run cannot be rebuilt. `branch` is the index of the invalid branch, or `None` if the current branch
 /// does not exist.
 #[derive(Debug)]
-pub(in super::super) struct Wrong {
+pub(in super::super) struct RebuildError {
     pub(in super::super) branch: Option<usize>,
     pub(in super::super) why: String,
 }
@@ -33,55 +33,55 @@ pub(in super::super) struct Wrong {
 impl Run {
     /// Like [`Run::rebuild_from`], for the built-in protocol that the scenario names.
     pub(in super::super) fn rebuild(
-        choices: Choices,
-        playing: &mut Playing,
-    ) -> Result<Self, Wrong> {
-        let start = playing.begin(&choices.scenario);
-        let start = start.map_err(|why| Wrong {
+        inputs: RunInputs,
+        budget: &mut ReplayBudget,
+    ) -> Result<Self, RebuildError> {
+        let start = budget.begin(&inputs.scenario);
+        let start = start.map_err(|why| RebuildError {
             branch: Some(0),
             why,
         })?;
-        Self::rebuild_from(&start, choices, playing)
+        Self::rebuild_from(&start, inputs, budget)
     }
 }
 
 impl<P: Protocol> Run<P> {
-    /// Replays each branch from `start`, a new run, and charges the work to `playing`. A saved fork or cursor that is
+    /// Replays each branch from `start`, a new run, and charges the work to `budget`. A saved fork or cursor that is
     /// not on its branch is moved to the nearest earlier position.
     pub(in super::super) fn rebuild_from(
         start: &Self,
-        choices: Choices,
-        playing: &mut Playing,
-    ) -> Result<Self, Wrong> {
+        inputs: RunInputs,
+        budget: &mut ReplayBudget,
+    ) -> Result<Self, RebuildError> {
         let mut branches: Vec<Branch> = Vec::new();
         let mut found = None;
-        for (index, mut branch) in choices.branches.into_iter().enumerate() {
-            let wrong = |why: String| Wrong {
+        for (index, mut branch) in inputs.branches.into_iter().enumerate() {
+            let error = |why: String| RebuildError {
                 branch: Some(index),
                 why,
             };
             if branches.last().is_some_and(|last| last.id >= branch.id) {
-                return Err(wrong("must have a higher id than earlier branches".into()));
+                return Err(error("must have a higher id than earlier branches".into()));
             }
             // The ids are sorted, and there may be many.
             let known = |id| branches.binary_search_by_key(&id, Branch::id).is_ok();
             if branch.parent.is_some_and(|id| !known(id)) {
                 let why = "must have an earlier branch as its parent";
-                return Err(wrong(why.into()));
+                return Err(error(why.into()));
             }
             // Replay each branch from the start, even what it shares with others: the input is untrusted, and only a
             // replay shows that a branch is possible.
-            let run = playing.play(start, &branch).map_err(wrong)?;
+            let run = budget.play(start, &branch).map_err(error)?;
             branch.fork = run.nearest(branch.fork);
             branch.left_at = run.nearest(branch.left_at);
             branch.work = run.branch().work;
-            if branch.id == choices.shown {
+            if branch.id == inputs.shown {
                 found = Some((index, run));
             }
             branches.push(branch);
         }
         let Some((index, mut run)) = found else {
-            return Err(Wrong {
+            return Err(RebuildError {
                 branch: None,
                 why: "is not a branch".into(),
             });
@@ -90,10 +90,10 @@ impl<P: Protocol> Run<P> {
         run.next_branch = branches.last().map_or(1, |last| last.id.0 + 1);
         run.branches = branches;
         run.shown = index;
-        if let Some(cut) = choices.cut {
+        if let Some(cut) = inputs.cut {
             run.cut_at(cut);
         }
-        run.seek_to(choices.cursor);
+        run.seek_to(inputs.cursor);
         Ok(run)
     }
 
@@ -114,12 +114,12 @@ impl<P: Protocol> Run<P> {
 }
 
 /// The remaining and the total work for replaying untrusted runs, in events. It covers all of their branches together.
-pub(in super::super) struct Playing {
+pub(in super::super) struct ReplayBudget {
     left: u64,
     of: u64,
 }
 
-impl Playing {
+impl ReplayBudget {
     pub(in super::super) fn at_most(budget: u64) -> Self {
         Self {
             left: budget,
@@ -140,7 +140,7 @@ impl Playing {
         self.spend(BRANCH_COST + size)?;
         let mut run = start.clone();
         for recorded in branch.commands.range(0..branch.commands.len()) {
-            self.drive(&mut run, recorded.at)?;
+            self.advance_to(&mut run, recorded.at)?;
             let named = recorded.command.processes();
             // The cluster assumes that a command names only processes of its setup.
             if named.iter().any(|id| u64::from(id.0) >= size) {
@@ -150,12 +150,12 @@ impl Playing {
             run.apply(recorded.command.clone());
             self.spend(1 + run.cluster.work() - before)?;
         }
-        self.drive(&mut run, branch.end)?;
+        self.advance_to(&mut run, branch.end)?;
         Ok(run)
     }
 
     /// Takes simulator steps up to a recorded position. Fails if the run does not pass through it.
-    fn drive<P: Protocol>(&mut self, run: &mut Run<P>, to: Position) -> Result<(), String> {
+    fn advance_to<P: Protocol>(&mut self, run: &mut Run<P>, to: Position) -> Result<(), String> {
         while run.cursor.steps < to.steps {
             let before = run.cluster.work();
             if !run.step() {

@@ -65,7 +65,7 @@ fn a_scenario_has_a_ballot_for_each_proposal_in_the_order_of_its_script() {
 }
 
 #[test]
-fn the_ballots_are_limited_unless_told_and_two_values_come_first() {
+fn ballots_are_limited_by_default_and_two_values_come_first() {
     let more = |values: &str| {
         let one = |n| format!(r#"{{"at": {n}, "do": "propose", "process": "P", "value": "{n}"}}"#);
         let script: Vec<String> = values.chars().map(one).collect();
@@ -138,7 +138,7 @@ fn long_names_leave_room_for_a_number() {
 }
 
 #[test]
-fn without_a_proposer_anybody_may_propose_either_value() {
+fn without_a_proposer_every_ballot_may_propose_either_value() {
     let mut nobody = scenario("");
     for name in ["P", "Q", "E"] {
         nobody.remove(nobody.setup.id_of(name).unwrap());
@@ -153,7 +153,7 @@ fn without_a_proposer_anybody_may_propose_either_value() {
 }
 
 #[test]
-fn what_crashes_lose_are_rules_that_are_broken() {
+fn crashes_with_amnesia_become_broken_rules() {
     for (amnesia, mutation) in [
         (r#", "amnesia": "all""#, Some(Mutation::Amnesia)),
         (r#", "amnesia": "promise""#, Some(Mutation::AmnesiaPromise)),
@@ -168,7 +168,7 @@ fn what_crashes_lose_are_rules_that_are_broken() {
 }
 
 #[test]
-fn a_question_comes_before_the_scenario_but_for_its_acceptors() {
+fn a_question_overrides_the_scenario_except_for_its_acceptors() {
     let asked = Question {
         values: Some(2),
         ballots: Some(3),
@@ -205,7 +205,7 @@ fn a_question_comes_before_the_scenario_but_for_its_acceptors() {
 }
 
 #[test]
-fn a_scenario_is_asked_about_what_it_expects_to_fail_unless_somebody_asks_otherwise() {
+fn default_property_is_the_expected_violation() {
     let adds = built_in("learner-adds-ballots").unwrap();
     let mut question = Question::default();
     let posed = question.pose(Some(&adds)).unwrap();
@@ -232,7 +232,7 @@ fn a_scenario_is_asked_about_what_it_expects_to_fail_unless_somebody_asks_otherw
 }
 
 #[test]
-fn what_is_alike_counts_once_as_far_as_it_is_sound() {
+fn symmetry_is_used_only_where_it_is_sound() {
     let symmetry = |asked: Option<&str>, values, scenario: Option<&Scenario>| {
         let question = Question {
             symmetry: asked.map(|name| Symmetry::named(name).unwrap()),
@@ -268,7 +268,7 @@ fn what_is_alike_counts_once_as_far_as_it_is_sound() {
 }
 
 #[test]
-fn how_often_acceptors_may_forget_is_said_and_can_be_limited() {
+fn amnesia_is_described_and_can_be_limited_per_acceptor() {
     let amnesia = built_in("amnesia").unwrap();
     let pose = |forgets: &[(&str, u32)]| {
         let forgets = forgets
@@ -314,7 +314,7 @@ fn how_often_acceptors_may_forget_is_said_and_can_be_limited() {
 }
 
 #[test]
-fn what_a_scenario_has_too_much_of_is_no_option_of_anybody() {
+fn too_many_acceptors_is_an_error_of_the_scenario_not_of_an_option() {
     let acceptors = (0..90).map(|n| format!(r#"{{"id": "A{n}", "roles": ["acceptor"]}}"#));
     let acceptors: Vec<String> = acceptors.collect();
     let text = format!(
@@ -329,7 +329,7 @@ fn what_a_scenario_has_too_much_of_is_no_option_of_anybody() {
 }
 
 #[test]
-fn a_counterexample_stands_where_its_namesakes_stand() {
+fn a_counterexample_reuses_the_places_of_the_scenario() {
     let mut own = scenario(PROPOSALS);
     own.places[2] = Place { x: 123.0, y: 45.0 };
     let (model, names) = Question::default().model(Some(&own)).unwrap();

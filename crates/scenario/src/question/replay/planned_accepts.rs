@@ -9,19 +9,19 @@ use crate::protocol::single::{Acceptor, AcceptorStep};
 use crate::checker::Choice;
 use crate::checker::{Action, Model};
 
-/// The inputs that make a ballot's proposer send an `Accept` for the value `sent`: its own value, `wanted`, and the
+/// The inputs that make a ballot's proposer send an `Accept` for the value `sent`: its own value, `own_value`, and the
 /// promises to deliver.
 pub(in crate::question) struct PlannedAccept {
     pub(in crate::question) ballot: u32,
     pub(in crate::question) sent: u32,
-    pub(in crate::question) wanted: u32,
+    pub(in crate::question) own_value: u32,
     /// The promises, in order of delivery.
-    pub(in crate::question) promises: Vec<Given>,
+    pub(in crate::question) promises: Vec<SentPromise>,
 }
 
 /// A promise that an acceptor sends in the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::question) struct Given {
+pub(in crate::question) struct SentPromise {
     pub(in crate::question) acceptor: u32,
     pub(in crate::question) ballot: u32,
     /// The vote that the promise reports.
@@ -36,7 +36,7 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
     };
     // The trace does not say which vote a promise reports, so recompute that with the real acceptor code.
     let mut acceptors = vec![Acceptor::default(); model.acceptors as usize];
-    let mut promises: Vec<Given> = Vec::new();
+    let mut promises: Vec<SentPromise> = Vec::new();
     let mut planned_accepts = Vec::new();
     for action in trace {
         match *action {
@@ -46,7 +46,7 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
                 if let AcceptorStep::Promised { report, .. }
                 | AcceptorStep::PromisedAgain { report, .. } = step
                 {
-                    promises.push(Given {
+                    promises.push(SentPromise {
                         acceptor,
                         ballot,
                         vote: report.vote,
@@ -54,11 +54,11 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
                 }
             }
             Action::Phase2a { ballot, value } => {
-                let counts = |given: &&Given| match model.has_one_proposer() {
+                let counts = |given: &&SentPromise| match model.has_one_proposer() {
                     true => given.ballot <= ballot,
                     false => given.ballot == ballot,
                 };
-                let given: Vec<Given> = promises.iter().filter(counts).copied().collect();
+                let given: Vec<SentPromise> = promises.iter().filter(counts).copied().collect();
                 planned_accepts.extend(planned(model, ballot, value, &given));
             }
             Action::Phase2b {
@@ -77,13 +77,13 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
 }
 
 /// Finds a quorum among the promises `given`, and an own value, that make the proposer send `sent`.
-fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<PlannedAccept> {
+fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Option<PlannedAccept> {
     let need = match model.counts_messages() {
         true => 1,
         false => model.phase1 as usize,
     };
     // Cuts a list of promises down to one quorum.
-    let enough = |given: &[Given]| {
+    let enough = |given: &[SentPromise]| {
         if model.promise_sets.is_empty() || model.counts_messages() {
             return Some(given.get(..need)?.to_vec());
         }
@@ -95,7 +95,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<Pla
         Some(members.copied().collect::<Vec<_>>())
     };
     let of = |acceptor| given.iter().filter(move |its| its.acceptor == acceptor);
-    let planned = |wanted, mut promises: Vec<Given>| {
+    let planned = |own_value, mut promises: Vec<SentPromise>| {
         // If the proposer counts messages instead of senders, repeat one promise until the count is reached.
         let last = promises.last().copied();
         let missing = if model.counts_messages() {
@@ -107,7 +107,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<Pla
         PlannedAccept {
             ballot,
             sent,
-            wanted,
+            own_value,
             promises,
         }
     };
@@ -142,7 +142,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<Pla
                 Choice::Any | Choice::Most | Choice::Own => true,
             })
         });
-        let same = |its: &Given| its.acceptor == promise.acceptor;
+        let same = |its: &SentPromise| its.acceptor == promise.acceptor;
         let Some(place) = quorum.iter().position(same) else {
             continue;
         };
@@ -165,13 +165,13 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[Given]) -> Option<Pla
 
 /// Finds `need` promises among which `value` is reported most often. Promises that report it come first, because a
 /// proposer breaks a tie by arrival order.
-fn most_reported(need: usize, value: u32, promises: &[Given]) -> Option<Vec<Given>> {
-    let reports = |its: &Given| its.vote.map(|vote| vote.value.0);
+fn most_reported(need: usize, value: u32, promises: &[SentPromise]) -> Option<Vec<SentPromise>> {
+    let reports = |its: &SentPromise| its.vote.map(|vote| vote.value.0);
     let sets = (0..1_u64 << promises.len()).filter(|set| set.count_ones() as usize == need);
     let mut quorums = sets.map(|set| {
         let members = promises.iter().enumerate();
         let members = members.filter(|(place, _)| set >> place & 1 == 1);
-        members.map(|(_, its)| *its).collect::<Vec<Given>>()
+        members.map(|(_, its)| *its).collect::<Vec<SentPromise>>()
     });
     let mut quorum = quorums.find(|quorum| {
         let count = |value| {
@@ -199,7 +199,7 @@ mod tests {
     use crate::protocol::{Mutation, Mutations};
 
     #[test]
-    fn a_proposer_would_have_liked_another_value_that_it_may_want() {
+    fn another_returns_a_different_value_that_the_ballot_may_propose() {
         let model = Model::new(3, 3, 2);
         let liked = |model: &Model, value| another(model, 0, value);
         assert_eq!([0, 1, 2].map(|value| liked(&model, value)), [2, 2, 1]);
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn exactly_a_quorum_of_promises_leads_to_what_is_sent() {
+    fn a_plan_has_exactly_one_quorum_of_promises() {
         let vote = |ballot, value| {
             Some(Vote {
                 ballot: Ballot {
@@ -230,7 +230,7 @@ mod tests {
             (3, None),
             (4, vote(1, 0)),
         ]
-        .map(|(acceptor, vote)| Given {
+        .map(|(acceptor, vote)| SentPromise {
             acceptor,
             ballot: 3,
             vote,
@@ -238,7 +238,7 @@ mod tests {
         let wished = |model: &Model, sent| {
             let planned = planned(model, 3, sent, &given)?;
             let from = planned.promises.iter().map(|its| its.acceptor);
-            Some((planned.wanted, from.collect::<Vec<_>>()))
+            Some((planned.own_value, from.collect::<Vec<_>>()))
         };
         // The deciding promise comes first. The highest vote is for value 1.
         assert_eq!(wished(&model, 1), Some((0, vec![2, 0, 1])));

@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_quoted_is_read_as_it_was() {
+    fn quoted_strings_round_trip() {
         for text in [
             "",
             "Hello",

@@ -35,7 +35,7 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
     parser.space();
     match parser.peek() {
         None => Ok(node),
-        Some(_) => parser.wrong("unexpected text after the JSON value"),
+        Some(_) => parser.error("unexpected text after the JSON value"),
     }
 }
 
@@ -70,7 +70,7 @@ impl<'a> Parser<'a> {
         self.text.as_bytes().get(self.at).copied()
     }
 
-    fn wrong<T>(&self, why: &'static str) -> Parsed<T> {
+    fn error<T>(&self, why: &'static str) -> Parsed<T> {
         let at = self.at;
         // Recognize common mistakes, such as truncated input, whose cause is more helpful than the expected token.
         let (before, rest) = self.text.as_bytes().split_at(at.min(self.text.len()));
@@ -152,13 +152,13 @@ impl<'a> Parser<'a> {
                 return Ok(json);
             }
         }
-        self.wrong("expected a value")
+        self.error("expected a value")
     }
 
     fn nested(&mut self, inside: fn(&mut Self) -> Parsed<Json<'a>>) -> Parsed<Json<'a>> {
         // Each level takes a stack frame, and untrusted input must not overflow the stack.
         if self.depth == DEPTH_LIMIT * if self.is_lenient { 4 } else { 1 } {
-            return self.wrong("values are nested too deeply");
+            return self.error("values are nested too deeply");
         }
         self.at += 1;
         self.depth += 1;
@@ -180,7 +180,7 @@ impl<'a> Parser<'a> {
                 return Ok(Json::List(items));
             }
             if !self.take(b',') {
-                return self.wrong("expected a comma or ]");
+                return self.error("expected a comma or ]");
             }
             if self.ends_after_comma(b']') {
                 return Ok(Json::List(items));
@@ -199,7 +199,7 @@ impl<'a> Parser<'a> {
             self.space();
             let at = self.at;
             if self.peek() != Some(b'"') {
-                return self.wrong("expected a field name in double quotes");
+                return self.error("expected a field name in double quotes");
             }
             let name = self.string()?;
             if fields.len() == FIELD_LIMIT && !self.is_lenient {
@@ -208,7 +208,7 @@ impl<'a> Parser<'a> {
             }
             self.space();
             if !self.take(b':') {
-                return self.wrong("expected a colon");
+                return self.error("expected a colon");
             }
             let value = self.value()?;
             // Reject a duplicate field, where most parsers silently take the last.
@@ -226,7 +226,7 @@ impl<'a> Parser<'a> {
                 return Ok(Json::Object(fields));
             }
             if !self.take(b',') {
-                return self.wrong("expected a comma or }");
+                return self.error("expected a comma or }");
             }
             if self.ends_after_comma(b'}') {
                 return Ok(Json::Object(fields));
@@ -236,7 +236,7 @@ impl<'a> Parser<'a> {
 
     fn digits(&mut self) -> Parsed<()> {
         if !matches!(self.peek(), Some(b'0'..=b'9')) {
-            return self.wrong("expected a digit");
+            return self.error("expected a digit");
         }
         while matches!(self.peek(), Some(b'0'..=b'9')) {
             self.at += 1;
@@ -249,7 +249,7 @@ impl<'a> Parser<'a> {
         self.take(b'-');
         if self.take(b'0') {
             if matches!(self.peek(), Some(b'0'..=b'9')) {
-                return self.wrong("a number must not have a leading zero");
+                return self.error("a number must not have a leading zero");
             }
         } else {
             self.digits()?;
@@ -296,7 +296,7 @@ impl<'a> Parser<'a> {
                 }
                 Some(b'\\') => text.push(self.escape()?),
                 _ => {
-                    return self.wrong("escape line breaks and control characters as \\n or \\u…");
+                    return self.error("escape line breaks and control characters as \\n or \\u…");
                 }
             }
         }
@@ -332,7 +332,7 @@ impl<'a> Parser<'a> {
                     why: "unpaired surrogate".into(),
                 });
             }
-            _ => return self.wrong("invalid escape sequence"),
+            _ => return self.error("invalid escape sequence"),
         };
         self.at += 1;
         Ok(c)
@@ -344,7 +344,7 @@ impl<'a> Parser<'a> {
         for _ in 0..4 {
             let digit = self.peek().and_then(|byte| char::from(byte).to_digit(16));
             let Some(digit) = digit else {
-                return self.wrong("expected four hexadecimal digits");
+                return self.error("expected four hexadecimal digits");
             };
             unit = unit * 16 + digit;
             self.at += 1;
@@ -369,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn values_are_read_with_their_places() {
+    fn values_are_parsed_with_their_offsets() {
         let node = parse(" {\"a\": [1, -2.5e+3, null], \"b\": true}\n").unwrap();
         let Json::Object(fields) = node.json else {
             panic!()
@@ -383,7 +383,7 @@ mod tests {
     }
 
     #[test]
-    fn escapes_are_read_and_half_characters_are_not() {
+    fn escapes_are_decoded_and_unpaired_surrogates_rejected() {
         assert_eq!(text(r#""a\n\u0041\/\ud83d\udc22ż""#), "a\nA/🐢ż");
         assert_eq!(text(r#""\"\\\b\f\n\r\t""#), "\"\\\u{8}\u{c}\n\r\t");
         for half in [
@@ -403,7 +403,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_json_is_said_with_its_place() {
+    fn invalid_json_is_reported_with_its_offset() {
         for (json, at, why) in [
             ("", 0, "unexpected end of input"),
             ("[1", 2, "unexpected end of input"),

@@ -2,7 +2,7 @@
 
 use crate::scenario::fields::{Field, Object, Read};
 use crate::scenario::file::{list, subject};
-use crate::scenario::write::{Out, subject as write_subject};
+use crate::scenario::write::{JsonWriter, subject as write_subject};
 use crate::scenario::{Scenario, ScenarioError, json, limits};
 
 use super::{Anchor, EventNote, Narration};
@@ -27,7 +27,7 @@ impl Narration {
         })
     }
 
-    fn write(&self, out: &mut Out) {
+    fn write(&self, out: &mut JsonWriter) {
         if !self.title.is_empty() {
             out.text("title", &self.title);
         }
@@ -50,7 +50,7 @@ impl Narration {
     }
 }
 
-fn write_anchor(out: &mut Out, name: &str, anchor: Option<&Anchor>) {
+fn write_anchor(out: &mut JsonWriter, name: &str, anchor: Option<&Anchor>) {
     let Some(anchor) = anchor else { return };
     out.name(name);
     out.object(|out| {

@@ -15,9 +15,9 @@ use crate::simulation::{Cluster, Event, Fact, MessageId, Millis, shorten};
 use super::{Limit, Meter, Occasion, Scenario, Subject, When, limits};
 
 /// The time that it takes to read one word.
-const WORD: Duration = Duration::from_millis(250);
+const READING_PER_WORD: Duration = Duration::from_millis(250);
 /// The minimum reading time of a note.
-const LEAST: Duration = Duration::from_millis(2_500);
+const MIN_READING: Duration = Duration::from_millis(2_500);
 
 /// A scenario's notes, resolved against its run: the stops at which playback pauses, and the notes that have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -76,7 +76,7 @@ struct Moment {
 }
 
 /// A message that a note refers to. `sent` has its id and step count once it has been sent.
-struct Wanted {
+struct ReferencedMessage {
     key: Key,
     sent: Option<(MessageId, u64)>,
 }
@@ -92,7 +92,7 @@ pub struct Watch<'s> {
     moments: Vec<Option<Moment>>,
     occasions: [Option<Moment>; Occasion::NAMES.len()],
     /// The messages that notes refer to, sorted by key.
-    wanted: Vec<Wanted>,
+    wanted: Vec<ReferencedMessage>,
     now: Moment,
 }
 
@@ -122,7 +122,9 @@ impl<'s> Watch<'s> {
         // Sort the keys, because every message of the run is looked up among them.
         keys.sort_unstable();
         keys.dedup();
-        let wanted = keys.into_iter().map(|key| Wanted { key, sent: None });
+        let wanted = keys
+            .into_iter()
+            .map(|key| ReferencedMessage { key, sent: None });
         Self {
             scenario,
             ahead,
@@ -187,19 +189,19 @@ impl<'s> Watch<'s> {
         }
         let mut story = Story::default();
         for note in 0..self.scenario.notes.len() {
-            match self.beat(note, whole) {
-                Ok(beat) => story.beats.push(beat),
+            match self.stop(note, whole) {
+                Ok(stop) => story.beats.push(stop),
                 Err(why) => story.left_out.push(LeftOut { note, why }),
             }
         }
         // Sort by step count first, since many steps can share one time.
         story
             .beats
-            .sort_by_cached_key(|beat| (beat.steps, beat.time.0));
+            .sort_by_cached_key(|stop| (stop.steps, stop.time.0));
         story
     }
 
-    fn beat(&self, index: usize, whole: bool) -> Result<Beat, String> {
+    fn stop(&self, index: usize, whole: bool) -> Result<Beat, String> {
         let note = &self.scenario.notes[index];
         let moment = match note.when {
             When::At(_) => self.moments[index],
@@ -290,7 +292,7 @@ pub fn reading(texts: &[impl AsRef<str>]) -> Duration {
     let words = texts
         .iter()
         .flat_map(|text| text.as_ref().split_whitespace());
-    (WORD * words.count() as u32).max(LEAST)
+    (READING_PER_WORD * words.count() as u32).max(MIN_READING)
 }
 
 impl Scenario {
@@ -342,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn a_note_that_speaks_of_what_is_not_there_is_left_out_and_says_why() {
+    fn an_unresolvable_note_is_left_out_with_a_reason() {
         let mut late = built_in("late-proposer").unwrap();
         assert_eq!(left_out(&late), [""; 0]);
         late.notes[0].about = vec![Subject::Process("Z".into())];
@@ -363,7 +365,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_note_speaks_of_may_have_arrived_already() {
+    fn a_note_may_refer_to_a_delivered_message() {
         let mut late = built_in("late-proposer").unwrap();
         late.notes.truncate(2);
         late.notes[1].about = vec![message("A", "P", 1), Subject::Process("Q".into())];
@@ -376,7 +378,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_without_end_is_not_played_for_ever() {
+    fn an_endless_run_is_played_only_up_to_the_limit() {
         let mut duel = built_in("duel").unwrap();
         duel.until = Millis(limits::MILLIS.into());
         duel.notes.truncate(1);
@@ -386,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn a_note_takes_as_long_to_read_as_it_has_words() {
+    fn reading_time_grows_with_the_word_count() {
         let reads = |text: &str| reading(&[text.to_owned(), String::new()]).as_millis();
         assert_eq!(reads("Three short words."), 2_500);
         assert_eq!(reads(&"word ".repeat(20)), 5_000);

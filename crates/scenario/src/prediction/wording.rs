@@ -14,10 +14,10 @@ pub struct Reported {
 }
 
 /// The text of a question, and its answers.
-type Asked = (String, Vec<Answer>);
+type Wording = (String, Vec<Answer>);
 
 /// The maximum number of values that a question offers as answers.
-const ANSWERS: usize = 3;
+const MAX_VALUES: usize = 3;
 
 fn quoted(names: &Names, value: Value) -> String {
     format!("“{}”", names.value_text(value))
@@ -32,7 +32,7 @@ pub fn value(
     right: Value,
     binding: Option<Reported>,
     why: String,
-) -> Asked {
+) -> Wording {
     let name = names.name(proposer);
     let attempt = cluster.process(proposer).and_then(|its| its.node.attempt());
     let own = attempt.and_then(|attempt| attempt.own_value);
@@ -63,7 +63,7 @@ pub fn value(
     let voted = cluster.votes_cast().iter().map(|tally| tally.vote.value);
     let mut values: Vec<Value> = Vec::new();
     for value in [right].into_iter().chain(own).chain(voted) {
-        if !values.contains(&value) && values.len() < ANSWERS {
+        if !values.contains(&value) && values.len() < MAX_VALUES {
             values.push(value);
         }
     }
@@ -81,20 +81,20 @@ pub fn value(
     (format!("What will {name} propose?"), answers)
 }
 
-/// Asks whose promise decides what a proposer proposes. `held` is the acceptors' state when the question is asked,
+/// Asks whose promise decides what a proposer proposes. `stored` is the acceptors' state when the question is asked,
 /// `counted` has the votes that the proposer's quorum reports, and `adopted` is the highest of them.
 pub fn memory(
     names: &Names,
     proposer: ProcessId,
-    held: &[(ProcessId, Durable)],
+    stored: &[(ProcessId, Durable)],
     counted: &[Reported],
     adopted: Vote,
-) -> Asked {
+) -> Wording {
     let proposer = names.name(proposer);
-    let asks = format!(
+    let prompt = format!(
         "{proposer} asks for promises. Whose promise will decide what {proposer} proposes? Pick one."
     );
-    let answers = held.iter().map(|&(acceptor, held)| {
+    let answers = stored.iter().map(|&(acceptor, stored)| {
         let name = names.name(acceptor);
         let voted = |vote: Vote| {
             let (value, ballot) = (quoted(names, vote.value), names.ballot_text(vote.ballot));
@@ -102,7 +102,7 @@ pub fn memory(
         };
         let reported = counted.iter().find(|its| its.acceptor == acceptor);
         let reported = reported.map(|its| its.vote);
-        let why = match (reported, held.vote()) {
+        let why = match (reported, stored.vote()) {
             (Some(vote), _) if vote == adopted => format!(
                 "{}, and no promise in {proposer}’s quorum reports a higher vote.",
                 voted(vote)
@@ -122,7 +122,7 @@ pub fn memory(
             ..Answer::new(&*name, reported == Some(adopted), why)
         }
     });
-    (asks, answers.collect())
+    (prompt, answers.collect())
 }
 
 /// Asks whether an acceptor that has promised another ballot promises this one.
@@ -130,19 +130,19 @@ pub fn promise(
     names: &Names,
     acceptor: ProcessId,
     ballot: Ballot,
-    held: Durable,
+    stored: Durable,
     promises: bool,
     why: String,
-) -> Asked {
+) -> Wording {
     let (name, asked) = (names.name(acceptor), names.ballot_text(ballot));
-    let promised = held.promised().map(|its| names.ballot_text(its));
-    let asks = format!(
+    let promised = stored.promised().map(|its| names.ballot_text(its));
+    let prompt = format!(
         "{name} has promised {}. {} asks it to promise {asked}. What does it do?",
         promised.unwrap_or_default(),
         names.name(ballot.proposer)
     );
     let answers = ["It promises", "It refuses"];
-    (asks, one_of(answers, promises, why))
+    (prompt, one_of(answers, promises, why))
 }
 
 /// Asks whether an acceptor that has promised or voted in another ballot casts this vote.
@@ -150,24 +150,24 @@ pub fn vote(
     names: &Names,
     acceptor: ProcessId,
     vote: Vote,
-    held: Durable,
+    stored: Durable,
     votes: bool,
     why: String,
-) -> Asked {
+) -> Wording {
     let name = names.name(acceptor);
-    let promised = held.promised().filter(|its| *its != vote.ballot);
-    let has = match (promised, held.vote()) {
+    let promised = stored.promised().filter(|its| *its != vote.ballot);
+    let has = match (promised, stored.vote()) {
         (Some(promised), _) => format!("has promised {}", names.ballot_text(promised)),
         (None, Some(vote)) => format!("has voted in {}", names.ballot_text(vote.ballot)),
         (None, None) => String::from("has not voted"),
     };
-    let asks = format!(
+    let prompt = format!(
         "{name} {has}. {} asks it to vote for {} in {}. What does it do?",
         names.name(vote.ballot.proposer),
         quoted(names, vote.value),
         names.ballot_text(vote.ballot)
     );
-    (asks, one_of(["It votes", "It refuses"], votes, why))
+    (prompt, one_of(["It votes", "It refuses"], votes, why))
 }
 
 /// Returns two opposite answers, of which `yes` is right if `is` is set. Only the right one gets the explanation.
@@ -186,7 +186,7 @@ pub fn choice(
     acceptor: ProcessId,
     vote: Vote,
     chosen: Option<String>,
-) -> Asked {
+) -> Wording {
     let value = quoted(names, vote.value);
     let quorums = cluster.quorums();
     let (all, needed) = (quorums.acceptors().len(), quorums.phase2());
@@ -194,9 +194,9 @@ pub fn choice(
     let have = tally.map_or(1, |tally| tally.voted_by.len());
     // It is too obvious that a first vote alone is not a quorum.
     if chosen.is_none() && have < 2 {
-        return Asked::default();
+        return Wording::default();
     }
-    let asks = format!(
+    let prompt = format!(
         "{} is about to vote for {value}. Will it then be chosen?",
         names.name(acceptor)
     );
@@ -232,5 +232,5 @@ pub fn choice(
         let why = format!("Votes choose a value, whether or not {name} has received them.");
         answers.push(Answer::new(format!("Not until {name} knows"), false, why));
     }
-    (asks, answers)
+    (prompt, answers)
 }

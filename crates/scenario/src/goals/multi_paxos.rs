@@ -4,20 +4,20 @@ use crate::protocol::multi::{LeaderStep, NOOP, Step};
 use crate::protocol::{AnyStep, Invariant};
 use crate::simulation::Fact;
 
-use super::goal::{Attempt, Cast, Goal};
+use super::challenge::{Attempt, Goal, StartingCluster};
 
-pub(super) const LOGS: [Goal; 3] = [
+pub(super) const MULTI_PAXOS: [Goal; 3] = [
     Goal {
         id: "two-leaders",
         explanation: "A leader cannot know that it was replaced until a message tells it. That is safe: a quorum has promised the higher ballot, so the old leader gets nothing more chosen.",
         title: "Two leaders",
         task: "Multi-Paxos: get two running servers to act as leader at the same time.",
         hint: "A leader steps down only when it hears of a higher ballot. Partition it from the majority once it is idle, and wait.",
-        cast: Cast::Pipeline,
-        lawless: false,
+        cluster: StartingCluster::Pipeline,
+        allows_broken_rules: false,
         impossible: false,
         by_hand: false,
-        reached: two_leaders,
+        check: two_leaders,
     },
     Goal {
         id: "no-op",
@@ -25,11 +25,11 @@ pub(super) const LOGS: [Goal; 3] = [
         title: "Fill a gap",
         task: "Multi-Paxos: A receives two commands. Get a no-op chosen.",
         hint: "Pause when A sends its Accepts, and drop both for slot 1. Crash A once slot 2 is chosen.",
-        cast: Cast::Pipeline,
-        lawless: false,
+        cluster: StartingCluster::Pipeline,
+        allows_broken_rules: false,
         impossible: false,
         by_hand: false,
-        reached: |attempt| {
+        check: |attempt| {
             let filled = attempt.events.iter().find_map(|event| match event.fact {
                 Fact::Chosen { vote, slot, .. } if vote.value == NOOP => slot,
                 _ => None,
@@ -44,11 +44,11 @@ pub(super) const LOGS: [Goal; 3] = [
         title: "Run it twice",
         task: "Multi-Paxos: get one command executed twice. Which rule has to go? Break one under Rules.",
         hint: "With no-sessions a server cannot tell a retry from a new command. Drop a Reply, so that Ann retries.",
-        cast: Cast::Live,
-        lawless: true,
+        cluster: StartingCluster::Live,
+        allows_broken_rules: true,
         impossible: false,
         by_hand: false,
-        reached: |attempt| match attempt.cluster.failure(Invariant::ExactlyOnce) {
+        check: |attempt| match attempt.cluster.failure(Invariant::ExactlyOnce) {
             Some(failure) => Ok(format!(
                 "A command ran twice at {}.",
                 attempt.cluster.moment(failure.at)

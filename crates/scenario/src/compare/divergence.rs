@@ -21,15 +21,16 @@ pub struct Parting {
 impl Parting {
     /// Finds where two runs diverge. Returns `None` if they have recorded the same events.
     pub fn of<P: Protocol + 'static>(one: &Run<P>, other: &Run<P>) -> Option<Self> {
-        let tells = [one, other].map(Teller::new);
+        let describers = [one, other].map(Describer::new);
         let (its, others) = (one.recorded(), other.recorded());
         // If the runs number their processes and values alike, equal facts need not be formatted to be compared.
-        let alike = tells[0].is_like(&tells[1]);
+        let alike = describers[0].has_same_numbering(&describers[1]);
         let same = |(a, b): (&Event<P>, &Event<P>)| {
-            a.at == b.at && (alike && a.fact == b.fact || tells[0].key(a) == tells[1].key(b))
+            a.at == b.at
+                && (alike && a.fact == b.fact || describers[0].key(a) == describers[1].key(b))
         };
-        let parted = its.iter().zip(others.iter()).position(|pair| !same(pair));
-        let event = match parted {
+        let first_difference = its.iter().zip(others.iter()).position(|pair| !same(pair));
+        let event = match first_difference {
             Some(event) => event,
             None if its.len() == others.len() => return None,
             None => its.len().min(others.len()),
@@ -37,7 +38,7 @@ impl Parting {
         let first = [its.get(event), others.get(event)];
         let at = first.iter().flatten().map(|event| event.at).min()?;
         let process = first.iter().flatten().find_map(|event| event.fact.actor());
-        let mut says = [0, 1].map(|side| first[side].map(|event| tells[side].tell(event)));
+        let mut says = [0, 1].map(|side| first[side].map(|event| describers[side].describe(event)));
         // Two steps of a user's program may differ only in what they send, which their sentences leave out.
         if says[0] == says[1] {
             for (side, events) in [its, others].iter().enumerate() {
@@ -45,7 +46,7 @@ impl Parting {
                     .get(event + 1)
                     .filter(|it| matches!(it.fact, Fact::Sent(_)));
                 if let Some((says, sent)) = says[side].as_mut().zip(sent) {
-                    *says += &format!(". {}", tells[side].tell(sent));
+                    *says += &format!(". {}", describers[side].describe(sent));
                 }
             }
         }
@@ -59,12 +60,12 @@ impl Parting {
 }
 
 /// Turns the events of a run into sentences, including the events after its cursor.
-struct Teller<'a, P: Protocol> {
+struct Describer<'a, P: Protocol> {
     run: &'a Run<P>,
     names: Names<'a, P>,
 }
 
-impl<'a, P: Protocol + 'static> Teller<'a, P> {
+impl<'a, P: Protocol + 'static> Describer<'a, P> {
     fn new(run: &'a Run<P>) -> Self {
         let names = Names::new(&run.scenario().setup, run.cluster()).knowing(run.values());
         Self { run, names }
@@ -79,15 +80,15 @@ impl<'a, P: Protocol + 'static> Teller<'a, P> {
             }),
             _ => None,
         }
-        .unwrap_or_else(|| self.tell(event))
+        .unwrap_or_else(|| self.describe(event))
     }
 
-    fn tell(&self, event: &Event<P>) -> String {
+    fn describe(&self, event: &Event<P>) -> String {
         self.names.fact(&event.fact).to_string()
     }
 
     /// Returns whether both runs give the same numbers to the same process names and value texts.
-    fn is_like(&self, other: &Self) -> bool {
+    fn has_same_numbering(&self, other: &Self) -> bool {
         let names = |run: &'a Run<P>| run.scenario().setup.processes.iter().map(|spec| &spec.name);
         let mut values = self.run.values().iter().zip(other.run.values());
         names(self.run).eq(names(other.run)) && values.all(|(a, b)| a == b)

@@ -276,7 +276,7 @@ mod tests {
     use crate::scenario::{Scenario, built_in};
 
     #[test]
-    fn an_occasion_is_what_it_is_called() {
+    fn each_occasion_matches_its_events() {
         let mut moments = Vec::new();
         let play = built_in("late-proposer").unwrap().play(|_, events| {
             for event in events {
@@ -309,7 +309,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_chosen_or_not_is_compared() {
+    fn expect_chosen_is_checked() {
         let hello = ended("hello", |_| {});
         let nothing = ended("hello", |scenario| scenario.script.clear());
         let chosen = |cluster, expected| missed(cluster, |expect| expect.chosen = expected);
@@ -330,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn what_every_learner_that_is_up_has_learned_is_compared() {
+    fn expect_learned_is_checked_for_every_running_learner() {
         let hello = ended("hello", |_| {});
         let unheard = ended("hello", |scenario| scenario.script.clear());
         let down = ended("chosen-is-not-learned", |scenario| {
@@ -363,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn what_failed_is_compared() {
+    fn expect_violation_is_checked() {
         let well = ended("hello", |_| {});
         let ill = ended("own-value-always", |_| {});
         let failed = |cluster, expected| missed(cluster, |expect| expect.violation = expected);

@@ -16,7 +16,7 @@ use super::{Note, Scenario, Subject, limits};
 const VALUE: &str = ".value";
 
 /// The most references that are expanded in one text. Each may need a search through a thousand names.
-const MOST: usize = 40;
+const MAX_REFERENCES: usize = 40;
 
 /// The meaning of a placeholder in braces.
 #[derive(Clone, Copy)]
@@ -41,7 +41,7 @@ impl Reference {
 fn filled(text: &str, setup: &Setup, say: impl Fn(Reference) -> Option<String>) -> String {
     let mut filled = String::new();
     let mut rest = text;
-    for _ in 0..MOST {
+    for _ in 0..MAX_REFERENCES {
         let Some((before, after)) = rest.split_once('}') else {
             break;
         };
@@ -102,13 +102,13 @@ impl Scenario {
         }
         setup.validate()?;
         // Update the notes first, while `self.setup` still has the old names that they use.
-        self.refer_in(&setup);
+        self.rename_in_notes(&setup);
         self.setup = setup;
         Ok(())
     }
 
     /// Rewrites the notes to use the names that the same process ids have in `setup`.
-    pub(crate) fn refer_in(&mut self, setup: &Setup) {
+    pub(crate) fn rename_in_notes(&mut self, setup: &Setup) {
         let renamed = |text: &str, limit: usize| {
             let text = filled(text, &self.setup, |reference| {
                 let (Reference::Name(id) | Reference::Value(id)) = reference;
@@ -175,10 +175,10 @@ mod tests {
     }
 
     #[test]
-    fn a_text_has_no_more_references_than_somebody_writes() {
+    fn references_beyond_the_limit_are_not_expanded() {
         let late = built_in("late-proposer").unwrap();
-        let filled = late.filled_in(&"{A}".repeat(MOST + 2));
-        assert_eq!(filled, "A".repeat(MOST) + "{A}{A}");
+        let filled = late.filled_in(&"{A}".repeat(MAX_REFERENCES + 2));
+        assert_eq!(filled, "A".repeat(MAX_REFERENCES) + "{A}{A}");
     }
 
     #[test]
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_value_in_time_counts_and_of_one_instant_the_first() {
+    fn value_reference_means_the_earliest_proposal() {
         let mut late = built_in("late-proposer").unwrap();
         let p = id(&late, "P");
         let mut propose = |at: u64, value: &str| {
@@ -221,7 +221,7 @@ mod tests {
         let mut swapped = late.setup.clone();
         swapped.processes[usize::from(p.0)].name = "Q".into();
         swapped.processes[usize::from(q.0)].name = "leader".into();
-        late.refer_in(&swapped);
+        late.rename_in_notes(&swapped);
         assert_eq!(late.notes[0].text, "{Q} {Q.value} {leader} {A}");
         assert!(late.rename(p, "A").is_err());
         assert!(late.rename(p, "").is_err());
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_comes_before_the_value_of_a_shorter_one() {
+    fn a_process_name_takes_precedence_over_a_value_reference() {
         let mut late = built_in("late-proposer").unwrap();
         let a = id(&late, "A");
         late.rename(a, "P.value").unwrap();

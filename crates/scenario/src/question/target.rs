@@ -88,14 +88,14 @@ pub(super) fn state_of_log(
             .checked_sub(1)
             .and_then(|place| terms.get_mut(place as usize))
         else {
-            return Err(wrong(format!(
+            return Err(reach_error(format!(
                 "{written:?} names slot {slot}, but this model has slots 1 to {slots}; the limit is {LOG_LIMIT}"
             )));
         };
         // Parse each term alone first, so that an error quotes the term as it was written.
         state(&term, model, names, true).map_err(|error| match error {
             ModelError::Reach { why } => {
-                wrong(why.replacen(&format!("{term:?}"), &format!("{written:?}"), 1))
+                reach_error(why.replacen(&format!("{term:?}"), &format!("{written:?}"), 1))
             }
             other => other,
         })?;
@@ -109,7 +109,7 @@ pub(super) fn state_of_log(
         matches!(one, Wanted::Rest(_)) || *one == Wanted::State(vec![Term::GaveWay])
     };
     match wanted.len() > 1 && wanted.iter().any(is_alone) {
-        true => Err(wrong(
+        true => Err(reach_error(
             "stuck and gives-way cannot be combined with other terms".into(),
         )),
         false => Ok(wanted),
@@ -160,7 +160,7 @@ pub(super) fn state(
         return Err(ModelError::NoBallots { field, protocol });
     }
     if event == Some(Wanted::State(vec![Term::GaveWay])) && model.mutations.reuses_ballots() {
-        return Err(wrong(String::from(
+        return Err(reach_error(String::from(
             "gives-way is undefined when a ballot is reused: it may have several values",
         )));
     }
@@ -177,7 +177,7 @@ pub(super) fn state(
         let term = reader.term(written)?;
         let other = terms.iter().find(|(other, _)| contradict(*other, term));
         if let Some((_, other)) = other {
-            return Err(wrong(format!("{written:?} contradicts {other:?}")));
+            return Err(reach_error(format!("{written:?} contradicts {other:?}")));
         }
         terms.push((term, written));
     }
@@ -193,7 +193,7 @@ pub(super) fn state(
 #[cold]
 pub(super) fn fair(all: &[String], model: &Model, names: &ModelNames) -> Result<Fair, ModelError> {
     if all.is_empty() {
-        return Ok(usual(model));
+        return Ok(default_fairness(model));
     }
     let reader = Reader {
         model,
@@ -232,7 +232,7 @@ pub(super) fn fair(all: &[String], model: &Model, names: &ModelNames) -> Result<
 
 /// Returns the default fairness assumption: the proposer of the highest ballot, which cannot be preempted, and just
 /// enough acceptors for both phases.
-fn usual(model: &Model) -> Fair {
+fn default_fairness(model: &Model) -> Fair {
     if !model.protocol.has_ballots() {
         return Fair::ALL;
     }
@@ -271,7 +271,7 @@ fn contradict(one: Term, other: Term) -> bool {
     }
 }
 
-fn wrong(why: String) -> ModelError {
+fn reach_error(why: String) -> ModelError {
     ModelError::Reach { why }
 }
 
@@ -301,7 +301,7 @@ impl Reader<'_> {
         });
         let Some((_, acceptor, rest)) = rest.max() else {
             let known = self.names.acceptors.join(", ");
-            return Err(wrong(format!(
+            return Err(reach_error(format!(
                 "{written:?} names none of the acceptors {known}; use terms like A=1:x, A=-, A^2, chosen=x or chosen=-"
             )));
         };
@@ -314,7 +314,7 @@ impl Reader<'_> {
             "-" => None,
             vote => {
                 let Some((ballot, value)) = vote.split_once(':') else {
-                    return Err(wrong(format!(
+                    return Err(reach_error(format!(
                         "{written:?} must name a ballot and a value, as in A=1:x, or no vote: A=-"
                     )));
                 };
@@ -339,7 +339,7 @@ impl Reader<'_> {
                 ballots.map(|number| format!("{number} ({})", self.names.ballot(number - 1)));
             let known = known.collect::<Vec<_>>().join(", ");
             let limit = if self.has_noop { LOG_LIMIT } else { BALLOT_LIMIT };
-            wrong(format!(
+            reach_error(format!(
                 "{written:?} names ballot {text:?}, but the ballots are {known}; the limit is {limit}"
             ))
         })
@@ -359,7 +359,7 @@ impl Reader<'_> {
         place.map(|place| place as u32).ok_or_else(|| {
             let known = values.iter().map(|value| shorten_value(value));
             let known = known.collect::<Vec<_>>().join(", ");
-            wrong(format!(
+            reach_error(format!(
                 "{written:?} names value {text:?}, but the values are {known}; x, y and z mean the first three"
             ))
         })

@@ -1,10 +1,10 @@
 //! Challenges in manual delivery, like the exercises of a course: the user picks which messages arrive, to reach a
 //! given state.
 
-use super::goal::{Cast, Goal};
+use super::challenge::{Goal, StartingCluster};
 
 /// The challenges in manual delivery, in teaching order.
-pub(super) const HOMEWORK: [Goal; 3] = [OUTVOTED, DIVIDED, COMPLETED];
+pub(super) const MANUAL_DELIVERY: [Goal; 3] = [OUTVOTED, DIVIDED, COMPLETED];
 
 /// An acceptor votes for one value, and the other value is chosen.
 const OUTVOTED: Goal = Goal {
@@ -13,11 +13,11 @@ const OUTVOTED: Goal = Goal {
     title: "B votes for X, but Y wins",
     task: "Get Y chosen while B’s latest vote is for X. You are the network: choose which messages arrive.",
     hint: "One vote is not a majority. Deliver P’s Accept only to B, then let Q ask the other two.",
-    cast: Cast::Duel,
-    lawless: false,
+    cluster: StartingCluster::TwoProposers,
+    allows_broken_rules: false,
     impossible: false,
     by_hand: true,
-    reached: |attempt| match (attempt.vote_of("B"), attempt.chosen()) {
+    check: |attempt| match (attempt.vote_of("B"), attempt.chosen()) {
         (Some("X"), Some("Y")) => Ok("B voted for X, and Y is chosen.".into()),
         (_, Some("X")) => Err("X is chosen, and that is final. Undo or retry.".into()),
         (Some("X"), None) => Err("B has voted for X. Now get Y chosen.".into()),
@@ -33,11 +33,11 @@ const DIVIDED: Goal = Goal {
     title: "Two votes, two values",
     task: "Reach a state where A’s latest vote is for X, B’s is for Y, C has not voted, and nothing is chosen.",
     hint: "Q can propose Y only if no acceptor in its majority reports X. Which have not voted for X?",
-    cast: Cast::Duel,
-    lawless: false,
+    cluster: StartingCluster::TwoProposers,
+    allows_broken_rules: false,
     impossible: false,
     by_hand: true,
-    reached: |attempt| {
+    check: |attempt| {
         let votes = ["A", "B", "C"].map(|name| attempt.vote_of(name));
         match (votes, attempt.chosen()) {
             ([Some("X"), Some("Y"), None], None) => {
@@ -59,11 +59,11 @@ const COMPLETED: Goal = Goal {
     title: "Q finishes what P began",
     task: "Let only A vote in P’s ballot. Then get X chosen in one of Q’s ballots, although Q wants Y.",
     hint: "Q must see A’s vote before it sends its Accepts.",
-    cast: Cast::Duel,
-    lawless: false,
+    cluster: StartingCluster::TwoProposers,
+    allows_broken_rules: false,
     impossible: false,
     by_hand: true,
-    reached: |attempt| {
+    check: |attempt| {
         let chosen = attempt.cluster.chosen();
         let by = chosen.map(|vote| &*attempt.setup.spec(vote.ballot.proposer).name);
         match (attempt.chosen(), by) {
@@ -79,13 +79,13 @@ const COMPLETED: Goal = Goal {
 
 #[cfg(test)]
 mod tests {
-    use super::super::goal::{Attempt, Standing, StartedGoal};
+    use super::super::challenge::{Attempt, Standing, StartedGoal};
     use super::*;
     use crate::scenario::Scenario;
     use crate::simulation::{Cluster, Command, Names, Selector};
 
     /// The most actions that a solution may take.
-    const GESTURES: usize = 16;
+    const MAX_ACTIONS: usize = 16;
 
     /// Applies the first possible command whose description contains every `|`-separated part of `what`.
     fn act(cluster: &mut Cluster, scenario: &Scenario, what: &str) -> Command {
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn each_exercise_takes_few_gestures_and_the_last_one_solves_it() {
+    fn each_challenge_is_solved_by_the_last_action_of_a_short_solution() {
         let first = [
             "P will propose",
             "Prepare|to A",
@@ -159,12 +159,12 @@ mod tests {
                 ],
             ),
         ];
-        for (goal, rest) in solutions {
-            let goal = super::super::GOALS
+        for (challenge, rest) in solutions {
+            let challenge = super::super::GOALS
                 .iter()
-                .find(|its| its.id == goal.id)
+                .find(|its| its.id == challenge.id)
                 .unwrap();
-            let (started, scenario) = StartedGoal::begin(goal);
+            let (started, scenario) = StartedGoal::begin(challenge);
             let mut cluster = scenario.cluster().unwrap();
             let mut commands = Vec::new();
             let standing = |cluster: &Cluster, commands: &[Command]| {
@@ -180,7 +180,7 @@ mod tests {
                 assert!(
                     matches!(before, Standing::Open(_)),
                     "{} {before:?}",
-                    goal.id
+                    challenge.id
                 );
                 let done = act(&mut cluster, &scenario, what);
                 commands.push(done);
@@ -189,12 +189,12 @@ mod tests {
             assert!(
                 matches!(after, Standing::Reached(_)),
                 "{} {after:?}",
-                goal.id
+                challenge.id
             );
             assert!(
-                commands.len() <= GESTURES,
+                commands.len() <= MAX_ACTIONS,
                 "{}: {}",
-                goal.id,
+                challenge.id,
                 commands.len()
             );
         }

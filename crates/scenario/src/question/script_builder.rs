@@ -14,10 +14,10 @@ use crate::simulation::{
     Cluster, Command, Millis, Network, Nth, ProcessSpec, Roles, Selector, Setup,
 };
 
-use super::counterexample::drop_the_rest;
+use super::counterexample::drop_undelivered;
 use super::evidence;
 use super::extension::EXTENDED;
-use super::replay::{STEP, WAY};
+use super::replay::{DELAY, STEP};
 
 /// The two leaders. The first has the lower ballot.
 pub(super) const LEADERS: [ProcessId; 2] = [ProcessId(0), ProcessId(1)];
@@ -29,7 +29,7 @@ pub(super) fn acceptor(number: u32) -> ProcessId {
 
 /// Returns a Multi-Paxos setup with two leaders, the model's acceptors and these clients, whose network holds every
 /// message.
-pub(super) fn cast(names: &ModelNames, clients: &[&str]) -> Setup {
+pub(super) fn two_leader_setup(names: &ModelNames, clients: &[&str]) -> Setup {
     let mut processes = Vec::<ProcessSpec>::new();
     let spare = ["P", "Q"].map(Arc::from);
     let leaders = names
@@ -57,7 +57,7 @@ pub(super) fn cast(names: &ModelNames, clients: &[&str]) -> Setup {
     }
     let network = Network {
         hold: true,
-        ..Network::with_delay(WAY.0 as u32, WAY.0 as u32).unwrap_or_default()
+        ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32).unwrap_or_default()
     };
     Setup {
         protocol: EXTENDED,
@@ -69,12 +69,12 @@ pub(super) fn cast(names: &ModelNames, clients: &[&str]) -> Setup {
 }
 
 /// Applies commands to a cluster, and records them as a script.
-pub(super) struct Director {
+pub(super) struct ScriptBuilder {
     scenario: Scenario,
     cluster: Cluster,
 }
 
-impl Director {
+impl ScriptBuilder {
     pub(super) fn new(setup: Setup) -> Result<Self, String> {
         let cluster = Cluster::new(&setup).map_err(|why| why.to_string())?;
         Ok(Self {
@@ -138,7 +138,7 @@ impl Director {
             ));
         }
         scenario.until = self.cluster.now();
-        drop_the_rest(&mut scenario);
+        drop_undelivered(&mut scenario);
         scenario.id = format!("{name}-in-{steps}-steps");
         scenario.title = format!("Counterexample to {name}: {steps} steps in the model");
         scenario.summary = summary.into();
@@ -152,7 +152,7 @@ impl Director {
         {
             // The violation is the read itself. Its reply is the last message to arrive.
             scenario.notes.push(Note {
-                when: When::At(Millis(scenario.until.0 - (STEP.0 - WAY.0))),
+                when: When::At(Millis(scenario.until.0 - (STEP.0 - DELAY.0))),
                 title: "The stale read arrives".into(),
                 text: format!(
                     "The client gets a result from before the acknowledged write.{cause}"

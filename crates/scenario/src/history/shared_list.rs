@@ -9,44 +9,44 @@ use crate::protocol::{Any, Protocol};
 use crate::simulation::Event;
 
 /// The number of entries per chunk. Cloning a list copies one pointer per chunk.
-const PIECE: usize = 64;
+const CHUNK: usize = 64;
 
 /// A list that grows and shrinks at its end, stored in reference-counted chunks. All chunks but the last are full.
 ///
 /// A new branch starts as a truncated clone of its parent's list, so their common past is stored once. Cloning a
 /// hundred thousand entries takes microseconds, which lets the page treat a whole session as a value.
 #[derive(Clone, Debug)]
-pub(super) struct Log<T> {
-    pieces: Vec<Arc<Vec<T>>>,
+pub(super) struct SharedList<T> {
+    chunks: Vec<Arc<Vec<T>>>,
     len: usize,
 }
 
-impl<T> Default for Log<T> {
+impl<T> Default for SharedList<T> {
     fn default() -> Self {
         Self {
-            pieces: Vec::new(),
+            chunks: Vec::new(),
             len: 0,
         }
     }
 }
 
-impl<T: Clone> Log<T> {
+impl<T: Clone> SharedList<T> {
     pub(super) fn len(&self) -> usize {
         self.len
     }
 
     pub(super) fn get(&self, index: usize) -> Option<&T> {
-        self.pieces.get(index / PIECE)?.get(index % PIECE)
+        self.chunks.get(index / CHUNK)?.get(index % CHUNK)
     }
 
     pub(super) fn push(&mut self, entry: T) {
         // Start a new chunk only when the last is full, so that an entry's chunk can be computed from its index.
-        if self.len.is_multiple_of(PIECE) {
-            self.pieces.push(Arc::new(Vec::with_capacity(PIECE)));
+        if self.len.is_multiple_of(CHUNK) {
+            self.chunks.push(Arc::new(Vec::with_capacity(CHUNK)));
         }
-        let piece = self.pieces.last_mut().expect("a piece with room was added");
+        let chunk = self.chunks.last_mut().expect("a piece with room was added");
         // Copy on write: if a clone of the list shares this chunk, copy the chunk first.
-        Arc::make_mut(piece).push(entry);
+        Arc::make_mut(chunk).push(entry);
         self.len += 1;
     }
 
@@ -56,9 +56,9 @@ impl<T: Clone> Log<T> {
             return;
         }
         self.len = len;
-        self.pieces.truncate(len.div_ceil(PIECE));
-        let rest = len % PIECE;
-        let Some(last) = self.pieces.last_mut().filter(|_| rest > 0) else {
+        self.chunks.truncate(len.div_ceil(CHUNK));
+        let rest = len % CHUNK;
+        let Some(last) = self.chunks.last_mut().filter(|_| rest > 0) else {
             return;
         };
         // A clone that shares the chunk still needs the entries that are cut off here.
@@ -95,34 +95,38 @@ impl<T: Clone> Log<T> {
     }
 
     /// Returns the length of the longest common prefix of two lists.
-    pub(super) fn common(&self, other: &Self, same: impl Fn(&T, &T) -> bool) -> usize {
-        let pairs = self.pieces.iter().zip(&other.pieces);
+    pub(super) fn common_prefix_len(&self, other: &Self, same: impl Fn(&T, &T) -> bool) -> usize {
+        let pairs = self.chunks.iter().zip(&other.chunks);
         // Chunks at the same address are equal, so skip them.
         let shared = pairs.take_while(|(a, b)| Arc::ptr_eq(a, b)).count();
-        let from = (shared * PIECE).min(self.len).min(other.len);
+        let from = (shared * CHUNK).min(self.len).min(other.len);
         let rest = (from..self.len).map_while(|index| self.get(index).zip(other.get(index)));
         from + rest.take_while(|(a, b)| same(a, b)).count()
     }
 
-    /// Returns the estimated size of the chunks whose addresses are not in `seen` yet, and adds them to it. `beside`
+    /// Returns the estimated size of the chunks whose addresses are not in `seen` yet, and adds them to it. `heap_size`
     /// returns the heap size of an entry.
-    pub(super) fn bytes(&self, seen: &mut BTreeSet<usize>, beside: impl Fn(&T) -> usize) -> usize {
+    pub(super) fn bytes(
+        &self,
+        seen: &mut BTreeSet<usize>,
+        heap_size: impl Fn(&T) -> usize,
+    ) -> usize {
         // A chunk that several lists share is counted once.
-        let own = |piece: &&Arc<Vec<T>>| seen.insert(Arc::as_ptr(piece).addr());
-        let pieces = self.pieces.iter().filter(own).map(|piece| {
-            let beside: usize = piece.iter().map(&beside).sum();
+        let own = |chunk: &&Arc<Vec<T>>| seen.insert(Arc::as_ptr(chunk).addr());
+        let chunks = self.chunks.iter().filter(own).map(|chunk| {
+            let heap_size: usize = chunk.iter().map(&heap_size).sum();
             size_of::<Vec<T>>()
                 + 4 * size_of::<usize>()
-                + size_of::<T>() * piece.capacity()
-                + beside
+                + size_of::<T>() * chunk.capacity()
+                + heap_size
         });
-        pieces.sum::<usize>() + self.pieces.capacity() * size_of::<usize>()
+        chunks.sum::<usize>() + self.chunks.capacity() * size_of::<usize>()
     }
 }
 
 /// A borrowed range of a run's events, in order. Like a slice, it is cheap to copy, index and subdivide.
 pub struct Events<'a, P: Protocol = Any> {
-    log: &'a Log<Event<P>>,
+    list: &'a SharedList<Event<P>>,
     start: usize,
     end: usize,
 }
@@ -136,9 +140,9 @@ impl<P: Protocol> Clone for Events<'_, P> {
 impl<P: Protocol> Copy for Events<'_, P> {}
 
 impl<'a, P: Protocol> Events<'a, P> {
-    pub(super) fn of(log: &'a Log<Event<P>>, end: usize) -> Self {
+    pub(super) fn of(list: &'a SharedList<Event<P>>, end: usize) -> Self {
         let start = 0;
-        Self { log, start, end }
+        Self { list, start, end }
     }
 
     /// Returns the number of events.
@@ -154,7 +158,7 @@ impl<'a, P: Protocol> Events<'a, P> {
     /// Returns the event at this index.
     pub fn get(&self, index: usize) -> Option<&'a Event<P>> {
         let index = self.start.checked_add(index)?;
-        self.log.get(index).filter(|_| index < self.end)
+        self.list.get(index).filter(|_| index < self.end)
     }
 
     /// Returns the latest event.
@@ -166,7 +170,7 @@ impl<'a, P: Protocol> Events<'a, P> {
     pub fn range(&self, range: Range<usize>) -> Events<'a, P> {
         let end = self.start.saturating_add(range.end).min(self.end);
         Events {
-            log: self.log,
+            list: self.list,
             start: self.start.saturating_add(range.start).min(end),
             end,
         }
@@ -258,34 +262,34 @@ impl<P: Protocol> ExactSizeIterator for EventsIter<'_, P> {}
 mod tests {
     use super::*;
 
-    fn log(numbers: Range<usize>) -> Log<usize> {
-        let mut log = Log::default();
-        numbers.for_each(|number| log.push(number));
-        log
+    fn list(numbers: Range<usize>) -> SharedList<usize> {
+        let mut list = SharedList::default();
+        numbers.for_each(|number| list.push(number));
+        list
     }
 
-    fn all(log: &Log<usize>) -> Vec<usize> {
-        log.range(0..log.len()).copied().collect()
+    fn all(list: &SharedList<usize>) -> Vec<usize> {
+        list.range(0..list.len()).copied().collect()
     }
 
     #[test]
-    fn a_copy_shares_the_past_and_goes_its_own_way() {
-        for len in [0, 1, PIECE - 1, PIECE, PIECE + 1, 3 * PIECE] {
-            let old = log(0..4 * PIECE);
+    fn pushing_to_a_prefix_leaves_the_original_unchanged() {
+        for len in [0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 3 * CHUNK] {
+            let old = list(0..4 * CHUNK);
             let mut new = old.prefix(len);
             assert_eq!(all(&new), (0..len).collect::<Vec<_>>());
             new.push(7_000);
             assert_eq!(new.get(len), Some(&7_000));
             assert_eq!(new.len(), len + 1);
-            assert_eq!(all(&old), (0..4 * PIECE).collect::<Vec<_>>(), "untouched");
-            assert_eq!(new.common(&old, |a, b| a == b), len);
-            assert_eq!(old.common(&new, |a, b| a == b), len);
+            assert_eq!(all(&old), (0..4 * CHUNK).collect::<Vec<_>>(), "untouched");
+            assert_eq!(new.common_prefix_len(&old, |a, b| a == b), len);
+            assert_eq!(old.common_prefix_len(&new, |a, b| a == b), len);
         }
     }
 
     #[test]
-    fn a_list_that_nobody_shares_is_cut_in_place() {
-        let mut list = log(0..100);
+    fn an_unshared_list_is_truncated_in_place() {
+        let mut list = list(0..100);
         list.truncate(70);
         list.truncate(200);
         assert_eq!(list.len(), 70);
@@ -296,8 +300,8 @@ mod tests {
     }
 
     #[test]
-    fn searching_stays_within_the_part_that_is_asked_for() {
-        let list = log(0..200);
+    fn partition_point_searches_only_the_given_prefix() {
+        let list = list(0..200);
         assert_eq!(list.partition_point(200, |&n| n < 130), 130);
         assert_eq!(list.partition_point(100, |&n| n < 130), 100);
         assert_eq!(list.partition_point(0, |_| true), 0);

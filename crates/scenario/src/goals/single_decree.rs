@@ -3,21 +3,21 @@
 use crate::protocol::{Invariant, Milestone};
 use crate::simulation::{Command, Event, Fact};
 
-use super::goal::{Cast, Goal};
+use super::challenge::{Goal, StartingCluster};
 
 /// The single-decree challenges, from easy to hard.
-pub(super) const PUZZLES: [Goal; 7] = [
+pub(super) const SINGLE_DECREE: [Goal; 7] = [
     Goal {
         id: "overtake",
         explanation: "A value is chosen only when a quorum votes for it in one ballot. P’s ballot never got that far, and no promise to Q reported a vote, so Q was free to propose its own value.",
         title: "The later proposer wins",
         task: "P proposes “Hello” first. Get “World” chosen anyway.",
         hint: "A proposal alone decides nothing. Keep P’s Accepts from reaching a majority, then let Q propose “World”.",
-        cast: Cast::Duel,
-        lawless: false,
+        cluster: StartingCluster::TwoProposers,
+        allows_broken_rules: false,
         impossible: false,
         by_hand: false,
-        reached: |attempt| match attempt.chosen() {
+        check: |attempt| match attempt.chosen() {
             Some("World") => Ok("“World” is chosen.".into()),
             Some(other) => Err(format!(
                 "“{other}” is chosen, and that is final. Go back or retry."
@@ -31,11 +31,11 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "One crash stops it all",
         task: "Use a single crash, and nothing else, so that no value can ever be chosen.",
         hint: "The cluster survives the loss of any one acceptor. Which process is essential?",
-        cast: Cast::Alone,
-        lawless: false,
+        cluster: StartingCluster::OneProposer,
+        allows_broken_rules: false,
         impossible: false,
         by_hand: false,
-        reached: |attempt| {
+        check: |attempt| {
             let crashes = attempt.commands.iter();
             let crashes = crashes
                 .filter(|c| matches!(c, Command::Crash { .. }))
@@ -56,11 +56,11 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "Chosen but never learned",
         task: "Get a value chosen that L never learns, and play the run to its end.",
         hint: "The acceptors’ votes choose a value, but L learns of them only through messages.",
-        cast: Cast::Alone,
-        lawless: false,
+        cluster: StartingCluster::OneProposer,
+        allows_broken_rules: false,
         impossible: false,
         by_hand: false,
-        reached: |attempt| {
+        check: |attempt| {
             let cluster = attempt.cluster;
             // Search the events, because the learner may have crashed and forgotten the value since.
             let knows = attempt.events.iter().any(|event| {
@@ -82,11 +82,11 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "Six messages",
         task: "Get a value chosen after delivering at most six messages.",
         hint: "A quorum of two needs two Prepares, two Promises and two Accepts. How can you stop the other messages?",
-        cast: Cast::Alone,
-        lawless: false,
+        cluster: StartingCluster::OneProposer,
+        allows_broken_rules: false,
         impossible: false,
         by_hand: false,
-        reached: |attempt| {
+        check: |attempt| {
             let is_choice = |event: &&&Event| matches!(event.fact, Fact::Chosen { .. });
             // Messages that arrive after the choice did not contribute to it.
             let chosen = attempt.events.iter().take_while(|event| !is_choice(event));
@@ -106,11 +106,11 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "Five wasted rounds",
         task: "Let two proposers preempt each other until an acceptor promises a round 5 ballot, with nothing chosen.",
         hint: "Send a higher Prepare before the rival’s Accepts arrive: press Retry now on each proposer in turn.",
-        cast: Cast::Duel,
-        lawless: false,
+        cluster: StartingCluster::TwoProposers,
+        allows_broken_rules: false,
         impossible: false,
         by_hand: false,
-        reached: |attempt| {
+        check: |attempt| {
             let processes = attempt.cluster.processes();
             let acceptors = processes.filter_map(|(_, process)| process.node.acceptor());
             let promised = acceptors.filter_map(|acceptor| acceptor.promised());
@@ -134,12 +134,12 @@ pub(super) const PUZZLES: [Goal; 7] = [
         task: "Get two different values chosen. Which rule has to go? Break one under Rules.",
         hint: "With own-value-always a proposer ignores earlier votes. Get “Hello” chosen, then \
                let Q propose “World”.",
-        cast: Cast::Duel,
-        lawless: true,
+        cluster: StartingCluster::TwoProposers,
+        allows_broken_rules: true,
         impossible: false,
         by_hand: false,
         // `Cluster::chosen` reports only the first value, so ask the invariant monitor about a second.
-        reached: |attempt| match attempt.cluster.failure(Invariant::Agreement) {
+        check: |attempt| match attempt.cluster.failure(Invariant::Agreement) {
             Some(failure) => Ok(format!(
                 "Agreement was violated at {}.",
                 attempt.cluster.moment(failure.at)
@@ -153,11 +153,11 @@ pub(super) const PUZZLES: [Goal; 7] = [
         title: "Two values, by the rules",
         task: "Now get two different values chosen without breaking a rule. Try it, then run the model checker.",
         hint: "“Check every schedule” tries them all.",
-        cast: Cast::Duel,
-        lawless: false,
+        cluster: StartingCluster::TwoProposers,
+        allows_broken_rules: false,
         impossible: true,
         by_hand: false,
-        reached: |attempt| match attempt.cluster.failure(Invariant::Agreement) {
+        check: |attempt| match attempt.cluster.failure(Invariant::Agreement) {
             Some(_) => Ok("That should not have been possible.".into()),
             None => Err("At most one value is chosen.".into()),
         },

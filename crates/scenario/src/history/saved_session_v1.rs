@@ -10,13 +10,13 @@ use crate::scenario::{Scenario, ScenarioError};
 use crate::simulation::Millis;
 
 use super::branch::{Branch, Recorded};
-use super::log::Log;
-use super::run::restore::{Choices, Playing, Wrong};
+use super::run::restore::{RebuildError, ReplayBudget, RunInputs};
+use super::shared_list::SharedList;
 use super::{BranchId, Position, Run};
 
 impl Run {
     /// Reads a run and replays it.
-    pub(super) fn from_json(field: &Field, playing: &mut Playing) -> Read<Self> {
+    pub(super) fn from_json(field: &Field, budget: &mut ReplayBudget) -> Read<Self> {
         let object = field.object(&["scenario", "branches", "shown", "cursor", "cut"])?;
         let scenario = object.need("scenario")?;
         let scenario = match Scenario::parse_unfinished(scenario.text(KEPT)?) {
@@ -26,16 +26,16 @@ impl Run {
         let shown = object.need("shown")?;
         let list = object.need("branches")?;
         let branches = list.items(KEPT)?.map(|item| branch(&item.of(&list)));
-        let [cursor] = places(&object.need("cursor")?)?;
-        let cut = object.get("cut").map(|field| places::<1>(&field));
-        let choices = Choices {
+        let [cursor] = positions(&object.need("cursor")?)?;
+        let cut = object.get("cut").map(|field| positions::<1>(&field));
+        let inputs = RunInputs {
             cut: cut.transpose()?.map(|[cut]| cut),
             scenario,
             branches: branches.collect::<Read<_>>()?,
-            shown: BranchId(shown.small(0..=BranchId::KEPT.0)?),
+            shown: BranchId(shown.small(0..=BranchId::MAX_IN_SESSION.0)?),
             cursor,
         };
-        Run::rebuild(choices, playing).or_else(|Wrong { branch, why }| {
+        Run::rebuild(inputs, budget).or_else(|RebuildError { branch, why }| {
             // The replay reports only the branch's index. Look up its JSON field, so that the error has a line and
             // column.
             let item = list.items(KEPT)?.nth(branch.unwrap_or(KEPT));
@@ -50,7 +50,7 @@ impl Run {
 /// Reads one branch.
 fn branch(field: &Field) -> Read<Branch> {
     let object = field.object(&["id", "name", "parent", "places", "script", "steps"])?;
-    let mut commands = Log::default();
+    let mut commands = SharedList::default();
     if let Some(script) = object.get("script") {
         let read: Result<Scenario, ScenarioError> = Scenario::parse_unfinished(script.text(KEPT)?);
         let read = match read {
@@ -76,8 +76,8 @@ fn branch(field: &Field) -> Read<Branch> {
             });
         }
     }
-    let [fork, end, left_at] = places(&object.need("places")?)?;
-    let small = |field: Field| field.small(0..=BranchId::KEPT.0).map(BranchId);
+    let [fork, end, left_at] = positions(&object.need("places")?)?;
+    let small = |field: Field| field.small(0..=BranchId::MAX_IN_SESSION.0).map(BranchId);
     let mut read = Branch::first();
     read.id = small(object.need("id")?)?;
     read.parent = object.get("parent").map(small).transpose()?;
@@ -96,7 +96,7 @@ fn numbers(field: &Field, limit: usize) -> Read<Vec<u64>> {
     items.map(|item| item.of(field).whole(0..=LATEST)).collect()
 }
 
-fn places<const N: usize>(field: &Field) -> Read<[Position; N]> {
+fn positions<const N: usize>(field: &Field) -> Read<[Position; N]> {
     let numbers = numbers(field, 2 * N)?;
     if numbers.len() != 2 * N {
         return field.wrong(format_args!("must have {} numbers", 2 * N));

@@ -15,14 +15,14 @@ impl Run {
     /// # Errors
     /// Fails if the run's protocol lacks one of the rules.
     pub fn under(&self, mutations: Mutations) -> Result<Run, SetupError> {
-        self.under_setup(Setup {
+        self.with_setup(Setup {
             mutations,
             ..self.scenario.setup.clone()
         })
     }
 
     /// Like [`Run::under`], for a setup that differs from this run's only in its rules.
-    pub(crate) fn under_setup(&self, setup: Setup) -> Result<Run, SetupError> {
+    pub(crate) fn with_setup(&self, setup: Setup) -> Result<Run, SetupError> {
         let mut scenario = Scenario::clone(&self.scenario);
         scenario.forget_story();
         scenario.summary = "The same with other rules.".into();

@@ -10,7 +10,7 @@ use crate::simulation::{
     SetupError,
 };
 
-use super::super::line::wait;
+use super::super::recording::advance_clock;
 use super::{Position, Run};
 
 impl<P: Protocol + 'static> Run<P> {
@@ -28,22 +28,22 @@ impl<P: Protocol + 'static> Run<P> {
         let mut scenario = Scenario::clone(self.scenario());
         scenario.setup.network = Network::in_hand();
         let plans = self.cluster().planned();
-        let plans = plans.filter(|(_, _, command)| is_of_processes(command));
+        let plans = plans.filter(|(_, _, command)| targets_processes_or_links(command));
         scenario.script = plans
             .map(|(_, _, command)| (Millis(0), command.clone()))
             .collect();
         scenario.asked.clear();
         scenario.notes.clear();
         scenario.expect = Default::default();
-        let mut hand = Hand {
+        let mut mirror = ManualMirror {
             run: self.sibling(scenario)?,
             copies: Vec::new(),
         };
         self.walk(self.cursor(), |command, cluster, events| {
-            hand.follow(command.or(workload(cluster, events).as_ref()), events)
+            mirror.follow(command.or(workload(cluster, events).as_ref()), events)
         });
-        hand.run.narration.clone_from(&self.narration);
-        Ok(hand.run)
+        mirror.run.narration.clone_from(&self.narration);
+        Ok(mirror.run)
     }
 
     /// Converts a run in manual delivery to a scenario whose script consists of exactly its actions.
@@ -51,37 +51,37 @@ impl<P: Protocol + 'static> Run<P> {
     pub fn acts_as_script(&self) -> Scenario {
         let mut scenario = Scenario::clone(self.scenario());
         scenario.asked.clear();
-        scenario.script = self.acts(self.end());
+        scenario.script = self.actions(self.end());
         scenario
     }
 
     /// Returns the actions of a run in manual delivery up to position `to`, with their times.
-    pub(super) fn acts(&self, to: Position) -> Vec<(Millis, Command)> {
+    pub(super) fn actions(&self, to: Position) -> Vec<(Millis, Command)> {
         let mut before = Millis(0);
-        let mut acts = Vec::new();
+        let mut actions = Vec::new();
         self.walk(to, |command, cluster, _| {
             let now = cluster.now();
             // A refused command took no time and had no effect, so leave it out.
             if let Some(command) = command
-                && (now > before || acts.is_empty())
+                && (now > before || actions.is_empty())
             {
-                acts.push((now, self.by_count(command.clone())));
+                actions.push((now, self.by_count(command.clone())));
             }
             before = now;
         });
-        acts
+        actions
     }
 
     /// Replays the current branch up to `to`. After each step, calls `each` with the step's user or script command if
     /// any, the cluster and the step's events.
     fn walk(&self, to: Position, mut each: impl FnMut(Option<&Command>, &Cluster<P>, &[Event<P>])) {
-        let mut cluster = self.line.keyframes.before(0).cluster.clone();
+        let mut cluster = self.recording.keyframes.before(0).cluster.clone();
         let mut given = self.commands().peekable();
         let mut events = Vec::new();
         for steps in 0..to.steps {
             let command = match given.next_if(|(at, _)| at.steps == steps) {
                 Some((at, command)) => {
-                    wait(&mut cluster, at.time);
+                    advance_clock(&mut cluster, at.time);
                     cluster.apply(command.clone(), &mut events);
                     Some(command.clone())
                 }
@@ -114,7 +114,7 @@ fn workload<P: Protocol>(cluster: &Cluster<P>, events: &[Event<P>]) -> Option<Co
 }
 
 /// Returns whether a command acts on processes or links, rather than on individual messages or on timing.
-fn is_of_processes(command: &Command) -> bool {
+fn targets_processes_or_links(command: &Command) -> bool {
     match command {
         Command::Propose { .. }
         | Command::Crash { .. }
@@ -139,16 +139,16 @@ fn is_of_processes(command: &Command) -> bool {
 }
 
 /// Builds a run in manual delivery by mirroring the steps of the original run.
-struct Hand<P: Protocol> {
+struct ManualMirror<P: Protocol> {
     run: Run<P>,
     /// For each duplicated message, the copy's id in the original run and in the new one, in ascending order.
     copies: Vec<(MessageId, MessageId)>,
 }
 
-impl<P: Protocol + 'static> Hand<P> {
+impl<P: Protocol + 'static> ManualMirror<P> {
     /// Mirrors one step of the original run.
     fn follow(&mut self, command: Option<&Command>, events: &[Event<P>]) {
-        if let Some(command) = command.filter(|its| is_of_processes(its)) {
+        if let Some(command) = command.filter(|its| targets_processes_or_links(its)) {
             self.act(command.clone());
         }
         for event in events {

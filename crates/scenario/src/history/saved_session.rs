@@ -60,7 +60,7 @@ impl Session {
             let field = item.of(&list);
             match version {
                 // Version 1 stores runs as JSON instead of links.
-                1 => Run::from_json(&field, &mut limits.playing),
+                1 => Run::from_json(&field, &mut limits.budget),
                 _ => run(&field, &mut limits),
             }
         });

@@ -8,13 +8,13 @@ use crate::simulation::{Cluster, Event, Millis};
 
 use super::branch::{Recorded, commands_before};
 use super::keyframes::{KeyframePolicy, Keyframes};
-use super::log::Log;
 use super::memory;
 use super::position::Position;
+use super::shared_list::SharedList;
 
 /// The end of a step: its time and the event count.
 #[derive(Clone, Copy, Debug)]
-struct Mark {
+struct StepEnd {
     at: Millis,
     /// The total number of events after the step.
     events: u64,
@@ -22,50 +22,50 @@ struct Mark {
 
 /// Everything recorded about the current branch: its events, the end of each step, and keyframes.
 #[derive(Clone, Debug)]
-pub(super) struct Line<P: Protocol = Any> {
-    pub(super) events: Log<Event<P>>,
+pub(super) struct Recording<P: Protocol = Any> {
+    pub(super) events: SharedList<Event<P>>,
     pub(super) keyframes: Keyframes<P>,
-    marks: Log<Mark>,
+    step_ends: SharedList<StepEnd>,
     /// The number of commands in the scenario's script, for the memory estimate.
     script: usize,
 }
 
-impl<P: Protocol> Line<P> {
+impl<P: Protocol> Recording<P> {
     pub(super) fn new(start: &Cluster<P>, script: usize, policy: KeyframePolicy) -> Self {
         let bytes = memory::of_cluster(start);
         Self {
-            events: Log::default(),
+            events: SharedList::default(),
             keyframes: Keyframes::new(start.clone(), bytes, policy),
-            marks: Log::default(),
+            step_ends: SharedList::default(),
             script,
         }
     }
 
     /// Returns the number of recorded steps.
     pub(super) fn steps(&self) -> u64 {
-        self.marks.len() as u64
+        self.step_ends.len() as u64
     }
 
-    fn mark(&self, steps: u64) -> Option<&Mark> {
-        self.marks.get(usize::try_from(steps).ok()?)
+    fn step_end(&self, steps: u64) -> Option<&StepEnd> {
+        self.step_ends.get(usize::try_from(steps).ok()?)
     }
 
     /// Returns the time of the step that follows the first `steps` steps.
     pub(super) fn time_of_next(&self, steps: u64) -> Option<Millis> {
-        self.mark(steps).map(|mark| mark.at)
+        self.step_end(steps).map(|step_end| step_end.at)
     }
 
     /// Returns the number of events in the first `steps` steps.
     pub(super) fn events_at(&self, steps: u64) -> usize {
         // There are no events before the first step.
-        let last = steps.checked_sub(1).and_then(|last| self.mark(last));
-        last.map_or(0, |mark| mark.events as usize)
+        let last = steps.checked_sub(1).and_then(|last| self.step_end(last));
+        last.map_or(0, |step_end| step_end.events as usize)
     }
 
     /// Returns the position directly after the first `steps` steps.
-    pub(super) fn stop(&self, steps: u64) -> Position {
-        let last = steps.checked_sub(1).and_then(|last| self.mark(last));
-        let time = last.map_or(Millis(0), |mark| mark.at);
+    pub(super) fn after_steps(&self, steps: u64) -> Position {
+        let last = steps.checked_sub(1).and_then(|last| self.step_end(last));
+        let time = last.map_or(Millis(0), |step_end| step_end.at);
         Position { steps, time }
     }
 
@@ -73,8 +73,8 @@ impl<P: Protocol> Line<P> {
     pub(super) fn at_time(&self, time: Millis, end: Position) -> Position {
         let time = time.min(end.time);
         let steps = self
-            .marks
-            .partition_point(end.steps as usize, |mark| mark.at <= time);
+            .step_ends
+            .partition_point(end.steps as usize, |step_end| step_end.at <= time);
         Position {
             steps: steps as u64,
             time,
@@ -84,16 +84,18 @@ impl<P: Protocol> Line<P> {
     /// Returns the position directly after the step that produced the event at `index`, but no later than `end`.
     pub(super) fn at_event(&self, index: usize, end: Position) -> Position {
         let steps = self
-            .marks
-            .partition_point(end.steps as usize, |mark| mark.events <= index as u64);
+            .step_ends
+            .partition_point(end.steps as usize, |step_end| {
+                step_end.events <= index as u64
+            });
         // A step can produce several events, and is never shown half done.
-        self.stop((steps as u64 + 1).min(end.steps))
+        self.after_steps((steps as u64 + 1).min(end.steps))
     }
 
     /// Records a step, given its events and the resulting cluster. Leaves `events` empty.
     pub(super) fn push(&mut self, events: &mut Vec<Event<P>>, cluster: &Cluster<P>) {
         events.drain(..).for_each(|event| self.events.push(event));
-        self.marks.push(Mark {
+        self.step_ends.push(StepEnd {
             at: cluster.now(),
             events: self.events.len() as u64,
         });
@@ -107,7 +109,7 @@ impl<P: Protocol> Line<P> {
     /// Drops everything after the first `steps` steps.
     pub(super) fn truncate(&mut self, steps: u64) {
         self.events.truncate(self.events_at(steps));
-        self.marks.truncate(steps as usize);
+        self.step_ends.truncate(steps as usize);
         self.keyframes.truncate(steps);
     }
 
@@ -116,10 +118,10 @@ impl<P: Protocol> Line<P> {
         let processes = cluster.processes().count();
         // Chunks may be shared with clones of the run. They count in full, because this recording keeps them alive.
         let seen = &mut BTreeSet::new();
-        let beside = |event: &Event<P>| memory::beside_event(event, processes);
-        let events = self.events.bytes(seen, beside) + self.marks.bytes(seen, |_| 0);
+        let heap_size = |event: &Event<P>| memory::of_event(event, processes);
+        let events = self.events.bytes(seen, heap_size) + self.step_ends.bytes(seen, |_| 0);
         let states = self.keyframes.bytes() + memory::of_cluster(cluster);
-        events + states + self.script * memory::SCHEDULED
+        events + states + self.script * memory::SCRIPT_ENTRY
     }
 }
 
@@ -131,7 +133,7 @@ pub(super) fn replay<P: Protocol>(
     cluster: &mut Cluster<P>,
     steps: u64,
     to: Position,
-    commands: &Log<Recorded>,
+    commands: &SharedList<Recorded>,
     mut each: impl FnMut(&Cluster<P>, &mut Vec<Event<P>>),
 ) {
     let mut events = Vec::new();
@@ -140,7 +142,7 @@ pub(super) fn replay<P: Protocol>(
         // A step is a user command if one was recorded at this step number. Otherwise the simulator takes it.
         let due = commands.get(given).filter(|next| next.at.steps == steps);
         if let Some(Recorded { at, command, .. }) = due {
-            wait(cluster, at.time);
+            advance_clock(cluster, at.time);
             cluster.apply(command.clone(), &mut events);
             given += 1;
         } else {
@@ -150,12 +152,12 @@ pub(super) fn replay<P: Protocol>(
         each(cluster, &mut events);
         events.clear();
     }
-    wait(cluster, to.time);
+    advance_clock(cluster, to.time);
 }
 
 /// Advances the cluster's clock to `time` without taking a step. No step may be due by then, unless the clock is
 /// already there.
-pub(super) fn wait<P: Protocol>(cluster: &mut Cluster<P>, time: Millis) {
+pub(super) fn advance_clock<P: Protocol>(cluster: &mut Cluster<P>, time: Millis) {
     // If the clock is already there, run nothing: steps due in this millisecond may belong after the next command.
     if cluster.now() < time {
         debug_assert!(cluster.next_due().is_none_or(|due| due > time));

@@ -34,23 +34,23 @@ impl<P: Protocol + 'static> Run<P> {
 
     /// Returns the number of events up to a stop, or `None` if the current branch has not been played that far.
     pub fn events_before(&self, beat: &Beat) -> Option<usize> {
-        (beat.steps <= self.end().steps).then(|| self.line.events_at(beat.steps))
+        (beat.steps <= self.end().steps).then(|| self.recording.events_at(beat.steps))
     }
 
     /// Returns the index of the last stop at or before the cursor. Returns `None` before the first stop, and once the
     /// user has changed the run.
     pub fn beat(&self) -> Option<usize> {
-        let come = |beat: &Beat| moment(beat) <= self.cursor;
-        let come = self.beats().partition_point(come);
-        come.checked_sub(1).filter(|_| !self.is_changed())
+        let reached = |beat: &Beat| moment(beat) <= self.cursor;
+        let reached = self.beats().partition_point(reached);
+        reached.checked_sub(1).filter(|_| !self.is_changed())
     }
 
     /// If the user has changed the run, returns the index of the last stop before the first change.
     pub fn beat_before_change(&self) -> Option<usize> {
         // Up to the first change, the run is the one that the notes describe.
         let (changed, _) = self.commands().next().filter(|_| self.is_changed())?;
-        let come = |beat: &Beat| moment(beat) <= changed;
-        self.beats().partition_point(come).checked_sub(1)
+        let reached = |beat: &Beat| moment(beat) <= changed;
+        self.beats().partition_point(reached).checked_sub(1)
     }
 
     /// Returns whether the cursor has reached the stop with this index, in an unchanged run.
@@ -79,8 +79,9 @@ impl<P: Protocol + 'static> Run<P> {
     }
 
     /// Returns whether the user changed the current branch before this position.
-    fn is_changed_at(&self, place: Position) -> bool {
-        self.first_change().is_some_and(|at| at.steps < place.steps)
+    fn is_changed_at(&self, position: Position) -> bool {
+        self.first_change()
+            .is_some_and(|at| at.steps < position.steps)
     }
 
     /// Returns the position of the user's first command, from which on the timed notes no longer apply.

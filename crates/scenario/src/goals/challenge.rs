@@ -19,24 +19,24 @@ pub struct Goal {
     #[doc(hidden)]
     pub explanation: &'static str,
     /// The cluster in which the challenge starts.
-    pub(super) cast: Cast,
+    pub(super) cluster: StartingCluster,
     /// Whether the user may break protocol rules.
-    pub(super) lawless: bool,
+    pub(super) allows_broken_rules: bool,
     /// Whether no schedule solves the challenge, so that the user completes it by running the model checker.
     pub impossible: bool,
     /// Whether the challenge uses manual delivery, in which the user picks each message that arrives.
     pub by_hand: bool,
     /// Checks an attempt. Returns `Ok` if it solves the challenge and `Err` if not, each with a sentence for the user.
-    pub(super) reached: fn(&Attempt) -> Result<String, String>,
+    pub(super) check: fn(&Attempt) -> Result<String, String>,
 }
 
 /// The cluster in which a challenge starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Cast {
+pub(super) enum StartingCluster {
     /// The cluster of the first lesson: one proposer, three acceptors and a learner.
-    Alone,
+    OneProposer,
     /// The cluster of the first lesson with a second proposer.
-    Duel,
+    TwoProposers,
     /// The live Multi-Paxos cluster.
     Live,
     /// Three servers of the live cluster, of which the first receives two commands at once.
@@ -67,7 +67,7 @@ pub enum Standing {
 }
 
 /// The proposals of a challenge in manual delivery: each proposer's index in the cluster, and its value.
-const WISHES: [(usize, &str); 2] = [(0, "X"), (5, "Y")];
+const PROPOSALS: [(usize, &str); 2] = [(0, "X"), (5, "Y")];
 
 /// Challenges are compared by id, which is unique.
 impl PartialEq for Goal {
@@ -79,9 +79,9 @@ impl PartialEq for Goal {
 impl Goal {
     /// Builds the scenario in which the challenge starts.
     fn scenario(&self) -> Scenario {
-        let base = built_in(match self.cast {
-            Cast::Alone | Cast::Duel => FIRST,
-            Cast::Live | Cast::Pipeline => LIVE,
+        let base = built_in(match self.cluster {
+            StartingCluster::OneProposer | StartingCluster::TwoProposers => FIRST,
+            StartingCluster::Live | StartingCluster::Pipeline => LIVE,
         });
         let mut scenario = base.expect("it is in the library");
         // With the original id, the page would mistake this for the first lesson and show that lesson's conclusion.
@@ -93,7 +93,7 @@ impl Goal {
         scenario.expect = Default::default();
         // A challenge is about one fixed cluster.
         scenario.setup.extensions = Default::default();
-        if self.cast == Cast::Pipeline {
+        if self.cluster == StartingCluster::Pipeline {
             let mut setup = scenario.setup.clone();
             setup.processes.truncate(3);
             setup.workload = None;
@@ -122,13 +122,13 @@ impl Goal {
                 ..scenario
             };
         }
-        if self.cast == Cast::Duel {
+        if self.cluster == StartingCluster::TwoProposers {
             // The only proposer is vertically centered, so move it to make room for the second.
             scenario.places[0].y = 150.0;
             scenario.add(Roles::PROPOSER, Place { x: 90.0, y: 450.0 });
         }
         if self.by_hand {
-            take_in_hand(&mut scenario);
+            use_manual_delivery(&mut scenario);
         }
         scenario
     }
@@ -139,7 +139,7 @@ impl Goal {
 pub struct StartedGoal {
     /// The challenge.
     pub goal: &'static Goal,
-    begun: Setup,
+    initial_setup: Setup,
     /// The model checker's verdict that no schedule solves the challenge, once it has run.
     proved: Option<String>,
 }
@@ -148,10 +148,10 @@ impl StartedGoal {
     /// Starts a challenge, and returns the scenario in which to attempt it.
     pub fn begin(goal: &'static Goal) -> (Self, Scenario) {
         let scenario = goal.scenario();
-        let begun = scenario.setup.clone();
+        let initial_setup = scenario.setup.clone();
         let started = Self {
             goal,
-            begun,
+            initial_setup,
             proved: None,
         };
         (started, scenario)
@@ -164,7 +164,7 @@ impl StartedGoal {
     pub fn prove(&mut self, checked: &Setup, says: String) {
         // A verdict about another cluster, or with a broken rule, proves nothing about this challenge.
         if self.goal.impossible
-            && self.is_about(checked)
+            && self.has_same_cluster(checked)
             && checked.mutations.iter().next().is_none()
         {
             self.proved = Some(says);
@@ -174,10 +174,10 @@ impl StartedGoal {
     /// Returns whether a run from elsewhere counts as an attempt: the challenge and the run both use manual delivery,
     /// in the same cluster.
     pub fn is_attempted(&self, cluster: &Cluster, setup: &Setup) -> bool {
-        self.goal.by_hand && cluster.is_in_hand() && self.is_about(setup)
+        self.goal.by_hand && cluster.is_in_hand() && self.has_same_cluster(setup)
     }
 
-    fn is_about(&self, setup: &Setup) -> bool {
+    fn has_same_cluster(&self, setup: &Setup) -> bool {
         let same = |one: &Setup, other: &Setup| {
             let roles = |setup: &Setup| -> Vec<Roles> {
                 // A process that may join later changes nothing until it does.
@@ -190,7 +190,7 @@ impl StartedGoal {
             };
             roles(one) == roles(other) && quorums(one) == quorums(other)
         };
-        same(setup, &self.begun)
+        same(setup, &self.initial_setup)
     }
 
     /// Checks whether an attempt solves the challenge.
@@ -203,14 +203,16 @@ impl StartedGoal {
         let mut late = attempt.setup.late.iter();
         let joined = late.any(|id| attempt.cluster.process(id).is_some());
         // An extra acceptor or a smaller quorum would make it a different challenge, and perhaps an easier one.
-        if joined || !self.is_about(attempt.setup) {
+        if joined || !self.has_same_cluster(attempt.setup) {
             return Standing::Void("The cluster has changed. Restart the challenge.");
         }
         let broken = !attempt.setup.rules().is_empty();
-        if !self.goal.lawless && (broken || attempt.commands.iter().filter(forgets).count() > 0) {
+        if !self.goal.allows_broken_rules
+            && (broken || attempt.commands.iter().filter(forgets).count() > 0)
+        {
             return Standing::Void("This challenge allows no broken rules and no amnesia.");
         }
-        match (self.goal.reached)(attempt) {
+        match (self.goal.check)(attempt) {
             Ok(how) => Standing::Reached(how),
             Err(why) => Standing::Open(why),
         }
@@ -225,17 +227,17 @@ impl Attempt<'_> {
 }
 
 /// Switches a challenge's scenario to manual delivery, and gives each proposer a value to propose.
-fn take_in_hand(scenario: &mut Scenario) {
+fn use_manual_delivery(scenario: &mut Scenario) {
     scenario.setup.network = Network::in_hand();
     let ids: Vec<_> = scenario.setup.ids().collect();
-    let wish = |(place, value): (usize, &str)| {
+    let proposal = |(place, value): (usize, &str)| {
         let propose = Command::Propose {
             process: ids[place],
             value: value.into(),
         };
         (Millis(0), propose)
     };
-    scenario.script = WISHES.map(wish).to_vec();
+    scenario.script = PROPOSALS.map(proposal).to_vec();
 }
 
 impl Attempt<'_> {

@@ -6,20 +6,20 @@ use crate::scenario::{About, Beat, Scenario};
 use crate::simulation::{Cluster, Envelope, Event, Fact, Millis, Names};
 
 use super::question::{Prediction, Subject};
-use super::words::{self, Reported};
+use super::wording::{self, Reported};
 
 /// The most acceptors that a question may offer as answers: one for each digit key.
-const MOST: usize = 9;
+const MAX_ACCEPTORS: usize = 9;
 
 /// The observed history of a ballot's phase 1.
-struct Attempt {
+struct Phase1 {
     ballot: Ballot,
     /// The number of steps before the ballot's first `Prepare` arrived.
     asked: u64,
     /// Each acceptor's promise and vote at that point.
-    held: Vec<(ProcessId, Durable)>,
+    stored: Vec<(ProcessId, Durable)>,
     /// The number of steps before the first reported vote reached the proposer.
-    heard: Option<u64>,
+    first_report: Option<u64>,
     /// The votes that acceptors report in their promises, each with the step count when it was sent.
     reported: Vec<(Reported, u64)>,
     /// The promise messages that have reached the proposer.
@@ -27,32 +27,32 @@ struct Attempt {
 }
 
 /// Collects quiz questions from the steps of a run.
-pub struct Watch<'s> {
+pub struct QuestionFinder<'s> {
     scenario: &'s Scenario,
-    beats: &'s [Beat],
+    stops: &'s [Beat],
     /// The time after each number of steps, starting with 0 steps.
     times: Vec<Millis>,
     /// Each acceptor's promise and vote after the previous step, sorted by id.
-    held: Vec<(ProcessId, Durable)>,
-    attempts: Vec<Attempt>,
+    stored: Vec<(ProcessId, Durable)>,
+    attempts: Vec<Phase1>,
     found: Vec<Prediction>,
 }
 
 /// Returns each acceptor's promise and vote.
-fn held(cluster: &Cluster) -> Vec<(ProcessId, Durable)> {
+fn stored(cluster: &Cluster) -> Vec<(ProcessId, Durable)> {
     let all = cluster.processes();
     all.filter_map(|(id, process)| Some((id, process.node.acceptor()?)))
         .collect()
 }
 
-impl<'s> Watch<'s> {
+impl<'s> QuestionFinder<'s> {
     /// Starts observing a cluster that has taken no step yet.
-    pub fn new(scenario: &'s Scenario, beats: &'s [Beat], cluster: &Cluster) -> Self {
+    pub fn new(scenario: &'s Scenario, stops: &'s [Beat], cluster: &Cluster) -> Self {
         Self {
             scenario,
-            beats,
+            stops,
             times: vec![Millis(0)],
-            held: held(cluster),
+            stored: stored(cluster),
             attempts: Vec::new(),
             found: Vec::new(),
         }
@@ -65,25 +65,25 @@ impl<'s> Watch<'s> {
 
     /// Returns whether the run has reached its last note, after which no question is asked.
     pub fn is_done(&self) -> bool {
-        let last = self.beats.last();
-        last.is_some_and(|beat| beat.steps <= self.steps())
+        let last = self.stops.last();
+        last.is_some_and(|stop| stop.steps <= self.steps())
     }
 
     /// Observes one step, given the cluster after it and its events.
-    pub fn see(&mut self, cluster: &Cluster, events: &[Event]) {
+    pub fn observe(&mut self, cluster: &Cluster, events: &[Event]) {
         self.times.push(cluster.now());
         let delivered = events.iter().find_map(|event| match &event.fact {
             Fact::Delivered(envelope) => Some(envelope),
             _ => None,
         });
         if let Some(envelope) = delivered {
-            self.arrives(envelope);
+            self.on_delivered(envelope);
         }
         for Event { fact, .. } in events {
             match (fact, delivered) {
-                (Fact::Sent(envelope), _) => self.leaves(envelope),
+                (Fact::Sent(envelope), _) => self.on_sent(envelope),
                 (Fact::Step { process, .. }, Some(envelope)) => {
-                    self.acts(cluster, *process, fact, envelope, events);
+                    self.on_step(cluster, *process, fact, envelope, events);
                 }
                 _ => {}
             }
@@ -93,37 +93,37 @@ impl<'s> Watch<'s> {
             | Fact::Crashed { process, .. }
             | Fact::Restarted { process, .. } = fact
             {
-                self.look_at(cluster, *process);
+                self.refresh(cluster, *process);
             }
         }
     }
 
     /// Updates the stored state of one acceptor. Rereading all acceptors after each step would be slow in a large
     /// cluster.
-    fn look_at(&mut self, cluster: &Cluster, id: ProcessId) {
+    fn refresh(&mut self, cluster: &Cluster, id: ProcessId) {
         let now = cluster.process(id).and_then(|its| its.node.acceptor());
-        let known = self.held.binary_search_by_key(&id, |(id, _)| *id);
+        let known = self.stored.binary_search_by_key(&id, |(id, _)| *id);
         if let (Ok(index), Some(now)) = (known, now) {
-            self.held[index].1 = now;
+            self.stored[index].1 = now;
         }
     }
 
-    fn attempt(&mut self, ballot: Option<Ballot>) -> Option<&mut Attempt> {
+    fn attempt(&mut self, ballot: Option<Ballot>) -> Option<&mut Phase1> {
         // Most messages belong to recent ballots, so search backward.
         self.attempts
             .iter_mut()
             .rfind(|attempt| Some(attempt.ballot) == ballot)
     }
 
-    fn arrives(&mut self, envelope: &Envelope) {
+    fn on_delivered(&mut self, envelope: &Envelope) {
         let (before, ballot) = (self.steps() - 1, envelope.message.ballot());
         match (envelope.message.kind(), ballot) {
             (Kind::Prepare, Some(ballot)) if self.attempt(Some(ballot)).is_none() => {
-                self.attempts.push(Attempt {
+                self.attempts.push(Phase1 {
                     ballot,
                     asked: before,
-                    held: self.held.clone(),
-                    heard: None,
+                    stored: self.stored.clone(),
+                    first_report: None,
                     reported: Vec::new(),
                     promises: Vec::new(),
                 });
@@ -132,7 +132,7 @@ impl<'s> Watch<'s> {
                 if let Some(attempt) = self.attempt(ballot) {
                     attempt.promises.push(About::Message(envelope.id));
                     if envelope.message.reported().is_some() {
-                        attempt.heard.get_or_insert(before);
+                        attempt.first_report.get_or_insert(before);
                     }
                 }
             }
@@ -140,7 +140,7 @@ impl<'s> Watch<'s> {
         }
     }
 
-    fn leaves(&mut self, envelope: &Envelope) {
+    fn on_sent(&mut self, envelope: &Envelope) {
         let steps = self.steps();
         let Some(vote) = envelope.message.reported().filter(|_| !envelope.copy) else {
             return;
@@ -152,7 +152,7 @@ impl<'s> Watch<'s> {
     }
 
     /// Adds the questions about a process's reaction (`fact`) to a delivered message.
-    fn acts(
+    fn on_step(
         &mut self,
         cluster: &Cluster,
         process: ProcessId,
@@ -168,8 +168,8 @@ impl<'s> Watch<'s> {
         let why = || format!("{}.", names.fact(fact));
         let about = vec![About::Process(process), About::Message(envelope.id)];
         let (decided, before) = (self.steps(), self.steps() - 1);
-        let held = self.held.iter().find(|(id, _)| *id == process);
-        let held = held.map(|(_, held)| *held).unwrap_or_default();
+        let stored = self.stored.iter().find(|(id, _)| *id == process);
+        let stored = stored.map(|(_, stored)| *stored).unwrap_or_default();
         let question = match (summary.name, summary.ballot, summary.value) {
             ("promise-quorum", Some(ballot), Some(value)) => {
                 let attempt = self.attempts.iter().find(|its| its.ballot == ballot);
@@ -183,43 +183,44 @@ impl<'s> Watch<'s> {
                 let adopted = binding.filter(|_| cluster.mutations().iter().next().is_none());
                 let memory =
                     adopted.and_then(|its| self.memory(&names, attempt, &counted, its.vote));
-                let asked = attempt.heard.unwrap_or(before).min(before);
+                let asked = attempt.first_report.unwrap_or(before).min(before);
                 let mut about = vec![About::Process(process)];
                 about.extend(&attempt.promises);
-                let (asks, answers) = words::value(&names, cluster, process, value, binding, why());
+                let (prompt, answers) =
+                    wording::value(&names, cluster, process, value, binding, why());
                 self.found.extend(memory);
                 self.question(
                     Subject::Value(process),
-                    asks,
+                    prompt,
                     answers,
                     about,
                     (asked, decided),
                 )
             }
             ("promised" | "prepare-refused", Some(ballot), _)
-                if held.promised().is_some_and(|promised| promised != ballot) =>
+                if stored.promised().is_some_and(|promised| promised != ballot) =>
             {
                 let promises = summary.name == "promised";
-                let (asks, answers) =
-                    words::promise(&names, process, ballot, held, promises, why());
+                let (prompt, answers) =
+                    wording::promise(&names, process, ballot, stored, promises, why());
                 self.question(
                     Subject::Promise(process),
-                    asks,
+                    prompt,
                     answers,
                     about,
                     (before, decided),
                 )
             }
-            ("voted" | "accept-refused", Some(ballot), _) if is_bound(held, ballot) => {
+            ("voted" | "accept-refused", Some(ballot), _) if has_other_ballot(stored, ballot) => {
                 let Some(value) = envelope.message.value() else {
                     return;
                 };
                 let votes = summary.name == "voted";
                 let asked = Vote { ballot, value };
-                let (asks, answers) = words::vote(&names, process, asked, held, votes, why());
+                let (prompt, answers) = wording::vote(&names, process, asked, stored, votes, why());
                 self.question(
                     Subject::Vote(process),
-                    asks,
+                    prompt,
                     answers,
                     about,
                     (before, decided),
@@ -237,10 +238,10 @@ impl<'s> Watch<'s> {
                     return;
                 }
                 let vote = Vote { ballot, value };
-                let (asks, answers) = words::choice(&names, cluster, process, vote, chosen);
+                let (prompt, answers) = wording::choice(&names, cluster, process, vote, chosen);
                 self.question(
                     Subject::Choice(process),
-                    asks,
+                    prompt,
                     answers,
                     about,
                     (before, decided),
@@ -256,59 +257,59 @@ impl<'s> Watch<'s> {
     fn question(
         &self,
         subject: Subject,
-        asks: String,
+        prompt: String,
         answers: Vec<super::Answer>,
         about: Vec<About>,
         (before, decided): (u64, u64),
     ) -> Option<Prediction> {
         let time = self.times[before as usize];
         // If a note is due before the answer, show the note first and the question after it.
-        let read = self.beats.iter().rfind(|beat| beat.steps < decided);
-        let read = read.map(|beat| (beat.steps, beat.time));
+        let read = self.stops.iter().rfind(|stop| stop.steps < decided);
+        let read = read.map(|stop| (stop.steps, stop.time));
         let (steps, time) = read.map_or((before, time), |read| read.max((before, time)));
         // The page no longer pauses after the last note.
-        let told = self.beats.last().is_none_or(|last| decided <= last.steps);
+        let is_in_time = self.stops.last().is_none_or(|last| decided <= last.steps);
         let question = Prediction {
             subject,
-            asks,
+            asks: prompt,
             answers,
             about,
             steps,
             time,
             decided,
         };
-        Some(question.shuffled()).filter(|its| told && its.is_open())
+        Some(question.shuffled()).filter(|its| is_in_time && its.has_right_and_wrong_answers())
     }
 
     /// Builds the question of whose promise decides a ballot's value. The answer is revealed when that promise is sent.
     fn memory(
         &self,
         names: &Names,
-        attempt: &Attempt,
+        attempt: &Phase1,
         counted: &[Reported],
         adopted: Vote,
     ) -> Option<Prediction> {
-        if attempt.held.len() > MOST {
+        if attempt.stored.len() > MAX_ACCEPTORS {
             return None;
         }
         let decides = |its: &Reported| its.vote == adopted && counted.contains(its);
         let &(_, decided) = attempt.reported.iter().find(|(its, _)| decides(its))?;
         let proposer = attempt.ballot.proposer;
-        let (asks, answers) = words::memory(names, proposer, &attempt.held, counted, adopted);
+        let (prompt, answers) = wording::memory(names, proposer, &attempt.stored, counted, adopted);
         // Highlight nothing, because a highlighted process would look like the answer.
         let about = Vec::new();
         let when = (attempt.asked, decided);
-        self.question(Subject::Memory(proposer), asks, answers, about, when)
+        self.question(Subject::Memory(proposer), prompt, answers, about, when)
     }
 
     /// Returns all questions that were found.
-    pub fn end(self) -> Vec<Prediction> {
+    pub fn finish(self) -> Vec<Prediction> {
         self.found
     }
 }
 
 /// Returns whether an acceptor has promised or voted in a ballot other than `ballot`.
-fn is_bound(held: Durable, ballot: Ballot) -> bool {
-    let promised = held.promised().is_some_and(|promised| promised != ballot);
-    promised || held.vote().is_some_and(|vote| vote.ballot != ballot)
+fn has_other_ballot(stored: Durable, ballot: Ballot) -> bool {
+    let promised = stored.promised().is_some_and(|promised| promised != ballot);
+    promised || stored.vote().is_some_and(|vote| vote.ballot != ballot)
 }

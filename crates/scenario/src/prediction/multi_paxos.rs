@@ -12,38 +12,38 @@ use super::question::{Answer, Prediction, Subject};
 type Question = (Subject, String, Vec<Answer>);
 
 /// Returns every question that can be asked, each about the very next step. Those about gaps come first.
-pub fn questions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
+pub fn questions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {
     let Ok(mut cluster) = scenario.cluster() else {
         return Vec::new();
     };
     let mut meter = Meter::new(Limit::of_events(limits::STORY_EVENTS), &cluster);
     let (mut gaps, mut others, mut events) = (Vec::new(), Vec::new(), Vec::new());
     // The page no longer pauses after the last note.
-    for steps in 0..beats.last().map_or(u64::MAX, |last| last.steps) {
+    for steps in 0..stops.last().map_or(u64::MAX, |last| last.steps) {
         if cluster.next_due().is_none_or(|due| due > scenario.until)
             || meter.reached(&cluster, scenario.until).is_some()
         {
             break;
         }
         // If a note is due before this step, show the note first and the question after it.
-        let read = beats.iter().rfind(|beat| beat.steps == steps);
-        let time = read.map_or(cluster.now(), |beat| beat.time.max(cluster.now()));
+        let read = stops.iter().rfind(|stop| stop.steps == steps);
+        let time = read.map_or(cluster.now(), |stop| stop.time.max(cluster.now()));
         events.clear();
         cluster.step(&mut events);
         let Some(Fact::Delivered(envelope)) = events.first().map(|event| &event.fact) else {
             continue;
         };
-        let asker = Asker {
+        let questions = StepQuestions {
             names: Names::new(&scenario.setup, &cluster),
             cluster: &cluster,
             events: &events,
         };
-        for (is_gap, (subject, asks, answers)) in
-            events.iter().filter_map(|event| asker.ask(&event.fact))
+        for (is_gap, (subject, prompt, answers)) in
+            events.iter().filter_map(|event| questions.ask(&event.fact))
         {
             let question = Prediction {
                 subject,
-                asks,
+                asks: prompt,
                 answers,
                 about: vec![About::Process(envelope.to), About::Message(envelope.id)],
                 steps,
@@ -58,13 +58,13 @@ pub fn questions(scenario: &Scenario, beats: &[Beat]) -> Vec<Prediction> {
 }
 
 /// Builds questions from the events of one step and the cluster after it.
-struct Asker<'a> {
+struct StepQuestions<'a> {
     names: Names<'a>,
     cluster: &'a Cluster,
     events: &'a [Event],
 }
 
-impl Asker<'_> {
+impl StepQuestions<'_> {
     /// Returns a question about this fact, and whether it is about a gap.
     fn ask(&self, fact: &Fact) -> Option<(bool, Question)> {
         let &Fact::Step {
@@ -138,8 +138,8 @@ impl Asker<'_> {
         why: String,
     ) -> Question {
         let (name, ballot) = (self.names.name(acceptor), self.names.ballot_text(ballot));
-        let asks = format!("Will {name} vote in slot {slot} of ballot {ballot}?");
-        (Subject::Vote(acceptor), asks, yes_or_no(votes, why))
+        let prompt = format!("Will {name} vote in slot {slot} of ballot {ballot}?");
+        (Subject::Vote(acceptor), prompt, yes_or_no(votes, why))
     }
 
     fn choice(&self, acceptor: ProcessId, slot: u32, value: Value) -> Option<Question> {
@@ -155,12 +155,12 @@ impl Asker<'_> {
             None => return None,
         };
         let (name, value) = (self.names.name(acceptor), self.names.value_text(value));
-        let asks = format!(
+        let prompt = format!(
             "{name} is about to vote for “{value}” in slot {slot}. Is the slot chosen then?"
         );
         Some((
             Subject::Choice(acceptor),
-            asks,
+            prompt,
             yes_or_no(choice.is_some(), why),
         ))
     }
