@@ -110,6 +110,47 @@ mod tests {
         found
     }
 
+    /// Asserts that the challenge is open before each action, and solved after the last.
+    fn assert_solves(challenge: &Goal, actions: &[&str]) {
+        let challenge = super::super::GOALS
+            .iter()
+            .find(|its| its.id == challenge.id)
+            .unwrap();
+        let (started, scenario) = StartedGoal::begin(challenge);
+        let mut cluster = scenario.cluster().unwrap();
+        let mut commands = Vec::new();
+        let standing = |cluster: &Cluster, commands: &[Command]| {
+            started.standing(&Attempt {
+                setup: &scenario.setup,
+                cluster,
+                events: &[],
+                commands: &commands.iter().collect::<Vec<_>>(),
+            })
+        };
+        for what in actions {
+            let before = standing(&cluster, &commands);
+            assert!(
+                matches!(before, Standing::Open(_)),
+                "{} {before:?}",
+                challenge.id
+            );
+            let done = act(&mut cluster, &scenario, what);
+            commands.push(done);
+        }
+        let after = standing(&cluster, &commands);
+        assert!(
+            matches!(after, Standing::Reached(_)),
+            "{} {after:?}",
+            challenge.id
+        );
+        assert!(
+            commands.len() <= MAX_ACTIONS,
+            "{}: {}",
+            challenge.id,
+            commands.len()
+        );
+    }
+
     #[test]
     fn each_challenge_is_solved_by_the_last_action_of_a_short_solution() {
         let first = [
@@ -160,43 +201,7 @@ mod tests {
             ),
         ];
         for (challenge, rest) in solutions {
-            let challenge = super::super::GOALS
-                .iter()
-                .find(|its| its.id == challenge.id)
-                .unwrap();
-            let (started, scenario) = StartedGoal::begin(challenge);
-            let mut cluster = scenario.cluster().unwrap();
-            let mut commands = Vec::new();
-            let standing = |cluster: &Cluster, commands: &[Command]| {
-                started.standing(&Attempt {
-                    setup: &scenario.setup,
-                    cluster,
-                    events: &[],
-                    commands: &commands.iter().collect::<Vec<_>>(),
-                })
-            };
-            for what in first.iter().chain(rest) {
-                let before = standing(&cluster, &commands);
-                assert!(
-                    matches!(before, Standing::Open(_)),
-                    "{} {before:?}",
-                    challenge.id
-                );
-                let done = act(&mut cluster, &scenario, what);
-                commands.push(done);
-            }
-            let after = standing(&cluster, &commands);
-            assert!(
-                matches!(after, Standing::Reached(_)),
-                "{} {after:?}",
-                challenge.id
-            );
-            assert!(
-                commands.len() <= MAX_ACTIONS,
-                "{}: {}",
-                challenge.id,
-                commands.len()
-            );
+            assert_solves(challenge, &[&first[..], rest].concat());
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Finds the quiz questions of a single-decree run by observing each step while the scenario is played.
 
-use crate::base::{Ballot, Durable, ProcessId, Vote};
+use crate::base::{Ballot, Durable, ProcessId, ProcessSet, Vote};
 use crate::protocol::{Kind, Milestone};
 use crate::scenario::{About, Beat, Scenario};
 use crate::simulation::{Cluster, Envelope, Event, Fact, Millis, Names};
@@ -170,46 +170,18 @@ impl<'s> QuestionFinder<'s> {
         let (decided, before) = (self.steps(), self.steps() - 1);
         let stored = self.stored.iter().find(|(id, _)| *id == process);
         let stored = stored.map(|(_, stored)| *stored).unwrap_or_default();
-        let question = match (summary.name, summary.ballot, summary.value) {
+        let (subject, (prompt, answers)) = match (summary.name, summary.ballot, summary.value) {
             ("promise-quorum", Some(ballot), Some(value)) => {
-                let attempt = self.attempts.iter().find(|its| its.ballot == ballot);
-                let Some(attempt) = attempt else { return };
-                let quorum = summary.quorum;
-                let reported = attempt.reported.iter().map(|(reported, _)| *reported);
-                let counts = |its: &Reported| quorum.is_some_and(|all| all.contains(its.acceptor));
-                let counted: Vec<Reported> = reported.filter(counts).collect();
-                let binding = counted.iter().copied().max_by_key(|its| its.vote.ballot);
-                // With a broken rule, the highest vote may not be what decides.
-                let adopted = binding.filter(|_| cluster.mutations().iter().next().is_none());
-                let memory =
-                    adopted.and_then(|its| self.memory(&names, attempt, &counted, its.vote));
-                let asked = attempt.first_report.unwrap_or(before).min(before);
-                let mut about = vec![About::Process(process)];
-                about.extend(&attempt.promises);
-                let (prompt, answers) =
-                    wording::value(&names, cluster, process, value, binding, why());
-                self.found.extend(memory);
-                self.question(
-                    Subject::Value(process),
-                    prompt,
-                    answers,
-                    about,
-                    (asked, decided),
-                )
+                let proposal = Vote { ballot, value };
+                self.on_promise_quorum(cluster, process, proposal, summary.quorum, why());
+                return;
             }
             ("promised" | "prepare-refused", Some(ballot), _)
                 if stored.promised().is_some_and(|promised| promised != ballot) =>
             {
                 let promises = summary.name == "promised";
-                let (prompt, answers) =
-                    wording::promise(&names, process, ballot, stored, promises, why());
-                self.question(
-                    Subject::Promise(process),
-                    prompt,
-                    answers,
-                    about,
-                    (before, decided),
-                )
+                let wording = wording::promise(&names, process, ballot, stored, promises, why());
+                (Subject::Promise(process), wording)
             }
             ("voted" | "accept-refused", Some(ballot), _) if has_other_ballot(stored, ballot) => {
                 let Some(value) = envelope.message.value() else {
@@ -217,14 +189,8 @@ impl<'s> QuestionFinder<'s> {
                 };
                 let votes = summary.name == "voted";
                 let asked = Vote { ballot, value };
-                let (prompt, answers) = wording::vote(&names, process, asked, stored, votes, why());
-                self.question(
-                    Subject::Vote(process),
-                    prompt,
-                    answers,
-                    about,
-                    (before, decided),
-                )
+                let wording = wording::vote(&names, process, asked, stored, votes, why());
+                (Subject::Vote(process), wording)
             }
             (_, Some(ballot), Some(value)) if summary.milestone == Some(Milestone::Voted) => {
                 let chosen = events.iter().find_map(|event| match &event.fact {
@@ -238,17 +204,42 @@ impl<'s> QuestionFinder<'s> {
                     return;
                 }
                 let vote = Vote { ballot, value };
-                let (prompt, answers) = wording::choice(&names, cluster, process, vote, chosen);
-                self.question(
-                    Subject::Choice(process),
-                    prompt,
-                    answers,
-                    about,
-                    (before, decided),
-                )
+                let wording = wording::choice(&names, cluster, process, vote, chosen);
+                (Subject::Choice(process), wording)
             }
             _ => return,
         };
+        let question = self.question(subject, prompt, answers, about, (before, decided));
+        self.found.extend(question);
+    }
+
+    /// Adds the questions about a proposer that has just completed a quorum of promises and sends `proposal`.
+    fn on_promise_quorum(
+        &mut self,
+        cluster: &Cluster,
+        process: ProcessId,
+        proposal: Vote,
+        quorum: Option<&ProcessSet>,
+        why: String,
+    ) {
+        let Vote { ballot, value } = proposal;
+        let attempt = self.attempts.iter().find(|its| its.ballot == ballot);
+        let Some(attempt) = attempt else { return };
+        let names = Names::new(&self.scenario.setup, cluster);
+        let (decided, before) = (self.steps(), self.steps() - 1);
+        let reported = attempt.reported.iter().map(|(reported, _)| *reported);
+        let counts = |its: &Reported| quorum.is_some_and(|all| all.contains(its.acceptor));
+        let counted: Vec<Reported> = reported.filter(counts).collect();
+        let binding = counted.iter().copied().max_by_key(|its| its.vote.ballot);
+        // With a broken rule, the highest vote may not be what decides.
+        let adopted = binding.filter(|_| cluster.mutations().iter().next().is_none());
+        let memory = adopted.and_then(|its| self.memory(&names, attempt, &counted, its.vote));
+        let when = (attempt.first_report.unwrap_or(before).min(before), decided);
+        let mut about = vec![About::Process(process)];
+        about.extend(&attempt.promises);
+        let (prompt, answers) = wording::value(&names, cluster, process, value, binding, why);
+        let question = self.question(Subject::Value(process), prompt, answers, about, when);
+        self.found.extend(memory);
         self.found.extend(question);
     }
 

@@ -1,5 +1,6 @@
 //! Implements [`PosedModel`] for Multi-Paxos: the description, sentences and advice in its [`Report`].
 
+use crate::base::Amnesia;
 use crate::checker::{
     LogAction, LogModel, Model, ModelNames, Outcome, Progress, Stop, Symmetry, Verdict,
 };
@@ -335,12 +336,17 @@ fn says(names: &ModelNames, action: &LogAction) -> String {
             acceptor: who,
             lost,
         } => {
-            let what = match (lost.promise, lost.vote) {
-                (true, true) => "its promise and its votes",
-                (true, false) => "its promise",
-                _ => "its votes",
-            };
+            let what = lost_state(lost);
             format!("{} crashes, forgets {what} and restarts", acceptor(who))
         }
+    }
+}
+
+/// Names the stored state that an acceptor loses in a crash.
+fn lost_state(lost: Amnesia) -> &'static str {
+    match (lost.promise, lost.vote) {
+        (true, true) => "its promise and its votes",
+        (true, false) => "its promise",
+        _ => "its votes",
     }
 }

@@ -37,6 +37,7 @@
 //! also confirms that the model agrees with that code. [`counterexample()`] adds a title and a note for each step.
 
 mod about;
+mod about_sentences;
 mod causes;
 mod check;
 mod checkable;

@@ -94,29 +94,39 @@ fn first_change(scenario: &Scenario, names: &mut ModelNames) -> Option<(u32, u32
     ))
 }
 
+/// Returns the old and the new configuration as bit sets, and names their acceptors. They come from the scenario unless
+/// the query gives one.
+fn configurations(
+    query: &Query,
+    scenario: Option<&Scenario>,
+    names: &mut ModelNames,
+) -> Result<(u32, u32), ModelError> {
+    let own = scenario
+        .filter(|_| query.old.is_none() && query.new.is_none())
+        .and_then(|scenario| first_change(scenario, names));
+    if let Some(both) = own {
+        return Ok(both);
+    }
+    let acceptors = &mut names.acceptors;
+    let old = configuration(
+        "old",
+        query.old.as_deref().unwrap_or(&["A".into()]),
+        acceptors,
+    )?;
+    let new = configuration(
+        "new",
+        query.new.as_deref().unwrap_or(&["B".into()]),
+        acceptors,
+    )?;
+    Ok((old, new))
+}
+
 impl PosedReconfiguration {
     #[cold]
     pub(super) fn new(query: &Query, scenario: Option<&Scenario>) -> Result<Self, ModelError> {
         Extension::Reconfiguration.accepts(query, scenario)?;
         let mut names = ModelNames::default();
-        let own = scenario
-            .filter(|_| query.old.is_none() && query.new.is_none())
-            .and_then(|scenario| first_change(scenario, &mut names));
-        let (old, new) = match own {
-            Some(both) => both,
-            None => (
-                configuration(
-                    "old",
-                    query.old.as_deref().unwrap_or(&["A".into()]),
-                    &mut names.acceptors,
-                )?,
-                configuration(
-                    "new",
-                    query.new.as_deref().unwrap_or(&["B".into()]),
-                    &mut names.acceptors,
-                )?,
-            ),
-        };
+        let (old, new) = configurations(query, scenario, &mut names)?;
         let mut model = ReconfigurationModel::new(old, new);
         let members = |set: u32| {
             let members = (0..)

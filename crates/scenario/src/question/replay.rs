@@ -403,14 +403,13 @@ fn ballot_of(action: &Action) -> Option<u32> {
     }
 }
 
-/// Builds the cluster's setup. Proposers come first, in ballot order, then acceptors and learners.
-fn setup(
+/// Creates the proposers for these ballots, and returns them with the ballot that each one plays.
+fn proposers(
     model: &Model,
     trace: &[Action],
     names: &ModelNames,
     ballots: &[u32],
-    invariant: Invariant,
-) -> (Setup, Vec<ProposerSlot>) {
+) -> (Vec<ProcessSpec>, Vec<ProposerSlot>) {
     let mut processes = Vec::new();
     let mut slots = Vec::new();
     for &ballot in ballots {
@@ -449,6 +448,18 @@ fn setup(
             });
         }
     }
+    (processes, slots)
+}
+
+/// Builds the cluster's setup. Proposers come first, in ballot order, then acceptors and learners.
+fn setup(
+    model: &Model,
+    trace: &[Action],
+    names: &ModelNames,
+    ballots: &[u32],
+    invariant: Invariant,
+) -> (Setup, Vec<ProposerSlot>) {
+    let (mut processes, slots) = proposers(model, trace, names, ballots);
     // The id of the first acceptor.
     let first = processes.len() as u16;
     let acceptors = names.acceptors.iter().map(|name| (name, Roles::ACCEPTOR));

@@ -103,43 +103,48 @@ pub struct ServerState {
     pub membership: Option<&'static str>,
 }
 
+impl ServerState {
+    /// Returns the state of a process, if it is a Multi-Paxos replica.
+    fn of(setup: &Setup, cluster: &Cluster, id: ProcessId, process: &Process) -> Option<Self> {
+        let node = process.node.multi()?;
+        let (replica, mut store) = (node.replica.as_ref()?, Store::default());
+        for request in replica
+            .done()
+            .iter()
+            .flat_map(|command| Request::parse(cluster.text(*command)))
+        {
+            store.apply(&request);
+        }
+        let mut numbers = BTreeMap::new();
+        numbers.extend(
+            store
+                .all()
+                .map(|(key, number)| (key.to_owned(), Number(number))),
+        );
+        Some(Self {
+            process: setup.spec(id).name.to_string(),
+            executed: replica.executed(),
+            numbers,
+            leads: process.up && node.leader.as_ref().is_some_and(|leader| leader.leads()),
+            lease: cluster.lease_of(id),
+            membership: cluster.is_removed(id).then(|| {
+                if cluster.is_still_needed(id) {
+                    "leaving"
+                } else {
+                    "removed"
+                }
+            }),
+        })
+    }
+}
+
 impl LogState {
     /// Returns the state of a cluster's replicated log, if its protocol has one.
     pub fn of(setup: &Setup, cluster: &Cluster) -> Option<Self> {
         if !setup.protocol.has_log() {
             return None;
         }
-        let server = |(id, process): (ProcessId, &Process)| {
-            let node = process.node.multi()?;
-            let (replica, mut store) = (node.replica.as_ref()?, Store::default());
-            for request in replica
-                .done()
-                .iter()
-                .flat_map(|command| Request::parse(cluster.text(*command)))
-            {
-                store.apply(&request);
-            }
-            let mut numbers = BTreeMap::new();
-            numbers.extend(
-                store
-                    .all()
-                    .map(|(key, number)| (key.to_owned(), Number(number))),
-            );
-            Some(ServerState {
-                process: setup.spec(id).name.to_string(),
-                executed: replica.executed(),
-                numbers,
-                leads: process.up && node.leader.as_ref().is_some_and(|leader| leader.leads()),
-                lease: cluster.lease_of(id),
-                membership: cluster.is_removed(id).then(|| {
-                    if cluster.is_still_needed(id) {
-                        "leaving"
-                    } else {
-                        "removed"
-                    }
-                }),
-            })
-        };
+        let server = |(id, process)| ServerState::of(setup, cluster, id, process);
         let (history, mut linearizability) = History::checked(cluster);
         // Users' programs rely on a run without clients having no verdict, unless there is a violation.
         if cluster.operations().is_empty() && linearizability != Linearizability::Violated {

@@ -108,6 +108,8 @@ impl Record {
         record.with(&shapes, &event.fact)
     }
 
+    /// Fills in the fields that this kind of event has.
+    #[expect(clippy::too_many_lines, reason = "one arm per kind of event")]
     fn with(mut self, shapes: &Shapes, fact: &Fact) -> Self {
         match fact {
             Fact::Sent(envelope)

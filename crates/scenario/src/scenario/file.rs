@@ -9,9 +9,10 @@ use crate::simulation::{
     Backoff, Command, Millis, PrepareTo, ProcessSpec, Roles, Setup, WINDOW_LIMIT, as_read, is_name,
 };
 
+use super::expect::{Expect, Expected};
 use super::fields::{Field, Object, Read};
 use super::json::{self, Position};
-use super::notes::{Expect, Expected, Note, Occasion, Subject, When};
+use super::notes::{Note, Occasion, Subject, When};
 use super::script::{entry, entry_after};
 use super::settings::{Strictness, millis, network_change};
 use super::{PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, ScenarioError, layout, limits};

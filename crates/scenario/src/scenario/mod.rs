@@ -27,6 +27,7 @@
 //! | `$schema` | the location of `schema/scenario.schema.json`, for editors; it is never fetched | |
 
 mod changes;
+mod expect;
 #[doc(hidden)]
 pub mod fields;
 mod file;
@@ -57,6 +58,7 @@ use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Command, Millis, Setup, SetupError};
 
 pub use crate::simulation::Asked;
+pub use expect::{Expect, Expected, Missed};
 #[doc(hidden)]
 pub use layout::sine;
 pub use layout::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
@@ -64,7 +66,7 @@ pub use layout::{PLANE_HEIGHT, PLANE_WIDTH, Place, tidy};
 pub use library::COURSE;
 pub use library::{BUILT_IN, FIRST, GROUPS, LESSONS, LIVE, Lesson, built_in, first};
 pub use narration::{Anchor, EventNote, Narration};
-pub use notes::{Expect, Expected, Missed, Note, Occasion, Subject, When};
+pub use notes::{Note, Occasion, Subject, When};
 pub use play::{Limit, Meter, PlayError, Reached};
 pub use played::Played;
 #[doc(hidden)]

@@ -7,9 +7,10 @@ use crate::protocol::ProtocolName;
 use crate::simulation::{Backoff, Chance, Command, Network, PrepareTo, Retry, Setup};
 
 use super::Scenario;
+use super::expect::{Expect, Expected};
 use super::file::{BACKOFFS, PREPARE_TO, UNTIL};
 use super::json::{list, quote};
-use super::notes::{Expected, Subject, When};
+use super::notes::{Note, Subject, When};
 use super::script;
 use super::settings::{chance_json, delay_json, named};
 
@@ -193,43 +194,46 @@ fn all_fields(out: &mut JsonWriter, scenario: &Scenario) {
         out.text("do", asked.command.name());
         arguments(out, setup, &asked.command);
     });
-    out.lines("notes", &scenario.notes, |out, note| {
-        match note.when {
-            When::At(at) => out.raw("at", at.0),
-            When::On(occasion) => out.text("on", occasion.name()),
-        }
-        if !note.title.is_empty() {
-            out.text("title", &note.title);
-        }
-        out.text("text", &note.text);
-        if !note.about.is_empty() {
-            out.name("about");
-            out.list(&note.about, subject);
-        }
-    });
-    let expect = &scenario.expect;
-    out.line_object("expect", |out| {
-        expected(out, "chosen", &expect.chosen, |value| value);
-        expected(out, "learned", &expect.learned, |value| value);
-        expected(out, "violation", &expect.violation, |its| its.name());
-        if let Some(log) = &expect.log {
-            let mut slots = String::new();
-            for (index, command) in log.iter().enumerate() {
-                slots += if index > 0 { ", " } else { "" };
-                match command {
-                    Some(command) => quote(&mut slots, command),
-                    None => slots += "null",
-                }
-            }
-            out.raw("log", format!("[{slots}]"));
-        }
-        if let Some(answered) = expect.answered {
-            out.raw("answered", answered);
-        }
-    });
+    out.lines("notes", &scenario.notes, note);
+    out.line_object("expect", |out| expectations(out, &scenario.expect));
     if scenario.until != UNTIL {
         out.line("until");
         let _ = write!(out.text, "{}", scenario.until.0);
+    }
+}
+
+fn note(out: &mut JsonWriter, note: &Note) {
+    match note.when {
+        When::At(at) => out.raw("at", at.0),
+        When::On(occasion) => out.text("on", occasion.name()),
+    }
+    if !note.title.is_empty() {
+        out.text("title", &note.title);
+    }
+    out.text("text", &note.text);
+    if !note.about.is_empty() {
+        out.name("about");
+        out.list(&note.about, subject);
+    }
+}
+
+fn expectations(out: &mut JsonWriter, expect: &Expect) {
+    expected(out, "chosen", &expect.chosen, |value| value);
+    expected(out, "learned", &expect.learned, |value| value);
+    expected(out, "violation", &expect.violation, |its| its.name());
+    if let Some(log) = &expect.log {
+        let mut slots = String::new();
+        for (index, command) in log.iter().enumerate() {
+            slots += if index > 0 { ", " } else { "" };
+            match command {
+                Some(command) => quote(&mut slots, command),
+                None => slots += "null",
+            }
+        }
+        out.raw("log", format!("[{slots}]"));
+    }
+    if let Some(answered) = expect.answered {
+        out.raw("answered", answered);
     }
 }
 

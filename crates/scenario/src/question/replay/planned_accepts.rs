@@ -76,24 +76,30 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
     planned_accepts
 }
 
-/// Finds a quorum among the promises `given`, and an own value, that make the proposer send `sent`.
-fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Option<PlannedAccept> {
-    let need = match model.counts_messages() {
+/// Returns the number of different promises that a proposer needs. One that counts messages can count one repeatedly.
+fn distinct_promises(model: &Model) -> usize {
+    match model.counts_messages() {
         true => 1,
         false => model.phase1 as usize,
-    };
-    // Cuts a list of promises down to one quorum.
-    let enough = |given: &[SentPromise]| {
-        if model.promise_sets.is_empty() || model.counts_messages() {
-            return Some(given.get(..need)?.to_vec());
-        }
-        let who = given
-            .iter()
-            .fold(0, |all: u64, its| all | 1 << its.acceptor);
-        let set = model.promise_sets.contained_in(who)?;
-        let members = given.iter().filter(|its| set >> its.acceptor & 1 == 1);
-        Some(members.copied().collect::<Vec<_>>())
-    };
+    }
+}
+
+/// Cuts a list of promises down to one quorum, if it contains one.
+fn one_quorum(model: &Model, given: &[SentPromise]) -> Option<Vec<SentPromise>> {
+    if model.promise_sets.is_empty() || model.counts_messages() {
+        return Some(given.get(..distinct_promises(model))?.to_vec());
+    }
+    let who = given
+        .iter()
+        .fold(0, |all: u64, its| all | 1 << its.acceptor);
+    let set = model.promise_sets.contained_in(who)?;
+    let members = given.iter().filter(|its| set >> its.acceptor & 1 == 1);
+    Some(members.copied().collect())
+}
+
+/// Finds a quorum among the promises `given`, and an own value, that make the proposer send `sent`.
+fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Option<PlannedAccept> {
+    let need = distinct_promises(model);
     let of = |acceptor| given.iter().filter(move |its| its.acceptor == acceptor);
     let planned = |own_value, mut promises: Vec<SentPromise>| {
         // If the proposer counts messages instead of senders, repeat one promise until the count is reached.
@@ -125,7 +131,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
     let free = quorum(&|vote| choice == Choice::Own || vote.is_none());
     // The simple case: no reported vote constrains the proposer, so `sent` can be its own value.
     if model.free_values(ballot) & 1 << sent != 0
-        && let Some(free) = enough(&free)
+        && let Some(free) = one_quorum(model, &free)
     {
         return Some(planned(sent, free));
     }
@@ -148,7 +154,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
         };
         // Move the deciding promise to the front, so that it stays when the list is cut down to a quorum.
         quorum[..=place].rotate_right(1);
-        let Some(mut quorum) = enough(&quorum) else {
+        let Some(mut quorum) = one_quorum(model, &quorum) else {
             continue;
         };
         quorum.retain(|its| !same(its));
