@@ -44,7 +44,7 @@ impl<T: Clone> SharedList<T> {
         if self.len.is_multiple_of(CHUNK) {
             self.chunks.push(Arc::new(Vec::with_capacity(CHUNK)));
         }
-        let chunk = self.chunks.last_mut().expect("a piece with room was added");
+        let chunk = self.chunks.last_mut().expect("a chunk with room was added");
         // Copy on write: if a clone of the list shares this chunk, copy the chunk first.
         Arc::make_mut(chunk).push(entry);
         self.len += 1;

@@ -21,12 +21,13 @@ pub use question::{Answer, Prediction, Subject, Verdict};
 
 use single_decree::QuestionFinder;
 
-/// A quiz has one question per `NOTES_PER_QUESTION` notes, or up to `QUESTIONS_WITHOUT_NOTES` questions if the scenario has no notes.
+/// A quiz has at most one question for this many notes.
 const NOTES_PER_QUESTION: usize = 3;
+/// The maximum number of questions for a scenario without notes.
 const QUESTIONS_WITHOUT_NOTES: usize = 3;
 
-/// Generates the quiz questions for a scenario, in the order in which they are asked. `stops` are the stops of its
-/// notes.
+/// Generates the quiz questions for a scenario, in the order in which they are asked. `stops` says where its notes
+/// are shown.
 ///
 /// This plays the scenario up to its last note, within [`limits::STORY_EVENTS`].
 pub fn predictions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {

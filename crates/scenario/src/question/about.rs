@@ -290,7 +290,7 @@ fn forgets(model: &Model, names: &ModelNames) -> Option<Forgets> {
     })
 }
 
-/// Joins items as in `a, b and c`, with the conjunction `conjunction`.
+/// Joins items as in `a, b and c` or `a, b or c`.
 #[cold]
 pub(super) fn listed(conjunction: &str, mut items: Vec<String>) -> String {
     let last = items.pop().unwrap_or_default();

@@ -169,7 +169,7 @@ impl Player {
             network: Network {
                 hold: true,
                 ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32)
-                    .expect("a range of one number")
+                    .expect("equal bounds are a valid range")
             },
             ..Setup::default()
         };

@@ -70,7 +70,7 @@ impl PosedLog {
                 }
             }
         }
-        Err(failure.expect("there was an attempt"))
+        Err(failure.expect("at least one replay was tried"))
     }
 
     /// Adds a title, notes and the expected violation.
@@ -523,7 +523,8 @@ fn setup(posed: &PosedLog, trace: &[LogAction]) -> Setup {
         },
         network: Network {
             hold: true,
-            ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32).expect("a range of one number")
+            ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32)
+                .expect("equal bounds are a valid range")
         },
         // Each crash in the script specifies what it loses, so the storage rules are not needed.
         log_mutations: Mutations::of(

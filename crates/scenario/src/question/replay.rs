@@ -493,7 +493,8 @@ fn setup(
         },
         network: Network {
             hold: true,
-            ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32).expect("a range of one number")
+            ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32)
+                .expect("equal bounds are a valid range")
         },
         mutations: without_amnesia(model.mutations),
         // The model has no `Nack` messages, so they would stay held forever.

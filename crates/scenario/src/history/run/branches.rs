@@ -235,7 +235,7 @@ impl<P: Protocol> Run<P> {
     /// the two differ.
     fn show(&mut self, bookmark: Bookmark) {
         let index = self.index(bookmark.branch);
-        let index = index.expect("places of a deleted branch are forgotten with it");
+        let index = index.expect("deleting a branch removes its bookmarks");
         if index != self.shown {
             let branch = &self.branches[index];
             // Reuse the recording up to the first differing command.

@@ -11,8 +11,8 @@ use super::restore::{ReplayBudget, RunInputs};
 impl<P: Protocol> Run<P> {
     /// Returns this run with the protocol of `start`.
     ///
-    /// For each branch, `replays` has a run that began as `start` and repeated the branch's commands, and the indices of
-    /// the commands that were still possible.
+    /// For each branch, `replays` has a run that began as `start` and repeated the branch's commands, and the indices
+    /// of the commands that were still possible.
     #[doc(hidden)]
     pub fn carried_over(&self, start: &Self, replays: &[(Self, Vec<usize>)]) -> Option<Self> {
         let branch = |(old, (new, followed)): (&Branch, &(Self, Vec<usize>))| {

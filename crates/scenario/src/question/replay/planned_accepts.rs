@@ -9,8 +9,8 @@ use crate::protocol::single::{Acceptor, AcceptorStep};
 use crate::checker::Choice;
 use crate::checker::{Action, Model};
 
-/// The inputs that make a ballot's proposer send an `Accept` for the value `sent`: its own value, `own_value`, and the
-/// promises to deliver.
+/// The inputs that make a ballot's proposer send an `Accept` for the value `sent`: its own value and the promises
+/// to deliver.
 pub(in crate::question) struct PlannedAccept {
     pub(in crate::question) ballot: u32,
     pub(in crate::question) sent: u32,
