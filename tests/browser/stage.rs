@@ -1,4 +1,4 @@
-//! A protocol that is written against the public API plays on the page's stage.
+//! Tests that a protocol written against the public API plays on the page's stage.
 
 use gloo_timers::future::TimeoutFuture;
 use paxos_playground::app::play;
@@ -20,7 +20,7 @@ fn all(selector: &str) -> Vec<Element> {
     nodes.map(JsCast::unchecked_into).collect()
 }
 
-/// How many of these elements contain the text.
+/// Counts the elements that match the selector and contain the text.
 fn count(selector: &str, text: &str) -> usize {
     let texts = all(selector).into_iter().filter_map(|it| it.text_content());
     texts.filter(|it| it.contains(text)).count()

@@ -1,4 +1,5 @@
-//! Random actions. They may name a process or a message that is gone, as a fast second click can.
+//! Generates random actions for the page. They may name a process or a message that is gone, as a fast second click
+//! can.
 
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::goals::GOALS;
@@ -20,7 +21,7 @@ pub fn pick<T>(dice: &mut Dice, options: impl IntoIterator<Item = T>) -> T {
     options.swap_remove(dice.below(options.len() as u64) as usize)
 }
 
-/// Any action. With `edits` off the run stays unchanged, so its notes and questions still apply.
+/// Returns a random action. With `edits` off the run stays unchanged, so its notes and questions still apply.
 pub fn any(dice: &mut Dice, user: &User, edits: bool) -> Action {
     match dice.below(if edits { 20 } else { 10 }) {
         0..=2 => Action::Time(time(dice, user)),

@@ -1,4 +1,4 @@
-//! When the page shows the ballot table.
+//! Tests when the page shows the ballot table.
 
 use paxos_playground::simulation::{Millis, Roles};
 use paxos_ui::state::{Action, OpenAction, TimeAction, ViewAction};

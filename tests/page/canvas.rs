@@ -1,4 +1,4 @@
-//! The sandbox has no dead ends, and loses nothing that the user did.
+//! Tests that the sandbox has no dead ends, and loses nothing that the user did.
 
 use paxos_playground::base::Value;
 use paxos_playground::scenario::Place;
@@ -11,7 +11,7 @@ use paxos_ui::state::{
 
 use crate::user::User;
 
-/// Five acceptors, with "cats" typed on P and "dogs" on Q.
+/// Opens a sandbox with five acceptors, and with "cats" typed on P and "dogs" on Q.
 fn prepared() -> User {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Sandbox));
@@ -368,7 +368,7 @@ fn a_counterexample_leads_back_and_its_processes_stand_apart() {
     assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
 }
 
-/// Learner M joined and was undone, so a new run leaves it out and renumbers Q, which joined next.
+/// Adds learner M, undoes that, and adds proposer Q. A new run then leaves M out and renumbers Q.
 fn with_an_absent_learner() -> User {
     let mut user = User::open("scenario=hello");
     user.step();

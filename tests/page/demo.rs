@@ -1,4 +1,4 @@
-//! The cluster on the front page.
+//! Tests the cluster on the front page.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Each experiment of the live cluster shows what it promises, whenever it is clicked.
+//! Tests that each experiment on the live cluster shows what it promises, whenever it is clicked.
 
 use paxos_playground::protocol::Invariant;
 use paxos_playground::simulation::Millis;

@@ -1,4 +1,4 @@
-//! The sandbox's main flows. They run for built-in Paxos here, and for `paxos.js` in `paxos-ui-programs`.
+//! Tests the sandbox's main flows. They run for built-in Paxos here, and for `paxos.js` in `paxos-ui-programs`.
 
 use paxos_scenario::scenario::Place;
 use paxos_sim::simulation::{Command, Fact, Millis, Roles, Selector};
@@ -10,7 +10,7 @@ use paxos_ui::state::{
 use crate::protocol::unscripted_paxos;
 use crate::user::User;
 
-/// Proposers P and Q, acceptors A to E and a learner, without a script.
+/// Builds proposers P and Q, acceptors A to E and a learner, without a script.
 fn five_acceptors() -> User {
     let mut user = unscripted_paxos();
     for (roles, count) in [

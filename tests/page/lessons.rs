@@ -1,4 +1,4 @@
-//! Lessons, quiz mode and presentation mode.
+//! Tests lessons, quiz mode and presentation mode.
 
 use paxos_playground::scenario::{BUILT_IN, COURSE};
 use paxos_playground::simulation::Millis;

@@ -1,4 +1,4 @@
-//! The live cluster and chaos.
+//! Tests the live Multi-Paxos cluster and chaos.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;

@@ -1,4 +1,4 @@
-//! An author writes notes on a run, and they travel with it.
+//! Tests writing notes on a run, and that links, files and embeds preserve them.
 
 use paxos_playground::export::{Format, export, figure};
 use paxos_playground::history::{Run, Session};
@@ -36,7 +36,7 @@ fn captions(run: &Run) -> Vec<String> {
         .collect()
 }
 
-/// The user's own run: C crashes, and "Hello" is chosen all the same.
+/// Plays a run in which the user crashes C, and "Hello" is still chosen.
 fn own_run() -> User {
     let mut user = User::open("scenario=hello");
     seek(&mut user, 10);

@@ -1,4 +1,4 @@
-//! What the scrubber shows of a run.
+//! Tests the forecast of a run: the end and the marks that the scrubber shows.
 
 use paxos_playground::scenario::BUILT_IN;
 use paxos_playground::simulation::Millis;

@@ -1,4 +1,4 @@
-//! Changing a rule or checking keeps the cluster and the values that the user built, whenever they were added.
+//! Tests that changing a rule or running a check keeps the user's processes and values, whenever they were added.
 
 use paxos_playground::protocol::AnyMutation;
 use paxos_playground::question::Question;
@@ -13,7 +13,7 @@ fn type_value(user: &mut User, name: &str, value: &str) {
     user.act(Action::View(ViewAction::Draft(user.id(name), value.into())));
 }
 
-/// Five acceptors, and P, which has proposed "pizza". Q joins afterward, with "sushi" typed.
+/// Builds five acceptors and P, which proposes "pizza". Q joins afterward, with "sushi" typed.
 fn built() -> User {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Blank));

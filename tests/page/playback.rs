@@ -1,4 +1,4 @@
-//! Playing, stepping and seeking.
+//! Tests playing, stepping and seeking.
 
 use paxos_playground::simulation::Millis;
 use paxos_ui::state::{Action, Clock, HandAction, Mode, TimeAction};

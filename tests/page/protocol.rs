@@ -1,4 +1,4 @@
-//! How `user` and `flows` drive the built-in protocols.
+//! Adapts the shared `user` and `flows` modules to the built-in protocols.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ pub fn reduce(page: Rc<Page>, action: Action) -> Rc<Page> {
     page.reduce(action)
 }
 
-/// A blank canvas.
+/// Opens a sandbox without any processes.
 pub fn unscripted_paxos() -> User {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Sandbox));

@@ -1,4 +1,4 @@
-//! Random action sequences from every library scenario and a blank cluster, in every mode.
+//! Tests random action sequences, starting from every library scenario and a blank cluster, in every mode.
 //!
 //! `PAXOS_SEEDS=20000` tries more sequences. `PAXOS_SEED=7` replays one and prints its actions.
 
@@ -37,7 +37,7 @@ const MODES: [(&str, Option<Action>); 8] = [
 ];
 const STARTS: usize = BUILT_IN.len() + 1;
 const ACTIONS: usize = 40;
-/// Real milliseconds between actions. Most end during an animation.
+/// Real milliseconds between actions. Most of these pauses end during an animation.
 const PAUSES: [u32; 6] = [0, 0, FRAME, 200, 800, 4000];
 
 #[test]
@@ -138,7 +138,7 @@ fn explore(seed: u64) {
             false => user.act(action),
         }
         user.wait(pick(&mut dice, PAUSES));
-        // Every rendering describes these.
+        // Every rendering calls these, so they must not panic.
         let _ = (
             user.page.undoable(),
             user.page.redoable(),
@@ -175,9 +175,9 @@ fn start(case: usize, dice: &mut Dice) -> User {
     user
 }
 
-/// Whether Undo covers this action. It does not cover navigation.
+/// Returns whether Undo covers this action. It does not cover navigation.
 fn is_edit(action: &Action) -> bool {
-    // Like Play, the switch only starts things. Each fault is undone by itself.
+    // Like Play, the chaos switch only starts playback. Each fault is undone separately.
     !matches!(action, Action::Cluster(ClusterAction::SetChaos(_)))
         && matches!(
             action,
@@ -185,7 +185,7 @@ fn is_edit(action: &Action) -> bool {
         )
 }
 
-/// The cluster's configuration, state, past and script, as text.
+/// Returns the cluster's configuration, state, past and script, as text.
 fn snapshot(user: &mut User) -> String {
     // Any action first brings the run up to the animated instant; this one does nothing else.
     user.act(Action::Notice(NoticeAction::Dismiss(u32::MAX)));
@@ -236,7 +236,7 @@ fn assert_undoable(user: &mut User, action: Action) {
     }
 }
 
-/// A page that is not paused reaches another event, note or question by itself.
+/// Asserts that a page which is not paused reaches another event, note or question by itself.
 fn assert_clock_advances(user: &mut User) {
     let progress = |user: &User| {
         let page = &user.page;
@@ -255,7 +255,7 @@ fn assert_clock_advances(user: &mut User) {
     });
 }
 
-/// The checker's panel reads this scenario on every rendering.
+/// Asserts that the scenario to check is valid. The model checker's panel reads it on every rendering.
 fn assert_checkable(user: &User) {
     let scenario = user.page.as_played();
     for (_, command) in &scenario.script {
@@ -283,7 +283,7 @@ fn assert_saved_whole(user: &User) {
     }
 }
 
-/// Next reaches the end of the lesson, and Play continues from there unless nothing is left.
+/// Asserts that Next reaches the end of the lesson, and that Play continues from there unless nothing is left.
 fn assert_way_forward(user: &mut User, dice: &mut Dice) {
     if let Some(dialog) = user.page.dialog {
         user.act(Action::Dialog(DialogAction::Close(dialog)));

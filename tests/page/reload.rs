@@ -1,4 +1,4 @@
-//! A reload shows what the user last saw, although the URL still names what was opened first.
+//! Tests that a reload shows what the user last saw, although the URL still names what was opened first.
 
 use std::rc::Rc;
 

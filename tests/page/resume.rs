@@ -1,4 +1,4 @@
-//! One click leads from any experiment back to the original lesson.
+//! Tests that one click leads from any experiment back to the original lesson.
 
 use paxos_playground::scenario::{COURSE, built_in};
 use paxos_playground::simulation::Millis;
@@ -21,7 +21,7 @@ fn at_step(id: &'static str, step: usize) -> User {
     user
 }
 
-/// Any action that stays with the lesson's cluster.
+/// Returns a random action that does not navigate away from the lesson's cluster.
 fn experiment(dice: &mut Dice, user: &User) -> Action {
     let mut actions = std::iter::repeat_with(|| actions::any(dice, user, true));
     let stays = |action: &Action| match action {

@@ -1,4 +1,4 @@
-//! Building a cluster and proposing values.
+//! Tests building a cluster and proposing values.
 
 use paxos_playground::history::Run;
 use paxos_playground::scenario::BUILT_IN;
@@ -46,7 +46,7 @@ fn a_link_keeps_the_script_entry_that_was_removed() {
     user.step();
     let entry = user.run().cluster().planned().last().unwrap().1;
     user.edit(ClusterAction::Do(Command::Cancel { entry }));
-    // Made by 3deb79d after the same two actions.
+    // A link from an earlier version (commit 3deb79d), after the same two actions.
     let released = "2Agxsb2ctZWxlY3Rpb24AAAAAAAMHDw8BAUEAvgUAADIyAAAgAKwCAGQCB3NldCB4IDEHYWRkIHggMQUAAAAAyAYBAADQCgABAawCAgCcBAEBAAEAAAAAAAEBAAAQAQcCAAMAAwAAAAAAso8";
     assert_eq!(user.run().to_link(), released);
     let shared = Run::from_link(released).unwrap();

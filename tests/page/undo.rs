@@ -1,4 +1,4 @@
-//! Undo and redo.
+//! Tests Undo and Redo.
 
 use paxos_playground::simulation::Roles;
 use paxos_ui::state::{Action, OpenAction};

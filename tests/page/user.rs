@@ -1,5 +1,5 @@
-//! A page without a browser: actions go to the reducer, and simulated real time to its clock. The tests of
-//! `paxos-ui-programs` include this file too, with a `protocol` module of their own.
+//! A simulated user of the page, without a browser: actions go to the reducer, and simulated real time to its clock.
+//! The tests of `paxos-ui-programs` include this file too, with their own `protocol` module.
 
 use std::cell::Ref;
 use std::rc::Rc;
@@ -185,7 +185,7 @@ impl User {
         self.page.shown_instant() as u64
     }
 
-    /// The names of the processes on the stage, sorted.
+    /// Returns the names of the processes on the stage, sorted.
     pub fn processes(&self) -> Vec<String> {
         let run = self.run();
         let name = |(id, _)| run.scenario().setup.spec(id).shown();
@@ -194,7 +194,7 @@ impl User {
         names
     }
 
-    /// The rows of the event list.
+    /// Returns the rows of the event list.
     pub fn events(&self) -> Vec<String> {
         let run = self.run();
         let names = Names::new(&run.scenario().setup, run.cluster());

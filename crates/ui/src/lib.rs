@@ -1,9 +1,10 @@
-//! The Paxos Playground page.
+//! The Paxos Playground page: `state` holds its logic, and `app` draws it with Yew.
 //!
-//! This source is compiled twice: as `paxos-ui` for the built-in protocols, and as `paxos-ui-programs`, with the feature
-//! `programs`, for users' JavaScript. The modules below name the simulator's types for the protocol of each build.
+//! This source is compiled twice: as `paxos-ui` for the built-in protocols, and as `paxos-ui-programs`, with the
+//! feature `programs`, for users' JavaScript. The private modules below fill in the protocol parameter of the
+//! simulator's generic types, so that the rest of the crate can write `Run` for `Run<Active>`.
 //!
-//! `state` runs natively too, so that tests can drive it without a browser.
+//! `state` also compiles natively, so that tests can drive it without a browser.
 
 #[cfg(target_arch = "wasm32")]
 pub mod app;
@@ -26,7 +27,7 @@ pub type Active = protocol::Any;
 #[cfg(feature = "programs")]
 pub type Active = paxos_program::playground::Programmed;
 
-/// Whether that is a user's program.
+/// Whether this is the build for users' programs.
 const PROGRAMS: bool = cfg!(feature = "programs");
 
 mod simulation {

@@ -1,4 +1,4 @@
-//! What a counterexample explains, and what of that a link and a figure keep.
+//! Tests the notes that explain a program's counterexample, and that links and figures preserve them.
 
 use paxos_sim::simulation::Roles;
 use paxos_ui::Active;
@@ -11,7 +11,7 @@ use paxos_view::view::rails::ends_in_trunk;
 use crate::protocol::{example, paxos, with_code, with_document};
 use crate::user::User;
 
-/// The edit that the example suggests, with its counterexample on the stage.
+/// Makes the edit that the Paxos example suggests, and shows its counterexample.
 fn suggested_bug() -> User {
     let mut user = paxos();
     user.retype("promised = n;\n    accepted", "accepted");
@@ -246,7 +246,7 @@ fn a_card_counts_the_variables_that_have_no_room() {
     );
     let film = user.page.film(true).unwrap();
     let still = film.still(film.duration());
-    // A video's cards have room for three. A proposer's third is the one that changed last.
+    // A video's cards have room for three variables. A proposer's third is the one that changed last.
     let expected = [">g<", ">+4 more<", ">j<", ">+3<"];
     assert!(expected.iter().all(|it| still.contains(it)), "{still}");
     assert!(!still.contains(">d<") && !still.contains(">k<"), "{still}");

@@ -1,4 +1,4 @@
-//! The course carries the user's code from one exercise to the next.
+//! Tests the course of exercises, which carries the user's code from one exercise to the next.
 
 use paxos_ui::state::program::{CodeAction, Document};
 
@@ -16,7 +16,7 @@ fn an_exercise_starts_from_the_users_answer_and_plays_the_run_that_breaks_it() {
     assert_eq!(user.check().0, "passed");
     let (answer, unchanged) = (user.page.document(), open("majorities", &[]));
     assert_eq!(*unchanged.source, catalog().course[0].solution);
-    // An earlier look at the exercise has saved the solution as its code.
+    // In the second case, an earlier visit to the exercise has saved the previous solution as its code.
     for saved in [&[&answer][..], &[&answer, &unchanged]] {
         let mut user = with_document(open("majorities", saved));
         assert_eq!(user.source(), *answer.source);

@@ -1,4 +1,4 @@
-//! Saved programs, links and files, also those of earlier releases.
+//! Tests saved programs, links and files, including those of earlier releases.
 
 use paxos_program::is_program;
 use paxos_ui::state::program::{CodeAction, Document};

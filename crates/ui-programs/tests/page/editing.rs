@@ -1,4 +1,4 @@
-//! What edits and faults do to a run, and programs that misbehave.
+//! Tests what code edits and faults do to a program's run, and programs that misbehave.
 
 use paxos_sim::simulation::{Command, Millis, Roles};
 use paxos_ui::state::program::{CodeAction, Document, Request, Rewind};
@@ -241,7 +241,7 @@ fn undo_keeps_its_order_after_a_reload() {
     let mut author = paxos();
     let [original, _] = edit_between_crashes(&mut author);
     let saved = Document::parse("my-1", &author.page.document().to_json()).unwrap();
-    // Another tab has no history of the code.
+    // Without `can_undo`, this is another tab, whose editor has no history.
     for can_undo in [true, false] {
         let mut user = with_document(saved.clone());
         user.code(CodeAction::History {

@@ -1,4 +1,5 @@
-//! Programs with clients: their picture, their tests, the famous bugs and the pair.
+//! Tests programs with a replicated log and clients: their table, their random runs, the famous bugs, and Paxos beside
+//! Raft.
 
 use paxos_program::playground::{Clients, log_table};
 use paxos_sim::clients::Linearizability;
@@ -18,7 +19,7 @@ fn run_to(user: &mut User, time: u64) {
     user.act(Action::Time(TimeAction::RunTo(Millis(time))));
 }
 
-/// Each server's cells, as "command term".
+/// Returns each server's cells, as "command term".
 fn rows(user: &User) -> Vec<Vec<String>> {
     let table = log_table(user.run().cluster(), 4);
     let cells = table.rows.iter().map(|row| {
@@ -127,7 +128,7 @@ fn a_bad_status_costs_only_the_picture() {
             (events.clone(), None),
             "{body}"
         );
-        // What is committed needs no `status()`.
+        // The table shows committed entries even without `status()`.
         assert!(rows(&user)[0][0].contains(" x"), "{body}");
     }
 }
@@ -176,7 +177,7 @@ fn the_tests_go_on_in_the_background_and_then_rest() {
     let mut user = example("raft");
     let original = user.page.editor.document.passed.clone();
     user.retype("isFree && isUpToDate", "isFree");
-    // The first runs are made to miss the bug.
+    // Give the first job the correct code, so that only the background runs find the bug.
     let (number, mut job) = user.job().unwrap();
     job["text"] = job["text"]
         .as_str()
@@ -301,7 +302,7 @@ fn the_pair_pauses_at_each_caption_and_takes_the_users_faults() {
 
     user.code(CodeAction::Pair(PairAction::Reset));
     assert_eq!(has_crashed(&user), [false; 2]);
-    // The captions are about the example's code.
+    // The captions describe the example's code, so an edited side has none.
     user.act(Action::Compare(CompareAction::Close));
     user.retype("isFree && isUpToDate", "isFree");
     user.code(CodeAction::Pair(PairAction::Show));
@@ -365,7 +366,7 @@ fn quick_faults_in_the_pair_all_count_and_the_story_does_not_undo_them() {
         PairAction::Crash(c),
         PairAction::Isolate(b),
     ] {
-        // The worker has not answered yet.
+        // Bypass `act`, so that each action comes before the worker has answered the previous one.
         user.page = user
             .page
             .clone()

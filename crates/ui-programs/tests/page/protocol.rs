@@ -1,4 +1,4 @@
-//! How `user` and `flows` drive a program, and what a user does in the editor.
+//! Adapts the shared `user` and `flows` modules to programs, and adds the user's actions in the code editor.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -70,7 +70,7 @@ pub fn reduce(page: Rc<Page>, action: Action) -> Rc<Page> {
     page
 }
 
-/// Paxos in a new run, with the usual processes.
+/// Opens the Paxos example in a new run without a script.
 pub fn unscripted_paxos() -> User {
     let mut user = paxos();
     user.code(CodeAction::NewRun);
@@ -95,7 +95,7 @@ pub fn with_code(source: &str) -> User {
     with_document(Document::of_file("my.js", source, false).unwrap())
 }
 
-/// Does a job as `www/program-jobs.js` does.
+/// Runs a job as `www/program-jobs.js` does.
 fn search(job: &Value) -> Result<String, ProgramError> {
     let file = ProgramFile::parse("program", job["text"].as_str().unwrap())?;
     let bounds = serde_json::from_value(job["options"].clone()).unwrap();
@@ -122,7 +122,7 @@ impl User {
         self.page.editor.document.source.to_string()
     }
 
-    /// Replaces a text in the code, and pauses.
+    /// Replaces a text in the code, and then pauses typing so that the code runs.
     #[track_caller]
     pub fn retype(&mut self, old: &str, new: &str) {
         assert!(self.source().contains(old), "{old}");
@@ -133,7 +133,7 @@ impl User {
         self.code(CodeAction::Settle);
     }
 
-    /// The job that is running, with its number.
+    /// Returns the running job, with its number.
     pub fn job(&self) -> Option<(u32, Value)> {
         let (_, job) = self.page.editor.checks.as_ref()?.running.as_ref()?;
         Some((job.number, serde_json::from_str(&job.json).unwrap()))
@@ -146,14 +146,14 @@ impl User {
         ));
     }
 
-    /// Finishes the job that is running within a smaller budget.
+    /// Finishes the running job with a smaller step budget.
     pub fn test_briefly(&mut self, steps: u32) {
         let (number, mut job) = self.job().unwrap();
         job["options"]["steps"] = steps.into();
         self.finish_job(number, &job);
     }
 
-    /// Runs the checks, except for the runs in the background, and returns the verdict's kind and all of its words.
+    /// Runs the checks, except for the background runs, and returns the verdict's kind and its whole text.
     pub fn check(&mut self) -> (&'static str, String) {
         while self
             .job()
@@ -187,7 +187,7 @@ impl User {
         ))));
     }
 
-    /// The heading and the text of each note.
+    /// Returns the heading and the text of each note.
     pub fn captions(&self) -> Vec<String> {
         let run = self.run();
         run.beats()

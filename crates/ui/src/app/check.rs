@@ -1,6 +1,6 @@
-//! The panel that tries every schedule of the cluster on the stage.
+//! The model checker's panel, which checks every schedule of the cluster on the stage.
 //!
-//! The search runs in a worker, so that the page stays smooth; stopping ends the worker at once.
+//! The search runs in a worker, so that the page stays responsive. Stopping it terminates the worker at once.
 
 mod about;
 mod ask;
@@ -26,20 +26,18 @@ use choices::choices;
 use ending::{Covered, Ending, progress, result};
 use worker::{Bounds, Running, Status, start};
 
-/// What the panel needs.
+/// The props of [`Check`].
 #[derive(Properties, PartialEq)]
 pub struct CheckProps {
-    /// The page.
     pub page: Page,
-    /// Where gestures go.
     pub dispatch: Dispatch,
-    /// Whether it begins by itself.
+    /// Whether the check starts as soon as the panel opens.
     pub begins: bool,
     /// Closes the panel.
     pub onclose: Callback<()>,
 }
 
-/// The panel.
+/// The model checker's panel.
 #[component]
 pub fn Check(props: &CheckProps) -> Html {
     let CheckProps { page, dispatch, .. } = props;
@@ -67,8 +65,7 @@ pub fn Check(props: &CheckProps) -> Html {
                 ballots: Some(more),
                 ..(*bounds).clone()
             };
-            // The next rendering brings the new bounds, which is too late for this search: it is
-            // told itself.
+            // The state has the new bounds only after the next rendering, so pass them to the search directly.
             bounds.set(wider.clone());
             begin.emit(wider);
         })
@@ -77,7 +74,7 @@ pub fn Check(props: &CheckProps) -> Html {
     let scenario = page.as_played();
     let (outline, extension) = (outline(&scenario), Extension::of_scenario(&scenario));
     let state = match &*course {
-        // That it failed is an alert, and would be said twice here.
+        // A failure is shown below as an alert, and would otherwise be announced twice.
         Status::Idle | Status::Failed(_) => Html::default(),
         Status::Running(covered) => progress(covered),
         Status::Ended(ending) => result(ending, page, &play(dispatch, &props.onclose), &wider),
@@ -115,7 +112,8 @@ pub fn Check(props: &CheckProps) -> Html {
     }
 }
 
-/// Opens a counterexample with its caption in view. Where the panel is below the stage, the tools have to go.
+/// Returns a callback that opens a counterexample and scrolls its caption into view. If the panel is below the stage,
+/// it also closes the panel and hides the tools.
 fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
     let (dispatch, onclose) = (dispatch.clone(), onclose.clone());
     Callback::from(move |open| {
@@ -133,7 +131,7 @@ fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
     })
 }
 
-/// The element that says what came out, which is shown when a search ends: whoever asked may have scrolled.
+/// Returns a reference for the result's element, and scrolls that into view when a search ends.
 #[hook]
 fn use_verdict_in_view(course: &Status) -> NodeRef {
     let says = use_node_ref();
@@ -173,7 +171,7 @@ fn use_focus(title: &NodeRef, page: &Page, dispatch: &Dispatch) {
     use_layout_effect(true, Box::new(focus));
 }
 
-/// How the search stands, what begins it within some bounds, and what stops it.
+/// Returns the status of the search, a callback that starts one with given bounds, and a callback that stops it.
 #[hook]
 fn use_search(
     page: &Page,
@@ -186,7 +184,7 @@ fn use_search(
     let course = use_state_eq(|| Status::Idle);
     let running = use_mut_ref(|| None::<Running>);
     {
-        // A counterexample must not stand beside an unrelated cluster.
+        // Clear a counterexample when the user navigates to an unrelated cluster.
         let course = course.clone();
         use_effect_with(page.checks.visits, move |_| {
             if matches!(&*course, Status::Ended(ending) if ending.has_counterexample()) {
@@ -195,7 +193,7 @@ fn use_search(
         });
     }
     let tell = {
-        // The worker must not keep itself: it ends when the panel does.
+        // A weak reference, so that the worker does not keep itself alive after the panel closes.
         let (course, running) = (course.setter(), Rc::downgrade(&running));
         let dispatch = dispatch.clone();
         Callback::from(move |now: Status| {
@@ -210,7 +208,7 @@ fn use_search(
             let ended = !matches!(now, Status::Running(_));
             course.set(now);
             if ended && let Some(running) = running.upgrade() {
-                // Not now: this very closure is part of what ends.
+                // Defer the drop, because the worker owns the closure that is running now.
                 gloo_timers::callback::Timeout::new(0, move || {
                     running.replace(None);
                 })
@@ -224,7 +222,7 @@ fn use_search(
             course.set(Status::Running(Covered::default()));
             match start(&page.as_played(), &bounds, tell.clone()) {
                 Ok(worker) => {
-                    // A search that still runs ends here, with its worker.
+                    // This terminates any search that is still running.
                     running.replace(Some(worker));
                 }
                 Err(_) => course.set(Status::Failed(

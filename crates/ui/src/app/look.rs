@@ -1,4 +1,4 @@
-//! How things of the protocol look: colours of ballots, words on processes, phrases as markup.
+//! Turns protocol data into markup: the color classes of ballots and messages, phrases, and the state of processes.
 
 use yew::prelude::*;
 
@@ -9,17 +9,17 @@ use crate::simulation::{Cluster, Envelope, Names, Phrase, Process, Setup, Token}
 use crate::view::description::{Described as _, Moment};
 use crate::view::hues::{CLASSES, Hues};
 
-/// What the processes of one run are called and which colour is whose.
+/// The names and colors of one run's processes, ballots and values.
 #[derive(Clone, Copy)]
 pub struct Look<'a> {
-    /// The names.
+    /// The names of processes, ballots and values.
     pub names: Names<'a>,
     setup: &'a Setup,
     cluster: &'a Cluster,
 }
 
 impl<'a> Look<'a> {
-    /// The look of a cluster that was made of this setup.
+    /// Creates the look of a cluster that was built from this setup.
     pub fn new(setup: &'a Setup, cluster: &'a Cluster) -> Self {
         Self {
             names: Names::new(setup, cluster),
@@ -28,7 +28,7 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// The same, with only so many characters of a value.
+    /// Truncates values to `shown` characters.
     pub fn shortened(self, shown: usize) -> Self {
         Self {
             names: self.names.shortened(shown),
@@ -36,7 +36,7 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// The same for all that is recorded of a run, also what lies ahead.
+    /// Includes all values recorded in the run, even those proposed after the displayed moment.
     pub fn knowing(self, run: &'a Run) -> Self {
         Self {
             names: self.names.knowing(run.values()),
@@ -44,22 +44,22 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// The class that gives a ballot the colour and the pattern of its proposer.
+    /// Returns the CSS class that gives a ballot the color and pattern of its proposer.
     pub fn hue(&self, ballot: Ballot) -> &'static str {
         self.hue_of(ballot.proposer)
     }
 
-    /// The class of a proposer.
+    /// Returns the color class of a proposer.
     pub fn hue_of(&self, proposer: ProcessId) -> &'static str {
         CLASSES[Hues(self.setup).of(proposer)]
     }
 
-    /// The class of a message: that of its ballot, or of its value if the protocol has no ballots.
+    /// Returns the color class of a message: that of its ballot, or of its value if the protocol has no ballots.
     pub fn hue_of_message(&self, envelope: &Envelope) -> &'static str {
         CLASSES[Active::style_of(self.setup, envelope).hue]
     }
 
-    /// A phrase, with its ballots and messages coloured.
+    /// Draws a phrase, with its ballots and messages colored.
     pub fn phrase(&self, phrase: &Phrase) -> Html {
         phrase.0.iter().map(|part| self.part(part)).collect()
     }
@@ -77,12 +77,12 @@ impl<'a> Look<'a> {
         if class.is_empty() {
             html! { { text } }
         } else {
-            // Letters that run from right to left must not turn the words around them.
+            // Isolate the text, so that right-to-left letters do not reorder the words around it.
             html! { <bdi {class}>{ text }</bdi> }
         }
     }
 
-    /// What an onlooker sees of a process: a line for each thing that it holds.
+    /// Describes the state of a process, with one phrase per variable.
     pub fn condition(&self, id: ProcessId, process: &Process) -> Vec<Phrase> {
         let moment = Moment {
             setup: self.setup,

@@ -1,4 +1,4 @@
-//! What the page has to say about itself.
+//! Draws the notices, and the live region for screen readers.
 
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::edit_notes;
 
-/// The notices. They cover the legend and never the stage, which gives way if they need more than one line.
+/// Draws the notices. They cover the legend but never the stage, which shrinks if they need more than one line.
 pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
     let notice = |notice: &Notice| {
         let (send, id) = (dispatch.clone(), notice.id);
@@ -20,7 +20,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
             send.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
         });
         let role = notice.wrong.then_some("alert");
-        // What can be acted upon stays until the reader has decided.
+        // A notice with a button stays until the user has decided.
         let fades = !notice.wrong && notice.offers == Offer::Nothing;
         html! {
             <div key={id} class={classes!("notice", notice.wrong.then_some("wrong"), fades.then_some("fades"))} {role}>
@@ -34,7 +34,8 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
         <>
             <p class="unseen" role="status">{ &*page.feedback.live_region }</p>
             <div class="notices">
-                // Not all are told of an element that comes with its words: this one is there before.
+                // The live region is always present, because some screen readers ignore one that is inserted together
+                // with its text.
                 <div aria-live="polite">
                     { reading(page, dispatch) }
                     { for page.feedback.notices.iter().filter(|it| !it.wrong).map(notice) }
@@ -65,7 +66,7 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// A button that does this.
+/// Draws a button that dispatches this action.
 fn does(dispatch: &Dispatch, label: &'static str, action: Action) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {

@@ -6,7 +6,7 @@ use yew::{Reducible, UseReducerDispatcher};
 
 pub use crate::state::*;
 
-/// Hands actions to the page from anywhere below it.
+/// The handle with which components send actions to the page.
 pub type Dispatch = UseReducerDispatcher<Page>;
 
 impl Reducible for Page {

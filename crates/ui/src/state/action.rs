@@ -1,4 +1,4 @@
-//! All that can be done to the page, in groups: each has a reducer of its own.
+//! The actions that change the page, grouped by the reducer that handles them.
 
 use std::rc::Rc;
 
@@ -15,169 +15,170 @@ use crate::view::profile::Timing;
 
 use super::{Dialog, Experiment, LineRef, LogAction, Screen, Stop, Tab, TeachAction, Thing, Tool};
 
-/// A gesture of the reader, the clock's word that something is due, or what another page asks for.
+/// An input to the reducer: a user's gesture, a tick of the clock, or a request from the host page of an embed.
 #[derive(Clone, Debug)]
 pub enum Action {
-    /// Of the screens.
+    /// Switches screens.
     Screen(ScreenAction),
-    /// Of the time that the picture shows.
+    /// Controls playback.
     Time(TimeAction),
-    /// Of branches and runs.
+    /// Undoes, redoes, or manages branches and runs.
     History(HistoryAction),
-    /// Of the cluster on the stage.
+    /// Changes the cluster, or gives it a command.
     Cluster(ClusterAction),
-    /// Of the network in the reader's hand.
+    /// Controls manual delivery.
     Hand(HandAction),
-    /// Of two runs beside each other.
+    /// Controls the comparison of two runs.
     Compare(CompareAction),
-    /// Of scenarios, links and files.
+    /// Opens a scenario, a link or a file.
     Open(OpenAction),
-    /// Of the notes of a scenario.
+    /// Moves between the notes of a lesson or narration.
     Story(StoryAction),
-    /// Writing notes on the run.
+    /// Edits the run's notes.
     Narrate(NarrateAction),
-    /// Of what teachers have.
+    /// Controls quiz mode and presentation mode.
     Teach(TeachAction),
-    /// Of the reader's goal.
+    /// Starts, ends or completes a challenge.
     Goal(GoalAction),
-    /// Of what is seen, with nothing changed in the session.
+    /// Changes what is displayed, without changing the session.
     View(ViewAction),
-    /// Of a dialog.
+    /// Opens or closes a dialog.
     Dialog(DialogAction),
-    /// Of what the page says about itself.
+    /// Shows or dismisses a notice.
     Notice(NoticeAction),
-    /// Of the code editor.
+    /// Comes from the code editor or its workers.
     #[cfg(feature = "programs")]
     Code(super::program::CodeAction),
 }
 
-/// What can be done to the screens.
+/// An action that switches screens.
 #[derive(Clone, Debug)]
 pub enum ScreenAction {
-    /// Show this one.
+    /// Shows this screen.
     Enter(Screen),
-    /// Go back, or on, to where the reader was.
+    /// Returns to an entry of the browser's history, after Back or Forward.
     Return(Stop),
 }
 
-/// What can be done to time.
+/// An action that controls playback.
 #[derive(Clone, Debug)]
 pub enum TimeAction {
-    /// Let it pass; where the page tells the story, it stands still at each note while that is read.
+    /// Starts playback. In a lesson, playback waits at each note while the note is read.
     Play,
-    /// Let it pass without the story.
+    /// Starts playback without waiting at notes.
     PlayThrough,
-    /// Let it stand still, where the picture is.
+    /// Pauses at the displayed time.
     Pause,
-    /// Something is due at the instant that the picture shows.
+    /// Sent by the clock when the displayed time has reached an event or a note.
     Due,
-    /// Go to the next thing that happens.
+    /// Advances to the next event.
     Step,
-    /// Let the next thing happen now: the way to it was drawn to its end.
+    /// Sent by the clock when the animation of a single step ends. Executes the step.
     FinishStep,
-    /// Go back to before the last thing that happened.
+    /// Goes back to just before the latest step.
     StepBack,
-    /// Begin the same scenario anew.
+    /// Restarts the scenario.
     Restart,
-    /// Change the pace.
+    /// Sets the playback speed; 1 is normal.
     SetSpeed(f64),
-    /// Show the shown line at this time.
+    /// Seeks to this time on the shown branch.
     Seek(Millis),
-    /// Show the moment directly after the event with this index among all that are recorded.
+    /// Seeks to just after the recorded event with this index.
     SeekEvent(usize),
-    /// Show this time, and let happen what has not happened until then.
+    /// Seeks to this time, simulating any part of the run that is not recorded yet.
     RunTo(Millis),
 }
 
-/// What can be done to branches and runs.
+/// An action on the undo history, the branches or the runs.
 #[derive(Clone, Debug)]
 pub enum HistoryAction {
-    /// Take the last change back.
+    /// Undoes the last change.
     Undo,
-    /// Do again what was taken back.
+    /// Redoes the last undone change.
     Redo,
-    /// Show another branch of the run.
+    /// Shows another branch of the run.
     ShowBranch(BranchId),
-    /// Give a branch a name.
+    /// Renames a branch.
     NameBranch(BranchId, String),
-    /// Delete a branch for good.
+    /// Deletes a branch. This cannot be undone.
     DeleteBranch(BranchId),
-    /// Show the run with this index.
+    /// Shows another run of the session.
     ShowRun(RunId),
-    /// Do again here what was done in another run.
+    /// Repeats the user's commands from another run in the shown run.
     Replay(RunId),
 }
 
-/// What can be done to a cluster.
+/// An action that changes the cluster or gives it a command.
 #[derive(Clone, Debug)]
 pub enum ClusterAction {
-    /// Ask for something in the running cluster, and see what comes of it.
+    /// Applies a command from the user, and starts playback if the command sets something in motion.
     Do(Command),
-    /// The page around asks for something in the running cluster: time stands or goes on as before.
+    /// Applies a command from the host page of an embed, without starting or pausing playback.
     Apply(Command),
-    /// Put a process on the stage.
+    /// Adds a process, at the given place or else at a free one.
     Add(Roles, Option<Place>),
-    /// Put a process somewhere else.
+    /// Moves a process on the stage.
     Move(ProcessId, Place),
-    /// Take a process off the stage.
+    /// Removes a process.
     Remove(ProcessId),
-    /// Swap a server for a new one through the log.
+    /// Replaces a server with a new one, through a membership change in the replicated log.
     Replace(ProcessId),
-    /// Change the settings of membership changes and leases.
+    /// Changes the settings of membership changes and leases.
     SetExtensions(crate::protocol::Extensions),
-    /// Change the timers of the servers and the pace of the clients.
+    /// Changes the servers' timers and the clients' request rate.
     SetTiming(Timing),
-    /// Carry out an experiment on a live cluster.
+    /// Runs an experiment on a live cluster.
     Experiment(Experiment),
-    /// Give a process other roles.
+    /// Changes the roles of a process.
     SetRoles(ProcessId, Roles),
-    /// Give a process another name.
+    /// Renames a process.
     Rename(ProcessId, String),
-    /// Break a rule, or keep it again.
+    /// Switches a broken rule or a safe variant on or off.
     SetMutation(AnyMutation, bool),
-    /// Take quorums of these sizes, for promises and for votes.
+    /// Sets the quorum sizes for promises and for votes.
     SetQuorums(u16, u16),
-    /// The same where it matters who is in them: sizes if they decide, and what else does.
+    /// Sets custom quorums, in which it matters who takes part: optional sizes for promises and votes, and the rest of
+    /// the definition.
     SetUneven(Option<u16>, Option<u16>, Uneven),
-    /// Propose the value that was typed on this process, together with those on other proposers.
+    /// Proposes the value typed on this process, together with those typed on other proposers.
     ProposeDraft(ProcessId),
-    /// Start or stop injecting random faults.
+    /// Starts or stops injecting random faults.
     SetChaos(bool),
-    /// Put all processes where the page would.
+    /// Moves all processes to their default places.
     Tidy,
 }
 
-/// What can be done with the network in hand.
+/// An action on manual delivery, in which the user decides which message arrives next.
 #[derive(Clone, Copy, Debug)]
 pub enum HandAction {
-    /// Take it in hand, with all that has happened so far.
+    /// Switches to manual delivery, keeping everything that has happened so far.
     Take,
-    /// Let it work by itself again, from the beginning.
+    /// Switches back to timed delivery, in a run that starts from the beginning.
     GiveBack,
-    /// Let all messages arrive but these; none any more are held back.
+    /// Plays on, delivering all messages except these. `None` lifts the restriction and pauses.
     HoldOnly(Option<HeldBack>),
 }
 
-/// What can be done to two runs that are shown beside each other.
+/// An action on Compare, which shows two runs side by side.
 #[derive(Clone, Debug)]
 pub enum CompareAction {
-    /// Show the run with this rule and without it.
+    /// Compares the run with and without this rule.
     Rule(AnyMutation),
-    /// The same with the rule that has the most to show in this run.
+    /// Compares the run with and without the rule that changes it most.
     AnyRule,
-    /// Show two lines of the session, the first one on the left.
+    /// Compares two branches of the session, the first on the left.
     Lines([LineRef; 2]),
-    /// Show the run beside a branch or run that differs from it, or else as for `AnyRule`.
+    /// Compares the run with a branch or run that differs from it. If there is none, acts like `AnyRule`.
     Telling,
-    /// Swap the sides.
+    /// Swaps the sides.
     Swap,
-    /// Go on with the run of this side alone, from the moment that is shown: 0 is the left one.
+    /// Leaves Compare and continues with one side's run, from the displayed moment. Side 0 is the left one.
     Keep(usize),
-    /// Go back to where the reader was before.
+    /// Returns to the previous screen.
     Close,
 }
 
-/// What can be opened.
+/// An action that opens something.
 #[derive(Clone, Debug)]
 pub enum OpenAction {
     /// A built-in scenario.
@@ -188,156 +189,157 @@ pub enum OpenAction {
     Starter(ProtocolName),
     /// The sandbox with no processes.
     Blank,
-    /// The lesson after the one that has ended: it is performed.
+    /// The next lesson of the course, which starts playing at once.
     Next(&'static str),
     /// The run of a link.
     Link(String),
-    /// A scenario that the reader wrote.
+    /// A scenario that the user wrote.
     Own(Rc<Scenario>, Option<Box<Narration>>),
-    /// A scenario that the checker found; it is played.
+    /// A counterexample from the model checker, which starts playing at once.
     Counterexample(Rc<Scenario>),
-    /// A run that goes round between these times.
+    /// A livelock from the model checker. Playback loops between the two times.
     Loop(Rc<Scenario>, (Millis, Millis)),
-    /// A scenario that the page around sent, in place of what is there.
+    /// A scenario from the host page of an embed. It replaces the shown run.
     Sent(Rc<Scenario>, Option<Box<Narration>>),
-    /// Nothing, for this reason: the page around sent no scenario that can be opened.
+    /// An error in place of the stage, because the host page sent no valid scenario.
     Nothing(String),
-    /// What the reader has brought, which has to be read first.
+    /// Files or text from the user, which still have to be read.
     Unread(Brought),
-    /// A log of somebody's own Paxos.
+    /// A trace of the user's own Paxos implementation.
     Log(LogAction),
-    /// What was in files: scenarios, or sessions.
+    /// The contents of scenario files or session files.
     Files {
-        /// The name of each, and its text or why there is none.
+        /// The name of each file, with its text or the reason that it could not be read.
         files: Vec<(String, Result<String, Unread>)>,
-        /// How many more there are, which are left alone.
+        /// The number of further files that were skipped.
         left: u32,
     },
 }
 
-/// What a reader drops, chooses or pastes.
+/// Input that the user has dropped, chosen or pasted.
 #[derive(Clone, Debug)]
 pub enum Brought {
-    /// Files.
+    /// Dropped or chosen files.
     #[cfg(target_arch = "wasm32")]
     Files(web_sys::FileList),
-    /// A text.
+    /// Pasted text.
     Text(String),
 }
 
 /// Why a file was not read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unread {
-    /// It has more bytes than what is kept.
+    /// The file exceeds the size limit.
     TooLarge,
-    /// The browser does not give it.
+    /// The browser failed to read the file.
     Refused,
 }
 
-/// What can be done to a story.
+/// An action that moves between the notes of a lesson or narration.
 #[derive(Clone, Debug)]
 pub enum StoryAction {
-    /// Play until the moment of the next note, if there is one; go there at once if asked twice.
+    /// Plays to the next note, if there is one. Jumps there if playback is already heading for it.
     Next,
-    /// Rewind to the note before the one that is shown, and from the first one to the beginning.
+    /// Rewinds to the previous note, or from the first note to the start.
     Back,
-    /// Go to the moment of this note.
+    /// Goes to the note with this index.
     GoTo(usize),
-    /// Let the note that is shown be read, and then play on from one to the next.
+    /// Waits while the current note is read, and then plays from note to note.
     Begin,
-    /// The note that is shown was read.
+    /// Sent by the clock when the reading time of the shown note is over.
     GoOn,
-    /// Discard the user's experiment, and show the original lesson where it was left.
+    /// Discards the user's experiment, and shows the original lesson where it was left.
     Resume,
 }
 
-/// What an author can do to a run's notes. A number is an index into [`Narration::notes`].
+/// An action that edits a run's notes. A number is an index into [`Narration::notes`].
 #[derive(Clone, Debug)]
 pub enum NarrateAction {
-    /// Open or close the editor.
+    /// Opens or closes the editor.
     Edit(bool),
-    /// Add a note on the latest event, and select it.
+    /// Adds a note on the latest event, and selects it.
     Add,
-    /// Select a note and show its moment.
+    /// Selects a note and shows its moment.
     Select(usize),
-    /// Replace a note's text.
+    /// Replaces a note's text.
     SetText(usize, String),
-    /// Replace a note's heading.
+    /// Replaces a note's heading.
     SetHeading(usize, String),
-    /// Point a note at a process or message, or at nothing.
+    /// Points a note at a process or message, or at nothing.
     Point(usize, Option<Subject>),
-    /// Attach a note to the latest event.
+    /// Attaches a note to the latest event.
     Move(usize),
-    /// Delete a note.
+    /// Deletes a note.
     Delete(usize),
-    /// Replace the run's title.
+    /// Replaces the run's title.
     SetTitle(String),
-    /// Let the run narrate itself between the notes, or show only the notes.
+    /// Turns the automatic commentary between the notes on or off.
     SetCommentary(bool),
-    /// Start at the latest event, or at the run's own start again.
+    /// Starts the narration at the latest event, or with `false` at the start of the run.
     TrimStart(bool),
-    /// End at the latest event, or at the run's own end again.
+    /// Ends the narration at the latest event, or with `false` at the end of the run.
     TrimEnd(bool),
 }
 
-/// What can be done to a goal.
+/// An action on challenges.
 #[derive(Clone, Debug)]
 pub enum GoalAction {
-    /// Go after it, or after none any more.
+    /// Starts this challenge, or with `None` leaves the current one.
     Pursue(Option<&'static Goal>),
-    /// Every schedule of this cluster was tried, and none breaks it.
+    /// Reports that the model checker found no violation in this cluster, with a sentence that says so.
     Proved(Box<Setup>, String),
 }
 
-/// What can be done to the view.
+/// An action that changes what is displayed, but not the session.
 #[derive(Clone, Debug)]
 pub enum ViewAction {
-    /// Open the card of a thing, or of none. With the partition tool, pick a process for one side or put it back.
+    /// Opens the card of an item, or with `None` closes the card. With the partition tool, adds a process to one side
+    /// or removes it again.
     Select(Option<Thing>),
-    /// Change what the pointer does on the stage.
+    /// Selects the pointer tool.
     SetTool(Tool),
-    /// Change what the details show.
+    /// Opens a tab of the details panel.
     ShowTab(Tab),
-    /// Open or close the details.
+    /// Opens or closes the details panel.
     ShowDetails(bool),
-    /// Open or close the space-time diagram.
+    /// Opens or closes the space-time diagram.
     ShowDiagram(bool),
-    /// Open or close the ballot table.
+    /// Opens or closes the ballot table.
     ShowBallots(bool),
-    /// Type a value on a process, without proposing it yet.
+    /// Sets the value typed on a process, without proposing it.
     Draft(ProcessId, String),
-    /// Show another part of the plane.
+    /// Pans or zooms the stage.
     SetView(View),
-    /// Show what one process knows, or all there is.
+    /// Shows only what this process knows, or with `None` everything.
     SeeAs(Option<ProcessId>),
 }
 
-/// What can be done to a dialog.
+/// An action that opens or closes a dialog.
 #[derive(Clone, Copy, Debug)]
 pub enum DialogAction {
-    /// Open it, in place of the one that is open.
+    /// Opens this dialog, replacing any other.
     Open(Dialog),
-    /// Close it, unless another one is open by now.
+    /// Closes this dialog. Does nothing if another one is open by now.
     Close(Dialog),
 }
 
-/// What can be said.
+/// An action that shows or dismisses a notice.
 #[derive(Clone, Debug)]
 pub enum NoticeAction {
-    /// Say something that the reader should not miss.
+    /// Shows an error notice.
     Warn(String),
-    /// What another page had saved was put aside for the session of this one.
+    /// Reports that another tab's saved session was moved to the recovered sessions, to make room for this tab's.
     SessionPutAside,
-    /// Say why something cannot be done now.
+    /// Explains why something is not possible now.
     Explain(&'static str),
-    /// Say what a gesture outside the session has done to those who do not see it.
+    /// Tells screen readers about a change outside the session.
     Announce(String),
-    /// Close a notice.
+    /// Closes the notice with this id.
     Dismiss(u32),
 }
 
 impl Action {
-    /// Whether the clock sends it, and no reader.
+    /// Returns whether the action comes from the clock, not from the user.
     pub(super) fn is_by_clock(&self) -> bool {
         matches!(
             self,
@@ -345,7 +347,7 @@ impl Action {
         )
     }
 
-    /// Whether what was said of an earlier gesture stays: the reader is still at it.
+    /// Returns whether the current notices stay open, because the user has not moved on to something else.
     pub(super) fn leaves_notices(&self) -> bool {
         self.is_by_clock()
             || matches!(
@@ -355,9 +357,9 @@ impl Action {
             )
     }
 
-    /// Whether the note that the reader went to stays.
+    /// Returns whether the note that the user went to stays shown.
     pub(super) fn leaves_note(&self) -> bool {
-        // The clock's may be the one at which the note was reached.
+        // This includes the clock's actions, because one of them may be the action that reaches the note.
         self.leaves_notices()
             || matches!(
                 self,
@@ -373,7 +375,7 @@ impl Action {
             )
     }
 
-    /// Whether it creates something that the user would not want to lose.
+    /// Returns whether the action creates something that the user would not want to lose.
     pub(super) fn is_work(&self) -> bool {
         matches!(
             self,
@@ -383,7 +385,7 @@ impl Action {
         )
     }
 
-    /// Whether the page stays on its way to a note: nothing was done to time or to the cluster.
+    /// Returns whether playback keeps heading for the next note, because the action affects neither time nor the run.
     pub(super) fn leaves_time(&self) -> bool {
         matches!(
             self,
@@ -401,7 +403,8 @@ impl Action {
         )
     }
 
-    /// Whether this goes on building the cluster, in which what was done is still to be done again.
+    /// Returns whether the action continues building the cluster, so that an offer to replay earlier commands stays
+    /// open.
     pub(super) fn goes_on_building(&self) -> bool {
         matches!(
             self,
@@ -417,7 +420,7 @@ impl Action {
         )
     }
 
-    /// Whether this opens something that the user brought.
+    /// Returns whether the action opens the user's files or pasted text.
     pub(super) fn opens_file(&self) -> bool {
         matches!(
             self,
@@ -425,7 +428,7 @@ impl Action {
         )
     }
 
-    /// Whether this needs the sandbox's tools.
+    /// Returns whether the action needs the sandbox's tools.
     pub(super) fn builds(&self) -> bool {
         matches!(
             self,
@@ -439,7 +442,7 @@ impl Action {
         ) || !crate::PROGRAMS && matches!(self, Self::View(ViewAction::Draft(..)))
     }
 
-    /// Whether this touches something on the stage.
+    /// Returns whether the action interacts with the stage.
     pub(super) fn touches(&self) -> bool {
         matches!(
             self,

@@ -1,4 +1,4 @@
-//! What happened, said to those who do not see it.
+//! Describes what has just happened for screen readers, through an ARIA live region.
 
 use crate::Active;
 use crate::history::Position;
@@ -8,10 +8,10 @@ use crate::simulation::{Event, Fact, Names};
 use super::{Mode, Page};
 use crate::view::events::{has_row, sentence};
 
-/// No more sentences than this are said at once.
+/// The maximum number of sentences in one announcement.
 const SAID: usize = 3;
 
-/// Which moment of which run is shown.
+/// Identifies the shown run, branch and position, to detect what an action has changed.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Moment {
     run: usize,
@@ -32,17 +32,19 @@ impl Page {
         }
     }
 
-    /// Says what happened since, or where one is now. While it plays, only what matters most.
+    /// Announces the events since `before`, or the new position after a seek. During playback, announces only important
+    /// events. `by_itself` says that the action came from the clock.
     pub(super) fn announce(&mut self, before: Moment, by_itself: bool) {
         let now = self.moment();
         if now == before || now.run != before.run {
             return;
         }
-        // On the way back nothing happens: the note that it leads to is read.
+        // Rewinding produces no events, and the note that it leads to is read out anyway.
         if by_itself && self.time.latest_mode.get() == Mode::Rewinding {
             return;
         }
-        // Who went to a note hears what happened on the way; who lets the story be told hears the notes.
+        // After a single step to a note, announce all events since the previous one. When the lesson plays by itself,
+        // the notes are enough.
         let arrived = by_itself && self.time.mode.is_still() && self.notes.shown.is_some();
         let left = self
             .notes
@@ -53,7 +55,7 @@ impl Page {
             Some(events) => Moment { events, ..before },
             None => before,
         };
-        // That time has passed to the moment of a note is nothing to say: the note is read.
+        // If time has only advanced to a note, there is nothing to add: the note is read out.
         if by_itself && (now.branch, now.events) == (before.branch, before.events) {
             return;
         }
@@ -61,13 +63,12 @@ impl Page {
             let session = self.session.borrow();
             let run = session.run();
             let names = Names::new(&run.scenario().setup, run.cluster());
-            // The mode that led here: at the end of a run time stands still by itself.
+            // Use the mode before this action, because playback pauses by itself at the end of a run.
             let plays = matches!(self.time.latest_mode.get(), Mode::Playing | Mode::Reading);
             let chatty = !(by_itself && plays) || left.is_some();
             let on = now.branch == before.branch && now.events > before.events;
             let on = on || now.cursor.steps > before.cursor.steps;
-            // Further back nothing new has happened: what is said then is the last thing before
-            // that moment.
+            // After a seek backward nothing new has happened, so announce the last event before the new position.
             let from = match on {
                 true => before.events.min(now.events),
                 false => 0,
@@ -102,7 +103,7 @@ impl Page {
     }
 }
 
-/// Whether this is said even while it plays. In a live cluster, choosing a slot is routine.
+/// Returns whether a fact is announced even during playback. In a live cluster, choosing a slot is routine.
 fn matters(fact: &Fact, is_live: bool) -> bool {
     match fact {
         Fact::Step { step, .. } => {

@@ -1,4 +1,4 @@
-//! Asking the reader what happens next: time stops before it does, and again once it has.
+//! Quiz mode: playback pauses before a key event to ask what happens next, and again after it to show the answer.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -12,27 +12,28 @@ use super::full::{is_full, room};
 use super::teaching::{Asked, Progress};
 use super::{Action, Mode, Page, Screen, StoryAction, TeachAction, Thing, TimeAction, ViewAction};
 
-/// Whether a run is at or past the step at which a question stops playback.
+/// Returns whether a run is at or past the step at which a question stops playback.
 pub(super) fn has_reached(run: &Run, stop: Option<u64>) -> bool {
     stop.is_some_and(|steps| run.cursor().steps >= steps)
 }
 
 impl Page {
-    /// Whether something is read that no note says: a question, or why it was so.
+    /// Returns whether a question, or the explanation of its answer, is shown in place of a note.
     pub fn asks_or_tells(&self) -> bool {
         let asked = self.teaching.asked.as_ref();
         asked.is_some_and(|asked| asked.progress != Progress::Awaited)
     }
 
-    /// Whether questions are asked about a run that has no notes, which would otherwise say what a change has done.
+    /// Returns whether a run without notes has quiz questions. In a run with notes, the note area already explains the
+    /// effect of a change.
     pub(super) fn has_open_quiz(&self) -> bool {
         let session = self.session.borrow();
         !self.has_story() && !self.questions(session.run(), None).is_empty()
     }
 
-    /// All questions about the run, if any are to be asked.
+    /// Computes the run's questions if quiz mode is on, unless they are cached.
     fn find_questions(&mut self) {
-        // Where no notes are seen, nobody could read them.
+        // An embed without controls has nowhere to show questions.
         if !self.teaching.asks() || self.embed == Some(Controls::None) {
             self.teaching.found = None;
             return;
@@ -41,7 +42,7 @@ impl Page {
         let run = session.run();
         let story = run.story();
         let known = self.teaching.found.as_ref();
-        // Another run has another story, and so has one in which somebody is called otherwise.
+        // The cache key is the run's `Story`, which is replaced when the run changes or a process is renamed.
         if !known.is_some_and(|(of, _)| Arc::ptr_eq(of, story)) {
             let found = match run.narration() {
                 Some(_) => predictions(&self.as_scenario(), &story.beats),
@@ -51,12 +52,12 @@ impl Page {
         }
     }
 
-    /// The questions that may still be asked on the way to this note. One that is decided only after the note has to
-    /// wait, because time stops there.
+    /// Returns the questions that may be asked before the note `onward`. A question that is decided only after that
+    /// note has to wait, because playback stops there.
     fn questions(&self, run: &Run, onward: Option<usize>) -> &[Prediction] {
         let found = self.teaching.found.as_ref();
         let found = found.filter(|(of, _)| self.teaching.asks() && Arc::ptr_eq(of, run.story()));
-        // After a change the run goes another way than the one they were found on.
+        // The questions were computed for the unchanged run, so they do not apply after a change.
         let all =
             found.filter(|_| run.narration().is_some() || !run.is_changed() && !run.is_touched());
         let all: &[Prediction] = all.map_or(&[], |(_, all)| all);
@@ -65,19 +66,19 @@ impl Page {
             .partition_point(|question| note.is_none_or(|note| question.decided <= note.steps))]
     }
 
-    /// After how many steps time is to stop for a question, or for what decides it.
+    /// Returns the step count at which playback must stop, to ask a question or to show its answer.
     pub(super) fn question_stop(&self, run: &Run) -> Option<u64> {
         let asked = self.teaching.asked.as_ref();
         if let Some(asked) = asked.filter(|asked| asked.progress == Progress::Awaited) {
             return Some(asked.question.decided);
         }
-        // Whoever lets all just pass is not asked.
+        // Playback that skips a run's notes also skips its questions.
         if self.notes.next_stop.is_none() && !run.beats().is_empty() {
             return None;
         }
         let now = run.cursor().steps;
         let mut ahead = self.questions(run, self.notes.next_stop).iter();
-        // A question after a note is asked by whoever goes on from there.
+        // A question at the same moment as a note is asked when the user continues from that note.
         let after_note = |question: &Prediction| {
             let at = (question.steps, question.time);
             let mut beats = run.beats().iter();
@@ -88,8 +89,8 @@ impl Page {
             .map(|question| question.steps)
     }
 
-    /// Asks what belongs to this moment before time goes on to a note, or shows that it was answered where
-    /// nothing moves. Whether time stands still for that.
+    /// Asks the question at the current moment, if any, before playback heads for the note `onward`. With reduced
+    /// motion, jumps ahead to the next question or answer. Returns whether playback has stopped for the quiz.
     pub(super) fn stops_to_ask(&mut self, onward: Option<usize>) -> bool {
         self.find_questions();
         let due = {
@@ -109,7 +110,7 @@ impl Page {
         way && self.hurries_to_question()
     }
 
-    /// Whoever cannot wait is at the next question at once, if one comes before the next note.
+    /// Jumps to the next question or answer, if one comes before the next note. Returns whether it got there.
     pub(super) fn hurries_to_question(&mut self) -> bool {
         let stop = self.question_stop(self.session.borrow().run());
         if stop.is_none() {
@@ -141,7 +142,7 @@ impl Page {
         self.pause();
     }
 
-    /// Time has come to a question, or to what decides one.
+    /// Stops playback at a question, or at the event that decides the current one.
     pub(super) fn arrive_at_question(&mut self) {
         let onward = self.notes.next_stop.take();
         self.pause();
@@ -166,7 +167,7 @@ impl Page {
         }
     }
 
-    /// Time goes on to what decides the question.
+    /// Records the user's answer, and plays on to the event that decides the question.
     fn answer(&mut self, said: Option<usize>) {
         let Some(asked) = &mut self.teaching.asked else {
             return;
@@ -181,19 +182,19 @@ impl Page {
         }
     }
 
-    /// What was asked is over, and time goes on to the note that comes next.
+    /// Closes the question, and continues to the next note.
     fn go_on_from_answer(&mut self) {
         let onward = self.teaching.asked.take().and_then(|asked| asked.onward);
         let has_come = |note| self.session.borrow().run().has_come(note);
         match onward {
-            // What decides a question is often what the next note is about.
+            // The event that decides a question is often the subject of the next note.
             Some(note) if has_come(note) => self.arrive_at_note(note),
             Some(note) => self.play_to_note(note),
             None => self.time.mode = Mode::Playing,
         }
     }
 
-    /// What an action means while something is asked. Whether that is all that it means.
+    /// Handles an action while a question is shown. Returns whether the action was consumed.
     pub(super) fn reduce_asked(&mut self, action: &Action) -> bool {
         let Some(asked) = &self.teaching.asked else {
             return false;
@@ -209,7 +210,7 @@ impl Page {
                 }
                 is_answer
             }
-            // The clock may say twice that a note was read, before it hears of the question after it.
+            // The clock may send `GoOn` twice for one note, before it learns of the question that follows.
             Action::Story(StoryAction::GoOn) if self.time.mode != Mode::Reading => true,
             Action::Story(StoryAction::Next | StoryAction::GoOn)
             | Action::Time(TimeAction::Play) => {
@@ -217,7 +218,7 @@ impl Page {
                     self.notes.performs = true;
                 }
                 match progress {
-                    // Whoever has nothing to say, or only a clicker, sees it all the same.
+                    // A user who gives no answer, or has only a presentation remote, still sees the outcome.
                     Progress::Open => self.answer(None),
                     Progress::Awaited if self.time.mode == Mode::Playing => {
                         self.notes.next_stop = asked.onward;
@@ -233,13 +234,13 @@ impl Page {
                 self.teaching.asked = None;
                 self.notes.performs = false;
                 let read = self.session.borrow().run().beat();
-                // The note that was read last comes back, in whose place the question stood. The one that comes
-                // next may belong to this moment, too.
+                // Return to the last note, which the question had replaced. Skip it if it is the upcoming note, which
+                // may belong to this moment too.
                 let back = read.filter(|_| read != onward);
                 back.map(|note| self.rewind_to_note(note)).is_some()
             }
             Action::Time(TimeAction::Pause) | Action::Teach(_) => false,
-            // Whoever does something else has left the question.
+            // Any other action on time or the run abandons the question.
             other => {
                 if !other.leaves_time() {
                     self.teaching.asked = None;
@@ -249,7 +250,7 @@ impl Page {
         }
     }
 
-    /// Starts a lesson again if it has no question left, because the quiz would otherwise ask nothing.
+    /// Restarts a lesson if it has no question left, because the quiz would otherwise ask nothing.
     fn restart_for_quiz(&mut self) {
         if self.screen == Screen::Lesson && self.is_experiment() {
             self.resume_lesson();

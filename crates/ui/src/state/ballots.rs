@@ -1,11 +1,11 @@
-//! When the page shows the ballot table.
+//! Decides when the page shows the ballot table.
 
 use crate::view::table::MOST_ROWS;
 
 use super::{Page, Screen};
 
 impl Page {
-    /// Whether the shown run can have a ballot table. The two stages of a comparison have no room for one.
+    /// Returns whether the shown run can have a ballot table. The two stages of a comparison have no room for one.
     pub fn offers_ballots(&self) -> bool {
         !crate::PROGRAMS
             && self.scenario().setup.protocol.has_ballots()
@@ -13,7 +13,7 @@ impl Page {
             && self.screen != Screen::Compare
     }
 
-    /// Whether the table is shown: as the user asked, or else in a run with a second ballot.
+    /// Returns whether the table is shown: as the user chose, or by default in a run with a second ballot.
     pub fn shows_ballots(&self) -> bool {
         let requested = self
             .panels
@@ -32,7 +32,7 @@ impl Page {
             .processes
             .iter()
             .filter(|spec| spec.roles.acceptor);
-        // A lesson or an embed has the table from its start, so that nothing moves while it is read.
+        // A lesson or an embed shows the table from the start, so that the layout does not shift during reading.
         let is_due = |event: usize| {
             event < run.recorded().len() || !self.is_sandbox() || self.embed.is_some()
         };

@@ -1,4 +1,4 @@
-//! Beginning another run: with another cluster, other rules, or the same anew.
+//! Starts new runs: after a change of the cluster, the rules or the settings, or on Restart.
 
 use std::sync::Arc;
 
@@ -13,18 +13,18 @@ use super::history::OPEN;
 use super::undo_step::{Replaced, Target};
 use super::{Mode, Page, Timing};
 
-/// A change of the cluster, with which another run begins.
+/// The description of a change that needs a new run.
 pub(super) struct Change {
-    /// What changes, in words.
+    /// What changed, as a sentence.
     pub(super) why: String,
-    /// Why that cannot be done in the run that goes on.
+    /// Why the change cannot be made within the current run.
     pub(super) because: &'static str,
-    /// What the scenario is from now on.
+    /// The summary of the new scenario.
     pub(super) summary: &'static str,
 }
 
 impl Change {
-    /// Of who takes part.
+    /// Describes a change of the processes or their roles.
     pub(super) fn own(why: String, because: &'static str) -> Self {
         let summary = "Your own cluster.";
         Self {
@@ -34,7 +34,7 @@ impl Change {
         }
     }
 
-    /// Of the rules and the quorums: the same is done in the same cluster.
+    /// Describes a change of the rules, quorums or settings, after which the same commands run in the same cluster.
     pub(super) fn terms(why: String, because: &'static str) -> Self {
         let summary = "The same cluster with different rules.";
         Self {
@@ -46,7 +46,8 @@ impl Change {
 }
 
 impl Page {
-    /// The cluster as it stands, with its script and those of the user's commands that a check can depend on.
+    /// Returns the scenario to model-check: the current cluster, its script, and those of the user's commands that a
+    /// check can depend on.
     pub fn as_played(&self) -> Scenario {
         let mut scenario = self.repeated();
         let given: Vec<Command> = {
@@ -54,7 +55,7 @@ impl Page {
             let commands = session.run().commands();
             commands.map(|(_, command)| command.clone()).collect()
         };
-        // Of what the reader did, no more than that matters to a check.
+        // Of the user's commands, keep only those that matter to a check.
         scenario
             .keep_entries(&mut |_, command| matters_to_check(command) || !given.contains(command));
         // The values on the stage count even before Play proposes them.
@@ -67,14 +68,15 @@ impl Page {
         scenario
     }
 
-    /// Begin a run of this scenario, which may be a change of the cluster. Whether the run before is
-    /// kept.
+    /// Starts a run of this scenario. After a `change`, the old run stays in the session if anything has happened in
+    /// it. Returns whether the old run stays.
     pub(super) fn begin(&mut self, scenario: Scenario, change: Option<Change>) -> bool {
         let keep = change.is_some() && !self.session.borrow().run().is_fresh();
         self.begin_and_keep(scenario, change, keep)
     }
 
-    /// The same. The old run is kept in any case if the reader did something in it.
+    /// Like [`Self::begin`], but `keep` says whether the old run stays. A run with commands from the user stays in any
+    /// case.
     pub(super) fn begin_and_keep(
         &mut self,
         mut scenario: Scenario,
@@ -83,7 +85,7 @@ impl Page {
     ) -> bool {
         if let Some(change) = &change {
             scenario.forget_story();
-            // A program's counterexample is known by its id.
+            // A program's counterexample is recognized by its id, and the changed run is no longer one.
             if crate::PROGRAMS {
                 scenario.id.clear();
             }
@@ -104,7 +106,7 @@ impl Page {
         }
         if let Some(Change { why, because, .. }) = change.filter(|_| kept && self.embed.is_none()) {
             let new = self.session.borrow().runs().len();
-            // A notice is announced by itself.
+            // Screen readers announce the notice, so the live region would repeat it.
             self.feedback.live_region = "".into();
             self.notify(
                 format!("{why} {because}, so this is run {new}. Run {old} is saved."),
@@ -114,7 +116,7 @@ impl Page {
         kept
     }
 
-    /// Begins a run, which can be undone if `edit` describes it. Returns whether the old run is kept.
+    /// Starts a run, which can be undone if `edit` describes it. Returns whether the old run stays in the session.
     fn begin_run(&mut self, scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
         // An embed has no list of runs, so only Undo can return to one.
         let reachable = self.embed.is_none() || edit.is_some();
@@ -144,12 +146,11 @@ impl Page {
                 let scenario = before;
                 self.record_edit(what, Target::Replaced(Replaced { was, by, scenario }));
             }
-            // It is the same cluster again, so what was changed in the old run, such as a name, can
-            // be taken back in this one.
+            // The cluster is unchanged, so edits to the old run, such as a rename, can still be undone in the new one.
             None if anew && !keep => drop(self.substitute_run(was)),
             None => self.record_switch(OPEN, was),
         }
-        // What was wrong with something else is settled.
+        // Earlier errors were about the old run.
         self.feedback.notices.clear();
         self.stage.picked.clear();
         self.history.redo_stack.clear();
@@ -161,17 +162,18 @@ impl Page {
         keep
     }
 
-    /// Shows a new run of a scenario, after the old one or in its place.
+    /// Shows a new run of a scenario. It is added after the old run if `keep` is set, and otherwise replaces it.
     pub(super) fn put_run(&mut self, scenario: Arc<Scenario>, keep: bool) -> Result<(), String> {
         let run = self.start_run(scenario)?;
         self.session.borrow_mut().put(run, keep);
         Ok(())
     }
 
-    /// The scenario of the run that is shown, and after its script all that the reader asked for,
-    /// but for what was done to one message: in another run there is another one in its place. What
-    /// the reader dropped from the script is not in it. Processes keep the run's ids, even those that never joined.
-    /// Those that the user added take part from the start.
+    /// Returns the shown run's scenario with the user's commands merged into its script.
+    ///
+    /// Commands on a single message are left out, because another run has different messages. So are script entries
+    /// that the user has canceled. Processes keep the run's ids, even those that never joined. Processes that the user
+    /// added take part from the start.
     fn repeated(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
         let session = self.session.borrow();
@@ -196,14 +198,14 @@ impl Page {
                 continue;
             }
             let script = &scenario.script;
-            // It was asked for after what the script did at the same time.
+            // The user's command goes after any script entries with the same time.
             let after = script.partition_point(|&(other, _)| other <= at.time);
             scenario.insert_entry(after, at.time, command.clone());
         }
         scenario
     }
 
-    /// Begins a [repeated](Self::repeated) scenario with other rules or settings.
+    /// Starts a [repeated](Self::repeated) scenario with other rules or settings.
     fn begin_repeated(&mut self, mut scenario: Scenario, why: String, because: &'static str) {
         // This may renumber processes, so it comes after every change that names them.
         scenario.settle_unscripted(&|_| false);
@@ -273,20 +275,20 @@ impl Page {
         self.begin_repeated(scenario, why, "Quorums are fixed within a run");
     }
 
-    /// The same scenario anew, with the processes that have joined. The sandbox also keeps the user's proposals.
+    /// Restarts the scenario with the processes that have joined. The sandbox also keeps the user's proposals.
     pub(super) fn restart(&mut self) {
         if let Some(authored) = &self.authored {
             *self.session.borrow_mut().run_mut() = (**authored).clone();
             return self.go_to_start();
         }
-        // The notes are about this very run, so it is rewound. An embed has the author's commands in its scenario.
+        // The notes refer to this exact run, so rewind it instead. An embed has the author's commands in its scenario.
         let narration = self.narration();
         let is_told = self.teaching.presents || narration != Some(Default::default());
         if narration.is_some() && is_told && self.embed.is_none() {
             return self.go_to_start();
         }
         let mut scenario = Scenario::clone(&self.scenario());
-        // In a challenge, proposals are moves.
+        // In a challenge, proposals are part of the attempt, so Restart discards them.
         let keeps = self.is_sandbox() && self.goal.is_none();
         let is_touched = {
             let session = self.session.borrow();
@@ -314,13 +316,13 @@ impl Page {
         }
     }
 
-    /// What is dropped before anything has happened never was in the script.
+    /// Handles a `Cancel` before anything has happened, by removing entries from the script. Returns whether it did so.
     pub(super) fn cancel_first(&mut self, command: &Command) -> bool {
         let &Command::Cancel { entry } = command else {
             return false;
         };
         let fresh = self.session.borrow().run().is_fresh();
-        // An embedded page keeps the script of its author: there this is a command in the run.
+        // An embed keeps its author's script, so there the cancellation is an ordinary command.
         if !fresh || self.embed.is_some() {
             return false;
         }
@@ -353,7 +355,8 @@ impl Page {
         }
         let goes_on = scenario.propose_instead(*process, value);
         scenario.summary = String::from("With your own value.");
-        // A story that is left out is to be found again, unless it is in the library.
+        // If the new value invalidates the notes, keep the old run so that they are not lost. A built-in lesson can
+        // simply be reopened.
         let keep = !goes_on && self.is_own();
         let what = {
             let session = self.session.borrow();
@@ -362,7 +365,7 @@ impl Page {
                 .to_string()
         };
         self.begin_run(scenario, Some(what), keep);
-        // Whoever proposes wants to see what comes of it.
+        // Start playback, so that the user sees the result of the proposal.
         self.perform();
         true
     }

@@ -1,4 +1,4 @@
-//! Where the user left a lesson.
+//! Remembers where the user left a lesson, so that it can be resumed after an experiment.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ pub(super) struct Bookmark {
 }
 
 impl Bookmark {
-    /// Moving processes is not an experiment, so places do not count.
+    /// Returns whether `other` is the bookmarked lesson. Moving processes is not an experiment, so places do not count.
     pub(super) fn is_of(&self, other: &Scenario) -> bool {
         let own = &*self.scenario;
         std::ptr::eq(own, other)

@@ -1,4 +1,5 @@
-//! What the page does differently for the built-in protocols than for programs.
+//! The methods of `Page` that are specific to the built-in protocols. `program::hooks` has their counterparts for
+//! users' programs.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -16,63 +17,64 @@ use super::history::OPEN;
 use super::{Action, OpenAction, Page};
 
 impl Page {
-    /// Whether anything can be proposed.
+    /// Returns whether values can be proposed, which is always true of built-in protocols.
     pub fn takes_proposals(&self) -> bool {
         true
     }
 
-    /// What an action makes of the page.
+    /// Returns the page after an action.
     pub fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         self.reduce_now(action)
     }
 
-    /// Whether two different programs are compared.
+    /// Returns whether two different programs are compared, which never happens in this build.
     pub(super) fn compares_programs(&self) -> bool {
         false
     }
 
-    /// When a comparison pauses next. Only two programs have captions.
+    /// Returns when a comparison pauses next for a caption. Only comparisons of two programs have captions.
     pub(super) fn next_caption(&self, _: &Comparison, _: Millis) -> Option<Millis> {
         None
     }
 
-    /// Whether an action waits for another thread. Built-in protocols never do.
+    /// Returns whether an action waits for a worker. Built-in protocols never do.
     pub fn is_stalled(&self) -> bool {
         false
     }
 
-    /// Whether there is something to show. Built-in protocols need no loading.
+    /// Returns whether there is something to show. Built-in protocols need no loading.
     pub fn is_loaded(&self) -> bool {
         true
     }
 
-    /// Looks ahead without waiting for another thread. Returns the result, and whether it is complete.
+    /// Calls `look`, and returns its result with `true`: built-in protocols never wait for a worker, so the result is
+    /// always complete.
     pub fn without_waiting<T>(&self, look: impl FnOnce() -> T) -> (T, bool) {
         (look(), true)
     }
 
-    /// The title of the document.
+    /// Returns the title of the browser tab.
     pub fn title(&self) -> String {
         crate::view::title::title(&self.session.borrow())
     }
 
-    /// The shown run's narration. A lesson's notes are part of its scenario instead.
+    /// Returns the shown run's narration. A lesson's notes are part of its scenario instead.
     pub fn own_narration(&self) -> Option<Narration> {
         self.narration()
     }
 
-    /// What the protocol of the shown run offers.
+    /// Returns the roles, settings and pseudocode that the shown run's protocol offers.
     pub fn profile(&self) -> &'static Profile {
         profile(self.scenario().setup.protocol)
     }
 
-    /// The name of the first property that the shown run has violated, and when that was.
+    /// Returns the name of the first property that a run has violated, and the time of the violation.
     pub fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
         let mut invariants = run.cluster().invariants();
         invariants.find_map(|(invariant, failure)| Some((invariant.name(), Some(failure?.at))))
     }
 
-    /// The value that is chosen, and the first one that a learner knows.
+    /// Returns the chosen value and the first learned value.
     pub fn decided(&self) -> [Option<String>; 2] {
         let session = self.session.borrow();
         let cluster = session.run().cluster();
@@ -96,13 +98,13 @@ impl Page {
         differing(runs)
     }
 
-    /// How the shown run stands, as one side of a comparison.
+    /// Returns the current outcome of the shown run, as one side of a comparison.
     pub(super) fn standing_as(&self, side: &Side) -> Standing {
         side.standing(self.session.borrow().run().events().len())
     }
 
-    /// What is shown as a scenario, which plays all that was done again, and goes on from there as
-    /// long as it would have.
+    /// Returns the shown run as a scenario that replays all commands, and then continues as long as the original would
+    /// have.
     pub fn as_scenario(&self) -> Scenario {
         let session = self.session.borrow();
         let run = session.run();
@@ -111,7 +113,7 @@ impl Page {
         let own = || Scenario::clone(run.scenario());
         let mut shown = played.map_or_else(own, |played| Scenario {
             until: run.scenario().until.max(run.end().time),
-            // What comes out is the reader's doing now.
+            // The original expectations need not hold after the user's commands.
             expect: Default::default(),
             ..played.scenario().clone()
         });
@@ -168,7 +170,7 @@ impl Page {
         }
     }
 
-    /// Shows the run that the user left by switching protocols, and returns whether there is one.
+    /// Shows the run that the user left by switching protocols. Returns whether there is one.
     fn returns_to_sandbox(&mut self, wanted: &str) -> bool {
         let shown = (self.session.borrow().run().id(), self.profile().sandbox);
         let left = std::mem::replace(

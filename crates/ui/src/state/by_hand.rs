@@ -1,4 +1,5 @@
-//! The network in the reader's hand: taking it, giving it back, and what happens next by itself.
+//! Manual delivery, in which no message arrives until the user delivers it: switching it on and off, listing the
+//! possible actions, and picking one automatically during playback.
 
 use crate::Active;
 use crate::history::Run;
@@ -11,13 +12,12 @@ use super::begin::Change;
 use super::outlook::is_fault;
 use super::{HandAction, Mode, Page};
 
-/// A run with more steps than this is not taken in hand: all of it would be done once more.
+/// The most steps with which a run can switch to manual delivery, which has to replay all of them.
 const STEPS: u64 = 20_000;
-/// How long after each other the proposals are that were made by hand, once the network works by itself, in
-/// milliseconds.
+/// The interval between the user's proposals when they are repeated in timed delivery, in milliseconds.
 const APART: u64 = 350;
 
-/// Whether the script has messages arrive, and not only processes do something.
+/// Returns whether the run's script has commands on single messages, such as deliveries.
 fn says_what_arrives(run: &Run) -> bool {
     let mut script = run.scenario().script.iter();
     script.any(|(_, command)| command.message().is_some())
@@ -40,19 +40,19 @@ impl Page {
         }
     }
 
-    /// Whether the reader has the network in hand.
+    /// Returns whether the shown run is in manual delivery.
     pub fn is_in_hand(&self) -> bool {
         self.session.borrow().run().cluster().is_in_hand()
     }
 
-    /// Whether a script still decides which messages arrive.
+    /// Returns whether a script still decides which messages arrive.
     fn is_scripted(&self) -> bool {
         let session = self.session.borrow();
         says_what_arrives(session.run()) && session.run().cluster().planned().next().is_some()
     }
 
-    /// Whether the next actions are listed. Beside a program's code there is no room for them during a script, or in a
-    /// counterexample that the user has not changed.
+    /// Returns whether the possible next actions are listed. Beside a program's code there is no room for them during a
+    /// script, or in a counterexample that the user has not changed.
     pub fn lists_next_actions(&self) -> bool {
         #[cfg(feature = "programs")]
         if self.shows_counterexample() && !self.is_fixed() {
@@ -61,7 +61,7 @@ impl Page {
         self.is_in_hand() && !(crate::PROGRAMS && self.is_scripted())
     }
 
-    /// All that may happen next, starting with the proposals of the values that are typed.
+    /// Returns all possible next actions, starting with the proposals of the typed values.
     pub fn next_actions(&self) -> Vec<Act<<Active as Protocol>::Message>> {
         let session = self.session.borrow();
         let run = session.run();
@@ -81,7 +81,7 @@ impl Page {
         [Vec::from_iter(typed), others].concat()
     }
 
-    /// Which messages wait while all others arrive.
+    /// Returns which messages are held back while playback delivers all others.
     pub fn held_back(&self) -> Option<HeldBack> {
         self.stage.held_back
     }
@@ -123,7 +123,7 @@ impl Page {
             "You are the network now: no message arrives until you deliver it.".into();
     }
 
-    /// The same cluster from the beginning, with a network that works by itself.
+    /// Restarts the same cluster in timed delivery, with the same proposals.
     fn give_back(&mut self) {
         let mut scenario = Scenario::clone(&self.scenario());
         let has_faults;
@@ -158,20 +158,20 @@ impl Page {
             summary: "From the beginning, with the same proposals.",
         };
         self.begin(scenario, Some(change));
-        // Whoever gives it back wants to see it work.
+        // Start playback, so that the user sees the network deliver by itself.
         self.time.mode = Mode::Playing;
     }
 
-    /// Whether nothing is left to happen unless somebody asks for it.
+    /// Returns whether nothing more will happen without a command from the user.
     pub fn is_at_rest(&self) -> bool {
         let session = self.session.borrow();
         is_at_rest(session.run(), self.stage.held_back) && !self.has_chaos(session.run())
     }
 
-    /// With the network in hand, the next thing is done for the reader. `false` if nothing is left.
+    /// Performs the next action for the user in manual delivery. Returns `false` if playback should stop.
     pub(super) fn act(&mut self) -> bool {
         let acted = !self.is_at_rest() && !self.is_full() && {
-            // What was done before is shown again, and not done anew.
+            // Pick a new action only if no recorded or scripted step is left to play.
             if self.is_idle() {
                 let next = next_act(self.session.borrow().run().cluster(), self.stage.held_back);
                 next.map(|command| self.run_to_command().apply(command))
@@ -179,8 +179,8 @@ impl Page {
             } else {
                 let mut session = self.session.borrow_mut();
                 let run = session.run_mut();
-                // A script that says what arrives ends where it does; nothing more is done for the reader.
-                // A program's run goes on, unless it shows a violation.
+                // Playback stops at the end of a script that delivers messages. A program's run continues, unless it
+                // shows a violation.
                 let goes_on = |run: &Run| {
                     !says_what_arrives(run) || crate::PROGRAMS && Self::violation(run).is_none()
                 };

@@ -13,7 +13,7 @@ pub(super) fn violation(run: &Run) -> Option<String> {
     Some(format!("{name} was violated{}", at.unwrap_or_default()))
 }
 
-/// Lets time pass until a fault is due, and injects it.
+/// Runs until the time `at`, and injects a random fault.
 pub(super) fn inject(run: &mut Run, at: Millis) {
     run.run_until(at);
     if let Some(fault) = run.cluster().fault(run.scenario().setup.seed) {
@@ -22,12 +22,12 @@ pub(super) fn inject(run: &mut Run, at: Millis) {
 }
 
 impl Page {
-    /// Whether the toolbar has the chaos switch. Beside a long palette it is in the menu, which an embed lacks.
+    /// Returns whether the toolbar has the chaos switch. Beside a long palette it is in the menu, which an embed lacks.
     pub fn has_chaos_switch_in_view(&self) -> bool {
         self.profile().palette.len() < 3 || self.embed.is_some()
     }
 
-    /// Whether chaos is on in this run.
+    /// Returns whether chaos is on in this run.
     #[inline(always)]
     pub fn has_chaos(&self, run: &Run) -> bool {
         has_tools() && self.sandbox.chaos == Some(run.id())
@@ -50,7 +50,7 @@ impl Page {
     }
 
     pub(super) fn set_chaos(&mut self, on: bool) {
-        // A program's example is in manual delivery without the user having asked for that.
+        // A program's example may be in manual delivery without the user having chosen that.
         if on && crate::PROGRAMS {
             self.reduce_hand(super::HandAction::GiveBack);
         }
@@ -71,7 +71,7 @@ impl Page {
             () => {
                 self.sandbox.chaos = Some(id);
                 self.time.mode = Mode::Playing;
-                // Values that are typed start with it, as they do with Play.
+                // Propose the typed values, as Play does.
                 return self.propose_all(self.prepared());
             }
         };

@@ -1,37 +1,37 @@
-//! What the reader can choose to see and to do things with.
+//! The small types that describe what the user has selected: playback mode, tool, dialog, tab and screen.
 
 use crate::base::ProcessId;
 use crate::history::{BranchId, RunId};
 use crate::simulation::MessageId;
 
-/// What time does.
+/// The playback mode.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Mode {
-    /// It stands still.
+    /// Playback is paused.
     Paused,
-    /// It passes.
+    /// Playback is running.
     Playing,
-    /// It passes quickly until the next thing happens.
+    /// Playback is animating a single step, and pauses after it.
     Stepping,
-    /// It stands still while a note is read, and then passes again.
+    /// Playback waits while a note is read, and then continues.
     Reading,
-    /// It goes back to a note.
+    /// Playback is running backward to a note.
     Rewinding,
 }
 
 impl Mode {
-    /// Whether time passes by itself, or will do so once a note is read.
+    /// Returns whether playback is running, or will continue once a note is read.
     pub fn is_playing(self) -> bool {
         matches!(self, Self::Playing | Self::Reading)
     }
 
-    /// Whether nothing moves.
+    /// Returns whether virtual time is stopped.
     pub fn is_still(self) -> bool {
         matches!(self, Self::Paused | Self::Reading)
     }
 }
 
-/// A thing of the stage that has a card.
+/// An item on the stage that can be selected to open its card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Thing {
     /// A process.
@@ -42,70 +42,70 @@ pub enum Thing {
     Link(ProcessId, ProcessId),
 }
 
-/// What the pointer does on the stage.
+/// The pointer tool of the stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tool {
-    /// It drags processes, and the stage under them.
+    /// Drags processes, and pans the stage.
     #[default]
     Hand,
-    /// It draws a line that parts the network.
+    /// Draws a line that partitions the network.
     Partition,
 }
 
-/// Which line of which run of the session.
+/// Identifies a branch within the session.
 pub type LineRef = (RunId, BranchId);
 
-/// A dialog that covers the page.
+/// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
     /// The solution of an exercise.
     #[cfg(feature = "programs")]
     Solution,
-    /// The scenarios, and files.
+    /// The list of scenarios, which also opens files.
     Scenarios,
-    /// The goals.
+    /// The list of challenges.
     Goals,
-    /// An address or a file of what is shown.
+    /// Shares the shown run as a link or a file.
     Share,
-    /// What authors of other pages paste.
+    /// Gives the HTML that embeds the shown run in another page.
     Embed,
-    /// A place for a log of one's own Paxos.
+    /// Takes a trace of the user's own Paxos implementation.
     Log,
-    /// What is seen, and what the keys do.
+    /// Explains the picture and the keyboard shortcuts.
     Help,
 }
 
-/// What the details show.
+/// A tab of the details panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
-    /// What happened, and why.
+    /// The event list.
     #[default]
     Events,
     /// The pseudocode, the rule switches and the invariants.
     Mutations,
-    /// What is on its way.
+    /// The messages in flight.
     Messages,
-    /// What every process holds, and the counts.
+    /// The state of every process, and the counters.
     State,
 }
 
-/// What the page shows around its stage.
+/// A screen, which decides what surrounds the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Screen {
-    /// The first one, with its three doors.
+    /// The front page.
     Front,
-    /// A scenario and its story.
+    /// A scenario with its notes.
     Lesson,
-    /// All tools and details.
+    /// The sandbox, with all tools and panels.
     Build,
-    /// Two runs beside each other.
+    /// Two runs side by side.
     Compare,
 }
 
 impl Screen {
     const ALL: [Self; 4] = [Self::Front, Self::Lesson, Self::Build, Self::Compare];
 
-    /// Its name in classes and in the browser's history.
+    /// Returns the screen's name in CSS classes and in the browser's history.
     pub fn name(self) -> &'static str {
         match self {
             Self::Front => "front",
@@ -115,22 +115,22 @@ impl Screen {
         }
     }
 
-    /// The one with this name.
+    /// Returns the screen with this name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|screen| screen.name() == name)
     }
 }
 
-/// Where the reader was: the screen, the run, and its scenario, in case the run is gone.
+/// An entry of the browser's history.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stop {
-    /// The screen.
+    /// The screen that was shown.
     pub screen: Screen,
-    /// The run.
+    /// The run that was shown.
     pub run: RunId,
-    /// The id of its scenario.
+    /// The id of the run's scenario, to reopen it if the run is gone.
     pub scenario: String,
-    /// The id of the goal that the reader was after; empty if it was none.
+    /// The id of the active challenge, or an empty string.
     pub goal: String,
 }
 

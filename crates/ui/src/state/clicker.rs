@@ -1,4 +1,4 @@
-//! The keys of presentation mode and of quiz questions.
+//! Maps keys to actions in presentation mode and during quiz questions.
 
 use crate::history::Run;
 use crate::scenario::COURSE;
@@ -9,7 +9,7 @@ use super::{
 };
 
 impl Page {
-    /// What a key asks for in presentation mode.
+    /// Returns the action for a key in presentation mode.
     pub fn clicker_key(&self, key: &str) -> Option<Action> {
         let teach = |action| Some(Action::Teach(action));
         if self.screen == Screen::Compare {
@@ -26,7 +26,7 @@ impl Page {
         match key {
             "f" | "F" | "Escape" => return teach(TeachAction::Present(false)),
             "b" | "B" | "." => return teach(TeachAction::Blank),
-            // Whoever goes on with a blank screen first wants to see where.
+            // While the screen is blank, any other key only brings the picture back.
             _ if self.teaching.is_blank => return teach(TeachAction::Blank),
             "c" | "C" => return teach(TeachAction::ShowChoice),
             _ => {}
@@ -54,7 +54,7 @@ impl Page {
         }
     }
 
-    /// What a key means while a question stands, or its answer is read.
+    /// Returns the action for a key while a question or its answer is shown.
     pub fn quiz_key(&self, run: &Run, key: &str) -> Option<Action> {
         let asked = self.teaching.asked.as_ref()?;
         if key == " " && !run.is_changed() {

@@ -1,4 +1,4 @@
-//! How real time advances virtual time. The browser, or a test, supplies the ticks.
+//! Converts real time into virtual time. The browser, or a test, supplies the ticks.
 
 use crate::view::flights::CROWD;
 
@@ -8,8 +8,8 @@ use super::{Action, Beside, Mode, Page, StoryAction, TimeAction};
 const STEP_TIME: f64 = 320.0;
 /// The time between events when nothing is animated, at speed 1, in real milliseconds.
 const STILL_TIME: f64 = 900.0;
-/// In a crowd of messages, the events of this many real milliseconds are shown together. One rendering per event would
-/// mean one in nearly every frame.
+/// With many messages in flight, the events of this many real milliseconds are shown together. One rendering per event
+/// would mean one in nearly every frame.
 const BATCH: f64 = 150.0;
 
 const DUE: Action = Action::Time(TimeAction::Due);
@@ -40,7 +40,7 @@ impl Page {
         }
     }
 
-    /// Returns the virtual time that the picture shows, in milliseconds.
+    /// Returns the displayed virtual time, in milliseconds.
     pub fn shown_instant(&self) -> f64 {
         self.beside()
             .map_or(&self.time.instant, |beside| &beside.instant)
@@ -98,7 +98,7 @@ impl Page {
             (Mode::Rewinding, _) => {
                 let instant = shown + passed * self.time.pace.get();
                 self.time.instant.set(instant.max(0.0));
-                // The run follows at each event that the picture passes, and at the note.
+                // Update the run whenever the displayed time passes an event, and at the note.
                 (instant <= now.max(note)).then_some(DUE)
             }
             (Mode::Stepping, None) => Some(FINISH_STEP),

@@ -1,4 +1,4 @@
-//! Changes of the cluster on the stage.
+//! The reducer for actions on the cluster: the user's commands, and edits to the processes and settings.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::history::Run;
@@ -8,7 +8,7 @@ use super::edition::has_tools;
 use super::undo_step::Target;
 use super::{ClusterAction, Mode, NoticeAction, Page, Tool};
 
-/// A crash that keeps the disk.
+/// Returns the command for a crash that keeps the disk.
 pub(super) fn crash(process: ProcessId) -> Command {
     let amnesia = Amnesia::NONE;
     Command::Crash { process, amnesia }
@@ -68,7 +68,7 @@ impl Page {
         }
     }
 
-    /// What the reader asks for in the running cluster.
+    /// Applies a command from the user, and starts playback if it sets something in motion.
     pub(super) fn do_command(&mut self, command: Command) {
         // A fast second click can name a process or a message that is gone. Recorded, it would make the link unreadable.
         let checked = self.session.borrow().run().cluster().check(&command);
@@ -77,13 +77,13 @@ impl Page {
         {
             return self.reduce_notice(NoticeAction::Explain(refusal(why)));
         }
-        // The card would cover what follows, and the tool is for one partition.
+        // Close the card, which would cover the result. The partition tool is for one use only.
         if self.has_card() {
             self.stage.selected = None;
         }
         self.stage.tool = Tool::Hand;
         self.stage.picked.clear();
-        // As long as nothing has happened, the first two change the scenario instead of the run.
+        // Before anything has happened, a proposal or a cancellation edits the scenario's script instead.
         let hand = self.is_in_hand();
         if !hand && self.propose_first(&command) || self.cancel_first(&command) || self.is_full() {
             return;
@@ -91,11 +91,11 @@ impl Page {
         let was_at_rest = self.is_at_rest();
         let before = self.has_messages_in_flight();
         self.run_to_command().apply(command);
-        // An act of the reader's ends what went on by itself.
+        // In manual delivery, the user's action stops automatic playback.
         if hand {
             self.pause();
         }
-        // Whoever goes step by step is not hurried on.
+        // Start playback only if the cluster was idle, so that a user who is single-stepping is not interrupted.
         if !before && self.has_messages_in_flight() || was_at_rest && !hand && !self.is_at_rest() {
             self.time.mode = Mode::Playing;
         }

@@ -1,4 +1,4 @@
-//! Two runs beside each other: they are looked at, at one time for both, and nothing is done to them.
+//! Compare: two read-only runs side by side, on one shared clock.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -18,22 +18,22 @@ use super::{
     Action, Beside, CompareAction, Dialog, DialogAction, LineRef, Mode, Page, Screen, TimeAction,
 };
 
-/// How many other branches and runs are played to find one that differs.
+/// The number of other branches and runs that are tried in search of one that differs.
 const CANDIDATES: usize = 4;
 
 impl Beside {
-    /// How both stand at the instant.
+    /// Returns the outcome of each side at the displayed time.
     pub fn standings(&self) -> [Standing; 2] {
         [0, 1].map(|side| self.pages[side].standing_as(&self.comparison.sides[side]))
     }
 }
 
-/// The line that a run shows.
+/// Returns the reference to a run's shown branch.
 pub fn line_of(run: &Run) -> LineRef {
     (run.id(), run.branch().id())
 }
 
-/// What a line of a session is called, as far as that is needed to tell it from the others.
+/// Returns a branch's name, with the run's number only if the session has several runs.
 pub fn line_name(session: &Session, run: &Run, branch: &Branch) -> String {
     let number = session
         .number_of(run.id())
@@ -45,7 +45,7 @@ pub fn line_name(session: &Session, run: &Run, branch: &Branch) -> String {
     }
 }
 
-/// A line of the session as a side, if it is there.
+/// Returns a branch of the session as one side of a comparison, if the branch still exists.
 fn side(session: &Session, (run, branch): LineRef) -> Option<Side> {
     let mut run = session.get(run)?.clone();
     run.switch(branch).ok()?;
@@ -57,14 +57,14 @@ fn side(session: &Session, (run, branch): LineRef) -> Option<Side> {
     Some(Side::new(run, name, title))
 }
 
-/// When the next thing that is recorded happens: a run that is played to its end does not go on.
+/// Returns the time of the next recorded step. A compared run is never simulated beyond its recorded end.
 fn next_recorded(run: &Run) -> Option<Millis> {
     run.next_due()
         .filter(|_| run.cursor().steps < run.end().steps)
 }
 
 impl Page {
-    /// The two runs that are shown beside each other, if that is what is shown.
+    /// Returns the comparison, if the Compare screen is shown.
     #[inline(always)]
     pub fn beside(&self) -> Option<&Rc<Beside>> {
         match has_tools() && self.screen == Screen::Compare {
@@ -73,7 +73,7 @@ impl Page {
         }
     }
 
-    /// What an action makes of the page while two runs are compared.
+    /// Returns the page after an action on the Compare screen.
     pub(super) fn reduce_beside(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Page::clone(&self);
         page.revision += 1;
@@ -81,14 +81,14 @@ impl Page {
             Action::Time(action) => page.reduce_time_beside(action),
             Action::Compare(action) => page.reduce_compare(action),
             Action::Notice(action) => page.reduce_notice(action),
-            // Others have no place there, and would keep time from passing.
+            // Other dialogs are not shown on this screen, and would block playback.
             Action::Dialog(
                 action @ (DialogAction::Close(_) | DialogAction::Open(Dialog::Share)),
             ) => {
                 page.time.mode = Mode::Paused;
                 page.reduce_dialog(action);
             }
-            // Who goes elsewhere is done with it.
+            // Navigating elsewhere ends the comparison.
             Action::Screen(_) | Action::Open(_) | Action::Goal(_) => {
                 page.leave_comparison();
                 return Rc::new(page).apply(action);
@@ -116,7 +116,7 @@ impl Page {
         }
     }
 
-    /// Shows this run beside a branch or run that differs from it, or else with and without a rule.
+    /// Compares the shown run with a branch or run that differs from it, or else with and without a rule.
     fn compare_telling(&mut self) {
         let differing = {
             let session = self.session.borrow();
@@ -161,13 +161,13 @@ impl Page {
             let session = self.session.borrow();
             lines.map(|line| side(&session, line))
         };
-        // One that is gone meanwhile cannot be compared.
+        // Either branch may have been deleted in the meantime.
         if let [Some(one), Some(other)] = sides {
             self.put_beside(Comparison::new([one, other]), None);
         }
     }
 
-    /// Shows a comparison, at this time or at its end, where both outcomes are seen.
+    /// Shows a comparison at the time `at`, or else at its end, where both outcomes are visible.
     pub(super) fn put_beside(&mut self, comparison: Comparison, at: Option<f64>) {
         let end = comparison.end.0 as f64;
         let from = match &self.comparing.shown {
@@ -195,11 +195,11 @@ impl Page {
         self.follow_instant();
     }
 
-    /// The page of one side: it shows its run, and takes no gestures.
+    /// Returns a read-only page that shows one side's run.
     fn side_page(&self, run: Run, instant: &Rc<Cell<f64>>) -> Page {
         let mut page = Page {
             session: Rc::new(RefCell::new(Session::from_run(run))),
-            // So it shows no plans and no notes.
+            // An embed without controls shows neither planned commands nor notes.
             embed: Some(Controls::None),
             goal: None,
             ..self.clone()
@@ -212,8 +212,8 @@ impl Page {
         page
     }
 
-    /// Both sides show what has happened at the instant. While time passes they take turns, one in a frame: to draw both
-    /// in the same one would take too long.
+    /// Seeks both sides to the displayed time. During playback only one side is updated per frame, because rendering
+    /// both would take too long.
     fn follow_instant(&mut self) {
         let Some(before) = &self.comparing.shown else {
             return;
@@ -226,7 +226,7 @@ impl Page {
         };
         let plays = self.time.mode == Mode::Playing;
         let turn = usize::from(due(1) < due(0));
-        // Playing again from the end takes both back at once.
+        // Playing again from the end rewinds both sides at once.
         let is_ahead = before
             .pages
             .iter()
@@ -248,7 +248,7 @@ impl Page {
                     slowest = slowest.min(pace(run));
                 }
             }
-            // While one is still to follow they would seem to differ.
+            // While one side lags behind, highlighting differences would show false ones.
             let is_level = (!plays || next > instant) && !self.compares_programs();
             let differs: Option<[Rc<[About]>; 2]> =
                 is_level.then(|| Self::differing(runs).map(Rc::from));
@@ -280,7 +280,7 @@ impl Page {
         }
     }
 
-    /// Lets both play from the beginning.
+    /// Starts playback of the comparison.
     #[cfg(not(feature = "programs"))]
     pub(super) fn play_beside(&mut self) {
         self.reduce_time_beside(TimeAction::Play);
@@ -295,7 +295,7 @@ impl Page {
         let mut mode = Mode::Paused;
         match action {
             TimeAction::Play | TimeAction::PlayThrough => {
-                // From the end it begins again.
+                // At the end, Play starts from the beginning.
                 if now >= end {
                     go(0.0);
                 }
@@ -326,7 +326,7 @@ impl Page {
         self.say_how_they_stand();
     }
 
-    /// Who does not see the two hears how they stand, whenever time stands still.
+    /// Announces both outcomes to screen readers while playback is paused.
     fn say_how_they_stand(&mut self) {
         let Some(beside) = self
             .comparing
@@ -343,7 +343,8 @@ impl Page {
         self.feedback.live_region = format!("{time}.{}", says.collect::<String>()).into();
     }
 
-    /// Shows one of the two alone, at the same moment. It is where it was, or new in the session.
+    /// Leaves Compare and shows one side's run at the same moment. The run is added to the session if it is not there
+    /// yet.
     fn keep_side(&mut self, side: usize) {
         let Some(beside) = self.comparing.shown.clone() else {
             return;
@@ -357,7 +358,7 @@ impl Page {
         self.switch_run(super::history::OPEN, |session| {
             match session.show(kept.run.id()) {
                 true => {
-                    // It is on that branch, or its session is another one by now.
+                    // The branch may have been deleted since the comparison began.
                     let _ = session.run_mut().switch(kept.run.branch().id());
                 }
                 false => session.add(kept.run.clone()),
@@ -371,9 +372,8 @@ impl Page {
         });
     }
 
-    /// Back to where the reader was.
+    /// Returns to the screen from which Compare was opened.
     pub(super) fn leave_comparison(&mut self) {
-        // An embedded page shows what its author chose, and has nothing else.
         let Some(beside) = self.comparing.shown.clone() else {
             return;
         };

@@ -8,7 +8,8 @@ use crate::scenario::built_in;
 use super::{Page, line_of};
 
 impl Page {
-    /// Shows the run with and without the rule that changes it most. If none does, it shows a lesson where one does.
+    /// Compares the run with and without the rule that changes it most. If no rule changes it, compares a lesson
+    /// instead.
     pub(super) fn compare_any_rule(&mut self) {
         let telling = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
         let own = telling(self.session.borrow().run());
@@ -47,7 +48,7 @@ impl Page {
         })
     }
 
-    /// Shows the run as it goes with a rule beside how it goes without it.
+    /// Compares the run with and without this rule.
     pub(super) fn compare_rule(&mut self, rule: AnyMutation) {
         let compared = Comparison::of_any_rule(
             self.compared_example()
@@ -65,8 +66,8 @@ impl Page {
         }
     }
 
-    /// An embedded page tells the one around it what happens in the run that its author gave: that has to
-    /// be there up to its end, as it is compared.
+    /// Replaces an embed's run with its fully played copy from the comparison. The embed reports that run's events to
+    /// the host page, so they must be recorded to the end.
     fn take_in(&mut self, comparison: &Comparison) {
         let mut session = self.session.borrow_mut();
         let own = session.run().id();
@@ -75,7 +76,7 @@ impl Page {
         }
     }
 
-    /// Shows the runs of two links beside each other. `false` if one is wrong: that is said.
+    /// Compares the runs of two links. If a link is invalid, shows a notice and returns `false`.
     pub(super) fn compare_links(&mut self, one: &str, other: &str) -> bool {
         let other = match Run::from_link(other) {
             Ok(other) => other,
@@ -90,7 +91,7 @@ impl Page {
         let lines = {
             let mut session = self.session.borrow_mut();
             let own = line_of(session.run());
-            // Two branches of one run are two links that differ in what is shown.
+            // Links to two branches of one run differ only in which branch is shown.
             let is_branch = session.run().is_same_choice(&other);
             let its = match is_branch {
                 true => (own.0, other.branch().id()),
@@ -106,7 +107,7 @@ impl Page {
         true
     }
 
-    /// What the page around an embedded one asked to be compared, in what it shows now.
+    /// Compares the shown run with and without the rule that the embed's URL names, if any.
     pub(super) fn compare_as_asked(&mut self) {
         if let Some(rule) = self.comparing.asked_rule {
             self.compare_rule(rule);

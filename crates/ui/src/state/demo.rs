@@ -8,8 +8,8 @@ use crate::view::frame::Frame;
 use super::cluster::crash;
 use super::{Mode, Page, Screen};
 
-/// The stage of the front page in a place of this size. It is the `viewBox` of the still picture in `index.html`, so the
-/// first click moves no process.
+/// Returns the frame of the front page's stage for an element of this size. It is the `viewBox` of the still picture in
+/// `index.html`, so the first click moves no process.
 pub fn front_frame(size: Frame) -> Frame {
     match size.width <= 400.0 {
         true => Frame::new(390.0, 360.0),
@@ -18,7 +18,8 @@ pub fn front_frame(size: Frame) -> Frame {
 }
 
 impl Page {
-    /// A running page of its own, so that the user's session stays as it is. The named processes start out crashed.
+    /// Creates a separate, running page, so that the user's session stays unchanged. The named processes start out
+    /// crashed.
     pub fn demo(crashed: &[String], reduced_motion: fn() -> bool) -> Self {
         let scenario = Scenario {
             notes: Vec::new(),
@@ -40,7 +41,7 @@ impl Page {
         page
     }
 
-    /// Whether this is the cluster on the front page.
+    /// Returns whether this is the cluster on the front page.
     pub fn is_demo(&self) -> bool {
         self.screen == Screen::Front && self.embed.is_some()
     }

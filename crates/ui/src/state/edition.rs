@@ -1,4 +1,4 @@
-//! Which of the two downloads is running: the whole playground, or the small one for embeds without tools.
+//! Tells which of two executables is running: the whole playground, or the small one for embeds without tools.
 //!
 //! Only the playground's entry point sets the flag. In the embed it is therefore a constant, and link-time optimization
 //! removes everything behind [`has_tools`]. The size budgets fail if that stops working.
@@ -13,7 +13,7 @@ pub fn enable_tools() {
     TOOLS.store(true, Ordering::Relaxed);
 }
 
-/// Whether this download has them.
+/// Returns whether [`enable_tools`] was called. Always true in native builds.
 #[inline(always)]
 pub fn has_tools() -> bool {
     TOOLS.load(Ordering::Relaxed)

@@ -16,14 +16,14 @@ use super::cluster::crash;
 use super::watch::{Plan, Watch};
 use super::{Experiment, Mode, NoticeAction, Page};
 
-/// How many steps an experiment waits for the cluster to get ready.
+/// The most steps that an experiment waits for the cluster to get ready.
 const PATIENCE: usize = 3_000;
-/// The lease that the stale read switches on, in heartbeat intervals.
+/// The duration of the lease that the stale read switches on, in heartbeat intervals.
 const LEASE_HEARTBEATS: u32 = 4;
 /// The speed of the old leader's clock, in percent.
 const SLOW_CLOCK: u8 = 5;
 
-/// What to expect, or why the experiment is not possible.
+/// The plan of an experiment, or the reason that it is not possible.
 type Outcome = Result<Plan, &'static str>;
 
 const NO_LEADER: &str = "this cluster does not elect a leader";
@@ -45,7 +45,7 @@ fn name(run: &Run, id: ProcessId) -> String {
     names.name(id).to_string()
 }
 
-/// The leader, if no other server leads or tries to.
+/// Returns the leader, if no other server leads or tries to.
 fn sole_leader(cluster: &Cluster) -> Option<ProcessId> {
     let roles = cluster
         .processes()
@@ -58,12 +58,12 @@ fn ballot_of(run: &Run, server: ProcessId) -> Option<Ballot> {
     Status::of(run.cluster(), server, None)?.ballot
 }
 
-/// The leader, if its ballot is higher than this one.
+/// Returns the leader, if its ballot is higher than this one.
 fn successor(run: &Run, ballot: Option<Ballot>) -> Option<ProcessId> {
     leader(run.cluster()).filter(|&new| ballot_of(run, new) > ballot)
 }
 
-/// Whether a server has executed this slot or a later one in the run's latest step.
+/// Returns whether a server has executed this slot or a later one in the run's latest step.
 fn has_just_executed(run: &Run, server: ProcessId, slot: u32) -> bool {
     let events = run.events().range(run.last_step()..usize::MAX);
     events.iter().any(|event| match &event.fact {
@@ -202,7 +202,7 @@ fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     })
 }
 
-/// A member other than the leader, preferably one that has lost its disk or is down.
+/// Returns a member other than the leader, preferably one that has lost its disk or is down.
 fn replaceable(run: &mut Run, leader: ProcessId) -> Option<ProcessId> {
     let cluster = run.cluster();
     let members = cluster.processes().filter(|(id, _)| {
@@ -239,7 +239,7 @@ fn stale_read_script(scenario: &Scenario, lease: u64) -> Option<Vec<(Millis, Com
             let (mut reading, read) = (isolated.clone(), propose(&isolated, process, "get x"));
             reading.apply(read.clone(), events);
             events.clear();
-            // The read is stale for all to see only once a client has heard of the newer write.
+            // A stale read violates linearizability only after a client has seen the newer write complete.
             if History::checked(&reading).1 == Linearizability::Violated {
                 let faults = faults.into_iter().map(|fault| (start, fault));
                 return Some(faults.chain([(at, read)]).collect());
@@ -250,14 +250,14 @@ fn stale_read_script(scenario: &Scenario, lease: u64) -> Option<Vec<(Millis, Com
 }
 
 impl Page {
-    /// Whether the cluster on the stage offers experiments.
+    /// Returns whether the cluster on the stage offers experiments.
     pub fn offers_experiments(&self) -> bool {
         let is_live = self.scenario().setup.heartbeat.is_some();
         let is_free = self.embed.is_none() && self.goal.is_none() && self.lesson().is_none();
         self.is_sandbox() && is_live && is_free && !self.is_in_hand()
     }
 
-    /// What to watch during the latest experiment, and then what happened.
+    /// Returns the caption of the latest experiment: first what to watch for, then what happened.
     pub fn watch(&self) -> Option<&str> {
         self.sandbox
             .watch
@@ -342,7 +342,7 @@ impl Page {
         })
     }
 
-    /// Leases are fixed within a run, so this begins a new one.
+    /// Sets up the stale read. Leases are fixed within a run, so this starts a new one.
     fn stage_stale_read(&mut self) -> Outcome {
         let mut scenario = self.own();
         let heartbeat = scenario.setup.heartbeat.ok_or(NO_LEADER)?.0 as u32;

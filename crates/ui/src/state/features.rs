@@ -20,34 +20,33 @@ use super::{Brought, Mode, Notice, OwnLog, Tab, Thing, Tool};
 /// Values that are typed but not proposed yet, by process name.
 pub(super) type Drafts = Vec<(Arc<str>, String)>;
 
-/// How time passes.
+/// The state of playback.
 #[derive(Clone)]
 pub struct Time {
-    /// The time that the picture shows, in virtual milliseconds: at or after the session's own.
-    /// The clock moves it on between events, the reducer follows and sets it where time jumps.
+    /// The displayed time in virtual milliseconds, at or after the run's own time. The clock advances it between
+    /// events. The reducer catches up with it, and sets it when seeking.
     pub instant: Rc<Cell<f64>>,
-    /// What time does.
+    /// The playback mode.
     pub mode: Mode,
-    /// The same as of the last action, for the clock: a frame may come before the page is rendered.
+    /// The mode after the latest action. The clock reads this, because a frame may come before the page is rendered.
     pub latest_mode: Rc<Cell<Mode>>,
-    /// How fast it passes; 1 is the usual pace.
+    /// The playback speed; 1 is normal.
     pub speed: f64,
-    /// Virtual milliseconds that pass in a real one until something happens; below 0 where time goes
-    /// back.
+    /// Virtual milliseconds per real millisecond, until the next event. Negative while rewinding.
     pub pace: Rc<Cell<f64>>,
-    /// When the moment of the next note comes, unless something happens before.
+    /// The virtual time of the next note, or infinity.
     pub next_note_at: Rc<Cell<f64>>,
-    /// Asks whether the user prefers reduced motion, which can change while the page is open.
+    /// Returns whether the user prefers reduced motion, which can change while the page is open.
     pub(super) reduced_motion: fn() -> bool,
     /// Whether playback is paused only until the open card or the partition tool is closed.
     pub(super) resumes: bool,
-    /// Whether the run may go on beyond the end of its scenario.
+    /// Whether playback may continue beyond the end of the scenario.
     pub(super) past_end: bool,
     pub(super) outlook: Rc<OutlookCache>,
 }
 
 impl Time {
-    /// Paused at the start.
+    /// Creates a state that is paused at time 0.
     pub(super) fn new(speed: f64, reduced_motion: fn() -> bool) -> Self {
         Self {
             instant: Rc::default(),
@@ -64,44 +63,44 @@ impl Time {
     }
 }
 
-/// What the user is doing on the stage.
+/// The selection, tool and viewport of the stage.
 #[derive(Clone, Default)]
 pub struct StageState {
-    /// Whose card is open.
+    /// The item whose card is open.
     pub selected: Option<Thing>,
-    /// Whose knowledge the stage shows, and in which run; all there is, if it is none.
+    /// The process whose knowledge the stage shows, and its run. `None` shows everything.
     pub(super) seen_as: Option<(RunId, ProcessId)>,
-    /// Which messages wait while all others arrive, with the network in hand.
+    /// The messages that playback holds back in manual delivery.
     pub(super) held_back: Option<HeldBack>,
-    /// What the pointer does on the stage.
+    /// The active pointer tool.
     pub tool: Tool,
     /// The processes picked for one side of a partition, while that tool is in use.
     pub picked: Vec<ProcessId>,
-    /// Which part of the plane the stage shows.
+    /// The pan and zoom of the stage.
     pub view: View,
 }
 
 /// Which panels are open.
 #[derive(Clone, Default)]
 pub struct Panels {
-    /// What the details show.
+    /// The selected tab of the details panel.
     pub tab: Tab,
-    /// Whether the details are open in the sandbox.
+    /// Whether the details panel is open in the sandbox.
     pub details: bool,
     /// Whether the space-time diagram is open in the sandbox.
     pub diagram: bool,
-    /// The same in a lesson, which starts without it whatever the sandbox shows.
+    /// Whether the diagram is open in a lesson. It starts closed, whatever the sandbox shows.
     pub(super) lesson_diagram: bool,
-    /// Whether the user has opened or closed the ballot table, and during which of [`Checks::visits`].
+    /// The user's choice to open or close the ballot table, with the value of [`Checks::visits`] at that time.
     pub(super) ballots: Option<(u32, bool)>,
 }
 
 /// What the sandbox remembers besides its runs.
 #[derive(Clone, Default)]
 pub struct SandboxState {
-    /// What is typed in the run that is shown.
+    /// The drafts of the shown run.
     pub(super) drafts: Drafts,
-    /// What was typed in each run when the user left it.
+    /// The drafts that each other run had when the user left it.
     pub(super) left_drafts: Vec<(RunId, Drafts)>,
     /// The latest experiment on a live cluster.
     pub(super) watch: Option<Rc<Watch>>,
@@ -113,16 +112,16 @@ pub struct SandboxState {
 }
 
 impl SandboxState {
-    /// The step at which the running experiment pauses, and the least pace that gets there in time.
+    /// Returns the step at which the running experiment pauses, and the slowest pace that gets there in time.
     pub(super) fn experiment_ahead(&self, run: &Run) -> Option<(u64, f64)> {
         self.watch.as_ref()?.ahead(run)
     }
 }
 
-/// Where the user is among the notes of a lesson.
+/// The user's position among the notes of a lesson or narration.
 #[derive(Clone, Default)]
 pub struct Notes {
-    /// Which note of the story the reader went to; if none, the one of the moment is shown.
+    /// The index of the note that the user went to. If `None`, the note of the current moment is shown.
     pub shown: Option<usize>,
     /// The lesson that is shown, or that the user's experiment began with.
     pub(super) bookmark: Option<Bookmark>,
@@ -130,60 +129,60 @@ pub struct Notes {
     pub is_editing: bool,
     /// The note whose fields the editor shows.
     pub selected: Option<usize>,
-    /// The note whose moment the page plays to, or back to.
+    /// The note to which playback is heading, forward or backward.
     pub next_stop: Option<usize>,
-    /// Whether time passes again once that note is read.
+    /// Whether playback continues by itself once that note is read.
     pub performs: bool,
-    /// How many events there were when the page left for that note.
+    /// The number of events when playback started toward that note.
     pub(super) left_at: Option<usize>,
-    /// How long the note that is shown takes to read, in milliseconds; 0 if playback ends there.
+    /// The reading time of the shown note, in milliseconds; 0 if playback ends there.
     pub(super) reading: u32,
 }
 
-/// What the model checker has put on the stage.
+/// The runs that the model checker has opened.
 #[derive(Clone, Default)]
 pub struct Checks {
-    /// A run that comes to where it was before, and from when to when its last round is.
+    /// The run that shows a livelock, with the start and end of its last cycle.
     pub round: Option<(RunId, (Millis, Millis))>,
     /// The counterexample that was opened last, and the run that was checked.
     #[cfg(not(feature = "programs"))]
     pub(super) checked: Option<(RunId, RunId)>,
-    /// Counts how often the user has gone on to another lesson, link, file or cluster.
+    /// Counts how often the user has navigated to another lesson, link, file or cluster.
     pub visits: u32,
 }
 
-/// What Undo and Redo can do, besides the commands of a run.
+/// The undo history for changes other than a run's commands.
 #[derive(Clone, Default)]
 pub struct EditHistory {
-    /// What changes of the cluster can be taken back, the latest last, and what was taken back.
+    /// The changes that can be undone, the latest last.
     pub(super) undo_stack: Vec<UndoStep>,
     pub(super) redo_stack: Vec<UndoStep>,
     /// The run and the steps of each group of proposals that started together. Undo treats a group as one action.
     pub(super) started_together: Vec<(RunId, Range<u64>)>,
     /// Whether the user has changed or written anything on this page, as opposed to only watching.
     pub has_work: bool,
-    /// How many runs came from the saved session, behind those that the URL names.
+    /// The number of runs that came from the saved session, in addition to those that the URL names.
     #[cfg(not(feature = "programs"))]
     pub(super) included_runs: usize,
 }
 
-/// The files and traces that the user has brought.
+/// The files and traces that the user has imported.
 #[derive(Clone, Default)]
 pub struct Imports {
-    /// What is to be read.
+    /// Input that is waiting to be read.
     pub unread: Rc<Cell<Option<Brought>>>,
-    /// A log that the reader has brought.
+    /// The imported trace and its validation result.
     pub trace: Option<OwnLog>,
     /// Why the last trace could not be read.
     pub trace_error: Option<Rc<str>>,
 }
 
-/// What the page tells the user.
+/// Notices and screen reader announcements.
 #[derive(Clone, Default)]
 pub struct Feedback {
-    /// What the reader should know, oldest first.
+    /// The open notices, oldest first.
     pub notices: Vec<Notice>,
     pub(super) next_notice: u32,
-    /// What was just done, for those who do not see it.
+    /// The latest announcement for screen readers.
     pub live_region: Rc<str>,
 }

@@ -1,4 +1,4 @@
-//! How much a session may hold: as much as can be opened again without keeping a reader waiting.
+//! Limits the size of a session, so that reopening it, which replays every run, never takes long.
 
 use crate::history::{Run, Session};
 use crate::scenario::limits;
@@ -7,7 +7,7 @@ use super::Page;
 use super::flood::{IN_FLIGHT, is_flooded};
 
 impl Page {
-    /// Whether what would come next is new and there is no room for it; then that is said.
+    /// Returns whether the session is too large to record another step. If so, also shows a notice.
     pub(super) fn is_full(&mut self) -> bool {
         let full = {
             let session = self.session.borrow();
@@ -29,15 +29,16 @@ impl Page {
     }
 }
 
-/// How much the shown run may cost to play again, beside the others. Something is left, so that what
-/// a step brings, or a command, fits in any case.
+/// Returns the replay cost, in events, that the shown run may reach given the other runs. A tenth of the limit is held
+/// in reserve, so that one more step or command always fits.
 pub(super) fn room(session: &Session) -> u64 {
     let others = session.work() - session.run().work();
     (limits::KEPT_EVENTS / 10 * 9).saturating_sub(others)
 }
 
-/// Whether something new would be recorded beyond that.
+/// Returns whether the run is at its recorded end and may not grow: it has used up `room`, or has too many messages in
+/// flight.
 pub(super) fn is_full(run: &Run, room: u64) -> bool {
-    // In the past nothing is recorded: what comes next is there already.
+    // In the past, the next step is already recorded and costs nothing.
     run.cursor().steps == run.end().steps && (run.work() >= room || is_flooded(run))
 }

@@ -1,5 +1,7 @@
-//! Branches and runs, undo and redo: also of what is no command to a cluster, that is who takes part, by
-//! which rules, and what they are called.
+//! Undo and Redo, and switching between branches and runs.
+//!
+//! A run undoes its own commands. Other edits, such as changes to the processes, rules or names, are on the page's undo
+//! stack. This file interleaves the two.
 
 use std::cell::RefMut;
 use std::ops::Range;
@@ -12,11 +14,11 @@ use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 use super::undo_step::{Renaming, Replaced, Target, UndoStep, last_possible};
 use super::{HistoryAction, Page};
 
-/// What Undo calls a switch to another run.
+/// The undo label of a switch to another run.
 pub(super) const OPEN: &str = "open another run";
 
 impl Page {
-    /// What Undo or Redo would change.
+    /// Returns a description of what Undo or Redo would change.
     pub fn undo_label(&self, action: &HistoryAction) -> Option<String> {
         #[cfg(feature = "programs")]
         if self.is_for_code(action) {
@@ -33,11 +35,11 @@ impl Page {
             HistoryAction::Undo => self.undo(),
             HistoryAction::Redo => self.redo(),
             HistoryAction::ShowBranch(branch) => self.seek_with(|run| {
-                // A branch that is gone meanwhile leaves all as it is.
+                // Do nothing if the branch has been deleted in the meantime.
                 let _ = run.switch(branch);
             }),
             HistoryAction::NameBranch(id, name) => {
-                // A branch that is gone meanwhile has no use for a name.
+                // Do nothing if the branch has been deleted in the meantime.
                 let _ = self.session.borrow_mut().run_mut().rename_branch(id, &name);
             }
             HistoryAction::DeleteBranch(id) => {
@@ -73,7 +75,7 @@ impl Page {
         is_switched
     }
 
-    /// Another run is shown, and rests where it was left.
+    /// Resets the selection after a switch to another run, and pauses where that run was left.
     pub(super) fn on_run_switched(&mut self) {
         self.stage.selected = None;
         self.stage.picked.clear();
@@ -81,13 +83,13 @@ impl Page {
         {
             let session = self.session.borrow();
             let run = session.run();
-            // Who had let it go on beyond its end is not stopped there again.
+            // If the user had already played past the scenario's end, do not stop there again.
             self.time.past_end = run.cursor().time > run.scenario().until;
         }
         self.pause();
     }
 
-    /// What undo would take back, in words.
+    /// Returns a description of what Undo would take back.
     pub fn undoable(&self) -> Option<String> {
         let session = self.session.borrow();
         describe(
@@ -97,7 +99,7 @@ impl Page {
         )
     }
 
-    /// What redo would bring back.
+    /// Returns a description of what Redo would bring back.
     pub fn redoable(&self) -> Option<String> {
         let session = self.session.borrow();
         describe(
@@ -107,7 +109,7 @@ impl Page {
         )
     }
 
-    /// The run's last command, even if the user has rewound past it, unless the cluster was edited after it.
+    /// Returns the run's last command, even if the user has rewound past it, unless the cluster was edited after it.
     fn command_to_undo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
         let run = session.run();
         let edit = top(&self.history.undo_stack, session).filter(|step| step.shown == run.id());
@@ -116,7 +118,7 @@ impl Page {
             .then_some(last)
     }
 
-    /// The run's last undone command, unless an edit was undone after it.
+    /// Returns the run's last undone command, unless an edit was undone after it.
     fn command_to_redo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
         let run = session.run();
         let edit = top(&self.history.redo_stack, session).filter(|step| step.shown == run.id());
@@ -131,7 +133,8 @@ impl Page {
         self.history.redo_stack.clear();
     }
 
-    /// Makes leaving a saved run the next thing to undo. Otherwise Undo would change that run out of sight.
+    /// Makes leaving a run that is still in the session the next thing to undo. Otherwise Undo would change that run
+    /// out of sight.
     pub(super) fn record_switch(&mut self, what: &str, left: RunId) {
         let is_saved = {
             let session = self.session.borrow();
@@ -142,7 +145,8 @@ impl Page {
         }
     }
 
-    /// Returns the run, to be given commands. They are newer than every edit, even when given in the past.
+    /// Returns the run so that commands can be applied to it, and makes those commands the next to be undone, even if
+    /// they are given in the past.
     pub(super) fn run_to_command(&mut self) -> RefMut<'_, Run> {
         let run = RefMut::map(self.session.borrow_mut(), Session::run_mut);
         for step in self
@@ -184,7 +188,7 @@ impl Page {
                 run.seek_to(run.end());
                 run.undo()
             });
-            // A proposal that is taken back returns to its field.
+            // An undone proposal returns to its input field.
             for (id, value) in before.into_iter().skip(self.proposals().len()) {
                 if !self.profile().input.is_sequence && self.draft(id).is_empty() {
                     self.set_draft(id, value.to_string());
@@ -225,7 +229,7 @@ impl Page {
         }
     }
 
-    /// Makes things as they were; returns how they are now.
+    /// Applies an undo or redo step, and returns the step that reverses it.
     fn restore(&mut self, UndoStep { what, target, .. }: UndoStep) -> Option<UndoStep> {
         let current = self.session.borrow().run().id();
         if !self.session.borrow_mut().show(target.run()) {
@@ -257,7 +261,7 @@ impl Page {
                 }
                 Target::Run(current)
             }
-            // What has happened since is kept.
+            // Something has happened in the replacing run since, so it stays in the session.
             Target::Replaced(old) if !self.session.borrow().run().is_fresh() => {
                 self.put_run(old.scenario, true).ok()?;
                 self.set_narration(narration);
@@ -279,8 +283,8 @@ impl Page {
         Some(UndoStep::new(what, back, self.session.borrow().run()))
     }
 
-    /// The run that is shown stands for one that is gone, so what was changed there can still be
-    /// taken back. Returns which it is.
+    /// Redirects all undo steps from a run that is gone to the shown run, so that they can still be undone. Returns the
+    /// shown run's id.
     pub(super) fn substitute_run(&mut self, gone: RunId) -> RunId {
         let now = self.session.borrow().run().id();
         let changes = self
@@ -297,7 +301,7 @@ impl Page {
         now
     }
 
-    /// Gives a process another name.
+    /// Renames a process, as one step for Undo.
     pub(super) fn rename(&mut self, id: ProcessId, name: &str) {
         if let Some(old) = self.set_name(id, name) {
             let show = |name| shorten(name, usize::MAX);
@@ -309,7 +313,7 @@ impl Page {
         }
     }
 
-    /// The old name; `None` if it stays, because the new one is refused or the same.
+    /// Renames a process and returns its old name. Returns `None` if the new name is invalid or the same.
     fn set_name(&mut self, id: ProcessId, name: &str) -> Option<Arc<str>> {
         let mut session = self.session.borrow_mut();
         let run = session.run_mut();
@@ -347,12 +351,12 @@ impl Page {
     }
 }
 
-/// The latest step that is still possible.
+/// Returns the latest step that can still be applied.
 fn top<'a>(stack: &'a [UndoStep], session: &Session) -> Option<&'a UndoStep> {
     stack.iter().rfind(|step| step.is_possible(session))
 }
 
-/// The command in words, or else the top of the stack.
+/// Describes the command, or else the top of the stack.
 fn describe(session: &Session, command: Option<&Command>, stack: &[UndoStep]) -> Option<String> {
     let run = session.run();
     let names = Names::new(&run.scenario().setup, run.cluster());

@@ -1,55 +1,55 @@
-//! What there is to know about a log of the reader's own Paxos.
+//! The types of trace validation on the page. A trace is a file of events from the user's own Paxos implementation.
 
 use std::rc::Rc;
 
 use crate::history::RunId;
 use crate::scenario::Scenario;
 
-/// What can be done with a log.
+/// A step in validating a trace.
 #[derive(Clone, Debug)]
 pub enum LogAction {
-    /// A worker reads the one of this name.
+    /// A worker has started to read the trace with this name.
     Begin(Rc<str>),
-    /// It is judged.
+    /// Validation has finished.
     Judged(Rc<Judged>),
-    /// It cannot be read, for this reason.
+    /// The trace cannot be read, for this reason.
     Failed(String),
-    /// Nothing more is to be said of it.
+    /// Closes the result.
     Close,
 }
 
-/// A log that the reader has brought.
+/// The state of an imported trace.
 #[derive(Clone, Debug)]
 pub enum OwnLog {
-    /// It is read.
+    /// The trace with this name is being read.
     Read(Rc<str>),
-    /// It was judged; and which run plays it, if one does.
+    /// The result of validation, and the run that replays the trace, if there is one.
     Judged(Rc<Judged>, Option<RunId>),
 }
 
-/// What is said about a log.
+/// The result of validating a trace.
 #[derive(Debug, Default)]
 pub struct Judged {
-    /// What the log is called.
+    /// The name of the trace.
     pub name: Rc<str>,
     /// `conforms`, `violated` or `undecided`.
     pub verdict: String,
-    /// The line that is no step, such as `line 6`.
+    /// The location of the first line that violates Paxos, such as `line 6`.
     pub place: Option<String>,
-    /// All of it in a sentence.
+    /// The result in one sentence.
     pub says: String,
-    /// The line of the pseudocode that was not kept to.
+    /// The line of the pseudocode that was violated.
     pub rule: Option<String>,
     /// The likely cause, in a sentence.
     pub cause: Option<String>,
-    /// How many steps it takes that rule to do harm, and how.
+    /// The shortest counterexample for the likely cause: its number of steps and its scenario.
     pub harm: Option<(f64, Rc<Scenario>)>,
-    /// The other lines that the finding rests on.
+    /// The other lines of the trace that the finding depends on.
     pub related: Vec<String>,
     /// Help, warnings, and what was and was not checked.
     pub remarks: Vec<String>,
-    /// How many lines are not played, since they change nothing in what is.
+    /// The number of lines that the replay skips, because they do not affect it.
     pub left_out: f64,
-    /// The log as it is played.
+    /// The scenario that replays the trace.
     pub scenario: Option<Rc<Scenario>>,
 }

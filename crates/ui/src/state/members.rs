@@ -1,4 +1,5 @@
-//! Who takes part: joining a run that goes on, changing its membership through the log, or beginning another run.
+//! Adds, removes and edits processes. Depending on the change, a process joins the current run, the membership changes
+//! through the replicated log, or a new run starts.
 
 use crate::base::ProcessId;
 use crate::history::RunId;
@@ -12,16 +13,16 @@ use crate::view::seats::waiting;
 use super::begin::Change;
 use super::{Mode, NoticeAction, Offer, Page, Thing, Tool};
 
-/// So much of what could not be done again is said.
+/// The most commands that a notice lists as impossible to replay.
 const SAID: usize = 3;
 
 impl Page {
-    /// The cluster as it stands, as one's own: the script was another's idea.
+    /// Returns the current cluster as a scenario without a script, to start the user's own run from.
     pub(super) fn own(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
-        // Default places depend on who is there, so they would shift with the next change.
+        // Default places depend on the set of processes, so they would shift with the next change.
         scenario.places = self.places();
-        // A lesson turns retries off to keep its story short. The user's own cluster should not get stuck.
+        // A lesson turns retries off to stay short. The user's own cluster should not get stuck.
         let is_lesson = !scenario.notes.is_empty() && built_in(&scenario.id).is_some();
         let retry = &mut scenario.setup.retry.backoff;
         if is_lesson && *retry == Backoff::None {
@@ -40,7 +41,7 @@ impl Page {
             }
         }
         scenario.settle(&|name| self.takes_part(name));
-        // In the new run, a replacement that was waiting is a member like the others, and needs a seat.
+        // In the new run, a replacement that was waiting is an ordinary member, and needs a regular place.
         let needs_seat = !waiting(session.run().scenario(), session.run().cluster()).is_empty();
         if needs_seat || was_tidy && scenario.places.len() < count {
             scenario.places = tidy(&scenario.setup.processes);
@@ -48,7 +49,8 @@ impl Page {
         scenario
     }
 
-    /// Whether a process is on the stage, or joins later on the shown branch. Rewinding does not change the cluster.
+    /// Returns whether a process is on the stage, or joins later on the shown branch. Rewinding does not change the
+    /// cluster.
     pub(super) fn takes_part(&self, name: &str) -> bool {
         let session = self.session.borrow();
         let run = session.run();
@@ -60,7 +62,7 @@ impl Page {
         run.has(name) || run.scenario().setup.id_of(name).is_some_and(joins)
     }
 
-    /// Begin a run of one's own cluster, and offer to do again there what was done here.
+    /// Starts a run of the edited cluster, and offers to replay the user's commands from the old run in it.
     fn begin_own(&mut self, scenario: Scenario, why: String, because: &'static str) {
         let old = self.session.borrow().run().id();
         let done = !self.session.borrow().run().given_commands().is_empty();
@@ -69,20 +71,20 @@ impl Page {
         };
         let planned = !self.scenario().script.iter().all(is_carried);
         self.draft_proposals(&scenario);
-        // Before `begin`, which takes the notices away.
+        // Read this before `begin`, which clears the notices.
         let offers = self.feedback.notices.iter().map(|notice| notice.offers);
         let is_replay = |offer: &Offer| matches!(offer, Offer::Replay(_));
         let offered = offers.rev().find(is_replay);
         let kept = self.begin(scenario, Some(Change::own(why, because)));
         match offered {
-            // It was offered before, and nothing has happened since.
+            // Nothing has happened since the last offer, so repeat it.
             Some(offer) if !kept => {
                 let text = "You can replay your actions from the previous run here.";
                 self.notify(text.into(), false);
                 self.offer(offer);
             }
             _ if kept && done => self.offer(Offer::Replay(old)),
-            // Of a run that is kept, the script is still there.
+            // If the old run stays in the session, its script is not lost.
             _ if !kept && planned => {
                 let text = "This is your own cluster now, so the rest of the script was removed. Undo brings it back.";
                 self.notify(text.into(), false);
@@ -91,8 +93,7 @@ impl Page {
         }
     }
 
-    /// A process is put on the stage, where there is room if nobody says where. A proposer and a learner
-    /// join the run that goes on.
+    /// Adds a process, at a free place unless one is given. A proposer or a learner joins the current run.
     pub(super) fn add(&mut self, roles: Roles, place: Option<Place>) {
         self.add_or_swap(roles, place, None);
     }
@@ -104,7 +105,7 @@ impl Page {
             let session = self.session.borrow();
             let scenario = session.run().scenario();
             let places = self.places();
-            // How large the stage is, is not known here: one of the usual size has to do.
+            // The size of the stage is not known here, so assume the default size.
             let frame = Frame::UNMEASURED.canvas(&scenario.setup.processes);
             let free = free_place(frame, roles, &places);
             (is_tidy(scenario) && place.is_none(), free)
@@ -114,7 +115,7 @@ impl Page {
             Some(_) => self.join(roles, free, replaces),
             None => self.add_at(roles, place.unwrap_or(free)),
         }
-        // Where everybody is in their place, they make room.
+        // If all processes were at their default places, rearrange them to make room.
         if is_tidy {
             self.session.borrow_mut().run_mut().tidy();
         }
@@ -160,13 +161,14 @@ impl Page {
         self.begin_own(scenario, format!("{name} joins."), because);
     }
 
-    /// Whether adding or removing a server is a command in the run. Before the run starts, it edits the cluster.
+    /// Returns whether adding or removing a server is a command in the run. Before the run starts, it edits the
+    /// cluster.
     pub fn changes_through_log(&self) -> bool {
         let session = self.session.borrow();
         session.run().cluster().membership().is_some() && !session.run().is_fresh()
     }
 
-    /// Why a change of the acceptors begins another run.
+    /// Returns why a change of the acceptors needs a new run.
     fn why_fixed(&self) -> &'static str {
         match self.changes_through_log() {
             true => "Acceptors are fixed within a run",
@@ -174,7 +176,7 @@ impl Page {
         }
     }
 
-    /// A new server takes the place of a member.
+    /// Replaces a member with a new server.
     pub(super) fn replace(&mut self, id: ProcessId) {
         let roles = self.session.borrow().run().cluster().roles(id);
         self.add_or_swap(roles, None, Some(id));
@@ -213,15 +215,14 @@ impl Page {
         }
     }
 
-    /// A process is taken off the stage.
+    /// Removes a process, through the replicated log if possible and otherwise in a new run.
     pub(super) fn remove(&mut self, id: ProcessId) {
         let Some(name) = self.name_of(id) else { return };
         if self.changes_through_log() && self.scenario().setup.spec(id).roles.acceptor {
             return self.do_command(Command::change_server(None, Some(id)));
         }
         let mut scenario = self.own();
-        // Looked up again: who never joined is gone from this scenario, and those behind have moved
-        // up.
+        // Look the id up again: processes that never joined are gone from this scenario, so later ids have shifted.
         let Some(id) = scenario.setup.id_of(&name) else {
             return;
         };
@@ -234,7 +235,7 @@ impl Page {
             .drafts
             .retain(|(known, _)| *known != scenario.setup.spec(id).name);
         scenario.remove(id);
-        // Where everybody was in their place, the others close the gap.
+        // If all processes were at their default places, close the gap.
         if is_tidy {
             scenario.places = tidy(&scenario.setup.processes);
         }
@@ -242,7 +243,7 @@ impl Page {
         self.begin_own(scenario, format!("{name} is removed."), because);
     }
 
-    /// A process gets other roles.
+    /// Changes the roles of a process, in a new run.
     pub(super) fn set_roles(&mut self, id: ProcessId, roles: Roles) {
         let Some(name) = self.name_of(id) else { return };
         let mut scenario = self.own();
@@ -258,7 +259,7 @@ impl Page {
         self.stage.selected = Some(Thing::Process(id));
     }
 
-    /// A program reads the names of its processes, so another name begins another run.
+    /// Renames a process in a new run, because a program can read the names of its processes.
     pub(super) fn begin_renamed(&mut self, id: ProcessId, name: &str) {
         let Some(old) = self.name_of(id).filter(|old| old != name) else {
             return;
@@ -277,7 +278,7 @@ impl Page {
         Some(run.scenario().setup.spec(id).shown())
     }
 
-    /// What was done in another run is done again here, as far as that is possible.
+    /// Repeats the user's commands from another run in the shown one, and reports those that were not possible.
     pub(super) fn replay(&mut self, of: RunId) {
         let said = {
             let session = self.session.borrow();

@@ -1,13 +1,23 @@
-//! The state of the page: all that is shown, and all that can be done.
+//! The state of the page, and the reducer that changes it.
 //!
-//! A component draws a [`Page`] and sends an [`Action`]; each group of actions has a reducer of its own.
-//! Nothing here needs a browser, so `tests/page` drives it natively.
+//! A component draws a [`Page`] and dispatches an [`Action`]; each group of actions has its own reducer. Nothing here
+//! needs a browser, so `tests/page` drives it natively.
 //!
-//! `features` groups the state of a `Page`. Every change increments `Page::revision`, which is all that components compare.
-//! Time stands still behind a dialog, so a shared link holds the moment that the user saw. In a lesson, playback stops at
-//! each note (`story`), and in quiz mode before each prediction (`asking`). Compare (`compare`) makes a `Page` for each
-//! side, and allows only actions that do not change a cluster. What differs between the two builds is in `built_in` and
-//! `program`, which implement the same methods.
+//! `features` groups the fields of a `Page`. Every change increments `Page::revision`, which is all that components
+//! compare. Playback pauses behind a dialog, so a shared link holds the moment that the user saw. In a lesson, playback
+//! stops at each note (`story`), and in quiz mode before each question (`asking`). Compare (`compare`) makes a `Page`
+//! for each side, and allows only actions that do not change a cluster. What differs between the two builds is in
+//! `built_in` and `program`, which implement the same methods.
+//!
+//! # Terms
+//!
+//! - A *run* is a scenario plus the user's commands. A command given in the past opens a *branch* of the run.
+//! - The *session* holds all runs, of which one is shown.
+//! - The *stage* is the picture of the cluster. A *card* is the popover of a selected process, message or link.
+//! - A *note* is a text attached to a moment of a run. A *lesson* is a built-in scenario with notes, and a *narration*
+//!   is a set of notes that a user wrote on a run.
+//! - A *draft* is a value that is typed on a process but not proposed yet.
+//! - An *embed* is this page inside a frame of another site, the *host page*.
 
 mod action;
 mod announce;

@@ -1,4 +1,4 @@
-//! Writing notes on a run, and preparing a run to be told by them.
+//! Edits a run's narration, which is the notes that a user writes on it, and prepares a run for narrated playback.
 
 use crate::history::Run;
 use crate::scenario::{Narration, limits};
@@ -7,12 +7,13 @@ use super::undo_step::Target;
 use super::{Mode, NarrateAction, Page};
 
 impl Page {
-    /// Whether an author's notes or the key events tell the run, instead of a lesson.
+    /// Returns whether the run has a narration, from an author's notes or from its key events, as opposed to a lesson's
+    /// notes.
     pub fn is_narrated(&self) -> bool {
         self.session.borrow().run().narration().is_some()
     }
 
-    /// The narration of the run that is shown.
+    /// Returns the narration of the shown run.
     pub fn narration(&self) -> Option<Narration> {
         self.session.borrow().run().narration().cloned()
     }
@@ -58,7 +59,7 @@ impl Page {
             NarrateAction::Add if notes.len() >= limits::NOTES => {
                 return self.notify(format!("A run can have {} notes.", limits::NOTES), true);
             }
-            // A lesson or a counterexample brings its own note for this moment.
+            // A lesson or a counterexample already has a note at this moment, so select that one.
             NarrateAction::Add if inherited.is_some() => {
                 (self.notes.is_editing, self.notes.selected) = (true, inherited);
                 "start narrating".into()
@@ -135,7 +136,7 @@ impl Page {
         self.commit_narration(what, narration, is_typing);
     }
 
-    /// Says so if a text is longer than a file allows.
+    /// Returns whether a text exceeds the limit of the file format. If so, also shows a notice.
     fn refuses(&mut self, text: &str, limit: usize) -> bool {
         let length = text.chars().count();
         if length > limit {
@@ -145,7 +146,7 @@ impl Page {
         length > limit
     }
 
-    /// Makes an edit the next thing to undo. Typing on in one field is a single edit.
+    /// Makes an edit the next thing to undo. Continued typing in one field is a single edit.
     fn commit_narration(&mut self, what: String, narration: Narration, is_typing: bool) {
         let before = self.narration();
         if before.as_ref() == Some(&narration) {
@@ -160,7 +161,7 @@ impl Page {
         self.record_edit(what, Target::Narrated(run, before.into()));
     }
 
-    /// Lets the key events tell a run without notes. Returns whether the run is narrated now.
+    /// Narrates a run without notes from its key events. Returns whether the run now has a narration.
     pub(super) fn narrate_itself(&mut self) -> bool {
         let mut session = self.session.borrow_mut();
         let run = session.run_mut();
@@ -170,13 +171,13 @@ impl Page {
         run.narration().is_some()
     }
 
-    /// Shows the start of the part that the author has kept.
+    /// Seeks to the start of the narration, which the author may have trimmed.
     pub(super) fn go_to_start(&mut self) {
         self.notes.shown = None;
         self.seek_with(|run| run.play_to(run.stops().start.unwrap_or_default()));
     }
 
-    /// Whether the reader of an embed has done anything beyond what its author did.
+    /// Returns whether the reader of an embed has done anything beyond what its author did.
     pub fn is_changed_by_reader(&self, run: &Run) -> bool {
         let extent = |run: &Run| (run.branches().len(), run.commands().count());
         run.is_touched() && self.authored.as_deref().map(extent) != Some(extent(run))

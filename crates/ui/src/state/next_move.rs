@@ -1,4 +1,4 @@
-//! Why a run is not getting anywhere, and what the user can do about it.
+//! Explains why a run makes no progress, and suggests what the user can do about it.
 
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
@@ -7,7 +7,7 @@ use crate::view::log_status::stranded;
 
 use super::{Action, ClusterAction, Page, TimeAction};
 
-/// No more moves than this are offered at once.
+/// The most buttons that are offered at once.
 const MOST: usize = 3;
 
 /// Advice for the status line.
@@ -15,7 +15,7 @@ const MOST: usize = 3;
 pub struct Advice {
     /// What rules out a decision with the processes that are up.
     pub obstacle: Option<Obstacle>,
-    /// Why nothing is happening. Empty if nothing is in the way, or if the obstacle says it.
+    /// Why nothing is happening. Empty if nothing blocks progress, or if `obstacle` explains it.
     pub why: String,
     /// The label and the action of each button.
     pub moves: Vec<(String, Action)>,
@@ -30,7 +30,7 @@ impl Advice {
     }
 }
 
-/// Whether some running proposer has working links to enough running acceptors for both phases.
+/// Returns whether some running proposer has working links to enough running acceptors for both phases.
 fn reaches_quorum(cluster: &Cluster) -> bool {
     let running = || {
         cluster
@@ -52,7 +52,7 @@ fn reaches_quorum(cluster: &Cluster) -> bool {
         })
 }
 
-/// Whether a server can be replaced now, and the script is not about to remove it.
+/// Returns whether a server can be replaced now, and the script is not about to remove it.
 fn needs_replacing(cluster: &Cluster, server: ProcessId) -> bool {
     let removes = |command: &Command| matches!(command, Command::Reconfigure { change, .. } if change.remove.contains(&server));
     cluster.check_addition(Some(server)).is_ok()
@@ -60,7 +60,7 @@ fn needs_replacing(cluster: &Cluster, server: ProcessId) -> bool {
 }
 
 impl Page {
-    /// Returns what stands in the way of a decision, and the moves that would remove it.
+    /// Returns what blocks a decision, and the actions that would unblock it.
     pub fn advice(&self) -> Advice {
         let session = self.session.borrow();
         let run = session.run();
@@ -70,7 +70,7 @@ impl Page {
             obstacle,
             ..Advice::default()
         };
-        // A lesson explains its own stalls, and a challenge would be given away.
+        // A lesson explains its own stalls, and advice would give away the solution of a challenge.
         let is_told = self.tells() && self.has_story() && !run.is_changed();
         if is_told && !self.is_sandbox() || self.embed == Some(Controls::None) || self.is_demo() {
             return advice;
@@ -114,7 +114,7 @@ impl Page {
             return advice;
         }
         if cluster.chosen().is_some() || setup.workload.is_some() {
-            // A sequence of commands is never finished.
+            // A replicated log never finishes, so keep offering to repair the cluster.
             if self.profile().input.is_sequence {
                 if let Some(id) = cluster.built_in().and_then(stranded) {
                     let add = Command::change_server(Some(id), None);
@@ -157,7 +157,7 @@ impl Page {
             let why = self.why_stopped(cluster, &names, &mut advice);
             advice.why = why;
         }
-        // Nothing needs to come back before the first proposal.
+        // Do not offer restarts before the first proposal.
         if obstacle.is_some() || !cluster.values().is_empty() {
             restarts(&mut advice);
         }

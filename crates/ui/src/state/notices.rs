@@ -1,38 +1,38 @@
-//! What the page says about itself, as it is shown.
+//! Notices: short messages that the page shows about its own actions and errors.
 
 use std::rc::Rc;
 
 use crate::history::RunId;
 
-/// So many notices are shown at once, the latest.
+/// The most notices that are shown at once. Older ones are dropped.
 pub(super) const NOTICES: usize = 3;
 
-/// Something that the reader should know about what the page did.
+/// A message to the user, with an optional button.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Notice {
-    /// Tells notices apart.
+    /// Identifies the notice, for dismissing it.
     pub id: u32,
-    /// A sentence.
+    /// The message.
     pub text: Rc<str>,
-    /// Whether it is about something wrong.
+    /// Whether the notice reports an error.
     pub wrong: bool,
-    /// What it has a button for.
+    /// The notice's button.
     pub offers: Offer,
 }
 
-/// What can be done about a notice.
+/// The button of a notice.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Offer {
-    /// To read it.
+    /// No button.
     Nothing,
-    /// To begin with the first scenario.
+    /// Starts over with the first scenario.
     Afresh,
-    /// To have a file of the session that could not be read.
+    /// Downloads the saved session that could not be read.
     SaveUnreadable,
-    /// To open the session that another page had saved.
+    /// Opens the session that another tab had saved.
     OpenOther,
-    /// To do again what was done in this run.
+    /// Replays the user's commands from this run.
     Replay(RunId),
-    /// To edit the notes of this run.
+    /// Opens the notes of this run for editing.
     Notes(RunId),
 }

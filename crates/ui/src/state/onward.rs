@@ -1,4 +1,4 @@
-//! The course: what follows a lesson or a challenge.
+//! The order of the course: what follows a lesson or a challenge.
 
 use crate::goals::{GOALS, Goal};
 use crate::history::Run;
@@ -18,32 +18,32 @@ const CHALLENGES: [(&str, &str); 8] = [
     ("log-lease", "two-leaders"),
 ];
 
-/// What comes after a scenario of the library.
+/// A position in the course, from which to offer what comes next.
 #[derive(Clone, Copy)]
 pub struct Onward {
-    /// Which lesson it was.
+    /// The index of the lesson in the course, or `None` for another built-in scenario.
     lesson: Option<usize>,
 }
 
 impl Onward {
-    /// What follows a run, if it is a lesson and not the user's own narration.
+    /// Returns the position after a run, if the run is a built-in scenario without a narration.
     pub fn of(run: &Run) -> Option<Self> {
         Self::after(&run.scenario().id).filter(|_| run.narration().is_none())
     }
 
-    /// After the scenario with this id; nothing if it is none of the library.
+    /// Returns the position after the built-in scenario with this id, if there is one.
     pub fn after(id: &str) -> Option<Self> {
         let known = BUILT_IN.iter().any(|(known, _)| *known == id);
         let lesson = COURSE.iter().position(|lesson| lesson.id == id);
         known.then_some(Self { lesson })
     }
 
-    /// After the lesson that this challenge practices, if there is one.
+    /// Returns the position after the lesson that this challenge practices, if there is one.
     pub fn after_challenge(goal: &Goal) -> Option<Self> {
         Self::after(CHALLENGES.iter().find(|(_, id)| *id == goal.id)?.0)
     }
 
-    /// The challenge that practices this lesson.
+    /// Returns the challenge that practices this lesson.
     pub fn challenge(self) -> Option<&'static Goal> {
         let lesson = COURSE[self.lesson?].id;
         let (_, id) = CHALLENGES.iter().find(|(its, _)| *its == lesson)?;
@@ -56,12 +56,12 @@ impl Onward {
             .filter(|&next| next < COURSE.len())
     }
 
-    /// What the next lesson answers.
+    /// Returns the question that the next lesson answers.
     pub fn question(self) -> Option<&'static str> {
         self.next().map(|next| COURSE[next].question)
     }
 
-    /// Where that is.
+    /// Returns the label of the button that leads on.
     pub fn place(self) -> String {
         match self.next() {
             Some(next) => format!("Lesson {} of {} →", next + 1, COURSE.len()),
@@ -69,7 +69,7 @@ impl Onward {
         }
     }
 
-    /// Opens it.
+    /// Returns the action that plays the next lesson, or else opens the list of scenarios.
     pub fn action(self) -> Action {
         match self.next() {
             Some(next) => Action::Open(OpenAction::Next(COURSE[next].id)),
@@ -77,13 +77,13 @@ impl Onward {
         }
     }
 
-    /// Opens the next lesson, if there is one, and leaves it to the speaker to begin.
+    /// Returns the action that opens the next lesson without playing it, for presentation mode.
     pub fn lesson(self) -> Option<Action> {
         Some(Action::Open(OpenAction::BuiltIn(COURSE[self.next()?].id)))
     }
 
-    /// What is said in a hall in the place of the last note, which is about what one reader may try: what was seen, and
-    /// what comes next.
+    /// Returns the closing text for presentation mode: what the lesson showed, and what comes next. It replaces the
+    /// last note, which suggests an experiment to a single reader.
     pub fn closing(self) -> Option<String> {
         let seen = self.seen()?;
         Some(match self.question() {
@@ -92,7 +92,7 @@ impl Onward {
         })
     }
 
-    /// What the lesson showed, in a sentence.
+    /// Returns what the lesson showed, in a sentence.
     pub fn seen(self) -> Option<&'static str> {
         self.lesson.map(|lesson| COURSE[lesson].seen)
     }

@@ -1,4 +1,4 @@
-//! Opening what comes from elsewhere: the run of a link, a file.
+//! Opens what a URL, a link, a file or the saved session contains, in the build for the built-in protocols.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use super::notices::NOTICES;
 use super::{GoalAction, Mode, Offer, OpenAction, Page, Screen, Stop, StoryAction, Unread};
 
 impl Page {
-    /// The page as its address wants it, with the session that was saved, if there is one, or why it
+    /// Creates the page that a URL asks for. `saved` is the saved session, if there is one, or the reason that it
     /// cannot be read.
     pub fn open(
         wanted: &Wanted,
@@ -31,7 +31,7 @@ impl Page {
         {
             page.reopen(saved);
         }
-        // The run of a link is an attempt at it, and needs no other beside it.
+        // With a link, the link's run is the attempt at the challenge, so no other run is started.
         if let Some(goal) = wanted.goal
             && has_tools()
             && wanted.link.is_none()
@@ -44,12 +44,12 @@ impl Page {
             page.notify(text.into(), false);
         }
         let opened = wanted.link.as_ref().map(|link| {
-            // What is wrong beside the link stays.
+            // Opening the link clears the notices, so save the errors about the rest of the URL.
             let mut wrong = page.feedback.notices.clone();
             wrong.retain(|notice| notice.wrong);
             let opened = page.open_link(link);
             if opened {
-                // The run is an attempt at it.
+                // The link's run is an attempt at the challenge.
                 if wanted.goal.is_some() {
                     page.screen = Screen::Build;
                 }
@@ -73,7 +73,7 @@ impl Page {
         if page.teaching.presents && has_tools() {
             page.narrate_presentation();
         }
-        // What cannot be opened runs nothing.
+        // Do not autoplay if opening failed.
         if wanted.autoplay && opened != Some(false) && page.unavailable.is_none() {
             // A shared link plays on from its own moment.
             match page.tells() || page.has_story() && wanted.link.is_none() {
@@ -89,8 +89,8 @@ impl Page {
         page
     }
 
-    /// The page after a reload of its tab, with the session that it showed and its entry in the browser's history.
-    /// The URL still names what was opened first, so its link, challenge and story are not opened again.
+    /// Creates the page after a reload of its tab, from the session that it showed and its entry in the browser's
+    /// history. The URL still names what was opened first, so its link, challenge and lesson are not opened again.
     pub fn reloaded(
         wanted: &Wanted,
         session: Session,
@@ -118,7 +118,7 @@ impl Page {
         self.restore_goal(stop);
     }
 
-    /// Resumes the challenge of a history entry. Its cluster is in the session, and what counts is what happened there.
+    /// Resumes the challenge of a history entry. Its run is already in the session, so no new one is started.
     pub(super) fn restore_goal(&mut self, stop: &Stop) {
         if self.goal.as_ref().map_or("", |started| started.goal.id) != stop.goal {
             let goal = GOALS.iter().find(|goal| goal.id == stop.goal);
@@ -126,7 +126,7 @@ impl Page {
         }
     }
 
-    /// Whether a reload needs the session, because opening the URL again would show something else.
+    /// Returns whether a reload needs the session, because opening the URL again would show something else.
     pub fn has_left_url(&self, scenario: &str, has_link: bool) -> bool {
         match has_link {
             // Only its link can restore a comparison.
@@ -139,7 +139,7 @@ impl Page {
         }
     }
 
-    /// The session that was saved is opened again.
+    /// Restores the saved session, or reports why it cannot be read.
     fn reopen(&mut self, saved: Result<Session, String>) {
         match saved {
             Ok(session) => {
@@ -155,7 +155,7 @@ impl Page {
         }
     }
 
-    /// Puts the saved session's runs behind those that the URL names, so that saving this page's work keeps them.
+    /// Adds the saved session's runs to those that the URL names, so that saving this page's work does not lose them.
     pub fn include_saved(&mut self, mut saved: Session) {
         self.history.included_runs = saved.runs().len();
         let lesson = self.scenario().id.clone();
@@ -216,7 +216,7 @@ impl Page {
             OpenAction::Blank => self.open_sandbox(true),
             OpenAction::Next(id) => {
                 self.reduce_open(OpenAction::BuiltIn(id));
-                // In a hall the speaker says when it goes on.
+                // In presentation mode, the speaker starts the lesson.
                 if !self.teaching.presents {
                     self.reduce_story(StoryAction::Begin, None);
                 }
@@ -255,37 +255,37 @@ impl Page {
         }
     }
 
-    /// The author of a scenario should know which of its notes nobody will see, and why.
+    /// Tells the author of a scenario which of its notes will never be shown, and why.
     fn say_what_is_left_out(&mut self) {
         let story = self.session.borrow().run().story().clone();
-        // One place is left for what else there is to say about the opening.
+        // Leave room for one more notice about the opening.
         let sentences = story.left_out.iter().take(NOTICES - 1);
         for left_out in sentences {
             self.notify(format!("{left_out}."), true);
         }
     }
 
-    /// The run that was checked, while its counterexample is shown.
+    /// Returns the run that was checked, while its counterexample is shown.
     pub fn checked_run(&self) -> Option<RunId> {
         let (session, (counterexample, checked)) = (self.session.borrow(), self.checks.checked?);
         (session.run().id() == counterexample && session.get(checked).is_some()).then_some(checked)
     }
 
-    /// Whether the reader made something of the run that is shown: such a run is kept.
+    /// Returns whether the shown run is the user's own work, which must stay in the session.
     pub fn is_own(&self) -> bool {
         Self::is_own_run(self.session.borrow().run())
     }
 
-    /// Whether a run is more than an unchanged built-in scenario.
+    /// Returns whether a run is more than an unchanged built-in scenario.
     pub fn is_own_run(run: &Run) -> bool {
         let scenario = run.scenario();
         let own = built_in(&scenario.id).is_none_or(|known| known != **scenario);
         own || run.narration().is_some() || run.is_touched()
     }
 
-    /// Show the run of a link, beside those that are there. One that differs from it only in what
-    /// is shown makes way for it, so that a link that is opened again and again is there once.
-    /// `false` if the link is wrong: that is said, and nothing else changes.
+    /// Adds the run of a link to the session and shows it. It replaces a run that differs only in the shown moment or
+    /// branch, so that opening a link twice adds it once. If the link is invalid, shows a notice, changes nothing else
+    /// and returns `false`.
     pub(super) fn open_link(&mut self, link: &str) -> bool {
         if let Some((one, other)) = link.split_once(BETWEEN)
             && has_tools()
@@ -299,7 +299,7 @@ impl Page {
                 return false;
             }
         };
-        // A run in which nothing has happened makes way for that of the link.
+        // The link's run replaces a run in which nothing has happened.
         let kept = self.is_own() || !self.session.borrow().run().is_fresh();
         let old = self.session.borrow().number();
         let mut replaced = None;
@@ -313,7 +313,7 @@ impl Page {
                 None if kept => session.add(run.clone()),
                 None => {}
             }
-            // Also where the run was there: the link may show another moment of it.
+            // Overwrite an existing run too, because the link may show another moment of it.
             *session.run_mut() = run;
             true
         });
@@ -321,7 +321,7 @@ impl Page {
             self.substitute_run(same);
         }
         let new = self.session.borrow().number();
-        // Another attempt at the same exercise.
+        // The challenge stays active if the link is another attempt at it.
         let goal = self.goal.take();
         self.goal = goal.filter(|goal| {
             goal.is_attempted(
@@ -345,7 +345,7 @@ impl Page {
         true
     }
 
-    /// Open what is in files. All that can be opened is; what cannot, or is left alone, is said.
+    /// Opens every valid file, and reports those that are invalid or were skipped.
     pub(super) fn open_files(&mut self, files: Vec<(String, Result<String, Unread>)>, left: u32) {
         let count = files.len();
         let mut wrong = Vec::new();
@@ -362,7 +362,7 @@ impl Page {
                 wrong.push(format!("{name} cannot be opened: {why}."));
             }
         }
-        // Each opening takes away what was said before it.
+        // Opening a file clears the notices, so report only after the last one.
         if count > 1 && wrong.len() < count {
             let runs = self.session.borrow().runs().len();
             let opened = count - wrong.len();
@@ -378,7 +378,7 @@ impl Page {
                 "{left} more files were not opened: open at most {count} at a time."
             ));
         }
-        // There are never more notices than can be read, and nothing is left out.
+        // Merge the remaining errors into one notice, so that none is dropped by the limit on notices.
         let rest = wrong.split_off(wrong.len().min(NOTICES - 2));
         for text in wrong.into_iter().chain([rest.join(" ")]) {
             if !text.is_empty() {
@@ -387,9 +387,9 @@ impl Page {
         }
     }
 
-    /// Open what is in a file: a scenario, or a session, whose runs join those that are there.
+    /// Opens the text of a file: a scenario, or a session whose runs are added to the current one.
     fn open_text(&mut self, text: &str) -> Result<(), String> {
-        // Nothing but its content tells of which kind a file is.
+        // Only its content tells which kind of file it is.
         let scenario = match Scenario::parse(text) {
             Ok(scenario) => {
                 let narration = Narration::parse(text).map_err(|error| error.to_string())?;

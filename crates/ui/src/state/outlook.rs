@@ -1,4 +1,4 @@
-//! The whole of a run as the scrubber shows it, including what is still to come.
+//! Forecasts a whole run, including its future, for the scrubber and for reserving layout space.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -14,12 +14,13 @@ use crate::view::table::Tone;
 
 /// The forecast plays at most this many steps ahead.
 const STEPS_AHEAD: usize = 5_000;
-/// A longer run is not scanned for marks: only the user's own faults get one.
+/// A run with more events is not scanned for marks: only the user's own faults get one.
 const SCANNED_EVENTS: usize = 20_000;
-/// More marks of one kind could not be told apart.
+/// The most marks of one kind. More could not be told apart.
 const MARKS: usize = 40;
 
-/// A run that never comes to rest is shown for this long after its last key moment, or for four timeouts.
+/// A run that never terminates is shown for this many milliseconds after its last key moment, or for four timeouts if
+/// that is longer.
 const STALL: u64 = 2_000;
 
 /// What a mark on the scrubber stands for.
@@ -36,22 +37,22 @@ pub enum Mark {
 /// Where a run ends if the user does nothing more, and its key moments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outlook {
-    /// The end; for a run that never ends, as far as it was played.
+    /// The time of the end. For a run that never ends, this is how far it was played.
     pub end: Millis,
-    /// The key moments.
+    /// The key moments, which the scrubber marks.
     pub marks: Vec<(Mark, Millis)>,
-    /// The index of the event from which on the run needs its protocol's table.
+    /// The index of the first event at which the run needs its protocol's table.
     pub needs_table: Option<usize>,
-    /// Whether nothing is left to happen at the end.
+    /// Whether the run terminates, so that no event is pending at the end.
     pub comes_to_rest: bool,
-    /// The longest commentary, which a caption reserves room for.
+    /// The longest commentary, for which the caption reserves room.
     pub longest_caption: Option<String>,
     /// The status line at the end, if that reports a violation.
     pub violation: Option<String>,
 }
 
-/// The run, the branch and the last command, with its index, that an outlook holds for. Manual delivery has no
-/// forecast, so its outlook also depends on the number of recorded steps.
+/// The cache key of an `Outlook`: the run, the branch, and the last command with its index. Manual delivery is not
+/// played ahead, so there the key also has the number of recorded steps.
 type Key = (
     RunId,
     BranchId,
@@ -59,7 +60,7 @@ type Key = (
     Option<u64>,
 );
 
-/// Only a command or a note changes an outlook, so it is cached until the next one.
+/// Caches an `Outlook` until the next command or edit of a note, which are all that can change it.
 #[derive(Default)]
 pub(super) struct OutlookCache(Cell<Option<Cached>>);
 
@@ -91,7 +92,7 @@ impl Outlook {
         let mut ahead = run.clone();
         let scenario = run.scenario();
         let is_endless = scenario.setup.workload.is_some() && scenario.script.is_empty();
-        // A program's script is often for manual delivery.
+        // Programs are played ahead even in manual delivery, because their scripts often use it.
         if !is_endless && (crate::PROGRAMS || !run.cluster().is_in_hand()) {
             ahead.seek_to(run.end());
             for _ in 0..STEPS_AHEAD {
@@ -154,7 +155,7 @@ impl Outlook {
     }
 }
 
-/// The status line of a run, if it reports a violation.
+/// Returns the status line of a run, if it reports a violation.
 pub fn violation(run: &Run) -> Option<String> {
     let (text, tone) = Active::status(&Moment::new(
         &run.scenario().setup,
@@ -164,7 +165,7 @@ pub fn violation(run: &Run) -> Option<String> {
     (tone == Tone::Violation).then_some(text)
 }
 
-/// Whether a command is a crash, a partition, a slow clock or a dropped message.
+/// Returns whether a command is a crash, a partition, a slow clock or a dropped message.
 pub(super) fn is_fault(command: &Command) -> bool {
     matches!(
         command,

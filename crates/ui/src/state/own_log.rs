@@ -1,4 +1,4 @@
-//! A log of the reader's own Paxos: that it is being read, and what is said about it.
+//! The reducer for trace validation: tracks the import of a trace from the user's own Paxos, and shows its replay.
 
 use crate::scenario::Scenario;
 use crate::scenario::TRACE;
@@ -23,7 +23,7 @@ impl Page {
                     self.show_log(scenario.clone());
                     self.session.borrow().run().id()
                 });
-                // The note of the line is spoken by itself.
+                // If the replay has a note on the offending line, screen readers already read that.
                 if !self.has_story() || run.is_none() {
                     self.feedback.live_region = format!("{}: {}.", judged.name, judged.says).into();
                 }
@@ -37,7 +37,7 @@ impl Page {
         }
     }
 
-    /// Shows a log as it was played to its end, at the line that is no step, if there is one.
+    /// Plays a trace's scenario to its end, and then seeks to the line that violates Paxos, if there is one.
     fn show_log(&mut self, scenario: Scenario) {
         let until = scenario.until;
         self.goal = None;
@@ -56,7 +56,7 @@ impl Page {
         }
     }
 
-    /// What is said about the log that the run plays which is shown, or about one that none can play.
+    /// Returns the validation result, if the shown run replays its trace or the trace has no replay.
     pub fn judged(&self) -> Option<&Judged> {
         match &self.imports.trace {
             Some(OwnLog::Judged(judged, run)) => {

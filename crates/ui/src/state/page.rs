@@ -22,51 +22,51 @@ use super::{Dialog, DialogAction, Mode, Screen, Teaching};
 
 /// Everything that the page shows.
 ///
-/// The session is shared, not copied: a run may hold very many events. `revision` stands for its
-/// content, and the reducer is the only one to change either.
+/// The session is shared, not copied, because a run may hold very many events. `revision` stands for its content, and
+/// only the reducer changes either.
 #[derive(Clone)]
 pub struct Page {
-    /// The runs.
+    /// All runs, one of which is shown.
     pub session: Rc<RefCell<Session>>,
-    /// Grows with every change of anything here, also of what the session holds.
+    /// Incremented on every change to the page, including its session.
     pub revision: u32,
     /// Counts the actions that did not come from the clock.
     pub user_actions: u32,
-    /// Grows with every action that may have changed the session.
+    /// Incremented by every action that may have changed the session.
     pub edits: u32,
-    /// Which screen is shown.
+    /// The shown screen.
     pub screen: Screen,
-    /// Which dialog covers the page, if one does.
+    /// The open dialog.
     pub dialog: Option<Dialog>,
-    /// What is asked of the reader, and whether the page is shown to a hall.
+    /// The state of quiz mode and presentation mode.
     pub teaching: Teaching,
-    /// The goal that the reader is after.
+    /// The active challenge.
     pub goal: Option<Rc<StartedGoal>>,
-    /// If the page is part of another one, how much of it is shown.
+    /// The controls to show, if this page is an embed.
     pub embed: Option<Controls>,
     /// The run that an embed has opened, if it has commands of its author.
     pub authored: Option<Rc<Run>>,
-    /// Why an embedded page has nothing to show; empty while it waits for a scenario.
+    /// Why an embed has nothing to show. The text is empty while the embed waits for a scenario.
     pub unavailable: Option<Rc<str>>,
-    /// How time passes.
+    /// The state of playback.
     pub time: Time,
-    /// What the user is doing on the stage.
+    /// The selection, tool and viewport of the stage.
     pub stage: StageState,
     /// Which panels are open.
     pub panels: Panels,
     /// What the sandbox remembers besides its runs.
     pub sandbox: SandboxState,
-    /// Where the user is among the notes of a lesson.
+    /// The user's position among the notes of a lesson or narration.
     pub notes: Notes,
     /// The state of Compare.
     pub comparing: Comparing,
-    /// What the model checker has put on the stage.
+    /// The runs that the model checker has opened.
     pub checks: Checks,
-    /// What Undo and Redo can do, besides the commands of a run.
+    /// The undo history for changes other than a run's commands.
     pub history: EditHistory,
-    /// The files and traces that the user has brought.
+    /// The files and traces that the user has imported.
     pub imports: Imports,
-    /// What the page tells the user.
+    /// Notices and screen reader announcements.
     pub feedback: Feedback,
     /// The program and its checks.
     #[cfg(feature = "programs")]
@@ -76,45 +76,46 @@ pub struct Page {
 /// The state of Compare.
 #[derive(Clone, Default)]
 pub struct Comparing {
-    /// Two runs beside each other, as they were last shown.
+    /// The latest comparison. It stays after Compare is closed, so that the browser's history can return to it.
     pub(super) shown: Option<Rc<Beside>>,
-    /// On a page beside another one: what is not the same there.
+    /// On the page of one side: the items that differ from the other side.
     pub(super) differing: Option<Rc<[About]>>,
-    /// The rule with and without which an embedded page shows what it is given.
+    /// The rule that an embed's URL asks to compare. It applies to each scenario that the embed is sent.
     #[cfg(not(feature = "programs"))]
     pub(super) asked_rule: Option<crate::protocol::AnyMutation>,
 }
 
-/// Two runs beside each other, as the page shows them.
+/// A comparison as the page shows it: two runs side by side, at one time.
 pub struct Beside {
-    /// What is compared.
+    /// The two runs, and where they diverge.
     pub comparison: Rc<Comparison>,
-    /// Each side as a page with a session of its own, at the same instant.
+    /// A page for each side, with its own session.
     pub pages: [Page; 2],
     /// The time that both show, in virtual milliseconds.
     pub instant: Rc<Cell<f64>>,
-    /// When the next thing happens on either side.
+    /// The virtual time of the next event on either side.
     pub next: f64,
     /// When playback pauses next, for a caption.
     pub(super) pause: Option<f64>,
-    /// Virtual milliseconds that pass in a real one until then.
+    /// Virtual milliseconds per real millisecond, until the next event.
     pub pace: f64,
-    /// Where the reader was before.
+    /// The screen from which Compare was opened.
     pub(super) from: Screen,
 }
 
-/// The session as it plays: all that those parts of the page draw which show nothing but what happens.
+/// The part of a `Page` that describes playback. Components that need nothing else take this, so that they do not
+/// render when only the view changes.
 #[derive(Clone)]
 pub struct Playback {
-    /// The runs.
+    /// All runs, one of which is shown.
     pub session: Rc<RefCell<Session>>,
-    /// The time that the picture shows, in virtual milliseconds.
+    /// The displayed time, in virtual milliseconds.
     pub instant: Rc<Cell<f64>>,
-    /// What time does.
+    /// The playback mode.
     pub mode: Mode,
-    /// Whether what comes next is not to be seen yet.
+    /// Whether the future must be hidden, because a quiz question is about it.
     pub hides_future: bool,
-    /// From when to when the run that is shown goes round, if it does.
+    /// The start and end of the cycle, if the shown run is a livelock.
     pub round: Option<(Millis, Millis)>,
     edits: u32,
 }
@@ -126,7 +127,7 @@ impl PartialEq for Playback {
     }
 }
 
-// Whatever changes a page counts its revision up, so nothing else has to be compared.
+// Every change increments the revision, so nothing else has to be compared.
 impl PartialEq for Page {
     fn eq(&self, other: &Self) -> bool {
         self.revision == other.revision && Rc::ptr_eq(&self.session, &other.session)
@@ -134,7 +135,7 @@ impl PartialEq for Page {
 }
 
 impl Page {
-    /// The page with the scenario of its address, at rest.
+    /// Creates a paused page with the scenario that the URL asks for.
     pub(super) fn new(wanted: &Wanted, reduced_motion: fn() -> bool) -> Self {
         let session = Session::from_run(Self::first_run(wanted));
         let mut page = Self {
@@ -177,12 +178,12 @@ impl Page {
         page
     }
 
-    /// The clock is to stop at the next note too, and to know how fast time passes until then.
+    /// Updates what the clock reads between actions: the pace, and the time of the next note.
     pub(super) fn update_clock(&self) {
         let session = self.session.borrow();
         let run = session.run();
         let next = match self.time.mode {
-            // The way back has its own pace.
+            // Rewinding has set its own pace.
             Mode::Rewinding => {
                 let stop = self.notes.next_stop.and_then(|beat| run.beats().get(beat));
                 stop.map(|beat| beat.time)
@@ -208,8 +209,8 @@ impl Page {
             .set(next.map_or(f64::INFINITY, |at| at.0 as f64));
     }
 
-    /// What time does for the clock: behind a dialog it stands still, so that what is shared, saved or
-    /// embedded is the moment that the reader saw when asking for it.
+    /// Returns the playback mode for the clock. Playback pauses behind a dialog, so that the user shares, saves or
+    /// embeds the moment that was on screen.
     pub fn clock_mode(&self) -> Mode {
         match self.dialog {
             Some(_) => Mode::Paused,
@@ -217,7 +218,7 @@ impl Page {
         }
     }
 
-    /// The same page with a dialog opened or closed. That is no change of the session.
+    /// Returns the page with a dialog opened or closed. This does not count as an edit of the session.
     pub fn with_dialog(self: Rc<Self>, action: DialogAction) -> Rc<Self> {
         let mut page = Page::clone(&self);
         page.revision += 1;
@@ -234,7 +235,7 @@ impl Page {
         }
     }
 
-    /// The session as it plays. Looking around leaves it as it is, and what draws only this.
+    /// Returns the playback part of the page. It compares equal across actions that change only the view.
     pub fn playback(&self) -> Playback {
         Playback {
             session: self.session.clone(),
@@ -246,13 +247,13 @@ impl Page {
         }
     }
 
-    /// From when to when the run that is shown goes round, if it does.
+    /// Returns the start and end of the cycle, if the shown run is a livelock.
     pub fn shown_round(&self) -> Option<(Millis, Millis)> {
         let (run, round) = self.checks.round?;
         (self.session.borrow().run().id() == run).then_some(round)
     }
 
-    /// Whether the space-time diagram is open on this screen.
+    /// Returns whether the space-time diagram is open on this screen.
     pub fn shows_diagram(&self) -> bool {
         match self.screen {
             Screen::Lesson if self.embed.is_none() => self.panels.lesson_diagram,
@@ -260,21 +261,21 @@ impl Page {
         }
     }
 
-    /// The whole of the shown branch, for the scrubber.
+    /// Returns the forecast of the whole shown branch, for the scrubber.
     pub fn outlook(&self) -> Rc<Outlook> {
         let outlook = || self.time.outlook.of(self.session.borrow().run());
         self.without_waiting(outlook).0
     }
 
-    /// Whose knowledge the stage shows of this run; all there is, if it is nobody's.
+    /// Returns the process whose knowledge the stage shows of this run, or `None` if it shows everything.
     pub fn seen_as(&self, run: &Run) -> Option<ProcessId> {
         let (of, id) = self.stage.seen_as.filter(|_| super::edition::has_tools())?;
-        // In another run the number is somebody else's.
+        // In another run, the same id may mean another process.
         let is_there = of == run.id() && run.cluster().process(id).is_some();
         is_there.then_some(id)
     }
 
-    /// The scenario of the run that is shown, with its processes where they stand now.
+    /// Returns the shown run's scenario, with its processes at their current places.
     pub fn scenario(&self) -> Arc<Scenario> {
         self.session.borrow().run().scenario().clone()
     }

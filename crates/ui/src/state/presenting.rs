@@ -1,4 +1,4 @@
-//! Showing the page to a hall.
+//! Presentation mode, which shows only the stage and the notes, for an audience.
 
 use crate::scenario::{Narration, built_in};
 
@@ -6,9 +6,9 @@ use super::full::{is_full, room};
 use super::{Page, Screen};
 
 impl Page {
-    /// Whether the page tells a story to a hall, in which nothing is opened or moved by hand.
+    /// Enters or leaves presentation mode.
     pub(super) fn present(&mut self, presents: bool) {
-        // The browser says that the whole screen was left, also to whoever has left it by a key.
+        // After a key has ended the presentation, the browser also reports that full screen was left.
         if self.teaching.presents == presents {
             return;
         }
@@ -21,7 +21,7 @@ impl Page {
         if !presents && self.narration() == Some(Narration::default()) && !self.notes.is_editing {
             self.set_narration(None);
         }
-        // Whoever leaves is where the same story is told to one reader.
+        // Switch to the lesson screen, so that leaving the presentation shows the same lesson.
         if presents && (self.screen == Screen::Front || !is_own && built_in(&id).is_some()) {
             self.screen = Screen::Lesson;
         }
@@ -30,7 +30,7 @@ impl Page {
         }
     }
 
-    /// Rewinds the user's own run to be presented. Returns `false` for a lesson.
+    /// Narrates and rewinds the user's own run for a presentation. Returns `false` for a lesson.
     pub(super) fn narrate_presentation(&mut self) -> bool {
         let is_own = self.narrate_itself();
         if is_own {
@@ -39,7 +39,7 @@ impl Page {
         is_own
     }
 
-    /// Goes to the moment at which a value is chosen, and lets happen what has not happened until then.
+    /// Seeks to the moment at which a value is chosen, simulating further if necessary.
     pub(super) fn show_choice(&mut self) {
         self.teaching.asked = None;
         self.notes.shown = None;

@@ -1,4 +1,4 @@
-//! What an action makes of the page.
+//! The top-level reducer: does the bookkeeping around every action, and dispatches it to its group's reducer.
 
 use std::rc::Rc;
 
@@ -14,11 +14,11 @@ use super::{
 };
 
 impl Page {
-    /// What an action makes of the page, if every step that it needs can be computed at once.
+    /// Returns the page after an action, assuming that every step that it needs can be computed at once.
     pub(super) fn reduce_now(self: Rc<Self>, action: Action) -> Rc<Self> {
         match action {
             action if self.beside().is_some() => self.reduce_beside(action),
-            // Dialogs may be opened anywhere, since nothing in the session changes by that.
+            // A dialog changes nothing in the session, so it needs none of the bookkeeping.
             Action::Dialog(action) if has_tools() => self.with_dialog(action),
             action if self.allows(&action) => self.apply(action),
             _ => self,
@@ -28,8 +28,8 @@ impl Page {
     pub(super) fn apply(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Page::clone(&self);
         page.revision += 1;
-        // Who only looks around while time stands still changes nothing in the session.
-        // Neither does an unread file, which may be a program for the code editor.
+        // A view action while paused does not change the session. Neither does an unread file, which may be a program
+        // for the code editor.
         let is_passive = matches!(
             action,
             Action::View(_) | Action::Open(OpenAction::Unread(_))
@@ -37,12 +37,12 @@ impl Page {
         if !page.time.mode.is_still() || !is_passive || page.is_demo() {
             page.edits += 1;
         }
-        // Before time catches up, since what has passed by itself is to be told too.
+        // Take the moment before catching up, so that the events of the catch-up are announced too.
         let (before, by_clock) = (page.moment(), action.is_by_clock());
         page.user_actions += u32::from(!by_clock);
-        // What the clock has shown to pass has passed, before anything else is done.
+        // Bring the run up to the displayed time before the action applies.
         page.catch_up();
-        // Before anything is done: after that the number may be another message's.
+        // Identify the selected message first: after the action, its id may belong to another message.
         let subject = page.subject();
         page.prepare(&action);
         let had_notes =
@@ -69,10 +69,10 @@ impl Page {
                 false,
             );
         }
-        // The events take the place of notes that an edit has made obsolete, so that the canvas keeps its size. Beside
-        // a program's code, they would halve it.
+        // The event list replaces notes that an edit has made obsolete, so that the stage keeps its size. Beside a
+        // program's code, the list would halve the stage.
         page.panels.details |= had_notes && !page.has_story() && !crate::PROGRAMS;
-        // What was done may have taken away what the open card is about.
+        // The action may have removed the subject of the open card.
         page.close_stale_card(subject);
         if page.stage.selected.is_none() && page.stage.tool == Tool::Hand {
             page.resume();
@@ -83,11 +83,11 @@ impl Page {
         page.into()
     }
 
-    /// What was about an earlier gesture goes when the reader goes on.
+    /// Clears the notices, the shown note and the pending resume that this action makes obsolete.
     fn prepare(&mut self, action: &Action) {
         if !action.leaves_notices() {
             let building = action.goes_on_building();
-            // What is wrong stays, and while a cluster is built so does the offer to repeat what was done.
+            // Errors stay. While the user builds a cluster, so does the offer to replay earlier commands.
             self.feedback.notices.retain(|notice| {
                 notice.wrong || building && matches!(notice.offers, Offer::Replay(_))
             });
@@ -95,7 +95,7 @@ impl Page {
         if !action.leaves_note() {
             self.notes.shown = None;
         }
-        // The user who takes control of time, or goes elsewhere, does not expect playback to resume.
+        // A user who takes control of playback, or goes elsewhere, does not expect playback to resume.
         self.time.resumes &= matches!(
             action,
             Action::View(_)
@@ -110,8 +110,8 @@ impl Page {
     }
 
     fn reduce_with(&mut self, action: Action) {
-        // Whatever is done to time or to the cluster ends the way to a note. The story has to know
-        // where that led.
+        // Any action on time or on the run cancels playback toward a note. `reduce_story` needs to know which note that
+        // was.
         let next_stop = match action.leaves_time() {
             true => None,
             false => self.notes.next_stop.take(),
@@ -178,7 +178,7 @@ impl Page {
             ViewAction::Select(thing) => {
                 match thing {
                     Some(_) if self.time.mode == Mode::Reading => self.time.mode = Mode::Paused,
-                    // It would be gone before the user had chosen what to do with it.
+                    // The message would arrive before the user had chosen what to do with it.
                     Some(Thing::Message(_)) => self.hold_playback(),
                     Some(_) if self.is_sandbox() => self.hold_playback(),
                     _ => {}
@@ -229,15 +229,15 @@ impl Page {
         }
     }
 
-    /// Plays on, if playback was only waiting for the user.
+    /// Resumes playback, if it was only waiting for the user.
     pub(super) fn resume(&mut self) {
         if std::mem::take(&mut self.time.resumes) {
             self.time.mode = Mode::Playing;
         }
     }
 
-    /// Whether this can be done here. Only an embed with full controls lets the reader change its cluster, and
-    /// without controls the reader changes nothing.
+    /// Returns whether this page permits the action. Only an embed with full controls lets the reader edit its cluster,
+    /// and without controls the reader changes nothing.
     fn allows(&self, action: &Action) -> bool {
         if self.embed.is_some()
             && (action.opens_file() || matches!(action, Action::Compare(_) | Action::Narrate(_)))
@@ -266,9 +266,9 @@ impl Page {
     }
 
     pub(super) fn notify(&mut self, text: String, wrong: bool) {
-        // Said once, however often it happens.
+        // Show each text only once.
         self.feedback.notices.retain(|notice| *notice.text != text);
-        // And no more than can be read.
+        // Drop the oldest notices to stay within the limit.
         let many = (self.feedback.notices.len() + 1).saturating_sub(NOTICES);
         self.feedback.notices.drain(..many);
         self.feedback.notices.push(Notice {
@@ -280,7 +280,7 @@ impl Page {
         self.feedback.next_notice += 1;
     }
 
-    /// The last notice has a button.
+    /// Adds a button to the latest notice.
     pub(super) fn offer(&mut self, offer: Offer) {
         if let Some(notice) = self.feedback.notices.last_mut() {
             notice.offers = offer;

@@ -5,7 +5,7 @@ use crate::scenario::{Note, Scenario, built_in};
 use super::bookmark::Bookmark;
 use super::{Action, HistoryAction, OpenAction, Page, Tool};
 
-/// How an action relates to the lesson on the stage, if it shows another run.
+/// What it means for the bookmarked lesson when an action switches to another run.
 #[derive(Clone, Copy)]
 pub(super) enum Departure {
     /// The run is an experiment with the lesson.
@@ -33,7 +33,7 @@ impl Action {
 }
 
 impl Page {
-    /// Follows the lesson on the stage until the user changes it.
+    /// Moves the bookmark along with the shown lesson, until the user changes the lesson.
     pub(super) fn update_bookmark(&mut self) {
         if self.is_narrated() {
             self.notes.bookmark = None;
@@ -72,7 +72,8 @@ impl Page {
         }
     }
 
-    /// A restored run that has lost its notes to an edit still has the id of its lesson.
+    /// Bookmarks the lesson of the shown run. A restored run that has lost its notes to an edit still has the id of its
+    /// lesson.
     pub(super) fn find_lesson(&mut self) {
         let shown = self.scenario();
         let lesson =
@@ -85,7 +86,7 @@ impl Page {
         self.update_bookmark();
     }
 
-    /// The experiment that a finished lesson of the library has suggested.
+    /// Returns the experiment that a finished built-in lesson suggests in its last note.
     pub fn suggestion(&self) -> Option<String> {
         let lesson = &self
             .notes
@@ -97,7 +98,7 @@ impl Page {
         Some(lesson.filled_in(&lesson.notes.last().filter(is_suggestion)?.text))
     }
 
-    /// Whether the user has changed a lesson's run, cluster or rules.
+    /// Returns whether the user has changed a lesson's run, cluster or rules.
     pub fn is_experiment(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();
@@ -107,7 +108,7 @@ impl Page {
             .is_some_and(|its| run.commands().next().is_some() || !its.is_of(run.scenario()))
     }
 
-    /// The lesson that is shown, or that the experiment began with.
+    /// Returns the lesson that is shown, or that the experiment began with.
     pub fn lesson(&self) -> Option<&Scenario> {
         Some(&self.notes.bookmark.as_ref()?.scenario)
     }

@@ -1,4 +1,4 @@
-//! The sandbox: its starting clusters, and values that are typed but not proposed yet.
+//! The sandbox: its starting clusters, its layout, and drafts, which are values that are typed but not proposed yet.
 
 use std::sync::Arc;
 
@@ -15,11 +15,11 @@ use super::edition::has_tools;
 use super::features::Drafts;
 use super::{Page, Screen, Tab, Thing};
 
-/// An upright stage below this height spans only its processes, in pixels.
+/// The height in pixels below which a portrait stage shows only the area of its processes.
 const LOW: f64 = 400.0;
 
 impl Page {
-    /// Whether the page shows the tools for building a cluster.
+    /// Returns whether the page shows the tools for building a cluster.
     #[inline(always)]
     pub fn is_sandbox(&self) -> bool {
         has_tools()
@@ -29,7 +29,7 @@ impl Page {
             }
     }
 
-    /// Whether the selection has a card of its own. The list of messages, if open, has their actions instead.
+    /// Returns whether the selection has its own card. If the message list is open, it has a message's actions instead.
     pub fn has_card(&self) -> bool {
         let is_listed =
             self.is_sandbox() && self.panels.details && self.panels.tab == Tab::Messages;
@@ -38,7 +38,7 @@ impl Page {
             .is_some_and(|thing| !(is_listed && matches!(thing, Thing::Message(_))))
     }
 
-    /// Where each process is shown.
+    /// Returns the place of each process on the stage.
     pub fn places(&self) -> Vec<Place> {
         let session = self.session.borrow();
         places(session.run().scenario(), session.run().cluster())
@@ -47,7 +47,7 @@ impl Page {
     /// Returns the layout of a stage of this size.
     pub fn layout(&self, size: Frame) -> Layout {
         let session = self.session.borrow();
-        // The margins of the whole plane would leave a low upright stage no room for messages.
+        // On a short portrait stage, the margins of the whole plane would leave no room for messages.
         let is_cramped =
             size.upright() && size.height < LOW && !self.scenario().setup.processes.is_empty();
         let extent = match self.is_sandbox() && !is_cramped {
@@ -105,7 +105,7 @@ impl Page {
         }
     }
 
-    /// Keeps the typed values with the run that was left, and brings back those of the run that is shown.
+    /// Stores the drafts with the run that was left, and restores those of the shown run.
     pub(super) fn switch_drafts(&mut self, left: RunId) {
         let session = self.session.borrow();
         let typed = std::mem::take(&mut self.sandbox.drafts);
@@ -160,7 +160,7 @@ impl Page {
     /// Returns the command that proposes this process's draft.
     ///
     /// # Errors
-    /// A sentence that says why it cannot be proposed.
+    /// Returns a sentence that says why the draft cannot be proposed.
     pub fn proposal(&self, process: ProcessId) -> Result<Command, String> {
         let session = self.session.borrow();
         let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());

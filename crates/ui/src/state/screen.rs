@@ -1,4 +1,4 @@
-//! Which screen is shown, and where the reader was before.
+//! Switches screens, and returns to entries of the browser's history.
 
 use crate::scenario::{LIVE, built_in};
 
@@ -9,10 +9,10 @@ use super::{
 };
 
 impl Page {
-    /// The screen on which this is done.
+    /// Returns the screen to show after this action.
     pub(super) fn screen_for(&self, action: &Action) -> Screen {
         match action {
-            // What the library has is told; what is one's own is there to build on.
+            // Built-in scenarios open as lessons. The live cluster and the user's own work open in the sandbox.
             Action::Open(OpenAction::BuiltIn(LIVE)) => Screen::Build,
             Action::Open(OpenAction::BuiltIn(_) | OpenAction::Next(_)) => Screen::Lesson,
             Action::Open(OpenAction::Log(LogAction::Close)) => self.screen,
@@ -36,19 +36,19 @@ impl Page {
             ScreenAction::Enter(screen) => self.screen = screen,
             ScreenAction::Return(stop) => self.return_to(&stop),
         }
-        // Its control is on the screen that was left.
+        // The control that turns this off is on the screen that was left.
         self.stage.seen_as = None;
-        // Nobody would see what happens behind the first screen.
+        // The front page hides the run, so playback would go unseen.
         if self.screen == Screen::Front {
             self.time.mode = Mode::Paused;
         }
     }
 
-    /// Shows what was shown at this stop, as far as it is still there.
+    /// Restores a history entry, as far as its run still exists.
     fn return_to(&mut self, stop: &Stop) {
         self.dialog = None;
         self.screen = match stop.screen {
-            // It is not kept when the page is loaded again.
+            // A comparison does not survive a reload.
             Screen::Compare if self.comparing.shown.is_none() => Screen::Build,
             screen => screen,
         };

@@ -1,4 +1,4 @@
-//! What the open card is about, so that it never becomes the card of something else.
+//! Closes the open card when its process or message is gone, so that it never shows a different one with the same id.
 
 use crate::Active;
 use crate::history::{LineId, Sent};
@@ -7,7 +7,7 @@ use crate::view::description::Described as _;
 
 use super::{Page, Thing};
 
-/// The message whose card is open, before something is done.
+/// Identifies the selected message before an action.
 pub(super) struct Subject {
     id: MessageId,
     line: LineId,
@@ -15,7 +15,7 @@ pub(super) struct Subject {
 }
 
 impl Page {
-    /// What the open card is about, if it is a message.
+    /// Returns the identity of the selected message, if a message is selected.
     pub(super) fn subject(&self) -> Option<Subject> {
         let Some(Thing::Message(id)) = self.stage.selected else {
             return None;
@@ -29,14 +29,14 @@ impl Page {
         })
     }
 
-    /// On another line the message may be another one: then its card is closed, as is that of a
-    /// process that is not there any more.
+    /// Closes the card if its process is gone, or if its message id means another message on the branch that is now
+    /// shown.
     pub(super) fn close_stale_card(&mut self, before: Option<Subject>) {
         let stays = match (self.stage.selected, before) {
             (Some(Thing::Message(id)), Some(before)) if before.id == id => {
                 let session = self.session.borrow();
                 let run = session.run();
-                // Two lines have a message in common if it was sent before they parted.
+                // Two branches share a message if it was sent before they diverged.
                 let sent = || before.sent.is_some() && run.sent(id) == before.sent;
                 run.line_id() == before.line || sent()
             }
@@ -49,7 +49,7 @@ impl Page {
         }
     }
 
-    /// Whether a process is on the stage.
+    /// Returns whether a process is on the stage.
     pub fn has(&self, id: crate::base::ProcessId) -> bool {
         let session = self.session.borrow();
         let cluster = session.run().cluster();

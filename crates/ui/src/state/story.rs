@@ -1,4 +1,6 @@
-//! The beats of a scenario: which note is shown, and how time passes from one to another.
+//! Plays a lesson or narration: decides which note is shown, and moves playback from one note to another.
+//!
+//! Notes are identified by their index in `Run::beats`, which lists each note with its moment.
 
 use crate::history::Run;
 use crate::scenario::About;
@@ -9,19 +11,19 @@ use crate::view::commentary::commentary;
 use super::full::room;
 use super::{Mode, Page, Progress, Screen, StoryAction};
 
-/// Going back to a note is seen for so long, in real milliseconds.
+/// The duration of the animation that rewinds to a note, in real milliseconds.
 const REWINDING: f64 = 900.0;
 
-/// Where the story goes back to.
+/// The destination of the Back button.
 pub enum Back {
-    /// To a note.
+    /// The note with this index.
     Note(usize),
-    /// To what comes before the first one.
+    /// The start of the run, before the first note.
     Beginning,
 }
 
 impl Page {
-    /// Whether there is one.
+    /// Returns whether the shown run has notes to display.
     pub fn has_story(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();
@@ -30,26 +32,26 @@ impl Page {
         !run.beats().is_empty() && (!is_automatic || self.tells())
     }
 
-    /// The beat whose note is shown: that of the moment, while time stands still.
+    /// Returns the index of the note to display. There is none while playback moves, or in Compare.
     pub fn shown_note(&self, run: &Run) -> Option<usize> {
         let moves = matches!(self.time.mode, Mode::Playing | Mode::Rewinding);
         let alone = self.screen != Screen::Compare;
         let shown = self.latest_note(run).filter(|_| !moves && alone);
-        // A question stands in its place.
+        // A quiz question replaces the note.
         shown.filter(|_| self.teaching.asked.is_none())
     }
 
-    /// The beat that the story is at, or on its way to.
+    /// Returns the index of the note that playback is at or heading for.
     pub fn place_in_story(&self, run: &Run) -> Option<usize> {
         self.notes.next_stop.or_else(|| self.latest_note(run))
     }
 
-    /// The beat that is shown, or was shown last.
+    /// Returns the index of the note that is shown, or was shown last.
     pub fn latest_note(&self, run: &Run) -> Option<usize> {
         self.notes.shown.or_else(|| run.beat())
     }
 
-    /// What the run says about itself, once it has moved on from the latest note.
+    /// Returns the automatic commentary, once the run has moved on from the latest note.
     pub fn commentary(&self, run: &Run) -> Option<String> {
         let passed = self.latest_note(run).map_or(0, |note| note + 1);
         // Until time passes, a run shows its first note, title or summary.
@@ -58,21 +60,21 @@ impl Page {
             .filter(|_| has_begun && self.time.mode != Mode::Rewinding)
     }
 
-    /// For how long the note that is read stands, in milliseconds, if time passes again then.
+    /// Returns how long playback waits at the current note, in milliseconds, if it then continues by itself.
     pub fn reading_time(&self) -> Option<u32> {
-        // Whoever is in a hurry also reads faster.
+        // A higher playback speed also shortens the reading time.
         let time = f64::from(self.notes.reading) / self.time.speed.max(1.0);
         (self.time.mode == Mode::Reading).then_some(time as u32)
     }
 
-    /// Whether the page is there to tell the story: where one builds, time is the reader's, and the notes
-    /// stand aside.
+    /// Returns whether the notes drive playback. In the sandbox they do not: the user controls time, and the notes stay
+    /// in the background.
     pub fn tells(&self) -> bool {
         self.screen != Screen::Build || self.embed.is_some() || self.teaching.presents
     }
 
-    /// What the note that is read speaks of, or what differs from the run beside it, while all else is
-    /// dimmed.
+    /// Returns the items to highlight while everything else is dimmed: the subject of the current note, or the
+    /// differences from the other side of a comparison.
     pub fn spotlight<'r>(&'r self, run: &'r Run) -> &'r [About] {
         if let Some(differing) = &self.comparing.differing {
             return differing;
@@ -80,7 +82,7 @@ impl Page {
         self.subject_of_caption(run)
     }
 
-    /// What the caption or the question is about, while it is read.
+    /// Returns the items that the shown note or question is about.
     pub fn subject_of_caption<'r>(&'r self, run: &'r Run) -> &'r [About] {
         if let Some(asked) = &self.teaching.asked {
             return match asked.progress {
@@ -92,18 +94,18 @@ impl Page {
             .shown_note(run)
             .filter(|_| (self.tells() || self.notes.is_editing) && !run.is_changed());
         let beat = beat.and_then(|beat| run.beats().get(beat));
-        // The editor shows any moment, and a pointer belongs only to its own.
+        // The note editor can show any moment, but a note points at its subject only at its own moment.
         let is_current = || self.tells() && self.commentary(run).is_none();
         let beat = beat.filter(|beat| beat.steps == run.cursor().steps || is_current());
         beat.map_or(&[], |beat| &beat.about)
     }
 
-    /// The way back from what is shown, if there is one.
+    /// Returns where the Back button leads, if anywhere.
     pub fn note_before(&self, run: &Run) -> Option<Back> {
         if run.beats().is_empty() {
             return None;
         }
-        // After a change the way back leads to before it, where the notes are true again.
+        // After a change, Back leads to the last note before it, where the notes are still true.
         if let Some(beat) = run.beat_before_change() {
             return Some(Back::Note(beat));
         }
@@ -114,15 +116,15 @@ impl Page {
         }
     }
 
-    /// The beat after the one that is shown, if there is one and nobody has changed the run.
+    /// Returns the index of the next note, if there is one and the user has not changed the run.
     pub fn note_after(&self, run: &Run) -> Option<usize> {
         let next = self.latest_note(run).map_or(0, |index| index + 1);
         (next < run.beats().len() && !run.is_changed()).then_some(next)
     }
 
-    /// `stop`: the beat that the page was on its way to.
+    /// Moves between notes. `stop` is the note that playback was heading for.
     pub(super) fn reduce_story(&mut self, action: StoryAction, stop: Option<usize>) {
-        // Who asks again while the page is on its way does not want to wait for it.
+        // Pressing again during the animation skips it.
         let hurried = stop.filter(|_| !self.time.mode.is_still());
         match action {
             StoryAction::Begin => {
@@ -136,12 +138,12 @@ impl Page {
                     None => self.perform(),
                 }
             }
-            // The note was read, unless the reader did something meanwhile.
+            // The reading time is over. Continue, unless the user has changed the mode in the meantime.
             StoryAction::GoOn if self.time.mode == Mode::Reading => self.perform(),
             StoryAction::GoOn => {}
             StoryAction::Next if self.time.mode == Mode::Reading => self.perform(),
             StoryAction::Next => match hurried {
-                // Whoever cannot wait is there at once.
+                // Jump to the note, or to a question before it.
                 Some(note) if self.time.mode == Mode::Playing => {
                     self.notes.next_stop = stop;
                     if !self.hurries_to_question() {
@@ -150,7 +152,7 @@ impl Page {
                 }
                 _ => {
                     let next = self.note_after(self.session.borrow().run());
-                    // Whoever asks for one note decides about the next one as well.
+                    // After a manual Next, wait at the note for the user.
                     self.notes.performs = false;
                     next.into_iter().for_each(|note| self.play_to_note(note));
                 }
@@ -165,8 +167,7 @@ impl Page {
                 };
                 self.notes.performs = false;
                 match now {
-                    // Further ahead the way would lead past notes that nobody has read, so the page
-                    // jumps there.
+                    // Play only to the very next note. For a later one, jump, so as not to play past unread notes.
                     _ if next == Some(note) => self.play_to_note(note),
                     Some(now) if note < now => self.rewind_to_note(note),
                     _ => self.go_to_note(note),
@@ -179,7 +180,7 @@ impl Page {
         let back = self.note_before(self.session.borrow().run());
         self.notes.performs = false;
         match (hurried, back) {
-            // To the note that was just left, or further back than the page is already going.
+            // During an animation, go back to the note before its destination.
             (Some(note), _) if note > 0 => self.rewind_to_note(note - 1),
             (Some(note), _) if self.time.mode == Mode::Rewinding => self.go_to_note(note),
             (_, Some(Back::Note(note))) => self.rewind_to_note(note),
@@ -188,11 +189,11 @@ impl Page {
         }
     }
 
-    /// Time passes, and stands still at each note for as long as it takes to read. Without a story, or
-    /// after its end, it just passes.
+    /// Starts playback that waits at each note for its reading time. Without notes, or after the last one, it simply
+    /// plays.
     pub(super) fn perform(&mut self) {
         let next = self.note_after(self.session.borrow().run());
-        // Where no notes are seen, nobody reads them.
+        // An embed without controls shows no notes, so do not wait at them.
         let next = next.filter(|_| self.embed != Some(Controls::None));
         self.notes.performs = true;
         self.time.mode = Mode::Playing;
@@ -203,7 +204,7 @@ impl Page {
     }
 
     pub(super) fn play_to_note(&mut self, note: usize) {
-        // The user has rewound to before a change of theirs, which comes in place of this note.
+        // The user has rewound to before one of their commands, which comes before this note and makes it obsolete.
         if !self.session.borrow().run().leads_to_beat(note) {
             self.notes.shown = None;
             self.time.mode = Mode::Playing;
@@ -212,7 +213,7 @@ impl Page {
         if self.stops_to_ask(Some(note)) {
             return;
         }
-        // Where nothing moves there is no way to be seen.
+        // Jump if there is nothing to animate.
         if self.is_idle() || (self.time.reduced_motion)() {
             return self.go_to_note(note);
         }
@@ -228,8 +229,8 @@ impl Page {
             session.run().beats().get(note).map(|beat| beat.time.0)
         };
         let way = time.map_or(0.0, |time| self.time.instant.get() - time as f64);
-        // Several notes may belong to one instant, with no time between them to go back through. A mere
-        // rounding error would give a pace too small to move the clock.
+        // Several notes may belong to one instant, with no time between them to rewind through. A mere rounding error
+        // would give a pace too small to move the clock.
         if way < 1.0 || (self.time.reduced_motion)() {
             return self.go_to_note(note);
         }
@@ -239,7 +240,7 @@ impl Page {
         self.time.pace.set(-way / REWINDING);
     }
 
-    /// The picture has gone back, and the session follows.
+    /// Steps the run back to the displayed time while rewinding.
     pub(super) fn rewind(&mut self) {
         let instant = self.time.instant.get();
         let Some(note) = self.notes.next_stop else {
@@ -249,7 +250,7 @@ impl Page {
             let mut session = self.session.borrow_mut();
             let run = session.run_mut();
             let time = run.beats().get(note).map_or(0, |beat| beat.time.0) as f64;
-            // One event after the other, as the picture goes past them.
+            // Undo each step as the displayed time passes it.
             while instant > time && run.cursor().time.0 as f64 > instant && run.step_back() {}
             instant <= time
         };
@@ -258,7 +259,7 @@ impl Page {
         }
     }
 
-    /// Goes to the moment of a note. What has not come yet is let happen, unseen.
+    /// Jumps to the moment of a note, simulating any steps that are not recorded yet.
     pub(super) fn go_to_note(&mut self, index: usize) {
         let found = {
             let mut session = self.session.borrow_mut();
@@ -274,7 +275,7 @@ impl Page {
         }
     }
 
-    /// Time stands still at the moment of a note: while it is read, or until the reader goes on.
+    /// Stops playback at a note, for its reading time or until the user continues.
     pub(super) fn arrive_at_note(&mut self, note: usize) {
         self.notes.next_stop = None;
         self.notes.shown = Some(note);

@@ -1,4 +1,4 @@
-//! What there is for teachers beside the story: questions before something happens, and a picture for a hall.
+//! The state and actions of quiz mode and presentation mode.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -6,67 +6,67 @@ use std::sync::Arc;
 use crate::prediction::Prediction;
 use crate::scenario::Story;
 
-/// What can be done by who teaches, or is taught.
+/// An action of quiz mode or presentation mode.
 #[derive(Clone, Debug)]
 pub enum TeachAction {
-    /// Ask before what matters happens, or do not.
+    /// Turns quiz mode on or off. It asks a question before each key event.
     AskFirst(bool),
-    /// Say what is going to happen, or see it without having said anything.
+    /// Picks the answer with this index, or with `None` reveals the outcome without answering.
     Answer(Option<usize>),
-    /// Show nothing but the stage, the story and a little of time, or all of the page again.
+    /// Enters or leaves presentation mode, which shows only the stage, the notes and a small timeline.
     Present(bool),
-    /// Show nothing at all, or the picture again.
+    /// Blanks the screen, or shows the picture again.
     Blank,
-    /// Go to the moment at which a value is chosen.
+    /// Seeks to the moment at which a value is chosen.
     ShowChoice,
 }
 
-/// What is shown, and whether questions are asked. None of it is kept, nor part of a link.
+/// The state of quiz mode and presentation mode. None of it is saved or shared in a link.
 #[derive(Clone, Default)]
 pub struct Teaching {
-    /// Whether the reader is asked first, if anybody has said so.
+    /// Whether quiz mode is on, if the user or the URL has chosen.
     pub asks: Option<bool>,
-    /// Whether the page is shown to a hall.
+    /// Whether presentation mode is on.
     pub presents: bool,
-    /// Whether nothing is seen meanwhile.
+    /// Whether the presenter has blanked the screen.
     pub is_blank: bool,
-    /// The question that stands, or whose answer is on its way or read.
+    /// The current question, from when it is asked until its answer has been read.
     pub asked: Option<Asked>,
-    /// All questions about the run with this story.
+    /// The cached questions, with the `Story` of the run that they were computed for.
     pub(super) found: Option<(Arc<Story>, Rc<Vec<Prediction>>)>,
 }
 
-/// A question, and how far it is.
+/// A quiz question that has been asked.
 #[derive(Clone)]
 pub struct Asked {
-    /// The question.
+    /// The question, its choices and the correct answer.
     pub question: Rc<Prediction>,
-    /// How far it is.
+    /// The phase that the question is in.
     pub progress: Progress,
-    /// What the reader said, if anything.
+    /// The index of the user's answer, if they gave one.
     pub said: Option<usize>,
-    /// The note that the page was on its way to.
+    /// The note that playback was heading for.
     pub(super) onward: Option<usize>,
 }
 
-/// How far a question is.
+/// The phase of a quiz question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// It stands, and time with it.
+    /// Playback is paused, waiting for an answer.
     Open,
-    /// Time goes on to what decides it.
+    /// Playback is running to the event that decides the question.
     Awaited,
-    /// It is seen what is right.
+    /// The correct answer is shown.
     Decided,
 }
 
 impl Teaching {
-    /// Whether questions are asked: in a class they are, unless somebody has said otherwise.
+    /// Returns whether quiz mode is on. It is on by default in presentation mode, and never on for programs.
     pub fn asks(&self) -> bool {
         self.asks.unwrap_or(self.presents) && !crate::PROGRAMS
     }
 
-    /// Whether what comes next is not to be seen yet.
+    /// Returns whether the future must be hidden, because it would give away the answer.
     pub fn hides_future(&self) -> bool {
         let asked = self.asked.as_ref();
         asked.is_some_and(|asked| asked.progress != Progress::Decided)

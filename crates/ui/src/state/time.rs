@@ -1,4 +1,4 @@
-//! How time passes, stands still and is sought.
+//! The reducer for playback: playing, pausing, stepping and seeking, and catching the run up with the clock.
 
 use crate::history::Run;
 use crate::simulation::Millis;
@@ -8,18 +8,18 @@ use super::chaos::{inject, violation};
 use super::full::{is_full, room};
 use super::{Mode, Page, TimeAction};
 
-/// Each time that so many events more are recorded, the play pauses: they are kept, to go back to.
+/// Playback pauses after each multiple of this many events, because every event stays in memory for seeking.
 const LONG: usize = 200_000;
 
-/// How many times that many events are recorded.
+/// Returns the number of recorded events, in whole multiples of `LONG`.
 fn length(run: &Run) -> usize {
     run.recorded().len() / LONG
 }
 
-/// From the end of the line on, lets happen what is due up to this time. `false` if that would make
-/// the run too long to go on without a pause.
+/// Simulates from the end of the branch up to `time`. Returns `false` if it stopped early because the run grew too
+/// long.
 fn play_on(run: &mut Run, time: Millis, room: u64) -> bool {
-    // What is recorded already must not happen a second time.
+    // Start at the end, so that recorded events are not simulated again.
     run.seek_event(usize::MAX);
     let before = length(run);
     while run.next_due().is_some_and(|due| due <= time) {
@@ -31,7 +31,7 @@ fn play_on(run: &mut Run, time: Millis, room: u64) -> bool {
     true
 }
 
-/// Shows this time. What has not come yet is let happen, but for what is after the scenario's end.
+/// Seeks to `time`, simulating what is not recorded yet. Without a workload, stops at the scenario's end.
 fn run_to(run: &mut Run, time: Millis, room: u64) {
     if run.end().time >= time {
         return run.seek(time);
@@ -63,15 +63,15 @@ impl Page {
             TimeAction::PlayThrough => self.time.mode = Mode::Playing,
             TimeAction::Pause => self.pause(),
             TimeAction::Due => self.pause_if_over(),
-            // Each act is seen by itself, and there is no way to it that could be drawn.
+            // Manual delivery has nothing to animate, so a step performs one action at once.
             TimeAction::Step if self.is_in_hand() => {
                 self.act();
                 self.time.mode = Mode::Paused;
             }
-            // A second step does not wait for the first one to be drawn to its end.
+            // A second step skips the rest of the first one's animation.
             TimeAction::Step if self.time.mode == Mode::Stepping => {
                 self.finish_step();
-                // That has paused time, and the second step is still to be seen.
+                // `finish_step` has paused playback, but the second step still has to be animated.
                 self.time.mode = Mode::Stepping;
             }
             TimeAction::Step if self.is_idle() => self.time.mode = Mode::Paused,
@@ -91,7 +91,7 @@ impl Page {
                     play_on(run, time, room);
                     match run.next_due() {
                         Some(due) if due > time => run_to(run, time, room),
-                        // No time passes where nothing is left to happen, or too much.
+                        // Do not advance the clock if nothing is pending, or if `play_on` stopped early.
                         _ => run.seek(time),
                     }
                 });
@@ -101,26 +101,26 @@ impl Page {
         }
     }
 
-    /// Time stands still, and the picture shows the session's own.
+    /// Pauses playback at the run's own time.
     pub(super) fn pause(&mut self) {
         self.time.mode = Mode::Paused;
         self.sync_clock();
     }
 
-    /// The picture shows the session's own time.
+    /// Sets the displayed time to the run's own time.
     pub(super) fn sync_clock(&mut self) {
         let now = self.session.borrow().run().cluster().now();
         self.time.instant.set(now.0 as f64);
     }
 
-    /// Shows another moment, which is there already.
+    /// Moves the run to another moment with `seek`, and pauses there.
     pub(super) fn seek_with(&mut self, seek: impl FnOnce(&mut Run)) {
         seek(self.session.borrow_mut().run_mut());
         self.pause();
     }
 
-    /// The session lets pass what the clock has shown to pass. While time stands still, or is on
-    /// its way to the next event, nothing that is due happens by itself.
+    /// Advances the run to the displayed time. Events are executed only while playing, not while a single step is
+    /// animated.
     pub(super) fn catch_up(&mut self) {
         if self.time.mode.is_still() {
             return;
@@ -138,7 +138,7 @@ impl Page {
         let asks = |run: &Run| has_reached(run, question);
         let before = length(run);
         let result = self.sandbox.experiment_ahead(run).map(|(steps, _)| steps);
-        // One event at a time, since each may be the one at which time is to stop.
+        // Execute one event at a time, because any of them may stop playback.
         while self.time.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
             if is_full(run, room) {
                 self.time.mode = Mode::Paused;
@@ -163,7 +163,7 @@ impl Page {
         }
         if self.time.mode == Mode::Paused {
             let (arrived, asks) = (arrived(run), asks(run));
-            // What follows borrows the session by itself.
+            // The calls below borrow the session themselves.
             drop(session);
             self.pause_if_long(before);
             self.is_full();
@@ -177,23 +177,23 @@ impl Page {
         }
     }
 
-    /// The time that the picture shows, or an earlier one at which it stops by itself.
+    /// Returns the displayed time, or an earlier one at which playback must stop.
     fn time_to_catch_up_with(&self, run: &Run) -> Millis {
         let shown = Millis(self.time.instant.get() as u64);
         let until = run.scenario().until;
-        // On its way to the next event, what is after the end was asked for.
+        // A single step may go past the scenario's end, because the user asked for it.
         let time = match self.time.mode {
             Mode::Playing if self.stops_at_end(run) => shown.min(until),
             _ => shown,
         };
-        // Not beyond the note that is next: what comes after it is not to be seen yet.
+        // Do not go beyond the next note.
         let beat = self.notes.next_stop.and_then(|beat| run.beats().get(beat));
         // In a changed run the note never comes.
         let beat = beat.filter(|_| !run.is_changed());
         beat.map_or(time, |beat| time.min(beat.time))
     }
 
-    /// If the run is long, and was shorter by one such length before, that is said.
+    /// Shows a notice if the run has passed another multiple of `LONG` events since its `length` was `before`.
     fn pause_if_long(&mut self, before: usize) {
         let events = {
             let session = self.session.borrow();
@@ -208,8 +208,8 @@ impl Page {
         }
     }
 
-    /// The clock says that something is due: time stands still if nothing is, or if it is after the end
-    /// of the scenario.
+    /// Handles the clock's `Due`: performs the next action in manual delivery, and pauses if nothing is pending or the
+    /// scenario has ended.
     fn pause_if_over(&mut self) {
         if self.time.mode != Mode::Playing {
             return;
@@ -225,7 +225,7 @@ impl Page {
             return;
         }
         if self.is_idle() || self.is_at_end() {
-            // What goes round goes on where its round began: but for higher ballots that is the same.
+            // A livelock loops back to the start of its cycle, which repeats except for higher ballots.
             if let Some((begin, _)) = self.shown_round() {
                 self.seek_with(|run| run.seek(begin));
                 self.time.mode = Mode::Playing;
@@ -234,7 +234,7 @@ impl Page {
         }
         if self.is_idle() {
             match self.notes.next_stop.take() {
-                // No time passes by itself any more.
+                // No event is pending, so time would never reach the note.
                 Some(note) => self.go_to_note(note),
                 None => self.pause(),
             }
@@ -247,7 +247,7 @@ impl Page {
         }
     }
 
-    /// Whether what comes next is after the end of the scenario.
+    /// Returns whether the event that is now due lies after the end of the scenario.
     fn is_at_end(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();
@@ -256,26 +256,26 @@ impl Page {
         self.stops_at_end(run) && due.is_some_and(|due| due > run.scenario().until)
     }
 
-    /// Whether playback pauses at the scenario's `until`. With a workload or chaos there is always more to see.
+    /// Returns whether playback pauses at the scenario's `until`. With a workload or chaos there is always more to see.
     fn stops_at_end(&self, run: &Run) -> bool {
         let is_trimmed = self.embed.is_some() && run.narration().is_some_and(|it| it.end.is_some());
         let is_endless = run.scenario().setup.workload.is_some() || self.has_chaos(run);
         !self.time.past_end && (is_trimmed || !is_endless)
     }
 
-    /// Whether nothing is left to happen.
+    /// Returns whether no event or fault is pending.
     pub(super) fn is_idle(&self) -> bool {
         let session = self.session.borrow();
         self.next_due(session.run()).is_none()
     }
 
-    /// Lets the next thing happen, at once.
+    /// Executes the next step at once, and pauses.
     fn finish_step(&mut self) {
         if !self.is_full() {
             let mut session = self.session.borrow_mut();
             let run = session.run_mut();
             run.step();
-            // Whoever steps beyond the end need not be told of it.
+            // A user who steps past the end needs no notice about it.
             self.time.past_end |= run.cursor().time > run.scenario().until;
         }
         self.pause();

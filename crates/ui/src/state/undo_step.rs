@@ -1,4 +1,4 @@
-//! The steps of undo and redo that are no commands to a cluster: where each leads back to.
+//! The entries of the page's undo and redo stacks. They cover edits that are not commands in a run.
 
 use std::sync::Arc;
 
@@ -6,35 +6,35 @@ use crate::base::ProcessId;
 use crate::history::{Run, RunId, Session};
 use crate::scenario::{Narration, Place, Scenario};
 
-/// A change of the cluster that can be taken back, or done again.
+/// An edit that can be undone or redone.
 #[derive(Clone)]
 pub(super) struct UndoStep {
-    /// What the change was, in words.
+    /// The description of the edit.
     pub(super) what: String,
-    /// How things were before it.
+    /// The state to restore.
     pub(super) target: Target,
-    /// The run that the change left on the stage.
+    /// The run that was shown after the edit.
     pub(super) shown: RunId,
-    /// How many commands that run had then. It orders the change among them.
+    /// The number of commands that this run had then, which orders the edit among them.
     pub(super) commands: usize,
 }
 
-/// Where a step leads.
+/// The state that an undo step restores.
 #[derive(Clone)]
 pub(super) enum Target {
     /// Another run was shown.
     Run(RunId),
-    /// A run that had not begun made way for another one.
+    /// A run in which nothing had happened was replaced by another one.
     Replaced(Replaced),
     /// A process of this run had another name.
     Renamed(RunId, Renaming),
-    /// The processes of this run stood elsewhere.
+    /// The processes of this run had other places.
     Placed(RunId, Vec<Place>),
     /// This run had other notes.
     Narrated(RunId, Box<Option<Narration>>),
 }
 
-/// A run that made way, and for which.
+/// A run that was replaced: its id, the id of its replacement, and its scenario.
 #[derive(Clone)]
 pub(super) struct Replaced {
     pub(super) was: RunId,
@@ -43,7 +43,7 @@ pub(super) struct Replaced {
 }
 
 impl Target {
-    /// The run that it begins at.
+    /// Returns the run that must be shown to apply the step.
     pub(super) fn run(&self) -> RunId {
         match *self {
             Target::Run(run)
@@ -54,7 +54,7 @@ impl Target {
         }
     }
 
-    /// From now on one run stands for another.
+    /// Replaces each reference to the run `was` with `is`.
     pub(super) fn substitute(&mut self, was: RunId, is: RunId) {
         let change = |run: &mut RunId| {
             if *run == was {
@@ -74,7 +74,7 @@ impl Target {
     }
 }
 
-/// What a process is called, and what it was called before.
+/// The current and the previous name of a process.
 #[derive(Clone)]
 pub(super) struct Renaming {
     pub(super) id: ProcessId,
@@ -83,7 +83,7 @@ pub(super) struct Renaming {
 }
 
 impl UndoStep {
-    /// A change that has just left this run on the stage.
+    /// Creates the step for an edit after which `run` is shown.
     pub(super) fn new(what: String, target: Target, run: &Run) -> Self {
         let (shown, commands) = (run.id(), run.commands().count());
         Self {
@@ -94,8 +94,7 @@ impl UndoStep {
         }
     }
 
-    /// Whether there is a way back: the run may have made way for something else, and what was
-    /// renamed may have another name by now.
+    /// Returns whether the step can still be applied. Its run may have been replaced, or the process renamed again.
     pub(super) fn is_possible(&self, session: &Session) -> bool {
         let Some(run) = session.get(self.target.run()) else {
             return false;
@@ -109,7 +108,7 @@ impl UndoStep {
     }
 }
 
-/// The last of these that is possible; those after it go.
+/// Pops the latest step that can still be applied, discarding any later ones.
 pub(super) fn last_possible(all: &mut Vec<UndoStep>, session: &Session) -> Option<UndoStep> {
     while let Some(last) = all.pop() {
         if last.is_possible(session) {

@@ -1,4 +1,5 @@
-//! Plays an experiment to its result within ten seconds, and pauses there.
+//! Forecasts the result of an experiment on a live cluster, so that playback reaches it within ten seconds and pauses
+//! there.
 
 use crate::history::{Position, Run, RunId};
 use crate::simulation::Millis;
@@ -12,12 +13,12 @@ const TIMEOUTS: u64 = 20;
 /// Describes the result, if the run's latest step has reached it.
 type Describe = dyn Fn(&Run) -> Option<String>;
 
-/// What to expect of an experiment whose commands are applied.
+/// The expected course of an experiment whose commands have been applied.
 pub(super) struct Plan {
     /// What was done and what to watch. It must stay true until the result.
     pub(super) intro: String,
     pub(super) result: Box<Describe>,
-    /// What to say if the result never comes.
+    /// The text to show if the result never comes.
     pub(super) otherwise: &'static str,
 }
 
@@ -66,14 +67,14 @@ impl Watch {
             && self.start.steps <= run.cursor().steps
     }
 
-    /// What to watch, and then what happened.
+    /// Returns the introduction before the result is reached, and the result afterward.
     pub(super) fn text(&self, run: &Run) -> Option<&str> {
         let is_over = run.cursor().steps >= self.end.steps;
         self.is_about(run)
             .then_some(if is_over { &self.result } else { &self.intro })
     }
 
-    /// The step at which to pause and the least pace that gets there in time, while that step lies ahead.
+    /// Returns the step at which to pause and the slowest pace that gets there in time, while that step lies ahead.
     pub(super) fn ahead(&self, run: &Run) -> Option<(u64, f64)> {
         let pace = self.end.time.since(self.start.time).0 as f64 / DURATION;
         (self.is_about(run) && run.cursor().steps < self.end.steps)

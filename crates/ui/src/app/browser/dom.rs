@@ -1,4 +1,4 @@
-//! The document, and objects of JavaScript.
+//! Small helpers for the DOM and for plain JavaScript objects.
 
 use gloo_events::EventListener;
 use js_sys::{JsString, Object, Reflect};
@@ -6,28 +6,28 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Event, HtmlElement, InputEvent};
 use yew::Callback;
 
-/// The first element of the document that a selector finds.
+/// Returns the first element of the document that matches a selector.
 pub fn find<T: JsCast>(selector: &str) -> Option<T> {
     let document = web_sys::window()?.document()?;
     document.query_selector(selector).ok()??.dyn_into().ok()
 }
 
-/// Listens to an event of the window, for as long as that is there.
+/// Adds a listener to the window for the lifetime of the page.
 pub fn on_window(name: &'static str, hears: impl FnMut(&Event) + 'static) {
     if let Some(window) = web_sys::window() {
         EventListener::new(&window, name, hears).forget();
     }
 }
 
-/// Whether the page is in a frame of another page.
+/// Returns whether the page is in a frame of another page.
 pub fn is_framed() -> bool {
     let window = web_sys::window();
-    // Without a frame a window is its own parent.
+    // A top-level window is its own parent.
     let parent = window.as_ref().and_then(|own| own.parent().ok().flatten());
     parent != window
 }
 
-/// The width and the height of the window, in CSS pixels.
+/// Returns the width and height of the window, in CSS pixels.
 pub fn window_size() -> (f64, f64) {
     let window = web_sys::window();
     let size = |of: fn(&web_sys::Window) -> Result<JsValue, JsValue>| {
@@ -40,7 +40,7 @@ pub fn window_size() -> (f64, f64) {
     )
 }
 
-/// Whether the reader asked for little movement.
+/// Returns whether the user prefers reduced motion.
 pub fn prefers_reduced_motion() -> bool {
     thread_local! {
         // Every rendering asks several times, and parsing the query costs more than reading its result.
@@ -50,7 +50,7 @@ pub fn prefers_reduced_motion() -> bool {
     QUERY.with(|query| query.as_ref().is_some_and(web_sys::MediaQueryList::matches))
 }
 
-/// Sets lengths in an element's style, in pixels. The content policy allows no `style` in the markup.
+/// Sets lengths in an element's style, in pixels. The content security policy forbids `style` in the markup.
 pub fn set_lengths(node: &HtmlElement, lengths: &[(&str, f64)]) {
     for (name, length) in lengths {
         let _ = node
@@ -59,17 +59,17 @@ pub fn set_lengths(node: &HtmlElement, lengths: &[(&str, f64)]) {
     }
 }
 
-/// The nearest element around an event's target that matches the selector.
+/// Returns the nearest element around an event's target that matches the selector.
 pub fn closest(event: &Event, selector: &str) -> Option<web_sys::Element> {
     let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
     target.closest(selector).ok()?
 }
 
-/// Whether anything in the page has the focus.
+/// Returns whether any element of the page has the focus.
 pub fn has_focus() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     document.is_some_and(|document| {
-        // Where nothing has the focus, a browser names the body.
+        // If nothing has the focus, the active element is the body.
         let body = document.body().map(Into::into);
         document
             .active_element()
@@ -77,45 +77,45 @@ pub fn has_focus() -> bool {
     })
 }
 
-/// Whether what the reader types comes to this document, and not to the page around it or to the browser.
+/// Returns whether keyboard input goes to this document, and not to the host page or the browser.
 pub fn is_attended() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     document.is_some_and(|document| document.has_focus().unwrap_or_default())
 }
 
-/// The root of the document, which carries what tests and hosts look for.
+/// Returns the root element, which carries the attributes that tests and host pages look for.
 pub fn root() -> Option<HtmlElement> {
     let document = web_sys::window()?.document()?;
     document.document_element()?.dyn_into().ok()
 }
 
-/// An object with these fields.
+/// Creates a JavaScript object with these fields.
 pub fn object<const N: usize>(fields: [(&str, JsValue); N]) -> JsValue {
     let object = Object::new();
     for (name, value) in fields {
-        // A new object takes any field.
+        // Setting a field of a new object cannot fail.
         let _ = Reflect::set(&object, &JsString::from(name), &value);
     }
     object.into()
 }
 
-/// What an object has under a name.
+/// Returns a field of an object, or `undefined`.
 pub fn get(object: &JsValue, name: &str) -> JsValue {
-    // Of what is no object there is nothing to get.
+    // This fails only if the value is not an object.
     Reflect::get(object, &JsString::from(name)).unwrap_or_default()
 }
 
-/// The number that it has there.
+/// Returns a field of an object, if it is a number.
 pub fn number(object: &JsValue, name: &str) -> Option<f64> {
     get(object, name).as_f64()
 }
 
-/// The text that it has there.
+/// Returns a field of an object, if it is a string.
 pub fn text(object: &JsValue, name: &str) -> Option<String> {
     get(object, name).as_string()
 }
 
-/// Hears what a field contains, each time that the reader changes it.
+/// Returns an input handler that passes on the field's current text.
 pub fn on_typed(hears: impl Fn(String) + 'static) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
         if let Some(typed) = event.target().and_then(|field| text(&field, "value")) {
@@ -143,12 +143,12 @@ pub fn reveal(element: &web_sys::Element) {
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// The link in the URL, if there is one.
+/// Returns the link in the URL's fragment, if there is one.
 pub fn fragment() -> Option<String> {
     crate::view::address::link(&web_sys::window()?.location().hash().ok()?)
 }
 
-/// The parameters of the address.
+/// Returns the URL's query parameters.
 pub fn parameters() -> Vec<(String, String)> {
     let search = web_sys::window().and_then(|window| window.location().search().ok());
     let parameters = web_sys::UrlSearchParams::new_with_str(&search.unwrap_or_default());

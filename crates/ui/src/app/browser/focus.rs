@@ -1,4 +1,4 @@
-//! Where the focus goes when what had it goes away.
+//! Moves the keyboard focus when an action removes the focused element or opens a new one.
 
 use std::cell::Cell;
 
@@ -8,24 +8,24 @@ use web_sys::{Element, FocusOptions, HtmlElement};
 
 use super::dom::find;
 
-/// Puts the focus on the stage, where it must not fall out of the page with what had it.
+/// Focuses the stage, so that the focus is not lost with an element that is being removed.
 pub fn focus_stage() {
     if let Some(stage) = find::<Element>("svg.stage") {
-        // On a phone the reader has scrolled to what they do, and stays there.
+        // On a phone the user has scrolled to the controls, so do not scroll away from them.
         let stay = FocusOptions::new();
         stay.set_prevent_scroll(true);
-        // Shapes of a drawing have this method, too.
+        // SVG elements have this method too.
         let _ = stage
             .unchecked_ref::<HtmlElement>()
             .focus_with_options(&stay);
     }
 }
 
-/// Puts the focus on what leads on in a story, once it is there.
+/// Focuses a lesson's Next button once it is rendered, or else the stage.
 pub fn focus_onward() {
     let focus = || match find::<HtmlElement>(".walk .next") {
         Some(next) => {
-            // On a phone it may be below the stage, which is what the reader wants to see.
+            // On a phone the button may be below the stage, which should stay in view.
             let stay = FocusOptions::new();
             stay.set_prevent_scroll(true);
             let _ = next.focus_with_options(&stay);
@@ -55,7 +55,7 @@ pub fn after_rendering(focus: Box<dyn FnOnce()>) {
     PENDING.set(Some(focus));
 }
 
-/// Runs what was waiting for this rendering.
+/// Runs the callback that `after_rendering` has queued, if any.
 pub fn rendered() {
     if let Some(focus) = PENDING.take() {
         focus();

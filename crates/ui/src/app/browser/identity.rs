@@ -1,11 +1,11 @@
-//! What is shared, compared by identity: its content may be large, or change while it stays the same.
+//! Wrappers that compare shared values by pointer, for props whose content is large or changes in place.
 
 use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::scenario::Scenario;
 
-/// Something shared.
+/// An `Rc` that compares by pointer.
 pub struct ByAddress<T>(pub Rc<T>);
 
 impl<T> Clone for ByAddress<T> {
@@ -20,7 +20,7 @@ impl<T> PartialEq for ByAddress<T> {
     }
 }
 
-/// A scenario: a change of it makes another one.
+/// A scenario that compares by pointer. This is enough, because every change makes a new `Arc`.
 #[derive(Clone)]
 pub struct ByScenario(pub Arc<Scenario>);
 

@@ -1,4 +1,4 @@
-//! Who works by keys keeps a place in the page when what had the focus moves or goes away.
+//! Restores the focus for keyboard users when the focused element is moved or removed.
 
 use std::cell::{Cell, RefCell};
 
@@ -9,18 +9,18 @@ use yew::prelude::*;
 use super::dom::{has_focus, is_attended, on_window};
 use super::focus::rendered;
 
-/// What can have the focus.
+/// The selector of focusable elements.
 const FOCUSABLE: &str =
     "a[href], :is(button, input, select, textarea):enabled, summary, [tabindex='0']";
 
-/// The Play button of a screen.
+/// The selector of a screen's Play button.
 const PLAY: &str = ":scope > main :is(.scrubber, .controls) > .primary";
 
-/// What had the focus last, and what it is in, from the inside out, each with what comes after it.
+/// The last focused element and its ancestors, from the inside out, each with its next sibling.
 #[derive(Default)]
 struct Trail {
     levels: RefCell<Vec<(Element, Option<Element>)>>,
-    /// Whether the reader works by keys: a click beside everything takes the focus away, and is meant to.
+    /// Whether the last input was a key. A click on the background removes the focus on purpose.
     by_keys: Cell<bool>,
 }
 
@@ -34,13 +34,13 @@ impl Trail {
         self.levels.replace(levels.collect());
     }
 
-    /// Gives the focus back to what had it, or else to what is left of its surroundings.
+    /// Returns the focus to the element that had it, or else to the nearest one that still exists.
     fn pick_up(&self) {
-        // Whoever has gone on to the page around a frame, or to the browser, is not called back.
+        // Do not take the focus back from the host page or the browser.
         if !self.by_keys.get() || !is_attended() || has_focus() {
             return;
         }
-        // The focus tells its listener, which writes a new trail.
+        // Take the trail out of its cell, because focusing triggers the listener that writes a new one.
         let levels = self.levels.take();
         let places = levels
             .iter()
@@ -58,9 +58,9 @@ impl Trail {
             } else {
                 inside()
             };
-            // Shapes of a drawing have this method, too.
+            // SVG elements have this method too.
             let focused = found.map(|found| found.unchecked_ref::<HtmlElement>().focus());
-            // What is hidden does not take it.
+            // A hidden element does not take the focus, so keep looking.
             if focused.is_some() && has_focus() {
                 return;
             }
@@ -68,7 +68,7 @@ impl Trail {
     }
 }
 
-/// Looks after the focus each time the page has changed.
+/// Restores the focus after each rendering, if it was lost.
 #[hook]
 pub fn use_kept_focus() {
     let trail = use_memo((), |()| Trail::default());

@@ -1,7 +1,7 @@
-//! Many nodes that come and go, without a rendering of all of them for each that does.
+//! A keyed list of DOM nodes that is updated without Yew.
 //!
-//! A crowded cluster has a thousand messages in flight and changes a few of them at a time. Their
-//! nodes are made and taken away one by one; those that stay are not touched.
+//! A busy cluster has a thousand messages in flight and changes a few of them at a time. Their nodes are created and
+//! removed one by one, and the others are not touched.
 
 use std::cell::{Cell, OnceCell, RefCell};
 
@@ -10,7 +10,7 @@ use web_sys::{Document, Element, Node, SvgGraphicsElement, SvgTransform};
 
 use crate::view::geometry::Point;
 
-/// The children of an element, each with the signature of what it shows.
+/// The children of an element, each with its key and a signature `S` that describes its content.
 pub struct Keyed<S> {
     shown: RefCell<Vec<(u64, S, Child)>>,
 }
@@ -22,15 +22,15 @@ impl<S> Default for Keyed<S> {
     }
 }
 
-/// A child, and where it was put last.
+/// A child node, with cached copies of the attributes that change during animation.
 pub struct Child {
-    /// The element.
+    /// The DOM element.
     pub node: Element,
-    /// Its translation, to be set as numbers: a text for each would be much to throw away.
+    /// Its translation, which is set with numbers to avoid allocating a string per frame.
     slide: OnceCell<Option<SvgTransform>>,
-    /// Its place; nothing yet at first.
+    /// The position that was set last.
     pub last: Cell<Option<Point>>,
-    /// From where it flies, and since when; nothing if it flies all of its way.
+    /// The time and point from which the message flies, or `None` if it flies from its sender.
     pub from: Cell<Option<(f64, Point)>>,
     /// Whether it shows its label.
     pub labelled: Mark,
@@ -42,7 +42,7 @@ pub struct Child {
     pub dim: Mark,
 }
 
-/// An attribute that a node has or has not; to ask the node would take longer.
+/// A boolean attribute of a node, cached because reading it from the DOM is slower.
 pub struct Mark {
     name: &'static str,
     value: &'static str,
@@ -55,12 +55,12 @@ impl Mark {
         Self { name, value, is }
     }
 
-    /// Whether the node has it.
+    /// Returns whether the node has the attribute.
     pub fn get(&self) -> bool {
         self.is.get()
     }
 
-    /// Says whether the node has it.
+    /// Adds or removes the attribute, if that changes anything.
     pub fn set(&self, node: &Element, is: bool) {
         if self.is.replace(is) == is {
             return;
@@ -73,8 +73,8 @@ impl Mark {
 }
 
 impl<S: PartialEq + Clone> Keyed<S> {
-    /// Brings the children of `parent` in line with what is wanted, in the order of its keys;
-    /// `make` makes the node of one.
+    /// Updates the children of `parent` to match `wanted`, which must be sorted by key. `make` creates the node for an
+    /// index into `wanted`.
     pub fn sync(
         &self,
         parent: &Element,
@@ -85,7 +85,7 @@ impl<S: PartialEq + Clone> Keyed<S> {
             return;
         };
         let mut shown = self.shown.borrow_mut();
-        // Another element has none of the nodes.
+        // If the parent element was replaced, it has none of the old nodes.
         let stray = shown.first().is_some_and(|(_, _, child)| {
             let own: Option<&Node> = Some(parent);
             child.node.parent_node().as_ref() != own
@@ -96,7 +96,7 @@ impl<S: PartialEq + Clone> Keyed<S> {
         let old = std::mem::take(&mut *shown);
         let mut old = old.into_iter().peekable();
         let mut next = Vec::with_capacity(wanted.len());
-        // Both are in the order of their keys, so one pass finds who came and who went.
+        // Both lists are sorted by key, so one pass finds the additions and removals.
         for (index, (key, signature)) in wanted.iter().enumerate() {
             while let Some((_, _, gone)) = old.next_if(|(known, _, _)| known < key) {
                 gone.node.remove();
@@ -109,7 +109,7 @@ impl<S: PartialEq + Clone> Keyed<S> {
                     continue;
                 }
                 child.node.remove();
-                // What looks otherwise now is still where it was.
+                // A node that is recreated with new content keeps its flight path.
                 from = child.from;
             }
             if let Some(node) = make(&document, index) {
@@ -134,14 +134,14 @@ impl<S: PartialEq + Clone> Keyed<S> {
         *shown = next;
     }
 
-    /// Takes all nodes away: what is wanted next has nothing to do with them.
+    /// Removes all nodes, because the next list's keys are unrelated to them.
     pub fn forget(&self) {
         for (_, _, gone) in self.shown.take() {
             gone.node.remove();
         }
     }
 
-    /// Calls back for each node, in the order of the keys.
+    /// Calls `with` for each child and its index, in key order.
     pub fn each(&self, mut with: impl FnMut(usize, &Child)) {
         for (index, (_, _, child)) in self.shown.borrow().iter().enumerate() {
             with(index, child);
@@ -149,15 +149,14 @@ impl<S: PartialEq + Clone> Keyed<S> {
     }
 }
 
-/// Nodes that others are made after: to copy one takes a hundredth of the calls that it takes to
-/// make one.
+/// A cache of nodes to clone. Cloning takes a hundredth of the DOM calls that building a node takes.
 pub struct Templates<S>(RefCell<Vec<(S, Element)>>);
 
-/// So many are kept.
+/// The capacity of the cache.
 const TEMPLATES: usize = 24;
 
 impl<S: PartialEq + Clone> Templates<S> {
-    /// A node that shows this, made with `make` unless there is one like it.
+    /// Returns a copy of the node with this signature, which `make` builds if it is not cached.
     pub fn copy(&self, signature: &S, make: impl FnOnce() -> Option<Element>) -> Option<Element> {
         let mut templates = self.0.borrow_mut();
         let known = templates.iter().position(|(known, _)| known == signature);
@@ -167,7 +166,7 @@ impl<S: PartialEq + Clone> Templates<S> {
         };
         let copy = template.1.clone_node_with_deep(true).ok()?;
         templates.truncate(TEMPLATES - 1);
-        // The one that was asked for last comes first.
+        // Keep the most recently used template first.
         templates.insert(0, template);
         copy.dyn_into().ok()
     }
@@ -180,9 +179,9 @@ impl<S> Default for Templates<S> {
 }
 
 impl Child {
-    /// Puts it there. Its node must have a transform to begin with.
+    /// Moves the node to a point. The node must already have a `transform` attribute.
     pub fn put(&self, at: Point) {
-        // To ask the node where it is would take longer than to set it.
+        // Compare with the cached position, because reading the node's would take longer than setting it.
         if self.last.replace(Some(at)) == Some(at) {
             return;
         }
@@ -197,7 +196,7 @@ impl Child {
     }
 }
 
-/// A new element of a drawing with these attributes.
+/// Creates an SVG element with these attributes.
 pub fn drawn(document: &Document, name: &str, attributes: &[(&str, &str)]) -> Option<Element> {
     let space = Some("http://www.w3.org/2000/svg");
     let element = document.create_element_ns(space, name).ok()?;

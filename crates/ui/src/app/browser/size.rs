@@ -1,4 +1,4 @@
-//! The size of an element, kept up to date.
+//! Tracks the size of an element.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::view::frame::Frame;
 
-/// The size of the element that the reference stands for, as it changes.
+/// Returns the size of the referenced element, and renders again when it changes.
 #[hook]
 pub fn use_size(node: &NodeRef) -> Frame {
     let size = use_state_eq(|| Frame::UNMEASURED);
@@ -21,14 +21,14 @@ pub fn use_size(node: &NodeRef) -> Frame {
                     return;
                 };
                 let area = element.get_bounding_client_rect();
-                // What is hidden has no size now: the last one stays, for when it is back.
+                // A hidden element has no size. Keep the last one for when it is shown again.
                 if area.width() > 0.0 && area.height() > 0.0 {
                     set.set(Frame::new(area.width(), area.height()));
                 }
             }
         };
         measure();
-        // Not at once: what is drawn then may have another size, and browsers call that a loop.
+        // Defer the measurement: rendering may resize the element, which browsers report as an observer loop.
         let callback = Closure::<dyn Fn()>::new(move || {
             Timeout::new(0, measure.clone()).forget();
         });

@@ -1,15 +1,15 @@
-//! What happens, for those parts of the page that need not follow at every event.
+//! Throttles updates for components that need not render at every event.
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::app::state::{Mode, Playback};
 
-/// While it plays, they are drawn anew after so many milliseconds: in a crowd something happens in each frame, and
-/// nobody reads faster.
+/// The minimum interval between updates during playback, in milliseconds. A busy cluster has an event in every frame,
+/// and nobody reads that fast.
 const PAUSE: f64 = 250.0;
 
-/// The latest playback, or while time passes one that is a little older.
+/// Returns the latest `Playback`, or during playback one that is up to `PAUSE` milliseconds old.
 #[hook]
 pub fn use_steady(latest: &Playback) -> Playback {
     let shown = use_mut_ref(|| (latest.clone(), f64::NEG_INFINITY));

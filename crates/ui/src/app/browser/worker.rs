@@ -1,9 +1,9 @@
-//! The worker that does what takes long (`www/checker.js`), so that the page stays smooth.
+//! Starts the worker (`www/checker.js`) that model-checks and validates traces off the main thread.
 
 use wasm_bindgen::prelude::*;
 use web_sys::{Event, MessageEvent, Worker, WorkerOptions, WorkerType};
 
-/// A worker at work; it ends with this.
+/// A running worker. Dropping this terminates it.
 pub struct Helper {
     worker: Worker,
     _hears: Closure<dyn Fn(MessageEvent)>,
@@ -12,7 +12,7 @@ pub struct Helper {
 
 impl Drop for Helper {
     fn drop(&mut self) {
-        // The listeners go after this, and a message that still came would call what is gone.
+        // The closures are dropped next, so a late message must not call them.
         self.worker.set_onmessage(None);
         self.worker.set_onerror(None);
         self.worker.terminate();
@@ -20,10 +20,11 @@ impl Drop for Helper {
 }
 
 impl Helper {
-    /// Asks a worker for something. It is heard what that says, and whether it cannot be loaded.
+    /// Starts a worker and sends it a request. `hears` receives its messages, and `failed` is called if it cannot be
+    /// loaded.
     ///
     /// # Errors
-    /// If this browser has no workers.
+    /// If this browser does not support workers.
     pub fn ask(
         request: &JsValue,
         hears: impl Fn(JsValue) + 'static,

@@ -1,4 +1,4 @@
-//! The parts of a comparison that only two programs have.
+//! Empty stand-ins for the parts of Compare that only a pair of programs has.
 
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-//! The contents of an inspector and of a notice.
+//! The state of a process for its card, and the buttons of notices about recovered sessions.
 
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::base::ProcessId;
 use crate::simulation::{Cluster, Process, Setup};
 use crate::view::server::{Status, lease_lines};
 
-/// What a process holds, in a list.
+/// Draws the state of a process as a list.
 pub fn condition(setup: &Setup, cluster: &Cluster, id: ProcessId, process: &Process) -> Html {
     let look = Look::new(setup, cluster);
     let mut lines = look.condition(id, process);
@@ -24,7 +24,7 @@ pub fn condition(setup: &Setup, cluster: &Cluster, id: ProcessId, process: &Proc
     html! { <ul>{ for lines.iter().map(|line| html! { <li>{ look.phrase(line) }</li> }) }</ul> }
 }
 
-/// The button of a notice about a session that was put aside.
+/// Draws the button of a notice about a session that could not be read or was replaced.
 pub fn recovery_offer(notice: &Notice, dispatch: &Dispatch) -> Html {
     match notice.offers {
         Offer::SaveUnreadable => {

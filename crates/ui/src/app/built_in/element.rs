@@ -1,4 +1,5 @@
-//! What the page around an embedded one is told: what happened, and how things stand.
+//! The built-in protocols' side of the embed element's API: the events and state that the host page receives, and the
+//! actions for its commands.
 
 use js_sys::{Array, Reflect};
 use serde::Serialize;
@@ -45,11 +46,11 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
         .for_each(|it| happened(run, it, into));
 }
 
-/// What the element tells of one thing that happened: the module's record of it, and, as long as
-/// pages rely on them, the names of before: `time`, `kind`, and `process` also where the record has none.
+/// Adds the element's events for one event of the run. Each has the JavaScript module's record, plus the deprecated
+/// fields `time` and `kind`, and `process` even where the record has none.
 fn happened(run: &Run, event: &Event, into: &Array) {
     let record = Record::of(&run.scenario().setup, run.cluster(), event);
-    // Each has an object of its own.
+    // Each event gets its own object.
     let shape = || with(to_js(&record), &[("time", (event.at.0 as f64).into())]);
     let message = record.message.as_ref();
     let process = match event.fact {
@@ -62,7 +63,7 @@ fn happened(run: &Run, event: &Event, into: &Array) {
     let all = with(shape(), &[("kind", kind.into()), ("process", process)]);
     into.push(&element_event("event", all));
     match &event.fact {
-        // That a later ballot chooses the same value again is no news.
+        // Do not report a later ballot that chooses the same value again.
         Fact::Chosen { vote, before, .. } if before.is_none_or(|it| it.value != vote.value) => {
             into.push(&element_event("chosen", shape()));
         }
@@ -77,8 +78,8 @@ fn happened(run: &Run, event: &Event, into: &Array) {
     }
 }
 
-/// The kind as it was called before there was one list of kinds, which is [`Record::event`]: all that a
-/// role did was one kind, and so was all that was done to the network.
+/// Returns the deprecated `kind` of an event. Unlike [`Record::event`], it has one name for all steps of a role, and
+/// one for all changes to the network.
 fn old_kind(fact: &Fact, event: &'static str) -> &'static str {
     match fact {
         Fact::Step { step, .. } => step.role(),
@@ -93,16 +94,18 @@ fn old_kind(fact: &Fact, event: &'static str) -> &'static str {
     }
 }
 
-/// How things stand: the module's state of a cluster, and what is shown of it. `resumes`: it plays as
-/// soon as it is seen. As long as pages rely on them, the names of before are there too: `learned`,
-/// `violation`, and of a process `id`, `promised`, `voted` and `learned`.
+/// Returns the state that the element reports: the JavaScript module's snapshot of the cluster, plus the playback
+/// state. `resumes` says that playback starts as soon as the embed is visible.
+///
+/// It includes the deprecated fields `learned` and `violation`, and for each process `id`, `promised`, `voted` and
+/// `learned`.
 pub fn standing(page: &Page, resumes: bool) -> JsValue {
     let session = page.session.borrow();
     let run = session.run();
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let now = Millis(page.time.instant.get() as u64);
     let events = run.events();
-    // Where nothing is chosen, nobody has to look for it.
+    // The events are only needed to find the choice, so skip them if nothing is chosen.
     let seen = if cluster.chosen().is_some() {
         events.len()
     } else {
@@ -144,7 +147,7 @@ pub fn standing(page: &Page, resumes: bool) -> JsValue {
     with(shown, &more)
 }
 
-/// The action for the element's `load`.
+/// Returns the action for the element's `load`.
 pub fn load(_: &Page, text: &str) -> Result<Action, String> {
     let (scenario, narration) = read(text)?;
     Ok(Action::Open(OpenAction::Sent(
@@ -153,18 +156,18 @@ pub fn load(_: &Page, text: &str) -> Result<Action, String> {
     )))
 }
 
-/// The action for the element's `seek`.
+/// Returns the action for the element's `seek`.
 pub fn seek(time: Option<f64>) -> Result<Action, String> {
     let time = time.ok_or("seek: the time must be a number of milliseconds, 0 or more.")?;
     Ok(Action::Time(TimeAction::RunTo(Millis(time as u64))))
 }
 
-/// The action for the element's `step` or `stepBack`.
+/// Returns the action for the element's `step` or `stepBack`.
 pub fn step(_: &Page, action: TimeAction) -> Action {
     Action::Time(action)
 }
 
-/// The action for the element's `do`.
+/// Returns the action for the element's `do`.
 pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> {
     let command = page
         .scenario()
@@ -173,7 +176,7 @@ pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> 
     Ok(Action::Cluster(ClusterAction::Apply(command)))
 }
 
-/// A scenario as JSON, or a built-in one by its name.
+/// Parses a scenario from JSON, or looks up a built-in one by name.
 fn read(text: &str) -> Result<(Scenario, Option<Narration>), String> {
     if text.trim_start().starts_with('{') {
         let read = Scenario::parse(text).and_then(|it| Ok((it, Narration::parse(text)?)));

@@ -1,4 +1,4 @@
-//! What the page shows differently for the built-in protocols than for programs.
+//! The parts of the page that are specific to the built-in protocols. `program` has the same items for users' programs.
 
 mod absent;
 mod details;

@@ -1,4 +1,4 @@
-//! The ways from the sandbox to the front page and to another protocol.
+//! The header's links to the front page and to the other protocols.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::app::state::{Action, Dispatch, OpenAction, Page, Screen, ScreenAction
 use crate::app::widgets::buttons::press;
 use crate::view::registry::{SANDBOXES, profile};
 
-/// The name of the site, which leads to its front page.
+/// Draws the name of the site, which leads to the front page.
 pub fn brand(dispatch: &Dispatch) -> Html {
     let onclick = press(
         dispatch,
@@ -17,7 +17,7 @@ pub fn brand(dispatch: &Dispatch) -> Html {
     html! { <h1><button type="button" title="Go to the front page" {onclick}>{ "Paxos Playground" }</button></h1> }
 }
 
-/// The switch between the starting clusters of the two protocols.
+/// Draws the switch between the protocols' sandboxes and the code editor.
 pub fn protocols(page: &Page, dispatch: &Dispatch) -> Html {
     let choice = |protocol| {
         let name = profile(protocol).sandbox;

@@ -1,4 +1,4 @@
-//! Links and files of runs.
+//! Turns runs of the built-in protocols into links and files.
 
 use std::sync::Arc;
 
@@ -11,18 +11,19 @@ use crate::app::state::{Dispatch, Page};
 use crate::history::{Run, Session};
 use crate::scenario::{Narration, Scenario, built_in};
 
-/// Nothing: the model checker's panel opens its counterexamples.
+/// Draws nothing, because the model checker's panel opens its own counterexamples.
 pub fn sharing_hint(_: &Page, _: &Dispatch) -> Html {
     Html::default()
 }
 
-/// What follows the page's URL in a link to a run. Without one, the error has the reason, and a file's name and text.
+/// Returns the part of a run's link that follows the page's URL. If no link is possible, the error has the reason, and
+/// the name and text of a file to offer instead.
 pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, String)> {
     if page.beside().is_some() {
         return Ok(compared(page));
     }
     let link = run.to_link();
-    // Opened once here, since nobody should be given an address that does not open.
+    // Test the link, so that the user is never given one that does not open.
     if let Err(why) = Run::from_link(&link) {
         let (name, text) = of_run("paxos-scenario", run.alone(), run);
         return Err((why.to_string(), name, text));
@@ -31,7 +32,7 @@ pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, Stri
     Ok(format!("{}#{link}", goal.unwrap_or_default()))
 }
 
-/// The address at which the playground shows what is shown here.
+/// Returns the relative URL at which the full playground shows the same as this page.
 pub fn own_page(page: &Page) -> String {
     if page.beside().is_some() {
         return format!("./{}", compared(page));
@@ -39,7 +40,7 @@ pub fn own_page(page: &Page) -> String {
     let session = page.session.borrow();
     let run = session.run();
     let id = &run.scenario().id;
-    // What the library has needs no link, and its address says what it is.
+    // An unchanged built-in scenario needs no link, and its own URL is more readable.
     match run.is_fresh()
         && run.narration().is_none_or(|it| *it == Narration::default())
         && built_in(id).is_some_and(|known| known == **run.scenario())
@@ -49,11 +50,11 @@ pub fn own_page(page: &Page) -> String {
     }
 }
 
-/// Name and text of a file from which this run can be opened again: as this scenario or, where no
-/// scenario file can hold it, as a session that has only this run.
+/// Returns the name and text of a file that reopens this run. It is a scenario file if that can hold the run, and
+/// otherwise a session with only this run.
 pub fn of_run(name: &str, scenario: Option<Scenario>, run: Run) -> (String, String) {
     let text = scenario.map(|scenario| to_json(&scenario, &run));
-    // Read back before it is given away: what cannot be opened is no copy.
+    // Test the file, so that the user is never given one that does not open.
     match text.filter(|text| Scenario::parse(text).is_ok()) {
         Some(text) => (format!("{name}.json"), text),
         None => {
@@ -63,7 +64,7 @@ pub fn of_run(name: &str, scenario: Option<Scenario>, run: Run) -> (String, Stri
     }
 }
 
-/// A scenario's file, with the run's notes if an author has written any.
+/// Returns a scenario's file, with the run's narration if it has one.
 pub fn to_json(scenario: &Scenario, run: &Run) -> String {
     run.narration().map_or_else(
         || scenario.to_json(),
@@ -71,9 +72,10 @@ pub fn to_json(scenario: &Scenario, run: &Run) -> String {
     )
 }
 
-/// Puts into the event what is shown: its title, and the name of a built-in scenario, or the link of
-/// one's own, or if it is too large for a link all of it as JSON; for `www/export.js`, which asks for
-/// it, the session and the protocol of the run.
+/// Answers a request from `www/author.js` or `www/export.js` by filling in the event's `detail`.
+///
+/// Both get the title. The export dialog asks for `session`, and also gets the protocol. The embed dialog gets a
+/// built-in scenario's id, or else a link, or else the scenario as JSON.
 pub fn answer_author(page: &Page, event: &CustomEvent) {
     let detail = event.detail();
     let put = |name: &str, text: &str| {
@@ -99,13 +101,13 @@ pub fn answer_author(page: &Page, event: &CustomEvent) {
     }
 }
 
-/// A scenario at its beginning as a link, if that opens as the same scenario.
+/// Returns a link to the start of a scenario, if the link opens as the same scenario.
 fn link(scenario: &Scenario, narration: Option<Narration>) -> Option<String> {
     let mut run = Run::new(Arc::new(scenario.clone())).ok()?;
     run.set_narration(narration);
     let link = run.to_link();
     let opened = Scenario {
-        // A link has tenths of places.
+        // A link rounds places to tenths, so ignore them.
         places: scenario.places.clone(),
         ..(**Run::from_link(&link).ok()?.scenario()).clone()
     };

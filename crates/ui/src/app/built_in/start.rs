@@ -1,4 +1,4 @@
-//! What the page opens, and how it saves its session and follows its URL.
+//! Startup for the built-in protocols: opens the first run, saves the session, and follows changes of the URL.
 
 use std::rc::Rc;
 
@@ -44,7 +44,7 @@ fn Figure(props: &AppProps) -> Html {
     }
 }
 
-/// Saves the session, and follows the URL and the first screen.
+/// Saves the session, and keeps the page in sync with the URL, the browser's history and the front page.
 #[hook]
 pub fn use_session(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) -> Extras {
     let dispatch = page.dispatcher();
@@ -59,7 +59,7 @@ pub fn use_session(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) -> Extras
     }
 }
 
-/// Opens what the address links to when that changes.
+/// Opens the link in the URL's fragment whenever that changes.
 #[hook]
 fn use_links(page: &UseReducerHandle<Page>) {
     let dispatch = page.dispatcher();
@@ -95,7 +95,7 @@ fn with_last_seen(
     Ok(session)
 }
 
-/// The page as its address wants it, on the screen that it was left on if it is loaded again.
+/// Creates the page that the URL asks for. After a reload, restores the tab's session and screen.
 pub fn open(wanted: &Wanted) -> Page {
     let stop = stop_before();
     // Without a link, a page that saves its session reopens the one that any tab saved last.
@@ -113,7 +113,7 @@ pub fn open(wanted: &Wanted) -> Page {
             };
             let mut page = Page::open(wanted, saved, prefers_reduced_motion);
             page.set_left_drafts(drafts.unwrap_or_default());
-            // Not for an address that asks for something: whoever follows it is led there.
+            // A URL that names something takes precedence over the history entry.
             if let Some(stop) = stop.filter(|_| wanted.keeps) {
                 page.restore_stop(&stop);
             }
@@ -128,7 +128,7 @@ pub fn open(wanted: &Wanted) -> Page {
     };
     restore_panels(&mut page);
     tab_session::restore_drafts(&mut page);
-    // The script in `index.html` has decided that, before the core was there.
+    // The script in `index.html` has chosen the front page before the WebAssembly loaded.
     if is_open() {
         page.screen = Screen::Front;
     }

@@ -9,18 +9,18 @@ use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::dialog;
 
-/// The menu's entries for challenges and traces.
+/// Draws the menu entries for challenges and trace validation.
 pub fn more_tools(page: &Page, dispatch: &Dispatch) -> Html {
     let onclick = press(dispatch, dialog::open(Dialog::Log), None);
     html! { <>{ goals(page, dispatch) }<button type="button" {onclick}>{ "Check your implementation" }</button></> }
 }
 
-/// The cards of a challenge and of a trace.
+/// Draws the cards of the active challenge and of a validated trace.
 pub fn cards(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -> Html {
     html! { <>{ goal_card(page, dispatch, oncheck) }{ log_card(page, dispatch) }</> }
 }
 
-/// The model checker's panel.
+/// Draws the model checker's panel.
 pub fn checker(page: &Page, dispatch: &Dispatch, begins: bool, onclose: Callback<()>) -> Html {
     html! { <Check page={page.clone()} dispatch={dispatch.clone()} {begins} {onclose} /> }
 }

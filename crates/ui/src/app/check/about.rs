@@ -1,4 +1,4 @@
-//! What would be checked, in a sentence.
+//! Describes in words what the model checker would check.
 
 use crate::base::Quorum;
 use crate::checker::ModelError;
@@ -8,7 +8,7 @@ use crate::view::terms::of_check;
 
 use super::worker::Bounds;
 
-/// What would be checked of the cluster of this scenario within these bounds.
+/// Describes the check of this scenario's cluster within these bounds.
 pub(super) fn about(
     scenario: &Scenario,
     outline: &Result<Outline, ModelError>,
@@ -40,7 +40,7 @@ pub(super) fn about(
     )
 }
 
-/// What is checked of a cluster that changes its membership or uses leases.
+/// Describes the check of a cluster that changes its membership or uses leases.
 pub(super) fn about_extension(extension: Extension) -> String {
     format!(
         "Explores every schedule of a small model of {}. The result says what it leaves out of this cluster.",

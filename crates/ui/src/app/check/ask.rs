@@ -1,5 +1,5 @@
-//! Questions beside “is it safe?”: whether a state is possible, a run in which something happens, and
-//! whether it ever ends.
+//! The model checker's questions other than safety: whether a state is reachable, whether an event can happen, and
+//! whether two dueling proposers always terminate.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::simulation::shorten_value;
 
 use super::worker::{Asks, Bounds};
 
-/// The questions, each with its button.
+/// Draws the questions, each with its button.
 pub(super) fn questions(outline: &Outline, begin: &Callback<Bounds>) -> Html {
     let ballots = most_ballots(outline.acceptors.len()).min(3);
     let ask = |asks: Asks| {
@@ -66,18 +66,17 @@ pub(super) fn questions(outline: &Outline, begin: &Callback<Bounds>) -> Html {
     }
 }
 
-/// What the sketch needs.
 #[derive(Properties, PartialEq)]
 struct SketchProps {
     acceptors: Vec<AttrValue>,
     values: Vec<String>,
     ballots: u32,
-    /// How many slots a log has.
+    /// The number of slots, if the protocol has a replicated log.
     slots: Option<u32>,
     begin: Callback<Bounds>,
 }
 
-/// A state, on a small card for each acceptor.
+/// A form that describes a state, with each acceptor's vote and the chosen value, and asks whether it is reachable.
 #[component]
 fn Sketch(props: &SketchProps) -> Html {
     let SketchProps {
@@ -87,8 +86,7 @@ fn Sketch(props: &SketchProps) -> Html {
         slots,
         begin,
     } = props;
-    // For each acceptor what is written behind its name, and last what is chosen; nothing if it may be
-    // anything.
+    // For each slot: the vote of each acceptor, and then the chosen value. An empty string means anything.
     let votes = use_state_eq(Vec::<String>::new);
     let set = |place: usize| {
         let votes = votes.clone();
@@ -133,7 +131,6 @@ fn Sketch(props: &SketchProps) -> Html {
         }));
         chosen.push(("no-op".into(), "no-op".into()));
     }
-    // One row of fields for each slot.
     let names = || {
         acceptors
             .iter()

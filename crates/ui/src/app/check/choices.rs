@@ -1,4 +1,4 @@
-//! The lists in which the reader chooses the bounds.
+//! The dropdowns in which the user chooses the model checker's bounds and property.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::view::registry::profile;
 
 use super::worker::Bounds;
 
-/// The lists for a cluster of this protocol.
+/// Draws the dropdowns that apply to this protocol.
 pub(super) fn choices(
     protocol: ProtocolName,
     outline: Option<&Outline>,
@@ -25,7 +25,7 @@ pub(super) fn choices(
         })
     };
     let number = |number: Option<u32>| number.map_or(String::new(), |it| it.to_string());
-    // “Automatic” has an empty value, which is no number.
+    // “Automatic” has an empty value, which parses to `None`.
     let numbers = |most: u32, first: &'static str| {
         let numbers = (1..=most).map(|it| (it.to_string().into(), it.to_string().into()));
         let all = [("".into(), first.into())].into_iter().chain(numbers);
@@ -58,7 +58,7 @@ pub(super) fn choices(
     }
 }
 
-/// The properties to choose from, with their labels. The default comes first and has an empty value.
+/// Returns the properties to choose from, with their labels. The default comes first and has an empty value.
 fn offered(protocol: ProtocolName, outline: Option<&Outline>) -> Vec<(&'static str, &'static str)> {
     let default = outline.map_or("agreement", |outline| outline.property);
     let label = |name| match name {

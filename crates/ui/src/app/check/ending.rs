@@ -1,4 +1,4 @@
-//! How a check ended, and how the panel says so.
+//! The result of a model check, and how the panel displays it.
 
 use std::rc::Rc;
 
@@ -11,50 +11,50 @@ use crate::question::{violation, voids_check};
 use crate::scenario::Scenario;
 use crate::simulation::{Millis, Setup};
 
-/// How much was tried.
+/// The statistics of a search.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(super) struct Covered {
     distinct: f64,
     depth: f64,
     bytes: f64,
     seconds: f64,
-    /// How many states there will be in all, roughly; 0 if nobody can tell yet.
+    /// The estimated total number of states, or 0 if there is no estimate yet.
     expected: f64,
     threads: f64,
 }
 
-/// How it ended.
+/// The result of a search, read from the worker's report.
 #[derive(Default, PartialEq)]
 pub(super) struct Ending {
     verdict: String,
-    /// Why it says nothing that the property holds.
+    /// Why a passing result proves nothing, if that is so.
     vacuous: Option<String>,
-    /// What was asked, and what would help, in sentences.
+    /// Sentences that describe what was checked.
     says: Vec<String>,
     advice: Vec<String>,
-    /// The invariant that is broken.
+    /// The property that was checked or violated.
     property: String,
     steps: f64,
     limit: String,
     covered: Covered,
     counterexample: Option<Scenario>,
-    /// Its steps, as sentences.
+    /// The steps of the counterexample, as sentences.
     trace: Vec<String>,
-    /// The shortest way to a rest without a choice, if there is one.
+    /// The steps of a shortest path to a terminal state in which nothing is chosen, if there is one.
     stuck: Vec<String>,
-    /// The cluster that was checked, and within which bounds.
+    /// The cluster that was checked.
     pub(super) setup: Setup,
-    /// How many of the checked scenario's commands can void a result.
+    /// The number of the checked scenario's commands that can invalidate a result.
     pub(super) hazards: usize,
     ballots: f64,
-    /// How many slots, if it is about a log.
+    /// The number of slots, if the protocol has a replicated log.
     slots: Option<f64>,
     more_ballots: Option<f64>,
     /// The bounds and the model, in words.
     scope: String,
     /// The names of the broken rules.
     broken: Vec<String>,
-    /// How many steps come again and again, and from when to when in the counterexample.
+    /// For a livelock, the number of steps in its cycle. `round` has the cycle's start and end in the counterexample.
     cycle: Option<f64>,
     round: Option<(Millis, Millis)>,
 }
@@ -73,7 +73,7 @@ impl Covered {
     }
 }
 
-/// What is in a list, each read like this.
+/// Reads each item of an array field with `read`.
 fn list(object: &JsValue, name: &str, read: fn(&JsValue) -> Option<String>) -> Vec<String> {
     let list = get(object, name);
     let items = list.dyn_ref::<js_sys::Array>().map(js_sys::Array::iter);
@@ -86,7 +86,7 @@ impl Ending {
         self.counterexample.is_some()
     }
 
-    /// What a worker says, of this cluster.
+    /// Reads a worker's report on this cluster.
     pub(super) fn of(result: &JsValue, counterexample: Option<Scenario>, setup: Setup) -> Self {
         let about = get(result, "about");
         let said = |name| text(result, name).unwrap_or_default();
@@ -100,7 +100,7 @@ impl Ending {
             limit: said("limit"),
             covered: Covered::of(result),
             counterexample,
-            // Those of a duel are sentences by themselves.
+            // The steps of a duel are plain strings.
             trace: list(result, "trace", |step| {
                 text(step, "says").or_else(|| step.as_string())
             }),
@@ -117,14 +117,14 @@ impl Ending {
         }
     }
 
-    /// The same where the counterexample goes round between these times.
+    /// Adds the start and end of a livelock's cycle, from a JavaScript array.
     pub(super) fn with_round(mut self, round: &JsValue) -> Self {
         let at = |place: &str| number(round, place).map(|time| Millis(time as u64));
         self.round = at("0").zip(at("1"));
         self
     }
 
-    /// The reader has stopped it here.
+    /// Creates the result of a search that the user has stopped.
     pub(super) fn stopped(covered: Covered, setup: Setup) -> Self {
         Self {
             verdict: "incomplete".into(),
@@ -135,7 +135,7 @@ impl Ending {
         }
     }
 
-    /// The verdict, for machines. What holds and says nothing does not count as holding.
+    /// Returns the verdict for the `data-check` attribute. A vacuous result does not count as `holds`.
     pub(super) fn name(&self) -> String {
         match self.vacuous {
             Some(_) => "vacuous".into(),
@@ -143,8 +143,8 @@ impl Ending {
         }
     }
 
-    /// Why a passing result does not apply to the run on the stage. The checker does not see manual deliveries, or
-    /// anything that the user did after the check.
+    /// Explains why a passing result does not apply to the run on the stage, if that is so. The checker does not see
+    /// manual deliveries, or anything that the user did after the check.
     pub(super) fn contradiction(&self, page: &Page) -> Option<String> {
         if self.name() != "holds" {
             return None;
@@ -166,7 +166,7 @@ impl Ending {
         ))
     }
 
-    /// What was proved, if something was.
+    /// Describes what was proved, if the property holds.
     pub(super) fn proof(&self) -> Option<String> {
         let (states, bounds) = (grouped(self.covered.distinct), &self.scope);
         (self.name() == "holds").then(|| {
@@ -175,7 +175,7 @@ impl Ending {
     }
 }
 
-/// Counts the commands that can void a result, such as lost disks, slow clocks and membership changes.
+/// Counts the commands that can invalidate a result, such as lost disks, slow clocks and membership changes.
 pub(super) fn hazards(scenario: &Scenario) -> usize {
     scenario
         .commands()
@@ -183,7 +183,7 @@ pub(super) fn hazards(scenario: &Scenario) -> usize {
         .count()
 }
 
-/// A number of states as people read it.
+/// Formats a number with thousands separators.
 fn grouped(number: f64) -> String {
     let digits = format!("{}", number as u64);
     let mut text = String::new();
@@ -196,7 +196,7 @@ fn grouped(number: f64) -> String {
     text
 }
 
-/// An estimate with no more digits than it deserves.
+/// Formats an estimate with two significant digits.
 fn rounded(number: f64) -> String {
     let mut unit = 1.0;
     while number / unit >= 100.0 {
@@ -210,7 +210,7 @@ fn figures(covered: &Covered) -> Html {
     let row =
         |name: &'static str, value: String| html! { <><dt>{ name }</dt><dd>{ value }</dd></> };
     html! {
-        // They change ten times a second: nobody wants to hear that.
+        // The figures change ten times a second, so keep screen readers from announcing them.
         <dl class="figures" aria-live="off">
             { row("states", grouped(covered.distinct)) }
             { row("million/s", one_decimal(rate)) }
@@ -245,14 +245,14 @@ pub(super) fn progress(covered: &Covered) -> Html {
     html! { <>{ figures(covered) }<p class="soft" aria-live="off">{ says }</p></> }
 }
 
-/// The panel's words about it; `wider` checks again with so many ballots.
+/// Draws the result. `wider` checks again with the given number of ballots.
 pub(super) fn result(
     ending: &Rc<Ending>,
     page: &Page,
     play: &Callback<OpenAction>,
     wider: &Callback<u32>,
 ) -> Html {
-    // The counterexample is about the same cluster, and names and delays are nothing to a check.
+    // The counterexample's cluster counts as the same one, and names and delays do not matter to a check.
     let found = ending.counterexample.as_ref().map(|found| &found.setup);
     let shown = page.as_played().setup;
     let mut known = [Some(&ending.setup), found].into_iter().flatten();
@@ -347,8 +347,7 @@ fn verdict(ending: &Ending, contradiction: Option<String>) -> Html {
                     <p class="verdict bad">
                         { format!("✗ Violated in {} steps: {}.", grouped(ending.steps), ending.property) }
                     </p>
-                    // The search goes on step by step, so the first way that it finds is a shortest
-                    // one.
+                    // The search is breadth-first, so the first counterexample is a shortest one.
                     <p>{ violation(&ending.property) }{ broken.collect::<String>() }{ " No counterexample is shorter." }</p>
                 </>
             }
@@ -387,9 +386,9 @@ fn play_counterexample(ending: &Ending, play: &Callback<OpenAction>) -> Option<H
     Some(html! { <button type="button" class="primary" {onclick}>{ label }</button> })
 }
 
-/// Nothing was found, but with more ballots something might be.
+/// Offers to check again if nothing was found, but more ballots might find something.
 fn check_wider(ending: &Ending, wider: &Callback<u32>) -> Option<Html> {
-    // What is broken within these ballots is broken with more of them.
+    // After a violation, more ballots would tell nothing new.
     let more = ending.more_ballots.filter(|_| ending.verdict == "holds")?;
     let onclick = wider.reform(move |_: MouseEvent| more as u32);
     Some(html! {
@@ -419,7 +418,7 @@ fn sentences(title: &'static str, sentences: &[String]) -> Html {
         return Html::default();
     }
     html! {
-        // After the verdict they are there to be read; nobody wants to hear them all.
+        // Screen readers should announce the verdict, but not all of these sentences.
         <div class="soft" aria-live="off">
             { title }
             <ul>{ for sentences.iter().map(|says| html! { <li>{ says }</li> }) }</ul>

@@ -1,4 +1,4 @@
-//! The worker that searches, so that the page stays smooth.
+//! Runs a model check in a worker, and reports its progress and result.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -18,7 +18,7 @@ use crate::view::terms::of_check;
 
 use super::ending::{Covered, Ending, hazards};
 
-/// How a check stands.
+/// The status of a check.
 #[derive(Clone, PartialEq)]
 pub(super) enum Status {
     Idle,
@@ -28,7 +28,7 @@ pub(super) enum Status {
 }
 
 impl Status {
-    /// Its name, for machines.
+    /// Returns the status for the `data-check` attribute.
     pub(super) fn name(&self) -> String {
         match self {
             Status::Idle => "idle".into(),
@@ -39,7 +39,7 @@ impl Status {
     }
 }
 
-/// A worker at work; it ends with this.
+/// A running check. Dropping this terminates its worker.
 pub(super) struct Running {
     _worker: Helper,
     /// The cluster that it checks.
@@ -47,55 +47,55 @@ pub(super) struct Running {
     _watch: Interval,
 }
 
-/// How often it is looked whether the worker is alive, in milliseconds: it tells much more often
-/// how far it is.
+/// The interval of the watchdog that detects a dead worker, in milliseconds. A live one reports progress much more
+/// often.
 const WATCH: u32 = 5_000;
 
-/// What to check: the panel's own choices.
+/// The user's choices in the panel.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct Bounds {
-    /// One for each proposal within [`most_ballots`], if `None`.
+    /// The number of ballots. `None` means one per proposal, up to `most_ballots`.
     pub(super) ballots: Option<u32>,
-    /// How many slots of a log; 2, if `None`.
+    /// The number of slots of a replicated log. `None` means 2.
     pub(super) slots: Option<u32>,
-    /// What is to hold; what the scenario expects to fail, or agreement, if it is empty.
+    /// The property to check. If empty, the one that the scenario expects to fail, or else agreement.
     pub(super) property: String,
-    /// Which states count as one; those that differ only in names if it is empty.
+    /// The symmetry reduction. If empty, states that differ only in names count as one.
     pub(super) symmetry: String,
-    /// How many values any ballot may propose; those that the scenario has them propose, if `None`.
+    /// The number of values that any ballot may propose. `None` means the values of the scenario's proposals.
     pub(super) values: Option<u32>,
-    /// The most memory, in MiB; as much as usual, if `None`.
+    /// The memory limit in MiB. `None` means the default.
     pub(super) memory: Option<u32>,
-    /// What is asked instead of whether something holds.
+    /// The question to answer.
     pub(super) asks: Asks,
 }
 
-/// A question.
+/// A question for the model checker.
 #[derive(Clone, Default, PartialEq)]
 pub(super) enum Asks {
     /// Whether the property holds.
     #[default]
     Safety,
-    /// Whether a state is possible, or an event.
+    /// Whether this state or event is reachable.
     State(String),
-    /// Whether a duel of this model ever ends.
+    /// Whether two dueling proposers with this retry model always terminate.
     Duel(&'static str),
 }
 
-/// Starts a worker on this scenario. It says through `tell` how it stands.
+/// Starts a worker that checks this scenario and reports its status to `tell`.
 pub(super) fn start(
     scenario: &Scenario,
     bounds: &Bounds,
     tell: Callback<Status>,
 ) -> Result<Running, JsValue> {
     let checked = scenario.setup.clone();
-    // Until it is loaded, which may take long, it says nothing.
+    // Counts the watchdog's ticks since the last message. It is `None` while the worker loads, which may take long.
     let silent = Rc::new(Cell::new(None));
     let watch = {
         let (tell, silent) = (tell.clone(), silent.clone());
         Interval::new(WATCH, move || {
             silent.set(silent.get().map(|times| times + 1));
-            // A page that was asleep gives it time to wake up too.
+            // Wait for several ticks, so that the worker has time to wake up after the page was suspended.
             if silent.get() == Some(3) {
                 let why = "The model checker stopped responding; the browser may have ended it. Check again to start over.";
                 tell.emit(Status::Failed(why.into()));
@@ -133,7 +133,7 @@ pub(super) fn start(
     })
 }
 
-/// What the worker is asked for.
+/// Builds the request to the worker.
 fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
     // The models of extensions take none of the panel's choices.
     let usual = Bounds::default();
@@ -142,7 +142,7 @@ fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
     } else {
         bounds
     };
-    // What is undefined is as usual. What was chosen for another run may say nothing of this one.
+    // An undefined option takes its default. Drop choices made for another run that do not apply to this protocol.
     let protocol = scenario.setup.protocol;
     let number = |number: Option<u32>| number.map_or(JsValue::UNDEFINED, JsValue::from);
     let takes = |bound| profile(protocol).bounds.contains(&bound);
@@ -152,7 +152,7 @@ fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
         "" => JsValue::UNDEFINED,
         name => name.into(),
     };
-    // The same panel goes on when another scenario is opened, whose protocol may not have this property.
+    // The panel stays open when another scenario is opened, whose protocol may not have this property.
     let has = properties(protocol)
         .iter()
         .any(|(name, _)| *name == bounds.property);

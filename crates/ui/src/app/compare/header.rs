@@ -1,4 +1,4 @@
-//! What can be done with two runs beside each other.
+//! The header of the Compare screen.
 
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ use crate::app::widgets::menu::Menu;
 use crate::history::{BranchId, RunId, Session};
 use crate::protocol::AnyMutation;
 
-/// The header.
+/// Draws the title, the menu and the Close button.
 pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
     let to = |action: Action| {
         let dispatch = dispatch.clone();
@@ -41,7 +41,7 @@ pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The same words within a sentence.
+/// Lowercases the first letter, to use a label within a sentence.
 fn lower(label: &str) -> String {
     let mut letters = label.chars();
     let first = letters
@@ -50,7 +50,7 @@ fn lower(label: &str) -> String {
     first.unwrap_or_default() + letters.as_str()
 }
 
-/// What else can be compared: another rule, or the left run with another.
+/// Draws the dropdown that compares another rule, or the left run with another branch.
 fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     if let Some(rule) = beside.comparison.any_rule {
@@ -70,7 +70,7 @@ fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
         .sides
         .each_ref()
         .map(|side| line_of(&side.run));
-    // Two versions of a program's code share one line.
+    // Two versions of a program's code share one branch.
     if crate::PROGRAMS && left == right {
         return Html::default();
     }
@@ -90,7 +90,7 @@ fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
     html! { <Choice label="With" value={written(right)} {options} {onchoose} /> }
 }
 
-/// A line as the value of an option.
+/// Encodes a branch as the value of an option. `read` is the inverse.
 fn written((run, branch): LineRef) -> String {
     format!("{} {}", run.0, branch.0)
 }

@@ -1,4 +1,4 @@
-//! Two runs beside each other, at one time: what differs is lit, and what is the same is dimmed.
+//! The Compare screen: two runs side by side at the same time, with their differences highlighted and the rest dimmed.
 
 mod header;
 mod needle;
@@ -23,18 +23,15 @@ use header::header;
 use needle::Needle;
 use scrubber::Scrubber;
 
-/// What is compared, and where it is drawn.
+/// The props of [`Compare`].
 #[derive(Properties, PartialEq)]
 pub struct CompareProps {
-    /// The page.
     pub page: Page,
-    /// The two runs.
     pub beside: ByAddress<Beside>,
-    /// Takes the gestures.
     pub dispatch: Dispatch,
 }
 
-/// Both runs, one time for them, and their futures.
+/// The Compare screen: both stages, one scrubber, and a diagram of where the runs diverge.
 #[component]
 pub fn Compare(props: &CompareProps) -> Html {
     let CompareProps {
@@ -55,13 +52,13 @@ pub fn Compare(props: &CompareProps) -> Html {
     let alone =
         embed.is_some_and(|controls| controls != Controls::Full) || pair_title(page).is_some();
     let rails = scrubber::rails(&beside.comparison, size);
-    // What happened stays as it is, whatever time is shown.
+    // The diagram does not depend on the displayed time, so memoize it.
     let about = (ByAddress(beside.comparison.clone()), rails.clone(), alone);
     let drawing = use_memo(about, |(comparison, rails, alone)| match alone {
         true => Html::default(),
         false => rails::draw(&comparison.0, rails),
     });
-    // Nor does what can be done with them, which would cost each event a list of all rules.
+    // Neither does the header, which would otherwise list all rules again at each event.
     let about = (ByAddress(beside.comparison.clone()), page.dialog);
     let header = use_memo(about, |_| match embed {
         None => header(page, beside, dispatch),
@@ -105,11 +102,11 @@ pub fn Compare(props: &CompareProps) -> Html {
     }
 }
 
-/// The stages, each with what it is and how it stands.
+/// Draws both stages, each with its name and outcome.
 fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<Html> {
     let (beside, dispatch) = (&props.beside.0, &props.dispatch);
     let standings = beside.standings();
-    // Two versions of a program's code share one line, so there is no run to choose.
+    // Two versions of a program's code share one branch, so there is no run to choose.
     let [left, right] = beside
         .comparison
         .sides
@@ -135,7 +132,7 @@ fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<H
                             title="Continue with only this run">{ "Keep this one" }</button>
                     }
                 </header>
-                // It is there to be looked at: what can be pressed there does nothing here.
+                // The stage is read-only here, so its controls are inert.
                 <div class="seen" inert={true}>
                     { stage_of(&beside.pages[index], &painter, dispatch, &stages[index]) }
                 </div>
@@ -146,7 +143,7 @@ fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<H
     standings.iter().enumerate().map(half).collect()
 }
 
-/// Where the two part, in words.
+/// Describes where the runs diverge.
 fn parted(comparison: &Comparison) -> Html {
     let Some(Parting { at, says, .. }) = &comparison.parting else {
         return html! { <p class="parted"><b>{ "Both runs are the same." }</b></p> };

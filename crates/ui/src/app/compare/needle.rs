@@ -1,4 +1,4 @@
-//! What moves with every frame: the messages of both sides, and the handle that shows the time.
+//! Animates the Compare screen: moves the messages of both sides, and the scrubber's handle, in each frame.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,21 +10,21 @@ use crate::app::playback::painter::Painter;
 use crate::view::geometry::px;
 use crate::view::rails::Rails;
 
-/// Knows what moves.
+/// The DOM nodes of the Compare screen that move in each frame.
 #[derive(Default)]
 pub struct Needle {
-    /// Those of the two stages.
+    /// The painters of the two stages.
     pub painters: [Rc<Painter>; 2],
-    /// What shows the time.
+    /// The scrubber's handle.
     pub handle: NodeRef,
     /// The part of the track that has passed.
     pub passed: NodeRef,
-    /// Where times are.
+    /// The mapping between times and x coordinates.
     pub rails: RefCell<Option<Rails>>,
 }
 
 impl Needle {
-    /// Draws what belongs to this instant, in virtual milliseconds, while time passes.
+    /// Draws one frame of playback at this instant, in virtual milliseconds.
     pub fn animate(&self, instant: f64) {
         self.painters
             .iter()
@@ -32,7 +32,7 @@ impl Needle {
         self.point(instant);
     }
 
-    /// Puts the handle where this instant is.
+    /// Moves the handle to this instant.
     pub fn point(&self, instant: f64) {
         let rails = self.rails.borrow();
         let Some(rails) = &*rails else { return };

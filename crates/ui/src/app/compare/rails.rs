@@ -1,4 +1,5 @@
-//! What happens in both runs as a diagram: once while it is the same, and then one below the other.
+//! The space-time diagram of a comparison. The events that both runs share form the *trunk*, which forks into one
+//! *future* per run.
 
 use std::ops::Range;
 
@@ -17,7 +18,8 @@ use crate::view::letters::width;
 use crate::view::rails::{Rails, ends_in_trunk};
 use crate::view::time_scale::TimeScale;
 
-/// Lanes that are lower than this have no room for labels, or not even for one column of names.
+/// The lane heights, in pixels, below which there is no room for labels (`READABLE`) or for a single column of names
+/// (`NAMED`).
 const READABLE: f64 = 13.0;
 const NAMED: f64 = 10.0;
 /// The width of a column of short names.
@@ -28,7 +30,7 @@ const NAME: usize = 8;
 const MOST: usize = 3_000;
 const MARKS: usize = 150;
 
-/// The drawing. It does not depend on the time that is shown.
+/// Draws the diagram. It does not depend on the displayed time.
 pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
     let diagrams =
         (comparison.sides.each_ref()).map(|side| Diagram::of_events(side.run.recorded()));
@@ -55,7 +57,7 @@ pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
     }
 }
 
-/// The place where they part.
+/// Marks the point where the runs diverge.
 fn fork(comparison: &Comparison, rails: &Rails) -> Html {
     let Some(parting) = &comparison.parting else {
         return Html::default();
@@ -66,7 +68,7 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
         y: trunk.y(parting.process.map_or(0.0, lane)),
     };
     let words = "runs diverge";
-    // Where there is no time before it, the words have no room on that side.
+    // If the trunk is too short, the label has no room on its side.
     let (class, x) = match trunk.right - trunk.left > width(words, 13.0) {
         true => ("before", at.x + 4.0),
         false => ("after", trunk.left),
@@ -81,13 +83,13 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
     }
 }
 
-/// One of the runs, or what both have of it.
+/// Draws one run's share of the diagram: the trunk, or its own future.
 struct Part<'a> {
     comparison: &'a Comparison,
     rails: &'a Rails,
     diagram: &'a Diagram,
     side: usize,
-    /// How many events are the same in both.
+    /// The number of events that both runs share.
     same: usize,
 }
 
@@ -96,21 +98,21 @@ impl Part<'_> {
         &self.comparison.sides[self.side]
     }
 
-    /// The lane of a process in the trunk, which has those of the left run.
+    /// Returns the lane of a process in the trunk, which has the processes of the left run.
     fn known(&self, id: ProcessId) -> Option<f64> {
         let name = &self.its().run.scenario().setup.spec(id).name;
         let left = &self.comparison.sides[0].run.scenario().setup;
         left.id_of(name).map(lane)
     }
 
-    /// What is the same in both.
+    /// Draws the events that both runs share.
     fn trunk(&self) -> Html {
         let scale = &self.rails.trunk;
         let setup = &self.its().run.scenario().setup;
         let is_same =
             |stroke: &&Stroke| self.rails.futures.is_none() || ends_in_trunk(stroke, self.same);
         let strokes: Vec<&Stroke> = self.diagram.strokes().iter().filter(is_same).collect();
-        // The names of lower lanes alternate between two columns.
+        // If the lanes are too close together, their names alternate between two columns.
         let name = |id: ProcessId| match scale.down >= NAMED {
             true => lane_name(setup, scale, id, NAME),
             false => {
@@ -127,7 +129,7 @@ impl Part<'_> {
         }
     }
 
-    /// What comes after it in this run.
+    /// Draws this run's events after the fork.
     fn future(&self) -> Html {
         let Some(futures) = &self.rails.futures else {
             return Html::default();
@@ -144,7 +146,7 @@ impl Part<'_> {
             .collect();
         let wrong = self.its().standing(usize::MAX).wrong;
         let high = setup.processes.len() as f64 * scale.down;
-        // Who is not in both has its name where it begins.
+        // A process that is not in the trunk gets its name where its lane begins.
         let new = setup.ids().filter(|&id| self.known(id).is_none());
         html! {
             <g class={classes!("future", wrong.then_some("wrong"))}>
@@ -157,7 +159,7 @@ impl Part<'_> {
         }
     }
 
-    /// The messages, with the labels and marks of these events.
+    /// Draws the messages, with the labels and marks of these events.
     fn draw(&self, strokes: &[&Stroke], scale: &TimeScale, events: Range<usize>) -> Element {
         let run = &self.its().run;
         let (setup, recorded) = (&run.scenario().setup, run.recorded());

@@ -1,4 +1,4 @@
-//! Play, and the time of both runs: a track with a handle, and below it what happens in them.
+//! The scrubber of the Compare screen: a Play button, a track with a handle, and the diagram of both runs below it.
 
 use std::rc::Rc;
 
@@ -15,14 +15,14 @@ use crate::view::rails::{Rails, Room};
 
 use super::needle::Needle;
 
-/// Where the track is: in the middle of the button that plays.
+/// The y coordinate of the track, which is level with the center of the Play button.
 const TRACK: f64 = 28.0;
-/// What is above the first lane.
+/// The height above the first lane.
 const TOP: f64 = 56.0;
-/// Room for the button, and below it for names.
+/// The left margin, for the Play button and the names below it.
 const LEFT: f64 = 76.0;
 
-/// Where the times of both are in an area of this size.
+/// Returns the layout of the diagram in an area of this size.
 pub fn rails(comparison: &Comparison, size: Frame) -> Rails {
     let count = |side: &Side| side.run.scenario().setup.processes.len();
     let room = Room {
@@ -35,24 +35,21 @@ pub fn rails(comparison: &Comparison, size: Frame) -> Rails {
     Rails::new(room, lanes, parting, comparison.end)
 }
 
-/// The button and the track, and what happens below it.
+/// Everything needed to draw the scrubber.
 pub struct Scrubber<'a> {
-    /// The page.
     pub page: &'a Page,
-    /// The two runs.
     pub beside: &'a Beside,
     /// Moves the handle.
     pub needle: &'a Rc<Needle>,
-    /// Takes the gestures.
     pub dispatch: &'a Dispatch,
-    /// The area that it has, and the drawing.
+    /// The references of the container and of the SVG element.
     pub nodes: [NodeRef; 2],
-    /// Whether the track is alone, without what happens.
+    /// Whether the track is shown without the diagram.
     pub alone: bool,
 }
 
 impl Scrubber<'_> {
-    /// All of it.
+    /// Draws the scrubber around the diagram.
     pub fn draw(&self, rails: &Rails, drawing: &Html) -> Html {
         let [area, svg] = &self.nodes;
         let (needle, alone) = (self.needle, self.alone);
@@ -92,7 +89,7 @@ impl Scrubber<'_> {
     }
 }
 
-/// What the pointer and the keys do to the time.
+/// The scrubber's pointer and keyboard handlers.
 #[derive(Clone)]
 struct Gestures {
     svg: NodeRef,
@@ -102,7 +99,7 @@ struct Gestures {
 }
 
 impl Gestures {
-    /// Shows the time under the pointer.
+    /// Seeks to the time under the pointer.
     fn seek(&self, event: &PointerEvent) {
         let Some(svg) = self.svg.cast::<Element>() else {
             return;
@@ -126,7 +123,7 @@ impl Gestures {
             if event.button() != 0 {
                 return;
             }
-            // The pointer may leave the drawing, and still moves the handle.
+            // Capture the pointer, so that dragging continues outside the element.
             let svg = gestures.svg.cast::<Element>();
             let _ = svg.map(|svg| svg.set_pointer_capture(event.pointer_id()));
             gestures.seek(&event);

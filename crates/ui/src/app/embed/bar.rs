@@ -1,4 +1,4 @@
-//! The few controls below an embedded stage.
+//! The minimal controls below an embed's stage.
 
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
 const AGAIN: &str = "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9";
 const NEXT: &str = "M5 4l8 6-8 6zM16 4v12";
 
-/// The controls; `told` says whether there is a story to go through.
+/// Draws the controls. `told` says whether Back and Next move between notes or between events.
 pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, told: bool) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -48,12 +48,12 @@ fn is_at_start(run: &Run) -> bool {
     run.cursor().steps == 0 && run.events().is_empty()
 }
 
-/// Why there is nothing to play, if so.
+/// Returns why there is nothing to play, if that is so.
 fn over(run: &Run) -> Option<&'static str> {
     is_at_rest(run, None).then_some("nothing is left to happen")
 }
 
-/// The buttons that lead back and on in a story.
+/// Draws the Back and Next buttons that move between notes.
 fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html) {
     let is_first = page.note_before(run).is_none();
     let first = is_first.then_some("this is the beginning");
@@ -68,7 +68,7 @@ fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html
     )
 }
 
-/// The buttons that lead back and on where there is no story.
+/// Draws the buttons that step between events, for a run without notes.
 fn from_event_to_event(run: &Run, dispatch: &Dispatch) -> (Html, Html) {
     let first = is_at_start(run).then_some("this is the beginning");
     let last = over(run);
@@ -80,7 +80,7 @@ fn from_event_to_event(run: &Run, dispatch: &Dispatch) -> (Html, Html) {
     )
 }
 
-/// A button with a sign; off, if there is a reason.
+/// Draws an icon button. If `off` gives a reason, the button is disabled.
 fn sign(
     name: &'static str,
     d: &'static str,
@@ -94,10 +94,10 @@ fn sign(
     }
 }
 
-/// The button that plays, pauses, or plays once more.
+/// Draws the button that plays, pauses or replays.
 fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let start = is_at_start(run);
-    // At its beginning a run may have nothing to play: whoever made it left that to the reader.
+    // A run may have nothing to play at its start, if its author left the first move to the reader.
     let dead = over(run).filter(|_| start);
     let send = |action, off| press(dispatch, Action::Time(action), off);
     let (word, onclick, d) = match page.time.mode {
@@ -125,14 +125,14 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// How long the note still stands, around the button that leads on.
+/// Draws the countdown of the note's reading time, around the Next button.
 fn reading_ring(page: &Page, run: &Run) -> Option<Html> {
     let time = page.reading_time()?;
-    // With another note the ring begins anew.
+    // The key restarts the countdown for each note.
     Some(html! { <Ring key={page.latest_note(run).unwrap_or_default()} {time} /> })
 }
 
-/// How far the story is.
+/// Draws the number of the current note and the total.
 fn progress(at: Option<usize>, count: usize) -> Html {
     let number = at.map_or(0, |at| at + 1);
     let name = match at {
@@ -142,12 +142,12 @@ fn progress(at: Option<usize>, count: usize) -> Html {
     html! { <span class="count" aria-label={name} role="img">{ format!("{number} / {count}") }</span> }
 }
 
-/// The link to the playground, with what is shown here if there is something.
+/// Draws the link that opens this page's run in the playground, or without a page the playground itself.
 pub(super) fn open(page: Option<&Page>) -> Html {
     open_in_playground(&page.map_or("./".into(), own_page))
 }
 
-/// The link to this address of the playground.
+/// Draws the link that opens this URL of the playground in a new tab.
 pub fn open_in_playground(address: &str) -> Html {
     html! {
         <a class="leave" href={address.to_owned()} target="_blank" rel="noopener"

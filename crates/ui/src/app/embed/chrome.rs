@@ -1,4 +1,4 @@
-//! What an embedded page shows.
+//! The layout of an embed: everything around its stage.
 
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ use crate::view::address::Controls;
 use super::bar::{bar, open};
 use crate::app::state::has_tools;
 
-/// The page, as its address wants it, with its stage and, where all of time is shown, the diagram.
+/// Draws an embed with the controls that its URL asks for. `timeline` is shown only with full controls.
 pub fn embedded(
     page: &Page,
     dispatch: &Dispatch,
@@ -86,7 +86,7 @@ fn look(kind: Controls) -> &'static str {
     }
 }
 
-/// Whether the story is still about what is shown: not once the reader has changed what happens.
+/// Returns whether the notes still apply to the shown run. A lesson's do not once the reader has changed the run.
 fn is_told(page: &Page) -> bool {
     let session = page.session.borrow();
     let run = session.run();
@@ -101,7 +101,8 @@ fn is_told(page: &Page) -> bool {
     told && !run.is_touched() && !run.is_changed()
 }
 
-/// The lesson's caption, or else how things stand. With full controls, the caption comes with the lesson's buttons.
+/// Draws the lesson's caption, or else the status line. With full controls, the caption comes with the lesson's
+/// buttons.
 fn telling(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     let session = page.session.borrow();
     let is_told = is_told(page) || page.teaching.asked.is_some();
@@ -113,16 +114,16 @@ fn telling(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     }
 }
 
-/// The answers to what is asked. Where questions may come there is room for them, so that the page never jumps.
+/// Draws the answers to a quiz question. In quiz mode their space is always reserved, so that the layout never jumps.
 fn asking(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
-    // There the story has them.
+    // With full controls, the lesson's panel has the answers.
     if full || !page.teaching.asks() {
         return Html::default();
     }
     html! { <div class="guessing">{ answers(page, dispatch) }</div> }
 }
 
-/// The violation, beside the story that tells of it. Its line has room from the start, so that the page never jumps.
+/// Draws the violation below a lesson's caption. Its space is reserved from the start, so that the layout never jumps.
 fn broken(page: &Page) -> Html {
     let (now, last) = (
         violation(page.session.borrow().run()),

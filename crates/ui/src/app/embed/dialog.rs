@@ -1,15 +1,15 @@
-//! The dialog for authors: what to paste into a page. `www/author.js` fills it, and is loaded when
-//! it is opened; it asks for the scenario with an event, which `Around` hears.
+//! The Embed dialog, which gives authors the HTML to paste into their page. `www/author.js` is loaded on demand and
+//! fills it. That script requests the scenario with a DOM event, which `Around` answers.
 
 use yew::prelude::*;
 
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::dialog::{coming, dialog, hidden_dialog};
 
-/// Asks for the scenario that is shown.
+/// The name of the DOM event that requests the shown scenario.
 pub(super) const ASKS: &str = "paxos:author";
 
-/// The dialog, which Share opens too, and its own button if it is to have one.
+/// Draws the Embed dialog, with its own button if `has_button`. Share opens it too.
 pub fn author(page: &Page, dispatch: &Dispatch, has_button: bool) -> Html {
     let content = || html! { <Author /> };
     match has_button {
@@ -18,7 +18,7 @@ pub fn author(page: &Page, dispatch: &Dispatch, has_button: bool) -> Html {
     }
 }
 
-/// What is in it.
+/// The content of the dialog.
 #[component]
 fn Author() -> Html {
     html! {

@@ -1,11 +1,11 @@
-//! What the document shows beside the page itself: its title, and the page on paper.
+//! Sets the document's title, and prepares the page for printing.
 
 use web_sys::Element;
 
 use crate::app::browser::dom::find;
 use crate::base::hundredths;
 
-/// The document says what is shown.
+/// Sets the title of the browser tab.
 pub fn show_title(title: &str) {
     let document = web_sys::window().and_then(|window| window.document());
     if let Some(document) = document {
@@ -13,7 +13,7 @@ pub fn show_title(title: &str) {
     }
 }
 
-/// The rules for paper come with the rest of the page: nobody waits for them.
+/// Loads the print style sheet. It is added late, so that it does not delay the first rendering.
 pub fn know_paper() {
     let document = web_sys::window().and_then(|window| window.document());
     let link = document
@@ -32,9 +32,9 @@ pub fn know_paper() {
     }
 }
 
-/// On paper the stage and the diagram are as wide as the paper, with all that is seen of them.
+/// Scales the stage and the diagram to the paper's width while printing, and undoes that afterward.
 pub fn fit_paper(prints: bool) {
-    // For a hall the stage is scaled already.
+    // In presentation mode the stage is already scaled.
     for picture in [":root:not([data-presents]) svg.stage", ".diagram"] {
         let Some(picture) = find::<Element>(picture) else {
             continue;

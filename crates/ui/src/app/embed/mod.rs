@@ -1,7 +1,7 @@
-//! The page as a part of another page: the stage, a line of the story and a few controls.
+//! The page as an embed in another site's page: the stage, a caption and a few controls.
 //!
-//! `www/embed.js` is the element that stands in the other page; `post` speaks with it. `dialog`
-//! tells authors what to paste.
+//! `www/embed.js` is the custom element in the host page, and `post` exchanges messages with it. `dialog` gives authors
+//! the HTML to paste.
 
 mod bar;
 mod chrome;

@@ -1,27 +1,27 @@
-//! The messages between an embedded page and the page around it.
+//! The messages between an embed and its host page.
 //!
-//! This page says `here` to whoever is around it, and nothing more until it is greeted: from then
-//! on it knows with whom it speaks, and takes commands from that window and origin alone. Every
-//! message is an object with `paxos: 1`.
+//! The embed posts `here` to its parent, and nothing more until it is greeted. From then on it talks only to that
+//! window and origin. Every message is an object with `paxos: 1`.
 //!
-//! | to this page | means |
+//! | to the embed | meaning |
 //! |---|---|
 //! | `do: "hello"`, `visible` | the greeting |
-//! | `do: "visible"`, `visible` | whether it is seen; hidden, nothing plays |
-//! | `do`, `id`, and what that needs | a command; its answer is `reply: id` with `value` or `error` |
+//! | `do: "visible"`, `visible` | whether the embed is visible; a hidden one does not play |
+//! | `do`, `id`, and arguments | a command; the answer is `reply: id` with `value` or `error` |
 //!
-//! Commands are `play`, `pause`, `step`, `stepBack`, `seek` with a `time` in milliseconds, `speed`
-//! with a `speed` as text, `theme` with a `theme`, `load` with a `scenario` as JSON or the name of a
-//! built-in one, `command` with the `name` of what a script can do and what it `needs` as JSON, and
-//! `state`. The value of an answer is how things stand.
+//! The commands are `play`, `pause`, `step`, `stepBack`, `seek` with a `time` in milliseconds, `speed` with a `speed`
+//! as text, `theme` with a `theme`, `load` with a `scenario` as JSON or the name of a built-in one, `command` with the
+//! `name` of a script command and its fields as JSON in `needs`, and `state`. The `value` of an answer is the current
+//! state.
 //!
-//! | from this page | means |
+//! | from the embed | meaning |
 //! |---|---|
-//! | `here: true` | it listens |
-//! | `tell: [[name, detail], …]` | what happened, in its order |
-//! | `height` | how high it has to be, in CSS pixels |
+//! | `here: true` | the embed is listening |
+//! | `tell: [[name, detail], …]` | new events, in order |
+//! | `height` | the height that the embed needs, in CSS pixels |
 //!
-//! After a crash, `www/rescue.js` sends the parent that greeted it an `error` event, with the message also in `crashed`.
+//! After a crash, `www/rescue.js` sends the parent that greeted it an `error` event, with the message also in
+//! `crashed`.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -46,55 +46,53 @@ use crate::view::address::{FASTEST, SLOWEST, THEMES, Wanted};
 use super::dialog;
 use super::document::{fit_paper, know_paper, show_title};
 
-/// An event of the element, as its name and its detail.
+/// Creates an event of the embed element, as the pair of its name and its detail.
 pub fn element_event(name: &str, detail: JsValue) -> JsValue {
     Array::of2(&name.into(), &detail).into()
 }
 
-/// That something went wrong.
+/// Creates an `error` event.
 fn error(message: &str) -> JsValue {
     element_event("error", object([("message", message.into())]))
 }
 
-/// The page around this one.
+/// The connection to the host page.
 struct Host {
     window: Option<Window>,
-    /// Its origin, once it has greeted.
+    /// The host page's origin, once it has greeted.
     origin: RefCell<Option<String>>,
     /// The page as of the last rendering.
     page: RefCell<Page>,
     dispatch: Dispatch,
     /// Commands that have not been carried out yet.
     commands: RefCell<VecDeque<(String, JsValue)>>,
-    /// Commands that are not answered yet; for each, whether it ends with a step.
+    /// The ids of commands that are not answered yet, each with whether it must wait for a step's animation.
     pending_replies: RefCell<Vec<(JsValue, bool)>>,
-    /// Whether it was said that the page is there, or why it is not.
+    /// Whether the `ready` event, or the error in its place, was sent.
     introduced: Cell<bool>,
-    /// How many events of which run were reported.
+    /// The number of events that were reported, and their run.
     reported: Cell<(usize, Option<RunId>)>,
-    /// Whether nobody sees this page.
+    /// Whether the embed is out of view.
     hidden: Cell<bool>,
-    /// Whether it plays as soon as it is seen.
+    /// Whether playback resumes as soon as the embed is visible.
     resumes: Cell<bool>,
-    /// How high this page asked to be.
+    /// The height that was last requested.
     height: Cell<f64>,
-    /// The title that the document has.
+    /// The document's current title.
     title: RefCell<String>,
 }
 
-/// What is tied together.
+/// The props of [`Around`].
 #[derive(Properties, PartialEq)]
 pub struct AroundProps {
-    /// The page.
     pub page: Page,
-    /// Takes the commands.
     pub dispatch: Dispatch,
-    /// What the address asks for.
+    /// The options from the URL.
     pub wanted: Rc<Wanted>,
 }
 
-/// Ties the page to what is around it: in a frame to the page there, elsewhere to the dialog for
-/// authors.
+/// Connects the page to its surroundings: an embed to its host page, and the full playground to the scripts of the
+/// Embed and export dialogs. Draws nothing.
 #[component]
 pub fn Around(props: &AroundProps) -> Html {
     let host = use_mut_ref(|| None::<Rc<Host>>);
@@ -112,13 +110,13 @@ pub fn Around(props: &AroundProps) -> Html {
         if first {
             host.listen(&wanted);
         }
-        // Reading takes a while, and a reducer has to answer at once: it has left them here.
+        // Reading files is asynchronous and the reducer is not, so the reducer has left them for this effect.
         if let Some(brought) = page.imports.unread.take()
             && has_tools()
         {
             open_files(brought, &page, &host.dispatch);
         }
-        // The name of a scenario often says how it ends.
+        // In quiz mode, a scenario's title would often give away the answer.
         let title = match page.teaching.asks() {
             true => "Paxos Playground".into(),
             false => page.title(),
@@ -134,7 +132,7 @@ pub fn Around(props: &AroundProps) -> Html {
     Html::default()
 }
 
-/// Where the focus goes when a card opens and closes: it must not be lost with what had it.
+/// Moves the focus into a card when it opens, and back to the stage when it closes.
 fn keep_focus(before: Option<Thing>, now: Option<Thing>) {
     if before == now {
         return;
@@ -168,7 +166,7 @@ impl Host {
         }
     }
 
-    /// From now on, for as long as this window is there.
+    /// Adds the window's listeners for the lifetime of the page.
     fn listen(self: &Rc<Self>, wanted: &Wanted) {
         on_window("beforeprint", |_| fit_paper(true));
         on_window("afterprint", |_| fit_paper(false));
@@ -179,7 +177,7 @@ impl Host {
                 answer_author(&host.page.borrow(), event.unchecked_ref());
             });
         }
-        // Here the page around decides, and not what the reader has chosen for the playground.
+        // In an embed, the host page picks the theme, and the reader's saved choice does not apply.
         let theme = wanted.theme.unwrap_or("auto");
         let _ = root().map(|root| root.set_attribute("data-theme", theme));
         let Some(around) = &self.window else { return };
@@ -188,7 +186,7 @@ impl Host {
         });
         let host = self.clone();
         on_window("resize", move |_| host.send_height());
-        // Everybody may know that.
+        // This message has nothing private, so any origin may receive it.
         let here = object([("paxos", 1.into()), ("here", true.into())]);
         let _ = around.post_message(&here, "*");
     }
@@ -221,9 +219,9 @@ impl Host {
         self.send("reply", id, reply);
     }
 
-    /// Reports what is new since the last rendering.
+    /// Sends the host page the events, replies and height that are new since the last rendering.
     fn report(&self, complaints: &[String]) {
-        // Before that, nobody is known to whom it could be told.
+        // Wait until the host page has greeted, and until a program's pending steps are computed.
         if self.origin.borrow().is_none() || self.page.borrow().is_stalled() {
             return;
         }
@@ -254,7 +252,7 @@ impl Host {
             let (told, of) = self.reported.get();
             let this = Some(run.id());
             let seen = run.events();
-            // Where the picture went back, what comes again is told again.
+            // After a seek backward, events are reported again as they recur.
             let from = if of == this { told.min(seen.len()) } else { 0 };
             if absent.is_none() {
                 element::report_events(run, from, &events);
@@ -262,10 +260,10 @@ impl Host {
             }
         }
         self.send_events(&events);
-        // Answers follow the events that they are about.
+        // Send replies after the events that they caused.
         let stepping = self.page.borrow().time.mode == Mode::Stepping;
         let all = self.pending_replies.take();
-        // A step is answered once it has happened, and the way to it is drawn first.
+        // A step is answered only after its animation has ended.
         let (wait, done): (Vec<_>, Vec<_>) =
             all.into_iter().partition(|&(_, step)| step && stepping);
         self.pending_replies.replace(wait);
@@ -276,7 +274,7 @@ impl Host {
         self.obey_commands();
     }
 
-    /// Says how high the page has to be: all but the stage as it is, and the stage at its lowest.
+    /// Reports the height that the embed needs: its current height, with the stage shrunk to its minimum.
     fn send_height(&self) {
         let lowest = || {
             let stage = find::<Element>(".figure :is(.log-stage, svg.stage, .absent)")?;
@@ -289,7 +287,7 @@ impl Host {
             Some((all - height + least).ceil())
         };
         if let Some(height) = lowest().filter(|&height| height != self.height.get()) {
-            // Until somebody has greeted, this goes nowhere, and has to be said again.
+            // Before the greeting nothing is sent, so do not remember the height as reported.
             if self.origin.borrow().is_some() {
                 self.height.set(height);
             }
@@ -300,7 +298,7 @@ impl Host {
     fn on_message(&self, event: &MessageEvent) {
         let data = event.data();
         let from = event.source().map(JsValue::from);
-        // Any page that knows this window may send it messages.
+        // Any page with a reference to this window can post to it.
         if from != self.window.as_ref().map(JsValue::from) || number(&data, "paxos") != Some(1.0) {
             return;
         }
@@ -308,7 +306,7 @@ impl Host {
             return;
         };
         let known = self.origin.borrow().clone();
-        // A page without an origin of its own, such as a file, cannot be named.
+        // A page with an opaque origin, such as a local file, can only be addressed as `*`.
         let origin = match event.origin() {
             origin if origin == "null" => "*".into(),
             origin => origin,
@@ -316,11 +314,10 @@ impl Host {
         match known {
             None if verb == "hello" => {
                 self.origin.replace(Some(origin));
-                // From now on the frame is as high as this page asks for.
+                // From now on the host page sizes the frame as the embed requests.
                 let _ = root().map(|root| root.set_attribute("data-sized", ""));
                 self.set_visible(&data);
-                // Nothing has to be announced: it is the rendering after it that says how things
-                // stand.
+                // Announce nothing, just to trigger the rendering that sends the first report.
                 return self
                     .dispatch
                     .dispatch(Action::Notice(NoticeAction::Announce(String::new())));
@@ -335,7 +332,8 @@ impl Host {
         self.obey_commands();
     }
 
-    /// A program's command may wait for the worker, and the next one depends on its result.
+    /// Executes the queued commands. A program's command may wait for the worker, and the next one depends on its
+    /// result.
     fn obey_commands(&self) {
         while !(crate::PROGRAMS
             && (self.page.borrow().is_stalled() || !self.pending_replies.borrow().is_empty()))
@@ -352,7 +350,7 @@ impl Host {
         match self.action_for(verb, data) {
             Ok(Some(action)) => {
                 let steps = matches!(action, Action::Time(TimeAction::Step));
-                // The rendering that follows the action answers it, so it must be known by then.
+                // Queue the reply first, because the rendering after the action sends it.
                 self.pending_replies.borrow_mut().push((id, steps));
                 self.dispatch.dispatch(action);
             }
@@ -360,7 +358,7 @@ impl Host {
             Err(why) => {
                 if verb == "load" {
                     self.send_events(&Array::of1(&error(&why)));
-                    // The page was waiting for this scenario, and has to say that none will come.
+                    // The embed was waiting for this scenario, so show the error instead.
                     if self.page.borrow().unavailable.is_some() {
                         self.introduced.set(true);
                         self.dispatch
@@ -372,7 +370,7 @@ impl Host {
         }
     }
 
-    /// Whether this page is seen. Unseen, it does not play, and goes on where it was.
+    /// Pauses playback while the embed is hidden, and resumes it when the embed is visible again.
     fn set_visible(&self, data: &JsValue) {
         let Some(visible) = get(data, "visible").as_bool() else {
             return;
@@ -387,7 +385,7 @@ impl Host {
         }
     }
 
-    /// What a command asks for; nothing, if it is done already.
+    /// Returns the action for a command, or `None` if the command is already complete.
     fn action_for(&self, verb: &str, data: &JsValue) -> Result<Option<Action>, String> {
         if verb == "load" {
             let action = element::load(
@@ -414,7 +412,7 @@ impl Host {
                 self.resumes.set(false);
                 Action::Time(TimeAction::Pause)
             }
-            // Unseen there are no frames that would draw the way to the next event.
+            // A hidden page gets no animation frames, so skip the step's animation.
             "step" if hidden => element::step(&self.page.borrow(), TimeAction::FinishStep),
             "step" => element::step(&self.page.borrow(), TimeAction::Step),
             "stepBack" => element::step(&self.page.borrow(), TimeAction::StepBack),

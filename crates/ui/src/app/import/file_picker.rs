@@ -6,14 +6,15 @@ use yew::prelude::*;
 use super::files::take;
 use crate::app::state::{Brought, Dispatch};
 
-/// The button's label, and where the files go.
+/// The props of [`OpenFiles`].
 #[derive(Properties, PartialEq)]
 pub struct OpenFilesProps {
     pub label: &'static str,
     pub dispatch: Dispatch,
 }
 
-/// The browser's own file input cannot be styled, so it is hidden and a button presses it.
+/// A button that opens the file picker. The browser's own file input cannot be styled, so it is hidden and the button
+/// clicks it.
 #[component]
 pub fn OpenFiles(props: &OpenFilesProps) -> Html {
     let input = use_node_ref();

@@ -8,7 +8,8 @@ use yew::prelude::*;
 use crate::app::browser::dom::get;
 use crate::app::state::{Action, Brought, Dispatch, OpenAction, Unread};
 
-/// Queues files or a text for reading. Trace options that are not in view belong to an earlier trace.
+/// Queues files or text for reading. Clears the trace options unless their field is visible, because they belong to an
+/// earlier trace.
 pub fn take(brought: Brought, dispatch: &Dispatch) {
     #[cfg(not(feature = "programs"))]
     if crate::app::browser::dom::find::<Element>("dialog[open] .flags").is_none() {
@@ -17,7 +18,7 @@ pub fn take(brought: Brought, dispatch: &Dispatch) {
     dispatch.dispatch(Action::Open(OpenAction::Unread(brought)));
 }
 
-/// Reads a file as text. Unlike `Blob::text`, a reader follows the byte order mark of UTF-16.
+/// Reads a file as text. Unlike `Blob::text`, a `FileReader` honors the byte order mark of UTF-16.
 pub fn read_text(blob: &Blob, then: impl FnOnce(Result<String, Unread>) + 'static) {
     let reader = FileReader::new().ok();
     let Some(reader) = reader.filter(|reader| reader.read_as_text(blob).is_ok()) else {
@@ -37,7 +38,7 @@ pub fn use_dropping(dispatch: &Dispatch) {
     use_effect_with((), move |()| {
         let body = web_sys::window().and_then(|window| window.document()?.body());
         let Some(body) = body else { return };
-        // For as long as the window is there.
+        // The listeners stay for the lifetime of the page.
         let on = |name, hears: Box<dyn Fn(&DragEvent)>| {
             let options = EventListenerOptions::enable_prevent_default();
             let hears = move |event: &web_sys::Event| hears(event.unchecked_ref());
@@ -46,8 +47,7 @@ pub fn use_dropping(dispatch: &Dispatch) {
         let over = |event: &DragEvent| {
             let carried = event.data_transfer().map(|carried| carried.types());
             if carried.is_some_and(|types| types.includes(&"Files".into(), 0)) {
-                // Else the browser would not let it be dropped here, but open the file in place of
-                // the page.
+                // Otherwise the browser would navigate to the file instead of dropping it here.
                 event.prevent_default();
             }
         };
@@ -64,7 +64,7 @@ pub fn use_dropping(dispatch: &Dispatch) {
     });
 }
 
-/// Opens what is pasted anywhere but in a field: files, or a text.
+/// Opens files or text that are pasted anywhere but in a field.
 #[hook]
 pub fn use_pasting(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
@@ -91,7 +91,7 @@ pub fn use_pasting(dispatch: &Dispatch) {
             };
             take(brought, &dispatch);
         };
-        // For as long as the window is there.
+        // The listener stays for the lifetime of the page.
         if let Some(body) = body {
             EventListener::new(&body, "paste", hears).forget();
         }

@@ -1,4 +1,4 @@
-//! Opens scenarios, sessions and traces. Only their content tells of which kind they are.
+//! Opens scenarios, sessions and traces, telling them apart by their content.
 
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, File, FileList};
@@ -10,12 +10,12 @@ use crate::app::state::{Action, Brought, Dispatch, OpenAction, Page, Unread};
 use crate::conform::is_log;
 use crate::scenario::limits;
 
-/// So many files are opened at once, and no more.
+/// The most files that are opened at once, not counting traces.
 const FILES: u32 = 20;
-/// So many bytes of a large file tell whether it is a log.
+/// The number of bytes that are read of a large file to decide whether it is a trace.
 const BEGIN: f64 = 100_000.0;
 
-/// Files that are read, one after the other.
+/// A list of files that are being read one after another.
 struct Reading {
     files: FileList,
     read: Vec<(String, Result<String, Unread>)>,
@@ -24,7 +24,7 @@ struct Reading {
     dispatch: Dispatch,
 }
 
-/// Reads what was brought, and opens it once all is read.
+/// Reads the user's files or text, and opens them once all are read.
 pub fn open_files(brought: Brought, _: &Page, dispatch: &Dispatch) {
     let (read, log, dispatch) = (Vec::new(), js_sys::Array::new(), dispatch.clone());
     match brought {
@@ -78,7 +78,7 @@ impl Reading {
     }
 
     fn read(self, file: File) {
-        // Of what is too large for all but a log no more is read than tells whether it is one.
+        // Only a trace may be this large, so read just enough to tell whether the file is one.
         let is_large = file.size() > limits::KEPT as f64;
         let begin = is_large.then(|| file.slice_with_f64_and_f64(0.0, BEGIN).ok());
         let blob = match begin.flatten() {
@@ -89,14 +89,14 @@ impl Reading {
         read_text(&blob, move |text| self.take(file, text));
     }
 
-    /// A file, of which this was read.
+    /// Classifies a file by the text that was read from it, and goes on to the next one.
     fn take(mut self, file: File, text: Result<String, Unread>) {
         let name = file.name();
         if self.files.length() == 1 && text.as_ref().is_ok_and(|text| opens_in_editor(&name, text))
         {
             return;
         }
-        // A node's file may have no step at all, or only under other names.
+        // Also go by the file name, because one node's trace may have no events, or only ones with unfamiliar names.
         let is_named = [".log", ".jsonl", ".ndjson"]
             .iter()
             .any(|end| name.contains(end));

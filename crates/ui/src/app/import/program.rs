@@ -5,10 +5,10 @@ use crate::app::browser::storage::tab_storage;
 use crate::scenario::limits;
 use crate::scenario::sniff::is_program;
 
-/// The entry of the session storage that `app::program::navigation` reads.
+/// The session storage key that `app::program::navigation` reads.
 const HANDOVER: &str = "paxos-code-file";
 
-/// If a file is a program or a scenario with one, goes to the editor and returns `true`.
+/// If a file is a program or a scenario with one, navigates to the code editor and returns `true`.
 pub fn opens_in_editor(name: &str, text: &str) -> bool {
     let go = || {
         let window = web_sys::window()?;

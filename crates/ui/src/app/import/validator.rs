@@ -1,4 +1,4 @@
-//! Has a worker judge a log.
+//! Validates a trace in a worker.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -14,10 +14,10 @@ use crate::app::state::{Action, Dispatch, Judged, LogAction, OpenAction};
 use crate::history::Run;
 use crate::scenario::Scenario;
 
-/// A log: what it is called, and a text or a file.
+/// A trace to validate.
 #[derive(Clone)]
 pub struct Source {
-    /// Its name.
+    /// The name to display.
     pub name: Rc<str>,
     /// A text or a list of files, which the worker reads.
     pub log: JsValue,
@@ -25,15 +25,15 @@ pub struct Source {
 
 thread_local! {
     static RUNNING: RefCell<Option<Helper>> = const { RefCell::new(None) };
-    /// The log that was judged last, to be judged again in another way.
+    /// The trace that was validated last, to validate it again with other options.
     static LAST: RefCell<Option<Source>> = const { RefCell::new(None) };
-    /// What was typed in the dialog since the last validation. Without it, the dialog shows the last trace.
+    /// The text typed in the dialog since the last validation. Without it, the dialog shows the last trace.
     pub static TYPED: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// The flags that are typed in the dialog. They also apply to files that are brought while it is open.
+    /// The flags that are typed in the dialog. They also apply to files that are imported while it is open.
     pub static FLAGS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Ends it.
+/// Terminates the worker.
 pub fn stop() {
     RUNNING.set(None);
 }
@@ -43,7 +43,7 @@ pub fn last() -> Option<Source> {
     LAST.with_borrow(Clone::clone)
 }
 
-/// Judges a log; one that is still read makes way.
+/// Starts validating a trace, replacing any validation in progress.
 pub fn judge(source: Source, dispatch: &Dispatch) {
     let tell = |dispatch: &Dispatch, action| {
         dispatch.dispatch(Action::Open(OpenAction::Log(action)));
@@ -54,14 +54,14 @@ pub fn judge(source: Source, dispatch: &Dispatch) {
     LAST.set(Some(source.clone()));
     TYPED.set(None);
     tell(dispatch, LogAction::Begin(source.name.clone()));
-    // Whatever comes after the end is of no use.
+    // Ignore any message after the result.
     let over = Rc::new(Cell::new(false));
     let end = {
         let dispatch = dispatch.clone();
         move |action| {
             if !over.replace(true) {
                 tell(&dispatch, action);
-                // Not now: the closure that calls this is part of what ends.
+                // Defer the drop, because the worker owns the closure that is running now.
                 Timeout::new(0, stop).forget();
             }
         }
@@ -98,7 +98,7 @@ pub fn judge(source: Source, dispatch: &Dispatch) {
     }
 }
 
-/// What the worker has answered.
+/// Converts the worker's answer.
 fn judged(name: Rc<str>, answer: &JsValue, flags: &str) -> Judged {
     let said = |name| text(answer, name).unwrap_or_default();
     let list = |name| js_sys::Array::from(&get(answer, name));

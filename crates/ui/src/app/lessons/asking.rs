@@ -1,5 +1,5 @@
-//! What the reader is asked before it happens: the question stands where notes do, and its answers where the
-//! row of beats is, whose titles would say too much.
+//! Draws quiz questions. A question replaces the note, and its answers replace the list of the lesson's steps, whose
+//! titles would give them away.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use crate::app::browser::dom::root;
 use crate::app::state::{Action, Asked, Dispatch, Page, Progress, StoryAction, TeachAction};
 use crate::app::widgets::buttons::press;
 
-/// What stands in the place of a note: a title and a text.
+/// Returns the title and text that replace the note: the question, or the explanation of its answer.
 pub fn asked_note(page: &Page) -> Option<(String, String)> {
     let Asked {
         question,
@@ -29,7 +29,7 @@ pub fn asked_note(page: &Page) -> Option<(String, String)> {
     Some((visible(&title), visible(&verdict.why)))
 }
 
-/// The answers, each with its key; once it is decided, with what was right.
+/// Draws the answers with their keys, and marks the correct one once it is known.
 pub fn answers(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let asked = page.teaching.asked.as_ref()?;
     let decided = asked.progress == Progress::Decided;
@@ -56,7 +56,7 @@ pub fn answers(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     Some(html! { <div class="answers" role="group" aria-label="Answers">{ for answers }</div> })
 }
 
-/// The answers for those who listen, after the question.
+/// Draws the answers as text for screen readers.
 pub fn spoken_answers(page: &Page) -> Option<Html> {
     let asked = page.teaching.asked.as_ref();
     let open = asked.filter(|asked| asked.progress == Progress::Open)?;
@@ -65,7 +65,7 @@ pub fn spoken_answers(page: &Page) -> Option<Html> {
     Some(html! { <p>{ visible(&answers.collect::<String>()) }</p> })
 }
 
-/// The way on while something is asked.
+/// Draws the button that continues from a question.
 pub fn onward(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let asked = page.teaching.asked.as_ref()?;
     let (word, title) = match asked.progress {
@@ -76,7 +76,7 @@ pub fn onward(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     Some(html! { <button type="button" class="next" {title} {onclick}>{ word }</button> })
 }
 
-/// The switch for quiz mode.
+/// Draws the switch for quiz mode.
 pub fn ask_first(page: &Page, dispatch: &Dispatch) -> Html {
     let asks = page.teaching.asks();
     let onclick = press(dispatch, Action::Teach(TeachAction::AskFirst(!asks)), None);
@@ -86,8 +86,8 @@ pub fn ask_first(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The root of the document says whether the future is hidden, and whether the page is shown to a hall: what
-/// gives it away is not drawn then.
+/// Sets attributes on the root element for an open question and for presentation mode. The style sheet then hides what
+/// would give away the answer.
 #[hook]
 pub fn use_teaching_attributes(page: &Page) {
     let all = [

@@ -1,4 +1,4 @@
-//! The goals: puzzles to be solved on the stage, and whether they have been.
+//! Challenges: the card of the active one, the list of all, and the saved record of which are solved.
 
 use yew::prelude::*;
 
@@ -11,15 +11,15 @@ use crate::app::state::{Action, Dialog, DialogAction, Dispatch, GoalAction, Onwa
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::dialog::dialog;
 
-/// Where those that were reached are kept.
+/// The storage key of the solved challenges.
 const KEPT: &str = "paxos-goals";
 
-/// How the goal stands in the run that is shown.
+/// Returns the status of the challenge in the shown run.
 fn standing(page: &Page, started: &StartedGoal) -> Standing {
     let session = page.session.borrow();
     let run = session.run();
     let events: Vec<&Event> = run.events().iter().collect();
-    // What lies ahead of the moment that is shown was not done yet.
+    // Commands after the displayed moment do not count.
     let given = |&(at, _): &(crate::history::Position, &Command)| at < run.cursor();
     let commands: Vec<&Command> = run
         .commands()
@@ -34,20 +34,21 @@ fn standing(page: &Page, started: &StartedGoal) -> Standing {
     })
 }
 
-/// How many moves the reader has made in the run that is shown.
+/// Counts the user's commands in the shown run, up to the displayed moment.
 fn moves(page: &Page) -> usize {
     let session = page.session.borrow();
     let run = session.run();
     run.commands().filter(|(at, _)| *at < run.cursor()).count()
 }
 
-/// Which goals were ever reached, each with the fewest moves that it took: `overtake:5 unheard:1`. Those
-/// of earlier versions have no number.
+/// Returns the saved record of solved challenges, each with its fewest moves, such as `overtake:5 unheard:1`. Entries
+/// from earlier versions have no number.
 fn reached() -> String {
     read(KEPT).unwrap_or_default()
 }
 
-/// The fewest moves that it took to reach this goal; 0 if nobody counted.
+/// Returns the fewest moves with which a challenge was solved: 0 if they were not counted, and `None` if it is
+/// unsolved.
 fn fewest(kept: &str, id: &str) -> Option<usize> {
     let mut entries = kept
         .split(' ')
@@ -59,11 +60,11 @@ fn fewest(kept: &str, id: &str) -> Option<usize> {
 #[derive(Properties, PartialEq)]
 struct ReachedProps {
     id: &'static str,
-    /// How many moves it took.
+    /// The number of moves in the solution.
     moves: usize,
 }
 
-/// Keeps that this goal was reached; nothing is seen of it.
+/// Saves that a challenge was solved. Draws nothing.
 #[component]
 fn Reached(props: &ReachedProps) -> Html {
     use_effect_with((props.id, props.moves), |&(id, moves)| {
@@ -83,7 +84,7 @@ fn Reached(props: &ReachedProps) -> Html {
     Html::default()
 }
 
-/// The card of the goal that the reader is after.
+/// Draws the card of the active challenge.
 pub fn goal_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -> Html {
     let Some(started) = &page.goal else {
         return Html::default();
@@ -125,7 +126,7 @@ pub fn goal_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent
     }
 }
 
-/// How many moves a solution took, as the end of a phrase. A proof takes none.
+/// Returns a phrase such as " in 3 moves". A proof takes no moves, and gets an empty one.
 fn in_moves(moves: usize) -> String {
     match moves {
         0 => String::new(),
@@ -134,7 +135,7 @@ fn in_moves(moves: usize) -> String {
     }
 }
 
-/// The way back into the course, and once the challenge is solved, the next one.
+/// Draws the link back into the course, and once the challenge is solved, the link to the next one.
 fn onward(goal: &'static Goal, is_solved: bool, dispatch: &Dispatch) -> Html {
     let share = Action::Dialog(DialogAction::Open(Dialog::Share));
     let following = GOALS.iter().skip_while(|its| *its != goal).nth(1);
@@ -158,14 +159,14 @@ fn onward(goal: &'static Goal, is_solved: bool, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The button and all goals.
+/// Draws the Challenges dialog and its button.
 pub fn goals(page: &Page, dispatch: &Dispatch) -> Html {
     dialog(Dialog::Goals, None, page, dispatch, || {
         goal_list(page, dispatch)
     })
 }
 
-/// All goals, to be chosen from.
+/// Draws the list of all challenges.
 pub fn goal_list(page: &Page, dispatch: &Dispatch) -> Html {
     let kept = reached();
     let entry = |goal: &'static Goal| {

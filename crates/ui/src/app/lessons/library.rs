@@ -1,4 +1,4 @@
-//! The library: scenarios to open, files to open and to save, and the scenario as text.
+//! The library dialog: the built-in scenarios, the user's other runs and files, and an editor for the scenario's JSON.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -19,14 +19,14 @@ use crate::app::widgets::buttons::{edit_notes, press};
 use crate::app::widgets::dialog::{self, dialog};
 use crate::simulation::shorten;
 
-/// The button, which says what is open, and the library that it opens.
+/// Draws the library and its button, which shows the title of the open scenario.
 pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let label = shown_title(page, session.run()).to_owned();
     button(page, dispatch, label.into())
 }
 
-/// What a scenario is called.
+/// Returns a scenario's title, or a default if it has none.
 fn title(scenario: &Scenario) -> &str {
     match scenario.title.as_str() {
         "" => "Your own cluster",
@@ -34,7 +34,8 @@ fn title(scenario: &Scenario) -> &str {
     }
 }
 
-/// The same for whoever is asked what comes: the name of a lesson may say how it ends, and its question does not.
+/// Returns the title to show for a run. In quiz mode it is the lesson's question, because the title may give away the
+/// answer.
 pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
     let scenario = run.scenario();
     if run.narration().is_some() && !run.title().is_empty() {
@@ -50,7 +51,7 @@ pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
     }
 }
 
-/// The button during a lesson.
+/// Draws the library with the button that a lesson's header has.
 pub fn lessons_button(page: &Page, dispatch: &Dispatch) -> Html {
     button(page, dispatch, "Lessons".into())
 }
@@ -61,27 +62,25 @@ fn button(page: &Page, dispatch: &Dispatch, label: AttrValue) -> Html {
     })
 }
 
-/// What the library needs.
+/// The props of [`Library`].
 #[derive(Properties, PartialEq)]
 pub struct LibraryProps {
-    /// The page.
     pub page: Page,
-    /// Takes the gestures.
     pub dispatch: Dispatch,
 }
 
-/// What is in the library.
+/// The content of the library dialog.
 #[component]
 pub fn Library(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
-    // Read once, and not again for each letter that is typed.
+    // Parse the scenarios once, and not for each letter that is typed.
     let all = use_memo((), |()| {
         let scenarios = BUILT_IN.iter().filter_map(|(id, _)| built_in(id));
         scenarios.collect::<Vec<_>>()
     });
     let word = use_state_eq(String::new);
     let wanted = lowercase(word.trim());
-    // Whatever one remembers of a scenario should find it, also a word of its notes.
+    // Search everything that a user may remember of a scenario, including its notes.
     let meets = |scenario: &Scenario, group: &str| {
         let notes = scenario
             .notes
@@ -109,7 +108,7 @@ pub fn Library(props: &LibraryProps) -> Html {
             dispatch.dispatch(Action::Open(OpenAction::BuiltIn(id)));
         })
     };
-    // In the order of the library: for each scenario the title of its group.
+    // Yields the title of each scenario's group, in the order of the library.
     let mut groups = GROUPS
         .iter()
         .flat_map(|&(title, count)| std::iter::repeat_n(title, count));
@@ -136,7 +135,7 @@ pub fn Library(props: &LibraryProps) -> Html {
     }
 }
 
-/// What tells a run from others with the same title.
+/// Returns the details that distinguish a run from others with the same title.
 fn run_details(run: &Run) -> String {
     let setup = &run.scenario().setup;
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
@@ -146,7 +145,7 @@ fn run_details(run: &Run) -> String {
         1 => format!("1 {role}"),
         count => format!("{count} {role}s"),
     }];
-    // A log's first value is the no-op.
+    // A replicated log's first value is the no-op.
     let values = run.values().iter().skip(has_log.into()).take(3);
     details.extend(values.map(|value| format!("“{}”", shorten(value, 16))));
     details.extend(setup.rules().iter().map(|rule| rule.label().to_string()));
@@ -154,7 +153,7 @@ fn run_details(run: &Run) -> String {
     details.join(" · ")
 }
 
-/// Buttons for the user's other runs, newest first. A run with notes opens in the note editor.
+/// Draws buttons for the user's other runs, newest first. A run with notes opens in the note editor.
 fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let others = session.runs().iter().enumerate().rev();
@@ -179,7 +178,7 @@ fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Files, and the scenario as text.
+/// The library's section for opening, saving and editing files.
 #[component]
 fn Own(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
@@ -203,7 +202,7 @@ fn Own(props: &LibraryProps) -> Html {
                 <OpenFiles label="Open a file" dispatch={dispatch.clone()} />
                 <button type="button" onclick={onsave}>{ "Save scenario" }</button>
                 <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit scenario" }</button>
-                // It is where one shares.
+                // The exports are in the Share dialog.
                 <button type="button" onclick={opens(Dialog::Share)}>{ "Export this run" }</button>
                 <button type="button" onclick={opens(Dialog::Log)}>{ "Check your implementation" }</button>
             </div>
@@ -217,7 +216,7 @@ fn Own(props: &LibraryProps) -> Html {
     }
 }
 
-/// Saves what the page shows as a file, and says whether that went well.
+/// Saves the shown run as a file, and reports whether that worked.
 fn save_scenario(page: &Page, dispatch: &Dispatch) {
     let scenario = page.as_scenario();
     let name = match scenario.id.as_str() {
@@ -233,7 +232,7 @@ fn save_scenario(page: &Page, dispatch: &Dispatch) {
     }));
 }
 
-/// The scenario that was shown when this was opened, as text to be changed.
+/// A text editor for the JSON of the scenario that was shown when it opened.
 #[component]
 fn Editor(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
@@ -270,7 +269,7 @@ fn Editor(props: &LibraryProps) -> Html {
     }
 }
 
-/// What was put aside in this browser, if anything: to be had as files, and to be deleted.
+/// The list of recovered sessions in this browser, each of which can be saved as a file or deleted.
 #[component]
 fn PutAside() -> Html {
     let names = use_state(sessions_put_aside);
@@ -284,7 +283,7 @@ fn PutAside() -> Html {
         let ondelete = Callback::from(move |_: MouseEvent| {
             storage::delete(&gone);
             names.set(sessions_put_aside());
-            // The button goes with it.
+            // The clicked button disappears, so move the focus.
             if let Some(own) = find::<HtmlElement>(".own button") {
                 let _ = own.focus();
             }

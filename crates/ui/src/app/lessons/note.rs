@@ -1,4 +1,4 @@
-//! The caption of a lesson. Lessons, the sandbox, presentations and embeds all show this one.
+//! The caption of a lesson or narration. Lessons, the sandbox, presentations and embeds all use this code.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -11,9 +11,9 @@ use crate::view::narration::{PRESS_PLAY, narrate};
 use super::asking::{asked_note, spoken_answers};
 use crate::app::state::{Mode, Onward, Page};
 
-/// Shown before the first step of a scenario that has no summary.
+/// The text before the first note of a scenario that has no summary.
 const NO_SUMMARY: &str = "Press Play, or Next for the first note.";
-/// This many of the longest captions reserve room.
+/// The number of longest captions that are rendered invisibly to reserve space.
 const RESERVED: usize = 3;
 
 /// A title, which may be empty, and a text.
@@ -37,13 +37,13 @@ fn opening(run: &Run) -> Caption {
     (String::new(), visible(text))
 }
 
-/// The caption of this moment, unless there is neither a lesson nor a question.
+/// Returns the caption of the current moment, unless there is neither a lesson nor a question.
 fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     if let Some(question) = asked_note(page) {
         return Some(question);
     }
     let beats = run.beats();
-    // The notes know nothing of the user's changes.
+    // After the user has changed the run, the notes no longer apply.
     let is_own = if beats.is_empty() {
         page.is_experiment()
     } else {
@@ -74,7 +74,7 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     Some(of_note(run, beats.get(index)?))
 }
 
-/// The caption for screen readers, with the answers to a question.
+/// Draws the caption for screen readers, with the answers to a question.
 pub fn note_aloud(page: &Page) -> Html {
     let session = page.session.borrow();
     // Captions that pass without a pause would interrupt each other.
@@ -90,7 +90,7 @@ pub fn note_aloud(page: &Page) -> Html {
     }
 }
 
-/// The caption. Hidden copies of the longest ones reserve its room, so nothing moves between steps.
+/// Draws the caption. Hidden copies of the longest ones reserve its space, so that nothing moves between steps.
 pub fn caption(page: &Page, run: &Run) -> Html {
     let Some(shown) = current(page, run, true) else {
         return Html::default();
@@ -135,7 +135,7 @@ pub struct RingProps {
     pub time: u32,
 }
 
-/// Shows on the button how long the note still stands.
+/// A ring on the Next button that counts down the note's reading time.
 #[component]
 pub fn Ring(props: &RingProps) -> Html {
     let node = use_node_ref();

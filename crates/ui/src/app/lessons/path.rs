@@ -1,4 +1,5 @@
-//! The path: the lessons in their order, with what was seen of them, and then the other scenarios by group.
+//! The library's list of scenarios: the lessons in order, with the user's progress, and then the other scenarios by
+//! group.
 
 use yew::prelude::*;
 
@@ -7,24 +8,24 @@ use crate::scenario::{BUILT_IN, COURSE, GROUPS, Lesson, Scenario};
 use super::picture::picture;
 use crate::app::session::progress::Progress;
 
-/// A reader takes a quarter of a second for a word, and at least so long for a note, in seconds.
+/// The estimated reading time per word, and the minimum per note, in seconds.
 const PER_WORD: f64 = 0.25;
 const PER_NOTE: f64 = 2.5;
-/// The stretch that is played between two notes takes about as long as this.
+/// The estimated playback time between two notes, in seconds.
 const PER_STRETCH: f64 = 1.5;
 
-/// What the path needs.
+/// The props of [`Path`].
 #[derive(Properties, PartialEq)]
 pub struct PathProps {
-    /// The scenarios to be shown, each with its place in the library.
+    /// The scenarios to list, each with its index in `BUILT_IN`.
     pub found: Vec<(usize, Scenario)>,
-    /// The id of the one that is open.
+    /// The id of the open scenario.
     pub open: AttrValue,
-    /// Opens the one with this place.
+    /// Opens the scenario with this index.
     pub onopen: Callback<usize>,
 }
 
-/// The lessons with their numbers, then the other scenarios by group.
+/// The numbered lessons, followed by the other scenarios by group.
 #[component]
 pub fn Path(props: &PathProps) -> Html {
     let progress = use_memo((), |()| Progress::read());
@@ -83,7 +84,7 @@ pub fn Path(props: &PathProps) -> Html {
     }
 }
 
-/// The question of a lesson, and its answer once it was seen.
+/// Draws a lesson's question, or its answer once the user has seen it. Other scenarios show their summary.
 fn about(lesson: Option<&'static Lesson>, scenario: &Scenario, seen: bool) -> Html {
     match lesson {
         Some(lesson) if seen => html! { lesson.seen },
@@ -92,7 +93,7 @@ fn about(lesson: Option<&'static Lesson>, scenario: &Scenario, seen: bool) -> Ht
     }
 }
 
-/// About how long it takes to watch and to read.
+/// Estimates how long a scenario takes to watch and read.
 fn length(scenario: &Scenario) -> String {
     let notes = scenario.notes.iter().map(|note| {
         let words = note.text.split_whitespace().count() as f64;
@@ -110,7 +111,7 @@ struct PictureProps {
     scenario: Scenario,
 }
 
-/// The picture, played once for as long as the path is open.
+/// A scenario's thumbnail. It is memoized, because drawing it plays the scenario.
 #[component]
 fn Picture(props: &PictureProps) -> Html {
     (*use_memo((), |()| picture(&props.scenario))).clone()

@@ -1,4 +1,4 @@
-//! A small picture of a scenario, as its own run leaves the cluster.
+//! Draws a thumbnail of a scenario, which shows the cluster at the end of its run.
 
 use yew::prelude::*;
 
@@ -19,16 +19,16 @@ use crate::view::scene::tint;
 
 use crate::app::look::Look;
 
-/// Its size, and the room at its edges.
+/// The thumbnail's size and margin.
 const WIDTH: f64 = 120.0;
 const HEIGHT: f64 = 84.0;
 const EDGE: f64 = 16.0;
-/// Of a log, how many slots there is room for.
+/// The number of slots shown of a replicated log.
 const SLOTS: usize = 4;
-/// A run that has no end by itself is played for so many events.
+/// The most events that are played, for a run that never ends.
 const EVENTS: u64 = 3_000;
 
-/// The picture: who takes part, how acceptors have promised and voted, and the quorums that chose.
+/// Draws the processes, the acceptors' promises and votes, and the quorums that chose a value.
 pub fn picture(scenario: &Scenario) -> Html {
     let played = scenario.play_within(Limit::of_events(EVENTS), |_, _| {});
     let Ok((cluster, _)) = played else {
@@ -67,7 +67,7 @@ pub fn picture(scenario: &Scenario) -> Html {
     }
 }
 
-/// A log as on the stage, without words: a row for each server, with what it knows of each slot.
+/// Draws a replicated log without text: a row for each server, with its vote in each slot.
 fn log(look: &Look, table: &LogTable) -> Html {
     let count = table.rows.len().max(2) as f64;
     let rows = table.rows.iter().enumerate().map(|(place, row)| {
@@ -99,8 +99,7 @@ fn point(place: Place) -> Point {
     }
 }
 
-/// A process as on the stage, without words: the ring of an acceptor is its promise, the disc inside
-/// its vote.
+/// Draws a process without text. An acceptor's ring is its promise, and the disc inside is its vote.
 fn figure(moment: &Moment<Any>, id: ProcessId, process: &Process) -> Html {
     let node = Any::describe_node(moment, id, process);
     let color = |it| tint(Hues(moment.setup), id, it);

@@ -1,4 +1,4 @@
-//! The lesson's card: its caption, its steps, and the buttons that lead on and back.
+//! The lesson's card: its caption, its steps, and the buttons that go back and forward.
 
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::press;
 
-/// The card, if there is a lesson, an experiment with one, or a question.
+/// Draws the card, if there is a lesson, an experiment with one, or a question.
 pub fn story(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -32,7 +32,7 @@ pub fn story(page: &Page, dispatch: &Dispatch) -> Html {
     if !has_steps && !is_asking && !page.is_experiment() {
         return Html::default();
     }
-    // The sandbox has a transport bar, and its events say what happens.
+    // The sandbox has a transport bar, and its event list says what happens.
     let has_caption = has_steps || is_asking || !page.is_sandbox();
     let has_play = has_steps && !page.is_sandbox();
     html! {
@@ -61,7 +61,7 @@ fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// A segment for each step, with one slider over all of them.
+/// Draws a segment for each step, with one slider over all of them.
 fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let (count, at) = (run.beats().len(), page.place_in_story(run));
     if count == 0 {
@@ -96,7 +96,7 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Play, which pauses at each caption, or Pause, or Replay.
+/// Draws the Play, Pause or Replay button.
 fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let send = |action: Action| press(dispatch, action, None);
     // The last note may come after the last event, so both have to be over.
@@ -124,7 +124,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Leads to the tools that the last note's suggestion needs, which may include the rules.
+/// Draws the button that opens the tools which the last note's suggestion needs, possibly including the rules.
 fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Option<Html> {
     let suggestion = &run.scenario().notes.last()?.text;
     let needs_rules = suggestion.contains("Rules") || suggestion.contains(" rule");
@@ -140,13 +140,13 @@ fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Option<Html> {
         .then(|| html! { <button type="button" {onclick}>{ "Try it in the sandbox" }</button> })
 }
 
-/// Whether the last note is read.
+/// Returns whether the lesson has reached its last note.
 fn ends(page: &Page, run: &Run) -> bool {
     let asks = page.teaching.asked.is_some();
     !asks && page.note_after(run).is_none() && page.notes.next_stop.is_none()
 }
 
-/// Whether the user's changes have replaced the lesson's steps.
+/// Returns whether the user's changes have made the lesson's steps obsolete.
 fn is_diverted(page: &Page, run: &Run) -> bool {
     page.is_experiment() && (run.is_changed() || run.beats().is_empty())
 }
@@ -159,7 +159,7 @@ fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
     html! { <button type="button" {class} {onclick}>{ "Back to the lesson" }</button> }
 }
 
-/// The way back from a counterexample.
+/// Draws the button that returns from a counterexample to the checked run.
 fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Option<Html> {
     let (checked, dispatch) = (page.checked_run()?, dispatch.clone());
     let onclick = Callback::from(move |_| {
@@ -170,7 +170,7 @@ fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Opti
     Some(html! { <button type="button" {class} {onclick}>{ "Back to your cluster" }</button> })
 }
 
-/// The button that opens the next lesson, or the library after the last one.
+/// Draws the button that opens the next lesson, or the library after the last one.
 pub fn next_lesson(onward: Onward, dispatch: &Dispatch, class: Option<&'static str>) -> Html {
     let onclick = press(dispatch, onward.action(), None).reform(|event| {
         focus_onward();
@@ -179,7 +179,7 @@ pub fn next_lesson(onward: Onward, dispatch: &Dispatch, class: Option<&'static s
     html! { <button type="button" {class} title={onward.question()} {onclick}>{ onward.place() }</button> }
 }
 
-/// The main button: the next step, the next lesson, or the way back from an experiment.
+/// Draws the main button, which leads to the next step, to the next lesson, or back from an experiment.
 fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     if let Some(onward) = asking::onward(page, dispatch) {
         return onward;
@@ -207,7 +207,7 @@ fn onward(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Opens the editor for the author's notes, and says if some have lost their events.
+/// Draws the button that opens the note editor. Its label warns of notes whose events no longer happen.
 fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let label = match run.story().left_out.len() {
         count @ 1.. if page.own_narration().is_some() => format!("Edit notes (⚠ {count} flagged)"),
@@ -221,7 +221,7 @@ fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     html! { <button type="button" {onclick}>{ label }</button> }
 }
 
-/// What else the user can do at the end of a lesson or during an experiment.
+/// Draws the secondary buttons, at the end of a lesson or during an experiment.
 fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let lesson = page.lesson().and_then(|lesson| Onward::after(&lesson.id));
     let is_diverted = is_diverted(page, run);

@@ -11,14 +11,16 @@ use crate::app::widgets::cached::cached;
 use crate::view::address::Controls;
 use crate::view::lecture::magnification;
 
-/// On a narrower stage the ballot table is below the canvas.
+/// The stage width in pixels below which the ballot table goes under the canvas.
 const BALLOTS_BESIDE: f64 = 640.0;
-/// The least width of the ballot table beside the canvas, its share of the stage, and its greatest width, as in `log.css`.
+/// The minimum width of the ballot table beside the canvas, its share of the stage, and its maximum width, as in
+/// `log.css`.
 const BALLOTS: (f64, f64, f64) = (266.0, 0.27, 420.0);
 /// The part of that width that the names and the margins take.
 const NAMES: f64 = 32.0;
 
-/// The canvas stays mounted while the table comes and goes, so that it keeps the focus and a drag in progress.
+/// The stage with its ballot table. The canvas stays mounted while the table comes and goes, so that it keeps the focus
+/// and a drag in progress.
 #[component]
 pub fn BallotStage(props: &StageProps) -> Html {
     let StageProps {
@@ -75,7 +77,7 @@ pub fn BallotStage(props: &StageProps) -> Html {
     let drawn = use_memo(inputs, |(table, ..)| {
         html! { if let Some(table) = table { { ballots(run, table, is_active, dispatch, &onpoint) } } }
     });
-    // The table has every vote, which no single process knows.
+    // The table has every vote, which no single process knows, so it is masked in one process's view.
     let viewer = page
         .seen_as(run)
         .map(|id| run.scenario().setup.spec(id).shown());

@@ -1,4 +1,4 @@
-//! The ballot table. Pointing at a cell highlights its message, and clicking goes to its moment.
+//! The ballot table. Pointing at a cell highlights its message, and clicking seeks to its moment.
 
 use std::iter::successors;
 use std::rc::Rc;
@@ -29,7 +29,7 @@ pub(super) struct Ballots {
 }
 
 impl Ballots {
-    /// The table at the run's cursor, with as many columns as fit this width.
+    /// Returns the table at the run's cursor, with as many columns as fit this width.
     pub(super) fn at(&mut self, run: &Run, width: f64) -> Option<Table> {
         let ((starts_over, events), setup) = (self.reader.read(run), &run.scenario().setup);
         if starts_over {
@@ -42,7 +42,7 @@ impl Ballots {
     }
 }
 
-/// The reply that an acceptor sent after this event: the one to the proposer, if there are several.
+/// Returns the reply that an acceptor sent after this event. If there are several, prefers the one to the proposer.
 pub(super) fn reply(run: &Run, event: usize) -> Option<Envelope> {
     let later = run.events().range(event..usize::MAX);
     let step = later
@@ -60,8 +60,8 @@ pub(super) fn reply(run: &Run, event: usize) -> Option<Envelope> {
     sent.min_by_key(|it| !is_to_proposer(it)).cloned()
 }
 
-/// Draws the table. If it `is_active`, its cells are buttons, and `onpoint` hears the event of the one that has the
-/// pointer or the focus.
+/// Draws the table. If it `is_active`, its cells are buttons, and `onpoint` receives the event index of the cell that
+/// has the pointer or the focus.
 pub(super) fn ballots(
     run: &Run,
     table: &Table,
@@ -135,7 +135,7 @@ struct AcceptorRowProps {
     tab_stop: Option<Option<usize>>,
 }
 
-/// A row is a component because a promise or a vote changes only one, and Yew skips the others.
+/// An acceptor's row. It is a component because a promise or a vote changes only one row, and Yew skips the others.
 #[component]
 fn AcceptorRow(props: &AcceptorRowProps) -> Html {
     let cell = |(it, &(key, class, ref ballot)): (
@@ -197,7 +197,7 @@ fn describe(acceptor: &str, cell: &Cell, ballot: &str, source: Option<&str>) -> 
     says
 }
 
-/// A promise or a vote. It is a button if `is_tab_stop` has a value.
+/// Draws a promise or a vote. It is a button if `is_tab_stop` has a value.
 fn entry(cell: &Cell, says: String, is_tab_stop: Option<bool>) -> Option<Html> {
     let event = cell.event?.to_string();
     let class = classes!(
@@ -222,7 +222,8 @@ fn event_of(event: &Event) -> Option<usize> {
         .ok()
 }
 
-/// Left and right stay in the row. Up and down go to the next row with an entry, in the same column if possible.
+/// Moves the focus with the arrow keys. Left and right stay in the row. Up and down go to the next row with an entry,
+/// in the same column if possible.
 fn move_focus(event: KeyboardEvent) {
     let (unit, next): (_, fn(&Element) -> Option<Element>) = match event.key().as_str() {
         "ArrowLeft" => ("td", Element::previous_element_sibling),

@@ -1,4 +1,4 @@
-//! What clients experience: a timeline of their operations, and whether the replies are linearizable.
+//! The clients' view of a replicated log: a timeline of their operations, and whether the replies are linearizable.
 
 use yew::prelude::*;
 
@@ -9,14 +9,14 @@ use crate::simulation::Millis;
 use crate::view::ledger::{Ledger, Operation, window_of};
 use crate::view::letters::width;
 
-/// The most operations that are described in words: per client, and of a conflict.
+/// The most operations that are described in words, per client or per conflict.
 const TOLD: usize = 4;
 /// The most operations that are drawn.
 const DRAWN: usize = 300;
 /// The width of the clients' names, in pixels.
 const NAMES: f64 = 64.0;
 
-/// Returns what became of an operation, in a word or a number.
+/// Returns the result of an operation, as a word or a number.
 fn outcome(operation: &Operation) -> String {
     match (operation.answer, operation.ended) {
         (Some(Answer::Number(Some(number))), _) => number.to_string(),
@@ -40,7 +40,8 @@ fn has_clients(run: &Run) -> bool {
         .any(|spec| spec.roles.client)
 }
 
-/// A lane for each client. A bar is an operation's last attempt, and a dotted line the attempts that timed out.
+/// Draws a lane for each client. A bar is an operation's last attempt, and a dotted line covers the attempts that timed
+/// out.
 pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     let (setup, cluster, window) = (&run.scenario().setup, run.cluster(), window_of(run));
     let latest = ledger.operations.iter().enumerate().rev().take(DRAWN);
@@ -48,7 +49,7 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     // An operation of the conflict that is older than the window is drawn at its left edge.
     let shown = latest.filter(|(index, its)| is_shown(its) || ledger.conflict.contains(index));
     let shown: Vec<(usize, &Operation)> = shown.collect();
-    // A server that was asked directly gets a lane beside those of clients, or else only to show a violation.
+    // A server that was given a command directly gets a lane if there are clients, or else only to show a violation.
     let was_asked = |id| {
         shown.iter().any(|(index, its)| {
             its.client == id && (has_clients(run) || ledger.conflict.contains(index))
@@ -84,7 +85,8 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
         let label = [whole.clone(), brief.clone(), outcome(operation)]
             .into_iter()
             .find(fits);
-        // A server answers a local read at once, so the result of its latest command stands before the bar.
+        // A server answers a local read at once, so its bar is too short for a label. Put the latest one beside the
+        // bar.
         let is_latest = shown
             .iter()
             .find(|(_, its)| its.client == operation.client)
@@ -126,7 +128,8 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     }
 }
 
-/// Whether a single server could have given the same replies. `trouble` is whether safety is violated, and what conflicts.
+/// Says whether a single server could have given the same replies. `trouble` has whether safety is violated, and a
+/// description of the conflict.
 pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>)) -> Html {
     let mut conflict = ledger
         .conflict
@@ -165,7 +168,7 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
         Linearizability::Unchecked if ledger.has_bare_replies => {
             (None, "Linearizability unchecked.".into())
         }
-        // Its row is there from the start, so that the first reply moves nothing.
+        // Show this line from the first operation on, so that the first reply does not shift the layout.
         Linearizability::Unchecked if !ledger.operations.is_empty() => {
             (None, "Linearizability: no result to check yet.".into())
         }

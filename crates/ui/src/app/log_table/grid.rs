@@ -1,4 +1,4 @@
-//! The frame that the ballot table and the log share: a row for each acceptor, a legend, and a log's cells.
+//! The markup that the ballot table and the replicated log share: a row for each acceptor, a legend, and a log's cells.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use yew::prelude::*;
 pub(super) struct Grid {
     /// The `col` elements.
     pub(super) columns: Html,
-    /// The heading of the names, and those of the columns.
+    /// The heading of the column of names, and the headings of the other columns.
     pub(super) head: (Html, Html),
     /// A second row of headings.
     pub(super) subhead: Option<Html>,
@@ -17,7 +17,7 @@ pub(super) struct Grid {
 }
 
 impl Grid {
-    /// The children of the `table` element.
+    /// Draws the children of the `table` element.
     pub(super) fn draw(self) -> Html {
         html! {
             <>
@@ -31,7 +31,7 @@ impl Grid {
     }
 }
 
-/// The row of an acceptor.
+/// Draws the row of an acceptor.
 pub(super) fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Html {
     html! {
         <tr class={classes!(class, (!is_up).then_some("down"))}>
@@ -44,7 +44,7 @@ pub(super) fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Htm
 /// The width of a slot, in pixels.
 pub(super) const SLOT: f64 = 60.0;
 
-/// The room that a log's table shares with the clients' timeline, in pixels.
+/// The space that a log's table shares with the clients' timeline, in pixels.
 #[derive(Clone, Copy)]
 pub(super) struct Room {
     pub(super) width: f64,
@@ -52,7 +52,7 @@ pub(super) struct Room {
 }
 
 impl Room {
-    /// Whether so many rows leave no height for a second line in each.
+    /// Returns whether this many rows leave no height for a second line in each.
     pub(super) fn is_tight(self, rows: usize) -> bool {
         // The height of a row with two lines, and of everything but the rows.
         const ROW: f64 = 42.0;
@@ -65,11 +65,11 @@ impl Room {
 pub(super) struct EntryProps {
     pub(super) slot: u32,
     pub(super) class: Classes,
-    /// The symbol of its state, and what that means.
+    /// The symbol of the entry's state, and its meaning.
     pub(super) sign: (&'static str, &'static str),
     pub(super) title: Option<String>,
     pub(super) words: String,
-    /// What only a screen reader adds to the words.
+    /// Text after `words` that only screen readers get.
     #[prop_or_default]
     pub(super) number: String,
     pub(super) ballot: String,

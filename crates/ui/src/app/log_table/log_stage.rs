@@ -1,4 +1,4 @@
-//! The canvas with the log and its clients beside or below it.
+//! The canvas with the replicated log and its clients beside or below it.
 
 use yew::prelude::*;
 
@@ -11,12 +11,12 @@ use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
 use crate::app::state::{Dispatch, Page};
 
-/// On a narrower stage the log is below the canvas.
+/// The stage width in pixels below which the log goes under the canvas.
 const SIDE_BY_SIDE: f64 = 560.0;
 /// The share of the width that the log has beside the canvas, and of the height below it.
 const SHARE: f64 = 0.46;
 
-/// The stage of a page.
+/// Draws a page's stage, with the table that its protocol has.
 pub fn stage_of(
     page: &Page,
     painter: &ByAddress<Painter>,

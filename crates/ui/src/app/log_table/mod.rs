@@ -1,4 +1,4 @@
-//! What stands beside the canvas: the ballot table, or the replicated log and the clients' timeline.
+//! The tables beside the canvas: the ballot table, or the replicated log and the clients' timeline.
 
 #[cfg(not(feature = "programs"))]
 pub mod ballot_stage;

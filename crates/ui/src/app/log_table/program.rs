@@ -1,4 +1,4 @@
-//! The end of a program's log as a table: a slot is a column, and a server a row.
+//! The newest slots of a program's replicated log as a table, with a column per slot and a row per server.
 
 use std::rc::Rc;
 
@@ -23,19 +23,19 @@ const MARGIN: f64 = 56.0;
 const STORED: (&str, (&str, &str)) = ("voted", ("●", "stored"));
 const COMMITTED: (&str, (&str, &str)) = ("chosen", ("◆", "known to be committed"));
 
-/// What follows the run's events.
+/// The state that is accumulated from the run's events.
 pub(super) type Reader = Clients;
 
 pub(super) fn ledger(reader: &Reader) -> &Ledger {
     &reader.ledger
 }
 
-/// Whether a property is violated. The status line names a conflict.
+/// Returns whether a property is violated. There is no description, because the status line names a conflict.
 pub(super) fn trouble(run: &Run) -> (bool, Option<String>) {
     (Page::violation(run).is_some(), None)
 }
 
-/// The table, with as many of the newest slots as fit.
+/// Draws the table, with as many of the newest slots as fit.
 pub(super) fn table(_: &Page, run: &Run, _: &Ledger, _: &Rc<Painter>, room: Room) -> Html {
     let cluster = run.cluster();
     let table = log_table(cluster, ((room.width - MARGIN) / SLOT).max(3.0) as usize);

@@ -1,4 +1,4 @@
-//! The end of the replicated log as a table: a slot is a column, and a server a row.
+//! The newest slots of the Multi-Paxos log as a table, with a column per slot and a row per server.
 
 use std::rc::Rc;
 
@@ -20,17 +20,17 @@ use crate::view::log_status::conflicting_commands;
 use crate::view::log_table::{Column, LogTable, Row, State, in_cell};
 use crate::view::server::{Role, shortfall};
 
-/// The width of the names and stores beside the slots, in pixels.
+/// The width of the names and state machines beside the slots, in pixels.
 const MARGIN: f64 = 104.0;
 
-/// What follows the run's events.
+/// The state that is accumulated from the run's events.
 pub(super) type Reader = Ledger;
 
 pub(super) fn ledger(reader: &Reader) -> &Ledger {
     reader
 }
 
-/// Whether an invariant is violated, and the commands that conflict in a slot.
+/// Returns whether an invariant is violated, and describes the commands that conflict in a slot.
 pub(super) fn trouble(run: &Run) -> (bool, Option<String>) {
     let (cluster, names) = (
         run.cluster(),
@@ -40,7 +40,7 @@ pub(super) fn trouble(run: &Run) -> (bool, Option<String>) {
     (is_violated, conflicting_commands(cluster, &names))
 }
 
-/// The table, with as many of the newest slots as fit.
+/// Draws the table, with as many of the newest slots as fit.
 pub(super) fn table(
     page: &Page,
     run: &Run,
@@ -138,7 +138,7 @@ pub(super) fn table(
     }
 }
 
-/// Which acceptors govern each slot, once the membership has changed.
+/// Draws the row that shows each slot's acceptors, once the membership has changed.
 fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Html> {
     let all = cluster
         .membership()
@@ -164,7 +164,7 @@ fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Ht
     )
 }
 
-/// A slot's number, and whether something is chosen there.
+/// Draws a slot's heading: its number, and whether a command is chosen there.
 fn head(column: &Column, cluster: &Cluster) -> Html {
     let chosen = column.chosen.map(|value| cluster.text(value).to_string());
     let (class, says) = match (&chosen, column.is_gap) {
@@ -194,13 +194,13 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
         (cluster.roles(row.id).acceptor && !cluster.quorums_in(column.slot).is_acceptor(row.id))
             .then_some("outside"),
         is_change.then_some("change"),
-        // An Accept for this cell is on its way.
+        // An Accept for this cell is in flight.
         cell.messages
             .iter()
             .any(|chip| !chip.kind.is_answer())
             .then_some("awaited"),
     );
-    // A row without entries would look as if the server had lost its log.
+    // Say where a lagging server is, because a row without entries would look as if it had lost its log.
     let lags = |executed: &u32| {
         place == 0
             && (1..column.slot).contains(executed)

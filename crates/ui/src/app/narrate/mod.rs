@@ -1,4 +1,4 @@
-//! The editor for a run's notes, its title and the part that is shown.
+//! The editor for a run's narration: its notes, its title, and where it starts and ends.
 
 mod note;
 
@@ -14,7 +14,7 @@ use crate::scenario::Anchor;
 
 use note::{narrate, note};
 
-/// The panel beside the stage.
+/// Draws the editor, as a panel beside the stage.
 pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -75,7 +75,7 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Trims one end of the run at the moment that is shown, or restores it.
+/// Draws the button that trims one end of the run at the displayed moment, or restores that end.
 fn trim(
     run: &Run,
     dispatch: &Dispatch,

@@ -11,14 +11,14 @@ use crate::history::Run;
 use crate::scenario::{EventNote, Subject};
 use crate::simulation::{Names, shorten};
 
-/// A note can point at this many of the messages in flight.
+/// The most messages in flight that a note can choose to point at.
 const MESSAGES: usize = 50;
 
 pub(super) fn narrate(dispatch: &Dispatch, action: NarrateAction) -> Callback<MouseEvent> {
     press(dispatch, Action::Narrate(action), None)
 }
 
-/// The same, and then focuses what the selector matches.
+/// Like [`narrate`], and then focuses the element that matches the selector.
 fn narrate_and_focus(
     dispatch: &Dispatch,
     action: NarrateAction,
@@ -79,7 +79,7 @@ pub(super) fn note(page: &Page, run: &Run, dispatch: &Dispatch, index: usize) ->
     }
 }
 
-/// What the note points at: a process, or a message that is in flight at its moment.
+/// Draws the dropdown for the note's subject: a process, or a message that is in flight at its moment.
 fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_here: bool) -> Html {
     let processes = run.scenario().setup.processes.iter();
     let messages = run

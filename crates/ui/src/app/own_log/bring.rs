@@ -1,4 +1,4 @@
-//! The place where a log can be pasted.
+//! The dialog in which the user pastes a trace or chooses its files.
 
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -10,15 +10,15 @@ use crate::app::widgets::dialog::hidden_dialog;
 
 use crate::app::import::validator::{FLAGS, Source, TYPED, judge, last};
 
-/// A log in which an acceptor hides its vote.
+/// A sample trace, in which an acceptor hides its vote.
 const SAMPLE: &str = include_str!("../../../samples/hidden-vote.jsonl");
 
-/// The dialog. The library opens it.
+/// Draws the dialog, which has no button of its own.
 pub fn bring(page: &Page, dispatch: &Dispatch) -> Html {
     hidden_dialog(Dialog::Log, page, dispatch, || place(page, dispatch))
 }
 
-/// Validates a text.
+/// Validates a trace that is given as text.
 fn check(name: &'static str, text: &str, dispatch: &Dispatch) {
     judge(
         Source {
@@ -29,7 +29,7 @@ fn check(name: &'static str, text: &str, dispatch: &Dispatch) {
     );
 }
 
-/// What is in it.
+/// Draws the content of the dialog.
 fn place(page: &Page, dispatch: &Dispatch) -> Html {
     // Files cannot be shown in the field, but they can be checked again with other options.
     let again = last().filter(|source| !source.log.is_string());

@@ -1,4 +1,4 @@
-//! What is said about a log.
+//! The progress notice and the result card of trace validation.
 
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -21,27 +21,27 @@ fn close(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_: MouseEvent| {
         stop();
-        // The button goes with what is closed.
+        // The clicked button disappears, so move the focus.
         focus_stage();
         dispatch.dispatch(Action::Open(OpenAction::Log(LogAction::Close)));
     })
 }
 
-/// While a log is read: that it is, how far, and the way to stop that.
+/// Draws the progress notice, with a Stop button, while a trace is being read.
 pub fn reading(page: &Page, dispatch: &Dispatch) -> Html {
     let Some(OwnLog::Read(name)) = &page.imports.trace else {
         return Html::default();
     };
     html! {
         <div key="reading" class="notice" data-log="reading">
-            // Nobody wants to hear how many lines there are by now: the worker's listener writes that.
+            // The worker's listener writes the line count directly. It changes too often for screen readers.
             <p>{ format!("Reading {name}… ") }<span class="lines" aria-hidden="true"></span></p>
             <button type="button" onclick={close(dispatch)}>{ "Stop" }</button>
         </div>
     }
 }
 
-/// The answer about the log that is shown, if it is one.
+/// Draws the validation result, if the shown run belongs to a trace.
 pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
     let Some(judged) = page.judged() else {
         return way_back(page, dispatch);
@@ -67,7 +67,7 @@ pub fn log_card(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// While another run is shown, such as the counterexample, a button that leads back to the trace.
+/// Draws a button that leads back to the trace while another run, such as the counterexample, is shown.
 fn way_back(page: &Page, dispatch: &Dispatch) -> Html {
     match page.imports.trace {
         Some(OwnLog::Judged(_, Some(run))) if page.session.borrow().get(run).is_some() => {
@@ -78,7 +78,7 @@ fn way_back(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// What was not kept to, and what would explain it.
+/// Draws the violated rule, its likely cause, and the related lines of the trace.
 fn why(judged: &Judged, dispatch: &Dispatch) -> Html {
     let is_one = judged.scenario.is_some();
     let roles = pseudocode::of(ProtocolName::Paxos).into_iter();
@@ -100,15 +100,15 @@ fn why(judged: &Judged, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The button that shows a line of the pseudocode among the others.
+/// Draws the button that shows a line of the pseudocode in the Rules tab.
 fn show_rule(id: &'static str, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
-        // The tab is not there yet.
+        // Wait until the tab is rendered.
         gloo_timers::callback::Timeout::new(0, move || {
             if let Some(line) = find::<Element>(&format!("[data-line={id}]")) {
-                // No further than it takes: the stage is to stay in sight.
+                // Scroll as little as possible, so that the stage stays in view.
                 let options = ScrollIntoViewOptions::new();
                 options.set_block(ScrollLogicalPosition::Nearest);
                 line.scroll_into_view_with_scroll_into_view_options(&options);
@@ -119,7 +119,7 @@ fn show_rule(id: &'static str, dispatch: &Dispatch) -> Html {
     html! { <button type="button" {onclick} aria-label={format!("Show {id} in the pseudocode")}>{ id }</button> }
 }
 
-/// What of the log is not to be seen, and why.
+/// Explains how the replay differs from the trace.
 fn what_is_played(judged: &Judged) -> Html {
     let says = match judged.scenario {
         None => "This trace cannot be played on the stage.".into(),
@@ -138,7 +138,7 @@ fn actions(judged: &Judged, dispatch: &Dispatch) -> Vec<Html> {
         let (play, is_wrong) = (dispatch.clone(), judged.place.is_some());
         let onclick = Callback::from(move |_: MouseEvent| {
             play.dispatch(Action::Time(TimeAction::Seek(Millis(0))));
-            // To the note of the line, and no further; without one, to the end.
+            // Play to the note on the violating line, or else to the end.
             play.dispatch(match is_wrong {
                 true => Action::Story(StoryAction::Next),
                 false => Action::Time(TimeAction::PlayThrough),

@@ -1,4 +1,4 @@
-//! The log of a reader's own Paxos: how it is brought, and what is said about it.
+//! Trace validation ("Check your implementation"): the dialog that takes a trace, and the card with the result.
 
 mod bring;
 mod card;

@@ -1,4 +1,4 @@
-//! The log: what happened and why, in sentences.
+//! The event list, which says in sentences what happened and why.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -17,26 +17,24 @@ use crate::app::browser::steady::use_steady;
 use crate::app::look::Look;
 use crate::app::state::{Action, Dispatch, Mode, Playback, TimeAction};
 
-/// So many of the last rows are shown unless the reader asks for all.
+/// The number of past rows that are shown, unless the user asks for all.
 const SHOWN: usize = 300;
-/// While it plays, so many as are seen, if each is as low as this, in pixels, and a few.
+/// During playback only the visible rows are rendered, plus `FEW`. This is the minimum height of a row, in pixels.
 const LOWEST: i32 = 36;
 const FEW: usize = 4;
-/// And so many of those that are still ahead.
+/// The number of future rows that are shown.
 const AHEAD: usize = 40;
-/// While this moment is no further below than this, in pixels, the list follows it.
+/// The list keeps following the current row while that is at most this many pixels below the visible part.
 const FOLLOW: i32 = 80;
 
-/// What the log needs.
+/// The props of [`Log`].
 #[derive(Properties, PartialEq, Clone)]
 pub struct LogProps {
-    /// What is told.
     pub playback: Playback,
-    /// Takes the gestures.
     pub dispatch: Dispatch,
 }
 
-/// The log.
+/// The event list. It updates less often during playback.
 #[component]
 pub fn Log(props: &LogProps) -> Html {
     let playback = use_steady(&props.playback);
@@ -47,22 +45,22 @@ pub fn Log(props: &LogProps) -> Html {
 fn Drawn(props: &LogProps) -> Html {
     let session = props.playback.session.borrow();
     let run = session.run();
-    // Values that are proposed later have rows as well, and are to be read there.
+    // Future events have rows too, and may name values that are not proposed yet.
     let look = Look::new(&run.scenario().setup, run.cluster()).knowing(run);
-    // The run of which all rows are shown.
+    // The run for which the user has asked to see all rows.
     let whole = use_state(|| None::<RunId>);
     let all = *whole == Some(run.id());
     let word = use_state(String::new);
     let unfolded = use_state(Vec::new);
     let list = use_node_ref();
-    // What is recorded beyond the cursor is shown too: it can be gone to.
+    // Recorded events beyond the cursor are listed too, so that the user can seek to them.
     let seen = run.events().len();
-    // Also when there are other rows above it, or more of them.
+    // Everything that can move the current row.
     let changes = (seen, props.playback.mode, (*word).clone(), all, run.id());
     let (onscroll, height) = use_follow(&list, changes);
 
     let wanted = lowercase(word.trim());
-    // All that has a row; of these what the filter leaves; and of these what is near this moment.
+    // Take the events that have a row, apply the filter, and keep those near the current moment.
     let told = run.recorded().iter().enumerate();
     let told: Vec<Entry> = told.filter(|(_, event)| has_row(&event.fact)).collect();
     let of = told.len();
@@ -115,24 +113,24 @@ fn Drawn(props: &LogProps) -> Html {
     }
 }
 
-/// Keeps the row of this moment in sight after each of the `changes`, but for whoever reads further up; with
-/// the handler of the list's scrolling, and how high the list is, in pixels.
+/// Scrolls the current row into view whenever `changes` changes, unless the user has scrolled up. Returns the list's
+/// scroll handler, and its height in pixels.
 #[hook]
 fn use_follow<T: PartialEq + 'static>(list: &NodeRef, changes: T) -> (Callback<Event>, i32) {
     let follows = use_mut_ref(|| true);
     let following = use_mut_ref(|| None);
     let height = use_mut_ref(|| 900);
-    // Whether the next scrolling that is reported is not the reader's.
+    // Whether the next scroll event comes from this hook and not from the user.
     let own = use_mut_ref(|| false);
     {
         let (list, follows, height) = (list.clone(), follows.clone(), height.clone());
         let own = own.clone();
         use_effect_with(changes, move |_| {
-            // Only when the browser has laid out the rows by itself: to ask earlier makes it lay
-            // out the whole page within the frame.
+            // Wait until the browser has done its own layout. Measuring earlier would force a layout of the whole page
+            // within the frame.
             let later = Timeout::new(0, move || {
                 if let (true, Some(list)) = (*follows.borrow(), list.cast::<Element>()) {
-                    // The row of this moment, and a little of what lies ahead.
+                    // Show the current row and a little of the future.
                     let below = bottom(&list).map_or(0, |bottom| bottom + FOLLOW);
                     let seen = list.client_height();
                     let before = list.scroll_top();
@@ -161,16 +159,16 @@ fn filter(word: &UseStateHandle<String>) -> Html {
     html! { <input type="search" aria-label="Filter events" placeholder="filter: a name, a ballot, a word" {value} {oninput} /> }
 }
 
-/// How many rows before this moment are rendered, in a list that is so high.
+/// Returns how many past rows to render in a list of this height.
 fn rows_back(mode: Mode, height: i32) -> usize {
     match mode {
-        // Nobody reads far back, and every row is rendered anew for every event.
+        // Every row is rendered again for every event, and nobody reads far back during playback.
         Mode::Playing => (height / LOWEST).unsigned_abs() as usize + FEW,
         _ => SHOWN,
     }
 }
 
-/// Why there is no row, of so many that there are without a filter.
+/// Explains why the list is empty. `of` is the number of rows without the filter.
 fn why_empty(run: &Run, of: usize) -> &'static str {
     if of > 0 {
         return "No event matches.";
@@ -181,7 +179,7 @@ fn why_empty(run: &Run, of: usize) -> &'static str {
     }
 }
 
-/// The button that stands where rows are missing.
+/// Draws the button that shows the hidden rows.
 fn more(hidden: usize, onclick: &Callback<MouseEvent>) -> Html {
     match hidden {
         0 => Html::default(),
@@ -191,29 +189,29 @@ fn more(hidden: usize, onclick: &Callback<MouseEvent>) -> Html {
     }
 }
 
-/// An event that has a row, and its index among all that are recorded.
+/// An event that has a row, with its index among the recorded events.
 type Entry<'a> = (usize, &'a Happening);
 
-/// What the rows are drawn with.
+/// Everything needed to draw the rows.
 struct Rows<'a> {
     look: Look<'a>,
-    /// What is no step of Paxos, if this is the run of a log.
+    /// The line that violates Paxos, if this run replays a trace.
     wrong: Option<WrongLine<'a>>,
     run: &'a Run,
     dispatch: &'a Dispatch,
-    /// How many events there are up to this moment.
+    /// The number of events up to the current moment.
     seen: usize,
-    /// The index of the last one that has a row.
+    /// The index of the latest such event that has a row.
     last: Option<usize>,
-    /// Where the folds begin that are open.
+    /// The index of the first event of each fold that the user has opened.
     unfolded: UseStateHandle<Vec<usize>>,
-    /// Whether there are any: not while the reader looks for something.
+    /// Whether rows are folded, which they are not while a filter is set.
     folds: bool,
 }
 
 impl Rows<'_> {
-    /// Several messages in a row that changed nothing are folded, once something else has happened. All is
-    /// one list with keys, for while it plays the rows move up with each event.
+    /// Draws the rows, folding consecutive messages that had no effect unless they include the current row. The result
+    /// is one flat keyed list, because during playback the rows move up with each event.
     fn draw(&self, rows: &[Entry]) -> Html {
         let idle = |row: &Entry| self.folds && changed_nothing(&row.1.fact);
         let is_over = |rows: &[Entry]| rows.iter().all(|&(index, _)| Some(index) != self.last);
@@ -229,7 +227,7 @@ impl Rows<'_> {
         drawn.into_iter().collect()
     }
 
-    /// The row that stands for so many from this one on.
+    /// Draws the row that stands for `count` folded rows, starting at the event `begin`.
     fn fold(&self, begin: usize, count: usize, opened: bool) -> Html {
         let unfolded = self.unfolded.clone();
         let onclick = Callback::from(move |_: MouseEvent| {
@@ -275,7 +273,7 @@ impl Rows<'_> {
     }
 }
 
-/// Where the row of this moment ends, if there is one.
+/// Returns the y offset of the current row's bottom edge, if there is a current row.
 fn bottom(list: &Element) -> Option<i32> {
     let last = list.query_selector(".last").ok()??;
     let last: HtmlElement = last.dyn_into().ok()?;

@@ -1,4 +1,4 @@
-//! The nodes in the list of messages in flight, as they are kept from one drawing to the next.
+//! The DOM nodes of the screen reader's message list, which are retained between renderings.
 
 use std::cell::RefCell;
 
@@ -7,12 +7,11 @@ use crate::history::LineId;
 use crate::app::browser::identity::ByScenario;
 use crate::app::browser::keyed::Keyed;
 
-/// The entries, by number, with what may change about a message; and of which line and with which
-/// names they are, since elsewhere another message may have the number.
+/// The list's entries, keyed by message id.
 #[derive(Default)]
 pub struct Entries {
-    /// Whether each message is held, and when it arrives.
+    /// The nodes. Their signature is whether the message is held, and when it arrives.
     pub nodes: Keyed<(bool, u64)>,
-    /// Whose they are.
+    /// The branch and scenario that the nodes belong to. On another one, the same id may mean another message.
     pub of: RefCell<Option<(LineId, ByScenario)>>,
 }

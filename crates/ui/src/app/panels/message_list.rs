@@ -1,4 +1,4 @@
-//! The messages in flight as a list, with what can be done to each.
+//! The list of messages in flight, with the actions for each.
 
 use web_sys::Element;
 use yew::prelude::*;
@@ -14,7 +14,7 @@ use crate::app::sandbox::cards::message_actions;
 use crate::app::stage::flights::MOST;
 use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
 
-/// The list, with what can be done to each message.
+/// Draws the list for the Messages tab.
 pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -31,12 +31,13 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
             } else if count > MOST {
                 <p class="nothing">{ format!("Showing the next {MOST} to arrive.") }</p>
             }
-            // With the focus, a list that scrolls can be scrolled by keys.
+            // The list is focusable so that it can be scrolled with the keyboard.
             <ul aria-label="Messages in flight" tabindex="0">
                 { for messages.map(|envelope| {
                     let message = &envelope.message;
                     html! {
-                        // Its buttons may have the focus, which must not pass to another message of that number.
+                        // The key includes the description, so that the focus does not pass to another message with the
+                        // same id.
                         <li key={format!("{} {}", envelope.id.0, called(&look, envelope))}
                             data-message={look.names.kind(message.kind()).to_owned()}
                             data-from={name(envelope.from)}
@@ -58,7 +59,7 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Brings the list in line with what is on its way.
+/// Updates the screen reader's list to match the messages in flight.
 pub fn sync(run: &Run, list: &Element, entries: &Entries) {
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let look = Look::new(setup, cluster);
@@ -92,7 +93,7 @@ pub fn sync(run: &Run, list: &Element, entries: &Entries) {
     });
 }
 
-/// A message in words that tell it from all others.
+/// Describes a message with its sender and recipient.
 fn called(look: &Look, envelope: &Envelope) -> Phrase {
     let name = |id| look.names.process(id);
     Phrase(vec![
@@ -105,7 +106,7 @@ fn called(look: &Look, envelope: &Envelope) -> Phrase {
     ])
 }
 
-/// What can be done to a message: behind a button, since there may be many.
+/// Draws a message's actions behind a button, because the list may be long.
 fn more(
     page: &Page,
     dispatch: &Dispatch,

@@ -1,4 +1,4 @@
-//! The network's settings: how it treats messages.
+//! The network's settings: loss, duplication and delay.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use crate::app::widgets::buttons::{button, command_button};
 /// The longest delay that the sliders offer, in milliseconds.
 const LONGEST: u32 = 400;
 
-/// The sliders, and the buttons that hold and release all messages.
+/// Draws the sliders, and the buttons that hold and release all messages.
 pub(super) fn network(page: &Page, cluster: &Cluster, dispatch: &Dispatch) -> Html {
     html! {
         if page.is_in_hand() {
@@ -29,7 +29,7 @@ pub(super) fn network(page: &Page, cluster: &Cluster, dispatch: &Dispatch) -> Ht
     }
 }
 
-/// How many messages are lost and doubled, and how long they take.
+/// Draws the sliders for loss, duplication and delay.
 fn sliders(cluster: &Cluster, dispatch: &Dispatch) -> Html {
     let network = cluster.network();
     let (shortest, longest) = network.delay();
@@ -49,7 +49,7 @@ fn sliders(cluster: &Cluster, dispatch: &Dispatch) -> Html {
         duplicate: chance(percent),
         ..NetworkChange::default()
     });
-    // One end pushes the other one along.
+    // Moving one bound past the other pushes that one along.
     let least = set(|least, (_, longest)| delay(least, longest.max(least)));
     let most = set(|most, (shortest, _)| delay(shortest.min(most), most));
     html! {
@@ -86,7 +86,7 @@ struct SliderProps {
     onset: Callback<u32>,
 }
 
-/// A slider: the number follows the thumb, and is set when it is let go.
+/// A slider whose number follows the thumb. The value is applied when the thumb is released.
 #[component]
 fn Slider(props: &SliderProps) -> Html {
     let shown = use_state(|| None::<u32>);
@@ -105,7 +105,7 @@ fn Slider(props: &SliderProps) -> Html {
             if let Some(value) = read(&event) {
                 onset.emit(value);
             }
-            // From now on it shows what the network has, also if the change was refused.
+            // Show the network's actual value again, even if the change was refused.
             shown.set(None);
         })
     };

@@ -1,4 +1,4 @@
-//! The panel beside the stage: one at a time, so that it has room.
+//! Tracks which panel is open beside the stage. Only one is open at a time, so that it has room.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -12,7 +12,7 @@ use crate::app::browser::storage::{read, write};
 use crate::app::state::Page;
 use crate::app::widgets::menu::opener;
 
-/// Where the browser remembers what is open in the sandbox, as words such as `Events Diagram Check`.
+/// The storage key for what is open in the sandbox, saved as words such as `Events Diagram Check`.
 const SAVED: &str = "paxos-panels";
 
 fn was_open(word: &str) -> bool {
@@ -28,21 +28,21 @@ pub fn restore_panels(page: &mut Page) {
     page.panels.diagram = was_open("Diagram");
 }
 
-/// What may be open beside the stage, apart from the card of a thing.
+/// A panel beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Panel {
-    /// What happened, the rules, the messages and what every process holds.
+    /// The details: events, rules, messages and state.
     Log,
-    /// The check of every schedule.
+    /// The model checker.
     Check,
-    /// The same, which begins at once.
+    /// The model checker, which starts checking at once.
     Proof,
     /// Quorums, the network and timers.
     Settings,
 }
 
 impl Panel {
-    /// Whether this is opened and closed by the same button.
+    /// Returns whether both panels are toggled by the same button.
     fn is_like(self, other: Self) -> bool {
         let button = |panel| match panel {
             Self::Proof => Self::Check,
@@ -94,7 +94,7 @@ pub fn use_panel(page: &Page) -> OpenPanel {
     panel
 }
 
-/// Calls back when Escape is pressed and no menu, card, tool, dialog or code editor has a use for it.
+/// Calls back when Escape is pressed and no menu, card, tool, dialog or code editor has handled it.
 fn on_escape(callback: Callback<()>) -> Option<EventListener> {
     let window = web_sys::window()?;
     Some(EventListener::new(&window, "keydown", move |event| {
@@ -107,22 +107,22 @@ fn on_escape(callback: Callback<()>) -> Option<EventListener> {
 }
 
 impl OpenPanel {
-    /// Which one it is.
+    /// Returns the open panel.
     pub fn get(&self) -> Option<Panel> {
         *self.panel
     }
 
-    /// Whether it is this one.
+    /// Returns whether this panel is open.
     pub fn is(&self, wanted: Panel) -> bool {
         self.get().is_some_and(|open| open.is_like(wanted))
     }
 
-    /// Opens it, or closes it if it is open.
+    /// Returns a click handler that toggles this panel.
     pub fn toggle(&self, wanted: Panel) -> Callback<MouseEvent> {
         self.set((!self.is(wanted)).then_some(wanted))
     }
 
-    /// Opens it, whatever is open.
+    /// Returns a click handler that opens this panel, replacing any other.
     pub fn open(&self, wanted: Panel) -> Callback<MouseEvent> {
         self.set(Some(wanted))
     }
@@ -135,7 +135,7 @@ impl OpenPanel {
         })
     }
 
-    /// Makes room for something else in its place; the check goes on beside it.
+    /// Returns a callback that closes the settings to make room for a tab. The model checker stays open.
     pub fn make_room(&self) -> Callback<()> {
         let panel = self.panel.clone();
         Callback::from(move |()| {
@@ -145,12 +145,12 @@ impl OpenPanel {
         })
     }
 
-    /// Closes it: whoever does goes on where it was opened.
+    /// Returns a callback that closes the panel, and focuses the button that opened it.
     pub fn close(&self) -> Callback<()> {
         let (panel, opener) = (self.panel.setter(), self.opener.clone());
         Callback::from(move |()| {
             panel.set(None);
-            // The button may have gone meanwhile, with the screen that it was on.
+            // The button may be gone if the screen has changed.
             match opener.take().filter(|opener| opener.is_connected()) {
                 Some(opener) => {
                     let _ = opener.focus();
@@ -161,7 +161,7 @@ impl OpenPanel {
     }
 }
 
-/// The button that was pressed, or that of the menu which is about to hide it.
+/// Returns the clicked button. For a menu item, which is about to be hidden, returns the menu's button.
 fn pressed(event: &MouseEvent) -> Option<HtmlElement> {
     opener(event).or_else(|| closest(event, "button")?.dyn_into().ok())
 }

@@ -1,4 +1,4 @@
-//! What every process holds, with what the last step changed, and what the run has cost.
+//! The State tab: the state of every process, with what the last step changed, and the run's statistics.
 
 use yew::prelude::*;
 
@@ -8,7 +8,7 @@ use crate::simulation::Phrase;
 
 use crate::view::counts::Counts;
 
-/// The tab.
+/// Draws the tab.
 pub fn process_states(page: &Page) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -26,7 +26,7 @@ pub fn process_states(page: &Page) -> Html {
         });
         let texts: Vec<String> = lines.iter().map(Phrase::to_string).collect();
         let line = |(line, text): (&Phrase, &String)| {
-            // Compared as they are read: what reads the same is no news.
+            // Compare the texts, because a change that reads the same is not worth marking.
             let new = before.is_some() && !old.contains(text);
             html! {
                 <li class={new.then_some("new")}>

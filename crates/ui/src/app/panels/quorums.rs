@@ -1,4 +1,4 @@
-//! The quorums of the cluster: their sizes, and who is in them, and whether any two of them meet.
+//! The quorum settings: sizes, weights or sets, and whether the quorums intersect.
 
 use web_sys::SubmitEvent;
 use yew::prelude::*;
@@ -10,7 +10,7 @@ use crate::app::browser::dom::on_typed;
 use crate::app::state::{Action, ClusterAction, Dispatch};
 use crate::app::widgets::buttons::button;
 
-/// Sizes with their buttons, whether the quorums meet, and the way to any others.
+/// Draws the sizes with their buttons, whether the quorums intersect, and the form for custom quorums.
 pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
     let quorums = cluster.quorums();
     let has_ballots = setup.protocol.has_ballots();
@@ -60,14 +60,14 @@ fn size(
     }
 }
 
-/// Whether any two that have to meet do, and which do not.
+/// Returns whether all quorums that must intersect do, and a sentence that says so or gives a counterexample.
 fn meets(quorums: &Quorums, setup: &Setup) -> (bool, String) {
     let list = |set: &ProcessSet| {
         let names: Vec<String> = set.iter().map(|id| setup.spec(id).shown()).collect();
         names.join(", ")
     };
-    // With ballots, promises have to meet votes. Without them any two quorums of votes have to, as
-    // those of more than half do.
+    // With ballots, phase 1 quorums must intersect phase 2 quorums. Without them, any two quorums of votes must
+    // intersect, as majorities do.
     if !setup.protocol.has_ballots() {
         return match 2 * quorums.phase2() > quorums.acceptors().len() {
             true => (true, "✓ Any two quorums have an acceptor in common.".into()),
@@ -93,7 +93,7 @@ fn meets(quorums: &Quorums, setup: &Setup) -> (bool, String) {
     }
 }
 
-/// What the form needs.
+/// The props of [`Others`].
 #[derive(Properties, PartialEq)]
 pub struct OthersProps {
     setup: Setup,
@@ -101,7 +101,7 @@ pub struct OthersProps {
     dispatch: Dispatch,
 }
 
-/// Quorums that are more than a number: a form in which they are written.
+/// The form for custom quorums: weights, sets and shapes.
 #[component]
 fn Others(props: &OthersProps) -> Html {
     let OthersProps {
@@ -127,7 +127,7 @@ fn Others(props: &OthersProps) -> Html {
     let texts = use_state_eq(|| written.clone());
     let wrong = use_state_eq(String::new);
     {
-        // Another cluster has other quorums.
+        // Reset the form when the cluster's quorums change.
         let (texts, wrong) = (texts.setter(), wrong.setter());
         use_effect_with(written, move |written| {
             texts.set(written.clone());
@@ -195,7 +195,7 @@ fn Others(props: &OthersProps) -> Html {
     }
 }
 
-/// Shapes of the acceptors as they stand in the list, where there are enough of them.
+/// Returns the labels and definitions of the predefined quorum shapes, if there are enough acceptors for them.
 fn shapes(setup: &Setup) -> Vec<(&'static str, String)> {
     let acceptors = setup.ids().filter(|&id| setup.spec(id).roles.acceptor);
     let names: Vec<String> = acceptors
@@ -214,7 +214,7 @@ fn shapes(setup: &Setup) -> Vec<(&'static str, String)> {
     shapes
 }
 
-/// What is written in the form, or what is wrong with it.
+/// Parses the form's fields into an action, or returns an error message.
 fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
     let acceptor = |name: &str| {
         let id = setup.id_of(name)?;

@@ -1,4 +1,5 @@
-//! The rules: switches that break them, grouped by role, and on request the pseudocode and the invariants.
+//! The Rules tab: switches that break rules, grouped by role, and collapsible sections for the pseudocode and the
+//! invariants.
 
 use yew::prelude::*;
 
@@ -13,7 +14,7 @@ use crate::simulation::{Setup, shorten_name};
 
 use crate::view::pseudocode::{self, Line, ran};
 
-/// The pseudocode of each role and of each extension that is on.
+/// Returns the pseudocode of each role and of each enabled extension.
 fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
     let mut parts = pseudocode::of(setup.protocol);
     let [membership, lease] = pseudocode::of_extensions();
@@ -22,14 +23,14 @@ fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
     parts
 }
 
-/// The tab.
+/// Draws the tab.
 pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let setup = &run.scenario().setup;
     let (parts, now) = (parts(setup), running(run));
     let judged = page.judged().filter(|its| its.scenario.is_some());
-    // The line that the user's trace violates.
+    // Where the user's trace violates this line of the pseudocode, if it does.
     let wrong = |line: &Line| {
         let judged = judged.filter(|its| its.rule.as_deref() == Some(line.id))?;
         judged.place.as_deref()
@@ -101,12 +102,12 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
 struct FoldProps {
     title: AttrValue,
     remark: AttrValue,
-    /// Whether it is open at first. From then on, the user decides.
+    /// Whether the section starts out open. Later changes are ignored.
     open: bool,
     children: Html,
 }
 
-/// A group that opens on request.
+/// A collapsible section.
 #[component]
 fn Fold(props: &FoldProps) -> Html {
     let open = *use_memo((), |()| props.open);
@@ -118,7 +119,7 @@ fn Fold(props: &FoldProps) -> Html {
     }
 }
 
-/// The checkbox that breaks a rule, and on request what that means for this line of the pseudocode.
+/// Draws the checkbox that breaks a rule, with a collapsible explanation of how it changes this line of the pseudocode.
 fn switch(
     setup: &Setup,
     dispatch: &Dispatch,
@@ -153,7 +154,7 @@ fn switch(
     }
 }
 
-/// Which lines ran in the last step, and by whom.
+/// Returns the lines of the pseudocode that ran in the last step, each with the name of its process.
 fn running(run: &Run) -> Vec<(&'static str, String)> {
     let events = run.events();
     let setup = &run.scenario().setup;
@@ -162,7 +163,7 @@ fn running(run: &Run) -> Vec<(&'static str, String)> {
         .flat_map(|(process, lines)| {
             let spec = setup.spec(process);
             let name = shorten_name(&spec.name, 12);
-            // Whatever crashes: what an acceptor stores is an acceptor's.
+            // A crash of any process names the acceptor's lines about storage, but those apply only to acceptors.
             let its = |line: &&&str| spec.roles.acceptor || !line.starts_with('A');
             let its = lines.iter().filter(its).copied();
             its.map(move |line| (line, name.clone()))
@@ -216,7 +217,7 @@ fn invariants(run: &Run, dispatch: &Dispatch) -> Html {
     html! { <ul class="invariants">{ for run.cluster().invariants().map(row) }</ul> }
 }
 
-/// Whether all invariants hold, for the header; it opens the tab.
+/// Draws the header's badge that says whether all invariants hold. Clicking it opens the tab.
 pub fn badge(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let cluster = session.run().cluster();
@@ -231,7 +232,7 @@ pub fn badge(page: &Page, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
-        // The invariants are at the end of the tab, which is not there yet.
+        // Wait until the tab is rendered, and then scroll to the invariants at its end.
         gloo_timers::callback::Timeout::new(0, || {
             if let Some(list) = find::<web_sys::Element>(".invariants") {
                 let group = list.parent_element();

@@ -9,7 +9,7 @@ use crate::app::widgets::choice::Choice;
 use crate::simulation::{Millis, Setup};
 use crate::view::profile::{Setting, Target};
 
-/// The panel.
+/// Draws the panel.
 pub fn settings(page: &Page, dispatch: &Dispatch, onclose: &Callback<()>) -> Html {
     let session = page.session.borrow();
     let run = session.run();

@@ -1,4 +1,4 @@
-//! The messages in flight as a list for those who listen.
+//! The messages in flight, as a visually hidden list for screen readers.
 
 use std::cell::Cell;
 
@@ -12,7 +12,7 @@ use super::message_entries::Entries;
 use super::message_list::sync;
 use crate::app::state::{Mode, Page, Playback};
 
-/// The list for those who listen.
+/// Draws the list.
 pub fn spoken_messages(page: &Page) -> Html {
     html! { <SpokenMessages playback={page.playback()} /> }
 }
@@ -22,8 +22,8 @@ struct SpokenMessagesProps {
     playback: Playback,
 }
 
-/// The list for those who listen. There may be a thousand messages, and a few of them come and go
-/// at a time: so its entries are not rendered anew but kept.
+/// The list. There may be a thousand messages, of which a few change at a time, so its nodes are updated directly
+/// instead of rendered by Yew.
 #[component]
 fn SpokenMessages(props: &SpokenMessagesProps) -> Html {
     let list = use_node_ref();
@@ -47,7 +47,8 @@ fn SpokenMessages(props: &SpokenMessagesProps) -> Html {
             if !playing {
                 return write();
             }
-            // While it plays the frame comes first, and a long list changes faster than anyone can listen.
+            // During playback, update after the frame. Throttle a long list, which changes faster than anyone can
+            // listen.
             let delay = if count > CROWD { 500 } else { 0 };
             if !pending.replace(true) {
                 let pending = pending.clone();

@@ -1,4 +1,4 @@
-//! The tabs of the details: one is shown at a time.
+//! The tabs of the details panel.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -21,7 +21,7 @@ pub const TABS: [(Tab, &str); 4] = [
     (Tab::State, "State"),
 ];
 
-/// The tabs and the panel of the one that is shown; `onshow` hears when the reader asks for one.
+/// Draws the tabs and the content of the selected one. `onshow` is called when the user clicks a tab.
 pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
     let shown = TABS.iter().position(|&(tab, _)| tab == page.panels.tab);
     let tab = |index: usize| {
@@ -56,7 +56,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             })
         };
         let here = shown == Some(index);
-        // Tab leads into the tabs once, and the arrows from one to the next.
+        // Only the selected tab is a tab stop, and the arrow keys move between tabs.
         html! {
             <button key={name} type="button" role="tab" id={format!("tab-{name}")} aria-controls="tab-panel"
                 aria-selected={here.to_string()} tabindex={if here { "0" } else { "-1" }} {onclick} {onkeydown}>
@@ -80,7 +80,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
                     Tab::Messages => html! { <>{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</> },
                 } }
             </div>
-            // What flies is not only for those who see it.
+            // The Messages tab has its own list. On the others, screen readers get a hidden one.
             if page.panels.tab != Tab::Messages {
                 { spoken_messages(page) }
             }

@@ -1,10 +1,9 @@
-//! The clock: moves the picture on while time passes, and rests when it does not.
+//! The clock, which advances the displayed time during playback.
 //!
-//! One loop of animation frames, which runs only while the page plays or steps. A frame moves the
-//! instant on and has the painter set positions directly; the page itself is only rendered anew
-//! when something happens. Where the reader prefers reduced motion there are no frames at all:
-//! a timer lets one thing happen after the other, and messages stand still in between. While a note
-//! is read there is one timer and no frame.
+//! There is one loop of animation frames, which runs only while the page plays or steps. Each frame advances the time
+//! and has the painter set positions directly; Yew renders only when an event occurs. With reduced motion there are no
+//! frames: a timer executes one event after another, and messages stand still in between. While a note is read there is
+//! only a timer.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -16,7 +15,8 @@ use yew::{hook, use_effect_with, use_mut_ref};
 use super::painter::Painter;
 use crate::app::state::{Clock, Dispatch, Page};
 
-/// A frame that comes later than this lets no more time pass: a hidden page falls behind.
+/// The most real time that one frame can count for, in milliseconds, so that playback does not jump after the page was
+/// hidden.
 const LONGEST_FRAME: f64 = 100.0;
 
 /// Runs the clock that the page asks for. `animate` draws an instant between two events, and the painter may hold
@@ -29,7 +29,7 @@ pub fn use_clock(
     animate: Rc<dyn Fn(f64)>,
 ) {
     let dispatch = dispatch.clone();
-    // Each note gets its whole reading time.
+    // The shown note is part of the key, so that the timer restarts and each note gets its whole reading time.
     let wanted = page.map_or((Clock::Stopped, None), |page| {
         (page.clock(), page.notes.shown)
     });
@@ -37,7 +37,7 @@ pub fn use_clock(
     rendered.replace(page.map(|page| (Rc::new(page.clone()), wanted)));
     let tick = move |frame: Option<f64>| {
         let page = rendered.borrow().clone();
-        // This clock is replaced only after an action, its rendering and its effects. It can tick between any two.
+        // This clock is replaced only after an action, its rendering and its effects. Ignore any stale tick in between.
         let page = page
             .filter(|(page, now)| *now == wanted && page.time.latest_mode.get() == page.time.mode);
         let Some((page, _)) = page else {
@@ -78,7 +78,7 @@ pub fn use_clock(
     });
 }
 
-/// Whether nobody sees the page.
+/// Returns whether the page is hidden, for example in a background tab.
 fn is_hidden() -> bool {
     let document = window().document();
     document.is_some_and(|document| document.hidden())
@@ -88,7 +88,7 @@ fn window() -> web_sys::Window {
     web_sys::window().expect("the page runs in a window")
 }
 
-/// A running loop of animation frames; dropping it ends it.
+/// A running loop of animation frames. Dropping it stops the loop.
 pub struct Frames(Rc<Loop>);
 
 type Callback = Closure<dyn FnMut(f64)>;
@@ -99,13 +99,13 @@ struct Loop {
 }
 
 impl Frames {
-    /// Calls back every frame with the real milliseconds since the one before.
+    /// Calls back in every frame with the real milliseconds since the previous one.
     pub fn start(callback: impl Fn(f64) + 'static) -> Self {
         let this = Rc::new(Loop {
             callback: RefCell::new(None),
             pending: Cell::new(0),
         });
-        // The loop must not keep itself alive, for dropping it is what ends it.
+        // A weak reference, so that the loop does not keep itself alive after the handle is dropped.
         let weak = Rc::downgrade(&this);
         let mut before = None;
         let closure = Closure::new(move |now: f64| {

@@ -16,13 +16,13 @@ use crate::app::widgets::choice::Choice;
 /// The playback speeds.
 pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 
-/// The controls.
+/// Draws the transport bar.
 pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let session = page.session.borrow();
     let over = page.is_at_rest() && page.prepared().is_empty();
     let fresh = session.run().is_fresh();
     let start = session.run().cursor().steps == 0 && session.run().events().is_empty();
-    // A button that is off keeps the focus, and says why.
+    // A disabled button stays focusable, and its title says why it is disabled.
     let send = |action: Action, off: Option<&'static str>| press(dispatch, action, off);
     let fresh = fresh.then_some("nothing has happened yet");
     let start = start.then_some("this is the beginning");
@@ -47,17 +47,17 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             <button type="button" aria-label="Step" title={over.unwrap_or("Go to the next event")}
                 aria-disabled={over.is_some().to_string()} onclick={send(Action::Time(TimeAction::Step), over)}><span class="wide">{ "Step" }</span>{ icon("M5 4l8 6-8 6zM16 4v12") }</button>
             { scrubber(page, dispatch, painter) }
-            // Read when somebody comes to it: a clock that tells every change would never be silent.
+            // Not a live region, because a screen reader would announce the time without pause.
             <output class="time" ref={painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
             if page.embed.is_none() && page.is_sandbox() { { add_note(page, dispatch) } }
             { undo_and_redo(page, dispatch) }
-            // The page has it in its menu.
+            // The full page has the speed in its menu.
             if page.embed.is_some() { { speed(page, dispatch) } }
         </div>
     }
 }
 
-/// The buttons for Undo and Redo.
+/// Draws the Undo and Redo buttons.
 pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
     let (undo, redo) = (
         page.undo_label(&HistoryAction::Undo),
@@ -75,7 +75,7 @@ pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Adds a note on the latest event. Its text is selected, so typing replaces it.
+/// Draws the button that adds a note on the latest event. The note's text gets selected, so that typing replaces it.
 fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
     // There is nothing to caption in a new cluster.
     let is_new = page.session.borrow().run().is_fresh() && !page.has_story();
@@ -97,7 +97,7 @@ fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The list of playback speeds.
+/// Draws the dropdown of playback speeds.
 pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
     let onspeed = {
         let dispatch = dispatch.clone();
@@ -107,7 +107,7 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
             }
         })
     };
-    // The address or the page around may have asked for a pace that is not in the list.
+    // The URL or the host page may have set a speed that is not in the list.
     let mut speeds = SPEEDS.to_vec();
     if !speeds.contains(&page.time.speed) {
         let at = speeds.partition_point(|&speed| speed < page.time.speed);
@@ -119,7 +119,7 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// A button for undo or redo, which says of what; off, if there is nothing.
+/// Draws the Undo or Redo button. `what` describes the change; without one, the button is disabled.
 fn act_icon(
     what: Option<String>,
     verb: &'static str,

@@ -1,4 +1,4 @@
-//! The clock, its controls, and what moves in every frame.
+//! Playback in the browser: the clock, its controls, and the animation of messages.
 
 pub mod clock;
 pub mod controls;

@@ -1,4 +1,5 @@
-//! Sets what moves with every frame directly on the nodes: positions of messages, and the time.
+//! Animates the stage without Yew: in each frame, sets the positions of messages, the timers and the time directly on
+//! the DOM nodes.
 
 use std::cell::{Cell, RefCell};
 
@@ -21,21 +22,22 @@ use crate::view::style::Style;
 use crate::view::time_scale::TimeScale;
 use crate::view::traffic::{Label, choose};
 
-/// A message on the stage, with its look: its node is the child of the layer at the same position.
+/// A message on the stage. Its node is the child of `Painter::layer` with the same index.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
-    /// The message.
+    /// The message and its path.
     pub flies: flights::Flight<Style>,
-    /// What its node shows: as long as this stays, the node does. In a crowd only one of each broadcast has a label.
+    /// The content of its node, which is recreated when this changes. With many messages, only one of each broadcast
+    /// has a label.
     pub appearance: Appearance,
     /// Its accessible name and its description, while it can be focused.
     pub says: Option<[String; 2]>,
-    /// Whether the note that is read speaks of others.
+    /// Whether it is dimmed, because the current note is about something else.
     pub dim: bool,
 }
 
 impl Flight {
-    /// Whether nothing but its kind, color and direction is shown.
+    /// Returns whether only the message's kind, color and direction are shown.
     pub fn is_plain_marker(&self) -> bool {
         let Appearance {
             label,
@@ -47,7 +49,8 @@ impl Flight {
     }
 }
 
-/// How long messages glide to where they rest, in milliseconds: as `style.css` says.
+/// The duration of the transition with which messages move to their resting places on a pause, in milliseconds. It must
+/// match `style.css`.
 const GLIDE: u32 = 260;
 
 /// How long playback waits for a pointer that has stopped on a message, in milliseconds.
@@ -56,22 +59,22 @@ const CAUGHT: f64 = 1_500.0;
 /// The rest of the stage, as far as the painter needs it.
 #[derive(Default)]
 pub struct Surroundings {
-    /// What labels must not cover.
+    /// The areas that labels must not cover.
     pub taken: Vec<Area>,
     /// The size of the stage.
     pub size: (f64, f64),
-    /// The rings that run down.
+    /// The countdown rings of timers.
     pub rings: Vec<Timer>,
-    /// When each retry timer fires that is written as text.
+    /// The due time of each retry timer that is shown as text.
     pub retries: Vec<f64>,
 }
 
-/// Knows the nodes that move.
+/// References to the DOM nodes that change in each frame, and the data to update them.
 #[derive(Default)]
 pub struct Painter {
     /// The group whose children are the messages.
     pub layer: NodeRef,
-    /// The group of the messages that arrive by hand.
+    /// The group that animates delivered messages in manual delivery.
     pub leaving: NodeRef,
     /// The group with a text for each retry timer.
     pub timers: NodeRef,
@@ -85,39 +88,39 @@ pub struct Painter {
     pub around: RefCell<Surroundings>,
     /// How much longer playback waits for the pointer, in milliseconds.
     caught: Cell<f64>,
-    /// Where the time is written.
+    /// The element that displays the time.
     pub readout: NodeRef,
-    /// The group that stands at the instant in the space-time diagram.
+    /// The time cursor of the space-time diagram.
     pub cursor: NodeRef,
-    /// Where times are there.
+    /// The diagram's mapping from times to x coordinates.
     pub scale: Cell<Option<TimeScale>>,
     /// The nodes of the messages.
     pub nodes: Keyed<(Appearance, Way)>,
-    /// What they are made after.
+    /// The templates from which those nodes are cloned.
     pub templates: Templates<Appearance>,
-    /// Says how time is counted.
+    /// The network settings, which decide how the time is formatted.
     pub network: Cell<Network>,
     /// The group that holds the paths of `swarm`.
     pub swarm_layer: NodeRef,
-    /// The messages that have no node while a crowd moves.
+    /// The messages that are drawn without their own nodes, because too many are moving.
     pub swarm: RefCell<Swarm>,
-    /// What is in the layer, in its order.
+    /// The messages in `layer`, in the order of its children.
     pub flights: RefCell<Vec<Flight>>,
-    /// While one thing is to happen: when it does. Only what arrives then flies.
+    /// During a single step, the time of its event. Only messages that arrive by then move.
     pub until: Cell<Option<f64>>,
-    /// Hears of the message that the reader points at on the stage.
+    /// Called with the message that the user points at on the stage, to highlight it in the diagram.
     pub onpoint: RefCell<Callback<Option<MessageId>>>,
-    /// Hears of it too, to say what would come of its arrival.
+    /// Called with the same message, to preview the effect of its arrival.
     pub onforesee: RefCell<Callback<Option<MessageId>>>,
-    /// Whether nothing moves; nothing yet at first.
+    /// Whether the messages are at their resting places. `None` before the first frame.
     posed: Cell<Option<bool>>,
-    /// Says that it does not, as soon as it is so.
+    /// The timer that sets `data-pose` once the messages have reached their resting places.
     gliding: RefCell<Option<Timeout>>,
 }
 
 impl Painter {
-    /// Draws what belongs to this instant, in virtual milliseconds, while time stands still: every
-    /// message rests where it can be read.
+    /// Draws the paused stage at this instant, in virtual milliseconds. Every message moves to a resting place where it
+    /// can be read.
     pub fn pose(&self, instant: f64) {
         self.tell(instant, true);
         let flights = self.flights.borrow();
@@ -132,7 +135,7 @@ impl Painter {
         self.label(&flights, true);
     }
 
-    /// Decides which messages show their labels where they are now.
+    /// Decides which messages show their labels at their current positions.
     fn label(&self, flights: &[Flight], still: bool) {
         let is_loud = |flight: &Flight| !flight.appearance.style.is_quiet;
         let is_candidate = |index: usize, flight: &Flight| {
@@ -161,7 +164,7 @@ impl Painter {
                         w: flies.half.0,
                         h: flies.half.1,
                     },
-                    // At rest the layout has already decided how many of a broadcast have room.
+                    // While paused, the layout has already decided how many labels of a broadcast have room.
                     group: if still { index } else { flies.group() },
                     shown: still || child.labelled.get(),
                 }),
@@ -188,7 +191,7 @@ impl Painter {
         });
     }
 
-    /// Holds playback for a moment because the pointer is on a message, or lets it go.
+    /// Holds playback for a moment because the pointer is on a message, or releases it.
     pub fn catch(&self, on: bool) {
         self.caught.set(if on { CAUGHT } else { 0.0 });
     }
@@ -214,7 +217,7 @@ impl Painter {
         nearest.1
     }
 
-    /// Draws it while time passes.
+    /// Draws one frame of playback at this instant.
     pub fn animate(&self, instant: f64) {
         self.tell(instant, false);
         self.swarm.borrow_mut().draw(instant);
@@ -224,7 +227,7 @@ impl Painter {
             let Some(Flight { flies, dim, .. }) = flights.get(index) else {
                 return;
             };
-            // While time passes no note is read that could speak of others, but runs can differ.
+            // No note is shown during playback, but Compare also dims messages.
             child.dim.set(&child.node, *dim);
             if flies.envelope.held {
                 rest(child, flies, instant);
@@ -235,7 +238,8 @@ impl Painter {
         self.label(&flights, false);
     }
 
-    /// Writes the time, and whether it stands still.
+    /// Updates everything that displays the time: the root's attributes, the readout, the slider, the timers and the
+    /// diagram's cursor.
     pub fn tell(&self, instant: f64, still: bool) {
         let whole = format!("{}", instant as u64);
         if let Some(root) = root() {
@@ -243,7 +247,7 @@ impl Painter {
             let before = self.posed.replace(Some(still));
             if before != Some(still) {
                 let rests = move |root: &Element| drop(root.set_attribute("data-pose", "true"));
-                // What has just flown still glides to its place.
+                // After playback, the messages first glide to their resting places.
                 let glides = still && before.is_some() && !prefers_reduced_motion();
                 let later = glides.then(|| {
                     let root = root.clone();
@@ -284,7 +288,7 @@ impl Painter {
         self.point(instant);
     }
 
-    /// Lights the message on the stage that the reader points at in the diagram.
+    /// Highlights a message on the stage, because the user points at it in the diagram.
     pub fn light(&self, message: Option<MessageId>) {
         let flights = self.flights.borrow();
         self.nodes.each(|index, child| {
@@ -338,28 +342,28 @@ impl Painter {
         }
     }
 
-    /// Applies that highlight again, after a rendering has replaced messages or columns.
+    /// Applies the slot highlight again, after a rendering has replaced messages or columns.
     pub fn relight(&self) {
         self.light_slot(self.lit_slot.get());
     }
 
-    /// Puts the cursor of the space-time diagram where this instant is.
+    /// Moves the cursor of the space-time diagram to this instant.
     pub fn point(&self, instant: f64) {
         if let (Some(cursor), Some(scale)) = (self.cursor.cast::<Element>(), self.scale.get()) {
-            // Where its time is out of sight, the cursor waits at the edge.
+            // If the instant is outside the visible range, the cursor stays at the edge.
             let x = within(scale.x(instant), scale.left, scale.right);
             set(&cursor, "transform", &format!("translate({})", px(x)));
         }
     }
 }
 
-/// Puts a message where it rests. When time passes again, it flies on from there.
+/// Moves a message to its resting place. When playback resumes, it flies on from there.
 fn rest(child: &Child, flight: &flights::Flight<Style>, instant: f64) {
     child.from.set(Some((instant, flight.pose.at)));
     child.put(flight.pose.at);
 }
 
-/// Sets an attribute unless it is so already: setting makes the browser work even then.
+/// Sets an attribute only if it differs, because setting the same value still costs the browser work.
 fn set(node: &Element, name: &str, value: &str) {
     if node.get_attribute(name).as_deref() != Some(value) {
         let _ = node.set_attribute(name, value);

@@ -12,7 +12,7 @@ use crate::app::browser::focus::focus_soon;
 use crate::app::state::{Action, Dispatch, HistoryAction, Mark, Page, TimeAction, has_tools};
 use crate::app::widgets::buttons::press;
 
-/// The slider over the whole run, with marks for its key moments. Arrow keys go from event to event.
+/// Draws the slider over the whole run, with marks for its key moments. Arrow keys step between events.
 pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let outlook = page.outlook();
     let session = page.session.borrow();
@@ -45,7 +45,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             dispatch.dispatch(Action::Time(action));
         })
     };
-    // An embed shows only the part that its author has kept.
+    // An embed shows only the part that its author has not trimmed off.
     let start = run.stops().start.filter(|_| page.embed.is_some());
     let start = start.map_or(0, |start| start.time.0).min(end.0 - 1);
     let x = |at: Millis| {
@@ -90,7 +90,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                 <input ref={painter.scrubber.clone()} class="position" type="range" aria-label="Position" aria-valuetext={says}
                     title="Marks: • note, × fault, ◆ value chosen" min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
             </div>
-            // An empty place keeps the slider, and its focus, when the button appears.
+            // An empty placeholder keeps Yew from recreating the slider, and losing its focus, when the button appears.
             { way_back.unwrap_or_default() }
         </>
     }

@@ -1,4 +1,4 @@
-//! The markers of a moving crowd of messages, drawn as one path per color and fill.
+//! Draws a large number of moving messages as one SVG path per color and fill.
 //!
 //! With a node per message, the browser spends most of a frame on style and compositing, and a broadcast to 90
 //! acceptors creates 90 nodes. Nodes come back when playback pauses, so that each message can be focused.
@@ -26,9 +26,9 @@ pub struct Swarm {
     /// Path data by kind and heading, of which there are a few hundred at most.
     outlines: Vec<((Outline, Heading), String)>,
     instant: f64,
-    /// How many frames have passed since the markers were drawn.
+    /// The number of frames since the markers were drawn.
     age: u8,
-    /// Whether this frame has already paid for a rendering.
+    /// Whether this frame has already spent time on a Yew rendering.
     is_busy: bool,
 }
 
@@ -40,7 +40,7 @@ impl Swarm {
             self.paths.clear();
         }
         self.is_busy = true;
-        // Markers replace nodes, or nodes replace markers, in the same frame.
+        // Draw at once when markers replace nodes or the reverse, so that both change in the same frame.
         if self.markers.is_empty() || flights.is_empty() {
             self.age = u8::MAX;
         }
@@ -62,8 +62,8 @@ impl Swarm {
         }
     }
 
-    /// Draws the markers where they are at this instant, in every second frame: the browser rasterizes the whole layer
-    /// each time. A frame with a rendering leaves it to the next one.
+    /// Draws the markers at this instant, but only in every second frame, because the browser rasterizes the whole
+    /// layer each time. A frame with a rendering leaves it to the next one.
     pub fn draw(&mut self, instant: f64) {
         if self.age <= u8::from(std::mem::take(&mut self.is_busy)) {
             self.age += 1;

@@ -1,4 +1,4 @@
-//! A clicker's keys, and those of whoever stands at the desk.
+//! Handles the keyboard and presentation remotes in presentation mode.
 
 use std::cell::Cell;
 
@@ -12,15 +12,15 @@ use crate::app::state::Page;
 
 use super::screen::fill;
 
-/// Listens while the page is shown to a hall, before anything else does: there each key leads through the
-/// story, whatever has the focus.
+/// Captures keys in presentation mode before any other listener, so that they control the lesson whatever has the
+/// focus.
 #[hook]
 pub fn use_clicker(page: &UseReducerHandle<Page>) {
     let dispatch = page.dispatcher();
     let latest = use_mut_ref(|| Page::clone(page));
     latest.replace(Page::clone(page));
     use_effect_with((), move |()| {
-        // Asked once: whoever has left the whole screen did not want it.
+        // Request full screen only once, because a user who has left it did not want it.
         let filled = Cell::new(false);
         let hears = move |event: &KeyboardEvent| {
             let page = latest.borrow();
@@ -31,11 +31,11 @@ pub fn use_clicker(page: &UseReducerHandle<Page>) {
             let key = event.key();
             let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
             let on_button = target.is_some_and(|it| it.matches("button").unwrap_or_default());
-            // The browser's own; but to load the page again is not what a clicker means by its F5.
+            // Leave function keys to the browser, except F5, which presentation remotes send without meaning a reload.
             if key.len() > 1 && key.starts_with('F') && key != "F5" {
                 return;
             }
-            // These press what has the focus, and move on from it.
+            // These keys move the focus or press the focused button.
             if key == "Tab" || key == "Shift" || on_button && matches!(&*key, " " | "Enter") {
                 return;
             }

@@ -1,4 +1,4 @@
-//! The page for a hall: the stage, its story and the run as one strip, as large as the window allows.
+//! Presentation mode: the stage, the caption and a strip with the run's timeline, as large as the window allows.
 
 mod keys;
 mod screen;
@@ -18,10 +18,10 @@ pub use screen::use_full_screen;
 
 use strip::Strip;
 
-/// What the keys do, in small at the edge.
+/// The keyboard hints, shown in small print at the edge.
 const KEYS: [&str; 2] = ["C: jump to the choice ◆", "B: blank, F: exit"];
 
-/// The page, around its stage.
+/// Draws the presentation around the stage.
 pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
     let blank = page.teaching.is_blank;
     html! {
@@ -41,7 +41,7 @@ pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
                     <p class="keys">{ for KEYS.map(|key| html! { <span>{ key }</span> }) }</p>
                 </div>
             </div>
-            // Whoever has only a mouse brings the picture back by a click.
+            // A click also ends the blank screen, for users without a keyboard.
             if blank {
                 <button type="button" class="blank" onclick={press(dispatch, Action::Teach(TeachAction::Blank), None)}>
                     <span class="unseen" role="status">{ "The screen is blank. Press B to bring it back." }</span>
@@ -51,7 +51,7 @@ pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
     }
 }
 
-/// The button that shows the page to a hall.
+/// Draws the button that starts presentation mode.
 pub fn presents(dispatch: &Dispatch) -> Html {
     let onclick = press(dispatch, Action::Teach(TeachAction::Present(true)), None);
     html! { <button type="button" title="Presentation mode: large text, controlled with a clicker (F)" {onclick}>{ "Present" }</button> }

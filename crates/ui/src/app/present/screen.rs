@@ -1,4 +1,4 @@
-//! The whole screen for the page, where the browser allows that, and the focus on the way in and out.
+//! Enters and leaves full screen with presentation mode, and moves the focus accordingly.
 
 use wasm_bindgen::prelude::*;
 use web_sys::Document;
@@ -12,7 +12,8 @@ fn document() -> Option<Document> {
     web_sys::window()?.document()
 }
 
-/// Calls this of the browser, if it has it. That it refuses is no fault: the page fills its window then.
+/// Calls a method of the Fullscreen API, if the browser has it. A refusal is ignored: the page then just fills its
+/// window.
 fn ask(of: &JsValue, what: &str) {
     let Some(method) = get(of, what).dyn_ref::<js_sys::Function>().cloned() else {
         return;
@@ -29,20 +30,20 @@ fn is_filled() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
-/// Fills the screen. Browsers allow that only to whoever has just pressed something.
+/// Requests full screen. Browsers allow that only right after a key press or a click.
 pub fn fill() {
     if let Some(root) = root().filter(|_| !is_filled()) {
         ask(&root, "requestFullscreen");
     }
 }
 
-/// Fills the screen while the page is shown to a hall. Whoever leaves the one leaves the other.
+/// Keeps full screen in sync with presentation mode. Leaving full screen also ends the presentation.
 #[hook]
 pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
     {
         let dispatch = dispatch.clone();
         use_effect_with((), move |()| {
-            // Escape is the browser's own then, and no key comes to the page.
+            // In full screen the browser handles Escape itself, so the page gets no key event.
             on_window("fullscreenchange", move |_| {
                 if !is_filled() {
                     dispatch.dispatch(Action::Teach(TeachAction::Present(false)));
@@ -50,7 +51,8 @@ pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
             });
         });
     }
-    // An address that asks for it has pressed nothing: there the first key fills the screen.
+    // Skip the first rendering. A presentation that the URL starts has had no user gesture, so its first key enters
+    // full screen.
     let before = use_mut_ref(|| presents);
     use_effect_with(presents, move |&presents| {
         if before.replace(presents) == presents {
@@ -65,7 +67,7 @@ pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
             }
             false => {}
         }
-        // What had the focus is gone with the other controls.
+        // The focused control has disappeared with the rest of the previous layout.
         focus_onward();
     });
 }

@@ -1,4 +1,4 @@
-//! The run as one strip: the phases of its ballots, the moment of choice, and the present.
+//! The timeline strip of presentation mode: the phases of each ballot, the moment of choice, and the current time.
 
 use yew::prelude::*;
 
@@ -13,16 +13,15 @@ use crate::view::geometry::px;
 use crate::view::lecture::{Phase, strip};
 use crate::view::letters::width;
 
-/// The letters of the names, as a part of the strip's height.
+/// The font size of the labels, as a fraction of the strip's height.
 const LETTERS: f64 = 0.34;
 
 #[derive(Properties, PartialEq, Clone)]
 pub struct StripProps {
-    /// What is drawn.
     pub playback: Playback,
 }
 
-/// All that has happened up to the moment that is shown.
+/// The diagram of all events up to the displayed moment, which is updated incrementally.
 #[derive(Default)]
 struct Past {
     line: Option<LineId>,
@@ -45,7 +44,7 @@ impl Past {
     }
 }
 
-/// The strip.
+/// The timeline strip.
 #[component]
 pub fn Strip(props: &StripProps) -> Html {
     let playback = use_steady(&props.playback);
@@ -57,7 +56,7 @@ pub fn Strip(props: &StripProps) -> Html {
     let look = Look::new(&run.scenario().setup, run.cluster());
     let now = playback.instant.get();
     let told = run.beats().last().map_or(0.0, |beat| beat.time.0 as f64);
-    // A little of the time after the last note, so that the present is never at the edge.
+    // Extend a little past the last note, so that the current time is never at the edge.
     let end = told.max(now) * 1.04;
     let mut past = past.borrow_mut();
     let (phases, chosen) = strip(past.update(run), now, end);

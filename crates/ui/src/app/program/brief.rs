@@ -1,4 +1,4 @@
-//! What stands above the code: an example's summary, a bug's switch, or an exercise's task with its hints and solution.
+//! The panel above the code: an example's summary, a bug's switch, or an exercise's task with its hints and solution.
 
 use std::rc::Rc;
 
@@ -14,7 +14,7 @@ use crate::app::state::program::{Catalog, CodeAction, Entry, PairAction, Request
 use crate::app::state::{Action, Dialog, DialogAction, Dispatch, Page};
 use crate::app::widgets::dialog::dialog;
 
-/// The text for the entry of the catalog that was opened. An embed shows only those with controls.
+/// Draws the panel for the open catalog entry. An embed shows it only if it has controls.
 pub fn brief(page: &Page, dispatch: &Dispatch) -> Html {
     let (editor, is_embedded) = (&page.editor, page.embed.is_some());
     let content = match editor.entry() {
@@ -43,7 +43,7 @@ pub fn brief(page: &Page, dispatch: &Dispatch) -> Html {
     html! { <section class="brief" aria-label="About this program" tabindex="0">{ content }</section> }
 }
 
-/// An example's summary, which leads on to its pair, or else to the course.
+/// Draws an example's summary, with a link to its pair or else to the course.
 fn example(entry: &Entry, catalog: &Rc<Catalog>, dispatch: &Dispatch) -> Html {
     let pair = catalog
         .pairs
@@ -67,7 +67,7 @@ fn example(entry: &Entry, catalog: &Rc<Catalog>, dispatch: &Dispatch) -> Html {
     html! { <p>{ prose(&entry.summary) }{ lead }<button type="button" {onclick}>{ label }</button>{ "." }</p> }
 }
 
-/// A bug's story, its switch and its source.
+/// Draws a bug's description, its switch and its source.
 fn bug(entry: &Entry, source: &str, dispatch: &Dispatch) -> Html {
     let switch = entry.switched(source).map(|(is_on, flipped)| {
         let onclick = on_code(dispatch, CodeAction::Request(Request::Replace(flipped.into())));
@@ -89,7 +89,7 @@ struct ExerciseProps {
     id: String,
     catalog: ByAddress<Catalog>,
     solution: Html,
-    /// Whether it starts from the previous solution, because the user has skipped that exercise.
+    /// Whether the exercise starts from the previous one's solution, because the user has not passed that one.
     is_borrowed: bool,
 }
 
@@ -128,7 +128,7 @@ fn Exercise(props: &ExerciseProps) -> Html {
     }
 }
 
-/// The solution, in which the lines that the previous one lacks are marked.
+/// Draws the solution, marking the lines that the starting code lacks.
 fn solution(entry: &Entry, catalog: &Catalog, dispatch: &Dispatch) -> Html {
     let line = |line: &str| {
         let class = entry.source.lines().all(|it| it != line).then_some("calls");

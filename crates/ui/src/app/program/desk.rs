@@ -1,4 +1,4 @@
-//! The editor's pane, and what keeps the code editor in step with the page.
+//! The editor's pane, and the hooks that keep the JavaScript code editor in sync with the page.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::prelude::*;
@@ -18,7 +18,8 @@ use crate::app::state::{Action, Dispatch, HistoryAction, Page, ViewAction};
 /// The pause in typing after which the code runs, in milliseconds.
 const PAUSE: u32 = 400;
 
-/// The code and its verdict. A narrow window shows either the code or the stage. `unsaved` is the alert about storage.
+/// Draws the code and its verdict. A narrow window shows either the code or the stage. `unsaved` is the alert about
+/// storage.
 pub fn desk(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     let is_shown = page.editor.is_shown;
     let tab = |name: &'static str, shows: bool| {
@@ -52,7 +53,8 @@ pub fn desk(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     }
 }
 
-/// The code editor outlives this component, so it keeps its history during a comparison or a presentation.
+/// The mount point of the code editor. The editor outlives this component, so it keeps its history during a comparison
+/// or a presentation.
 #[component]
 fn Listing() -> Html {
     let node = use_node_ref();
@@ -90,7 +92,7 @@ fn listen(dispatch: &Dispatch) {
     );
 }
 
-/// Below the stage, a small window has room for the details or the diagram. Opening one closes the other.
+/// Closes the details when the diagram opens, and the reverse, in a window that has room for only one of them.
 #[hook]
 pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
     let (open, dispatch) = (
@@ -111,7 +113,7 @@ pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
     });
 }
 
-/// Hears the code editor, and tells it what to show.
+/// Subscribes to the code editor's events, and sends it the document, requests and highlights.
 #[hook]
 pub fn use_editor(page: &Page, dispatch: &Dispatch) {
     let state = &page.editor;
@@ -145,7 +147,7 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
         move || drop(timer)
     });
 
-    // While the user types, the editor moves these along with their lines.
+    // While the user types, the editor itself moves the highlights along with their lines.
     let versions = (
         state.opened,
         is_typing,
@@ -169,7 +171,8 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
             }
         },
     );
-    // CodeMirror reads the layout. In an effect, that would force the browser to lay out the changed stage at once.
+    // A memo instead of an effect: CodeMirror reads the layout, which in an effect would force a layout of the changed
+    // stage.
     use_memo(page.marks(), |marks| {
         editor().mark(&serde_json::json!(marks).to_string())
     });

@@ -1,4 +1,5 @@
-//! What the element's methods do to a program, and what it is told. Its time counts steps.
+//! The programs' side of the embed element's API: the events and state that the host page receives, and the actions for
+//! its commands. Time is counted in steps.
 
 use std::cell::Cell;
 
@@ -19,7 +20,7 @@ fn to_js(value: &Value) -> JsValue {
     JSON::parse(&value.to_string()).unwrap_or_default()
 }
 
-/// The element's `ProgramState`. `resumes` says whether it plays as soon as it is seen.
+/// Returns the element's `ProgramState`. `resumes` says that playback starts as soon as the embed is visible.
 pub fn standing(page: &Page, resumes: bool) -> JsValue {
     let (session, editor) = (page.session.borrow(), &page.editor);
     let run = session.run();
@@ -110,7 +111,7 @@ fn dedent(text: &str) -> String {
         .collect()
 }
 
-/// The action for the element's `load`, which takes an example's id, code, or a scenario file.
+/// Returns the action for the element's `load`, which takes an example's id, code, or a scenario file.
 pub fn load(page: &Page, text: &str) -> Result<Action, String> {
     let catalog = &page.editor.catalog;
     let document = match catalog
@@ -129,13 +130,13 @@ pub fn load(page: &Page, text: &str) -> Result<Action, String> {
     Ok(Action::Code(CodeAction::Open(document.into(), false)))
 }
 
-/// The action for the element's `seek`.
+/// Returns the action for the element's `seek`.
 pub fn seek(steps: Option<f64>) -> Result<Action, String> {
     let steps = steps.ok_or("seek: the step must be a number that is not negative")?;
     Ok(Action::Code(CodeAction::Seek(steps as u64)))
 }
 
-/// The action for the element's `step` or `stepBack`.
+/// Returns the action for the element's `step` or `stepBack`.
 pub fn step(page: &Page, action: TimeAction) -> Action {
     let steps = page.session.borrow().run().cursor().steps;
     Action::Code(CodeAction::Seek(
@@ -147,7 +148,7 @@ pub fn step(page: &Page, action: TimeAction) -> Action {
     ))
 }
 
-/// The action for the element's `do`.
+/// Returns the action for the element's `do`.
 pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> {
     if !page.editor.has_run {
         return Err("do: the code has an error".into());

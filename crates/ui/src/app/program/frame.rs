@@ -1,16 +1,16 @@
-//! The links to the rest of the site.
+//! The header's links from the code editor to the rest of the site.
 
 use yew::prelude::*;
 
 use crate::app::state::{Dispatch, Page};
 use crate::view::registry::{SANDBOXES, profile};
 
-/// The name of the site, which leads to its front page.
+/// Draws the name of the site, which leads to the front page.
 pub fn brand(_: &Dispatch) -> Html {
     html! { <h1><a href="./" title="Go to the front page">{ "Paxos" }<span>{ " Playground" }</span></a></h1> }
 }
 
-/// Links to the sandboxes of the built-in protocols.
+/// Draws the links to the sandboxes of the built-in protocols.
 pub fn protocols(_: &Page, _: &Dispatch) -> Html {
     let link = |protocol| {
         let profile = profile(protocol);

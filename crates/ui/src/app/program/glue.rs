@@ -1,4 +1,4 @@
-//! The code editor and the workers, which `www/code/main.js` provides.
+//! Bindings to the code editor and the workers, which `www/code/main.js` provides.
 
 use std::cell::RefCell;
 
@@ -11,9 +11,9 @@ use crate::state::{Action, Page};
 
 #[wasm_bindgen(js_namespace = paxosCode)]
 extern "C" {
-    /// The examples and the course, as JSON.
+    /// Returns the examples and the course, as JSON.
     pub fn catalog() -> String;
-    /// The name, the signature and the meaning of all that a program can use, as JSON.
+    /// Returns the name, signature and description of everything that a program can use, as JSON.
     pub fn contract() -> String;
     fn step(is_first: bool, requests: Vec<String>, done: JsValue);
     fn search(job: &str, on_progress: JsValue, done: JsValue);
@@ -60,7 +60,7 @@ fn report(action: CodeAction) {
     }
 }
 
-/// A callback for a worker's result, which is a text or else an error.
+/// Creates the JavaScript callback for a worker's result, which is either a string or an error.
 fn on_result(action: impl FnOnce(Result<String, Problem>) -> CodeAction + 'static) -> JsValue {
     Closure::once_into_js(move |result: JsValue| {
         let problem = || Problem {
@@ -71,7 +71,8 @@ fn on_result(action: impl FnOnce(Result<String, Problem>) -> CodeAction + 'stati
     })
 }
 
-/// Has the worker compute the steps that the page is waiting for. That need not change the page, so no rendering may follow.
+/// Asks the worker for the steps that the page is waiting for. This cannot be an effect, because a stalled action
+/// leaves the page unchanged and causes no rendering.
 pub fn send_batch(page: &Page) {
     if let Some(batch) = page.take_batch() {
         let done = on_result(|reply| CodeAction::Answered(reply.map_err(|it| it.message)));
@@ -79,7 +80,7 @@ pub fn send_batch(page: &Page) {
     }
 }
 
-/// Keeps a worker on the check that is running.
+/// Starts and stops the search worker to match the running check.
 #[hook]
 pub fn use_workers(page: &Page, dispatch: &UseReducerDispatcher<Page>) {
     use_memo((), |()| DISPATCH.set(Some(dispatch.clone())));

@@ -1,4 +1,4 @@
-//! How programs work, what they are checked for, and which tools they lack.
+//! The Help text and the Rules tab for programs: how they work, what they are checked for, and which tools they lack.
 
 use paxos_program::Property;
 use yew::prelude::*;
@@ -32,7 +32,7 @@ const ABSENT: [(&str, &str); 5] = [
     ),
 ];
 
-/// What a program can use.
+/// Draws the reference of what a program can use.
 pub fn explanation(_: ProtocolName) -> Html {
     let names: Vec<[String; 3]> = serde_json::from_str(&glue::contract()).unwrap_or_default();
     let name = |[name, signature, meaning]: [String; 3]| html! { <><dt><code>{ name }{ signature }</code></dt><dd>{ meaning }</dd></> };
@@ -45,7 +45,7 @@ pub fn explanation(_: ProtocolName) -> Html {
     }
 }
 
-/// What the check does.
+/// Draws the explanation of the check.
 pub fn checks_help() -> Html {
     html! {
         <>
@@ -55,7 +55,7 @@ pub fn checks_help() -> Html {
     }
 }
 
-/// The Rules tab.
+/// Draws the Rules tab.
 pub fn rules(page: &Page, _: &Dispatch) -> Html {
     let session = page.session.borrow();
     let violations = &session.run().cluster().observer().violations;

@@ -15,7 +15,7 @@ use crate::app::widgets::dialog::dialog;
 use crate::base::shorten;
 use crate::scenario::limits;
 
-/// The button, which says what is open, and its dialog.
+/// Draws the library and its button, which shows the title of the open document.
 pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
     let title = page.editor.document.title.clone();
     dialog(
@@ -64,7 +64,7 @@ fn content(page: &Page, dispatch: &Dispatch) -> Html {
             <ol aria-label="Course">{ for catalog.course.iter().map(exercise) }</ol>
         </>
     };
-    // Whoever is taking the course finds it at the top.
+    // During an exercise, list the course first.
     let (course_first, course_last) = match page.editor.exercise() {
         Some(_) => (Some(course), None),
         None => (None, Some(course)),
@@ -99,7 +99,7 @@ fn confirm(question: &str) -> bool {
         .unwrap_or_default()
 }
 
-/// What can be done with the open document.
+/// Draws the actions on the open document.
 fn current(page: &Page, dispatch: &Dispatch) -> Html {
     let (document, session) = (page.editor.document.clone(), page.session.borrow());
     let closing = |label: &'static str, action: Action| {

@@ -6,12 +6,12 @@ use crate::app::state::program::CodeAction;
 use crate::app::state::{Action, Dispatch};
 use crate::app::widgets::buttons::press;
 
-/// A click handler that dispatches an action.
+/// Returns a click handler that dispatches an action of the code editor.
 pub fn on_code(dispatch: &Dispatch, action: CodeAction) -> Callback<MouseEvent> {
     press(dispatch, Action::Code(action), None)
 }
 
-/// A text in which backticks surround code.
+/// Draws a text in which backticks surround code.
 pub fn prose(text: &str) -> Html {
     let part = |(index, part): (usize, &str)| match index % 2 {
         0 => html! { { part.to_owned() } },

@@ -1,4 +1,5 @@
-//! What the page shows differently for programs than for the built-in protocols, and the editor's pane.
+//! The parts of the page that are specific to users' programs, including the editor's pane. `built_in` has the same
+//! items for the built-in protocols.
 
 mod absent;
 mod brief;

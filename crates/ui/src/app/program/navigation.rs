@@ -1,4 +1,5 @@
-//! Which document is open: the URL's `code` parameter, the browser's history, and the files that the user brings.
+//! Decides which document is open, from the URL's `code` parameter, the browser's history, and the files that the user
+//! imports.
 
 use std::rc::Rc;
 
@@ -18,16 +19,17 @@ use crate::base::shorten;
 use crate::scenario::{limits, sniff};
 use crate::view::address::Wanted;
 
-/// `app::import::program` puts a file here: its name on the first line, and then its text.
+/// The session storage key under which `app::import::program` passes a file: its name on the first line, and then its
+/// text.
 const HANDOVER: &str = "paxos-code-file";
 
-/// The page, before it has a document.
+/// Creates the page, without a document yet.
 pub fn open(wanted: &Wanted) -> Page {
     let catalog = Catalog::parse(&glue::catalog()).expect("the build has checked the examples");
     Page::open(wanted, catalog, prefers_reduced_motion)
 }
 
-/// An embed leaves the history of the page around it alone.
+/// Returns the browser's history, except in a frame, which must not change the host page's history.
 fn history() -> Option<History> {
     web_sys::window().filter(|_| !is_framed())?.history().ok()
 }
@@ -82,7 +84,7 @@ pub fn create(document: Document, dispatch: &Dispatch) {
     show(adopt(document), dispatch);
 }
 
-/// The document that the URL names.
+/// Returns the document that the URL names.
 fn requested(catalog: &Catalog, is_embedded: bool) -> Result<Document, String> {
     let id = parameters()
         .into_iter()
@@ -140,7 +142,8 @@ fn follow(catalog: &Catalog, is_embedded: bool, autoplays: bool, dispatch: &Disp
         .for_each(|it| dispatch.dispatch(Action::Notice(NoticeAction::Warn(it))));
 }
 
-/// Opens what the URL names, now and whenever it changes. The element sends a program that is written inside it.
+/// Opens what the URL names, now and whenever it changes. An embed whose program is written inside the element waits
+/// for that instead.
 #[hook]
 pub fn use_navigation(page: &Page, dispatch: &Dispatch, wanted: &Rc<Wanted>) {
     let (catalog, dispatch, wanted) = (

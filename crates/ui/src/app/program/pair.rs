@@ -1,4 +1,4 @@
-//! What a comparison of two programs has besides their stages: captions, faults for both, and their code.
+//! The extras of a comparison of two programs: captions, buttons that inject faults into both, and their code.
 
 use std::rc::Rc;
 
@@ -11,17 +11,17 @@ use crate::app::widgets::buttons::press;
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, Millis};
 
-/// The title of the pair that is shown, if one is.
+/// Returns the title of the pair that is shown, if any.
 pub fn pair_title(page: &Page) -> Option<String> {
     Some(page.shown_pair()?.title.clone())
 }
 
-/// Whether the pair's story still holds at a time.
+/// Returns whether the pair's own script, and so its captions, still apply at this time.
 fn is_told(page: &Page, now: u64) -> bool {
     page.editor.departure.is_none_or(|it| now < it)
 }
 
-/// The caption below one side, if this is a pair.
+/// Draws the caption below one side, if this is a pair.
 pub fn pair_caption(page: &Page, beside: &Beside, side: usize) -> Option<Html> {
     let (pair, now) = (page.shown_pair()?, beside.instant.get() as u64);
     let captions = page.captions_of(&beside.comparison.sides[side].name);
@@ -47,13 +47,13 @@ pub fn pair_caption(page: &Page, beside: &Beside, side: usize) -> Option<Html> {
     )
 }
 
-/// What follows the scrubber, if this is a pair.
+/// Draws the tools and the code below the scrubber, if this is a pair.
 pub fn pair_tools(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Option<Html> {
     page.shown_pair()?;
     let (sides, now) = (&beside.comparison.sides, beside.instant.get() as u64);
     let captions = sides.each_ref().map(|it| page.captions_of(&it.name));
     let chapter = |(index, caption): (usize, &Caption)| {
-        // Both sides have got there by the later time.
+        // Seek to the later of the two sides' captions, so that both have reached it.
         let at = captions
             .iter()
             .filter_map(|it| Some(it.get(index)?.at))
@@ -86,7 +86,7 @@ pub fn pair_tools(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Option<H
     })
 }
 
-/// The buttons that do the same to both runs, at the moment that is shown.
+/// Draws the buttons that apply the same fault or command to both runs, at the displayed moment.
 fn faults(cluster: &Cluster, dispatch: &Dispatch) -> Html {
     let ids = Vec::from_iter(cluster.processes().map(|it| it.0));
     let servers = || ids.iter().copied().filter(|it| !cluster.roles(*it).client);

@@ -16,22 +16,23 @@ use crate::app::browser::dom::{is_framed, on_window};
 use crate::app::state::program::{CodeAction, Document, Kind, Request, fingerprint};
 use crate::app::state::{Action, Dispatch, NoticeAction, Page};
 
-/// From a change of a run until it is saved, in milliseconds.
+/// The delay between a change of a run and saving it, in milliseconds.
 const DELAY: u32 = 1_000;
 
 #[derive(Default)]
 struct Saver {
     page: Option<Page>,
-    /// The user's actions before the document was opened.
+    /// The value of `Page::user_actions` when the document was opened.
     earlier_actions: u32,
     /// The saved document as this tab has last read or written it.
     known: Option<String>,
-    /// The id that the document has got, while the page may not have it yet.
+    /// The id and title under which the document was just saved, which the page may not have yet.
     new_id: Option<(String, String)>,
     timer: Option<Timeout>,
 }
 
-/// The id for a reader's edits of the program that an embed starts with. A frame's URL cannot name their copy.
+/// Returns the id under which to save a reader's edits of an embed's initial program. It is derived from the program,
+/// because the frame's URL cannot name the copy.
 fn copy_id(page: &Page) -> Option<String> {
     let origin = &page.editor.origin;
     let is_authors = is_framed() && page.editor.opened == 1 && origin.kind == Kind::Shared;
@@ -39,7 +40,7 @@ fn copy_id(page: &Page) -> Option<String> {
 }
 
 impl Saver {
-    /// Brings back a reader's edits after an embed is reloaded, as one edit that can be undone.
+    /// Restores a reader's edits after an embed is reloaded, as one edit that can be undone.
     fn restore(&mut self) -> Vec<Action> {
         let copy = self
             .page
@@ -75,7 +76,7 @@ impl Saver {
         if document.kind == Kind::Shared || is_contested {
             let is_example =
                 document.kind == Kind::Shared && editor.catalog.get(&document.id).is_some();
-            // The edits that `restore` has brought back stay in their copy.
+            // Edits that `restore` has brought back are saved to the same copy again.
             let copy = copy_id(page).filter(|_| !is_contested);
             let earlier = copy.as_deref().and_then(storage::saved);
             let (id, title) = storage::new_name(
@@ -128,7 +129,7 @@ impl Saver {
         }
     }
 
-    /// Takes over what another tab has saved.
+    /// Loads what another tab has saved. If this tab is hidden, saves its pending changes instead.
     fn refresh(&mut self) -> Vec<Action> {
         let is_hidden = web_sys::window()
             .and_then(|it| it.document())
@@ -155,7 +156,7 @@ impl Saver {
     }
 }
 
-/// Saves the document from now on. Returns the alert about documents that the browser has refused.
+/// Saves the document whenever it changes. Returns the alert about documents that the browser has refused to store.
 #[hook]
 pub fn use_saving(page: &Page, dispatch: &Dispatch) -> Html {
     let (saver, unsaved) = (use_mut_ref(Saver::default), use_state_eq(storage::unsaved));
@@ -182,7 +183,7 @@ pub fn use_saving(page: &Page, dispatch: &Dispatch) -> Html {
 
 type Run = Callback<fn(&mut Saver) -> Vec<Action>>;
 
-/// Takes the latest page, and saves what has changed.
+/// Compares the latest page with the previous one, and saves what has changed.
 fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
     let before = saver.borrow().page.clone();
     let Some(before) = before.filter(|it| it.editor.opened == page.editor.opened) else {
@@ -191,7 +192,7 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
             saver.borrow().save_left(left);
         }
         let (known, earlier_actions) = (storage::read(&page.editor.document.id), page.user_actions);
-        // On a slow machine, the first edit can come before this sees the document.
+        // On a slow machine, the first edit can come before this function sees the document.
         let is_written = page.editor.is_written;
         saver.replace(Saver {
             page: Some(page),
@@ -223,7 +224,7 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
 }
 
 fn listen(run: &Run) {
-    // A page in the back/forward cache gets no storage events, and a phone may end a hidden page without a warning.
+    // A page in the back/forward cache gets no storage events, and a phone may kill a hidden page without warning.
     for name in ["storage", "pageshow", "visibilitychange"] {
         let run = run.clone();
         on_window(name, move |_| run.emit(Saver::refresh));

@@ -14,7 +14,8 @@ use crate::app::state::program::CodeAction;
 use crate::app::state::{Dispatch, Page};
 use crate::history::{LINK_LIMIT, Run};
 
-/// What follows the page's URL in a link to a run. Without one, the error has the reason, and a file's name and text.
+/// Returns the part of a run's link that follows the page's URL. If no link is possible, the error has the reason, and
+/// the name and text of a file to offer instead.
 pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, String)> {
     let document = page.document_with(&run);
     document
@@ -33,7 +34,8 @@ pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, Stri
         })
 }
 
-/// Says so if the run does not show what is wrong with the code, and offers the run that does.
+/// Draws a note on what the link will lack. If the run does not show a violation that the check has found, offers the
+/// counterexample.
 pub fn sharing_hint(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         if page.shown_pair().is_some() {
@@ -54,10 +56,10 @@ pub fn sharing_hint(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The URL at which the playground shows what an embed shows.
+/// Returns the relative URL at which the full playground shows the same as this embed.
 pub fn own_page(page: &Page) -> String {
     thread_local! {
-        /// Compressing the code takes too long for every step of a playing run.
+        /// The cached URL. Compressing the code takes too long to do at every step of playback.
         static LATEST: RefCell<((u32, u32), String)> = RefCell::default();
     }
     let version = (
@@ -88,7 +90,7 @@ pub struct Film {
 
 #[wasm_bindgen]
 impl Film {
-    /// The drawing at this time, in milliseconds.
+    /// Returns the drawing at this time, in milliseconds.
     pub fn still(&self, at: u32) -> String {
         self.film.still(at)
     }
@@ -100,7 +102,7 @@ pub struct Exporter(Page);
 
 #[wasm_bindgen]
 impl Exporter {
-    /// The files of a format.
+    /// Returns the files of a format.
     pub fn files(&self, format: &str, playground: Option<String>) -> Result<Vec<JsValue>, JsError> {
         let file = self
             .0
@@ -120,7 +122,7 @@ impl Exporter {
         ])])
     }
 
-    /// The animation.
+    /// Returns the animation.
     pub fn film(&self, is_whole: bool) -> Result<Film, JsError> {
         let film = self.0.film(is_whole).map_err(|why| JsError::new(&why))?;
         let (duration, description) = (film.duration(), film.description().into());
@@ -133,7 +135,7 @@ impl Exporter {
     }
 }
 
-/// Tells the dialogs for authors what is shown.
+/// Answers a request from `www/author.js` or `www/export.js` by filling in the event's `detail` with the shown program.
 pub fn answer_author(page: &Page, event: &CustomEvent) {
     let put =
         |name: &str, value: JsValue| drop(Reflect::set(&event.detail(), &name.into(), &value));

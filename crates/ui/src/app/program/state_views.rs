@@ -1,4 +1,4 @@
-//! How a program's run stands: the status line, and the variables of a process.
+//! Displays the state of a program's run: the banner, the status line, and the variables of a process.
 
 use paxos_program::playground::{outcome, used_variables};
 use yew::prelude::*;
@@ -12,10 +12,11 @@ use crate::simulation::{Cluster, Process, Setup};
 use crate::view::acts::just_done;
 use crate::view::table::Tone;
 
-/// A longer value opens on request.
+/// The most characters of a value that are shown without expanding it.
 const SHORT: usize = 32;
 
-/// Says that the run is not one of the code in the editor. A presentation has no status line, so this names a violation.
+/// Draws a banner if the shown run is not from the code in the editor. A presentation has no status line, so there it
+/// also names a violation.
 pub fn banner(page: &Page) -> Html {
     let outcome = page
         .teaching
@@ -33,7 +34,7 @@ pub fn banner(page: &Page) -> Html {
     html! { <p class="rules-off stale"><span class="wrong">{ text }</span></p> }
 }
 
-/// What is learned or violated, and what the last step has done.
+/// Draws the status line: what is learned or violated, and what the last step did.
 pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     if !page.editor.has_run {
         return Html::default();
@@ -72,7 +73,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// The variables of a process: those that it uses, and on request the others.
+/// Draws the variables of a process. Those that it does not use are collapsed.
 pub fn condition(_: &Setup, cluster: &Cluster, id: ProcessId, process: &Process) -> Html {
     let item = |name: &str, text: &str| match text.chars().count() > SHORT {
         true => html! {

@@ -29,23 +29,23 @@ fn storage() -> Option<Storage> {
     }
 }
 
-/// The JSON of a saved document.
+/// Returns the JSON of a saved document.
 pub fn read(id: &str) -> Option<String> {
     let pending = PENDING.with_borrow(|it| it.get(id).cloned());
     pending.or_else(|| storage()?.get_item(&format!("{PREFIX}{id}")).ok()?)
 }
 
-/// A saved document.
+/// Returns a saved document.
 pub fn saved(id: &str) -> Option<Document> {
     Document::parse(id, &read(id)?)
 }
 
-/// The document with this id. An example is always the original.
+/// Returns the document with this id. An example is always the original.
 pub fn find(catalog: &Catalog, id: &str, is_embedded: bool) -> Option<Document> {
     catalog.open(id, saved, is_embedded)
 }
 
-/// The user's own programs, oldest first.
+/// Returns the user's own programs, oldest first.
 pub fn own() -> Vec<Document> {
     let keys = storage().map_or_else(Vec::new, |it| keys(&it));
     let mut ids = Vec::from_iter(
@@ -61,7 +61,7 @@ pub fn own() -> Vec<Document> {
         .collect()
 }
 
-/// The documents whose latest changes will be lost with the tab.
+/// Returns the documents whose latest changes will be lost with the tab.
 pub fn unsaved() -> Vec<Document> {
     PENDING.with_borrow(|all| {
         all.iter()
@@ -70,7 +70,7 @@ pub fn unsaved() -> Vec<Document> {
     })
 }
 
-/// A new id, and a title like this one that no other program has.
+/// Returns an unused id, and this title with a number added if another program has it.
 pub fn new_name(title: &str) -> (String, String) {
     let (own, title) = (own(), shorten(title, 110));
     let mut titles = [title.clone()]
@@ -124,12 +124,12 @@ fn passed() -> String {
         .unwrap_or_default()
 }
 
-/// Whether the user has passed an exercise.
+/// Returns whether the user has passed an exercise.
 pub fn has_passed(id: &str) -> bool {
     passed().split(' ').any(|it| it == id)
 }
 
-/// Records that they have.
+/// Records that the user has passed an exercise.
 pub fn mark_passed(id: &str) {
     let storage = storage().filter(|_| !has_passed(id));
     storage.map(|it| it.set_item(PASSED, format!("{} {id}", passed()).trim_start()));

@@ -11,7 +11,7 @@ use crate::app::state::program::{Catalog, CodeAction, Kind, Request, Verdict};
 use crate::app::state::{Action, CompareAction, Dispatch, Page};
 use crate::app::widgets::buttons::press;
 
-/// The panel.
+/// Draws the panel.
 pub fn verdict(page: &Page, dispatch: &Dispatch) -> Html {
     let editor = &page.editor;
     let (exercise, catalog) = (

@@ -1,4 +1,4 @@
-//! The cards of a message and of a link: what they are, and what can be done to them.
+//! The cards of a message and of a link, and the action buttons of a process's card.
 
 use yew::prelude::*;
 
@@ -16,18 +16,18 @@ use crate::app::look::Look;
 use crate::app::state::{Action, Dispatch, HandAction, Page, ViewAction};
 use crate::app::widgets::buttons::{button, command_button, press};
 
-/// How much later a message arrives when it is slowed down, in milliseconds.
+/// The delay that the Delay button adds to a message, in milliseconds.
 const LATER: u32 = 50;
 
 /// How many characters of a process's name are shown on its card.
 const NAME: usize = 18;
 
-/// The name of a process on its card.
+/// Returns the name of a process, shortened for its card.
 pub fn card_name(setup: &Setup, process: ProcessId) -> String {
     shorten_name(&setup.spec(process).name, NAME)
 }
 
-/// The buttons for one process, but those that lose what it has on its disk.
+/// Draws the buttons for one process, except the crashes with amnesia.
 pub fn process_actions(
     setup: &Setup,
     cluster: &Cluster,
@@ -39,7 +39,7 @@ pub fn process_actions(
     actions.into_iter().map(button).collect()
 }
 
-/// The buttons that lose what an acceptor has on its disk.
+/// Draws the buttons that crash an acceptor and erase its stored state.
 pub fn amnesia_actions(
     setup: &Setup,
     cluster: &Cluster,
@@ -54,7 +54,7 @@ pub fn amnesia_actions(
     let has_ballots = setup.protocol.has_ballots();
     kinds
         .into_iter()
-        // Without ballots nobody promises, and there is no promise to forget.
+        // A protocol without ballots has no promise to forget.
         .filter(|(amnesia, _)| has_ballots || *amnesia == Amnesia::VOTE)
         .map(|(amnesia, what)| {
             let crash = Command::Crash { process, amnesia };
@@ -68,7 +68,7 @@ pub fn amnesia_actions(
         .collect()
 }
 
-/// What a kind of message says.
+/// Explains a kind of message, in its sender's words.
 pub fn meaning(kind: Kind) -> &'static str {
     match kind {
         Kind::Prepare => "Phase 1a: will you promise to ignore every lower ballot?",
@@ -87,7 +87,7 @@ pub fn meaning(kind: Kind) -> &'static str {
     }
 }
 
-/// The buttons for one message.
+/// Draws the buttons for one message.
 pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelope) -> Html {
     let message = Selector::Id(envelope.id);
     if cluster.is_in_hand() {
@@ -121,7 +121,7 @@ pub fn message_actions(cluster: &Cluster, dispatch: &Dispatch, envelope: &Envelo
     }
 }
 
-/// A card with this in it, and a button that closes it.
+/// Draws a card with a title, a body and a Close button.
 fn card_of(title: Html, dispatch: &Dispatch, body: Html) -> Html {
     let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
     html! {
@@ -135,7 +135,7 @@ fn card_of(title: Html, dispatch: &Dispatch, body: Html) -> Html {
     }
 }
 
-/// The card of a message.
+/// Draws the card of a message.
 pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -143,7 +143,7 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
     let look = Look::new(setup, cluster);
     let mut all = cluster.under_way();
     let Some(envelope) = all.find(|envelope| envelope.id == id) else {
-        // Who steps back past its sending has its card still open.
+        // The card stays open when the message arrives, or when the user steps back to before it was sent.
         let message = Selector::Id(id);
         let says = match cluster.check(&Command::Drop { message }) {
             Err(Refusal::NoSuchMessage) => "This message has not been sent yet.",
@@ -186,7 +186,7 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
     )
 }
 
-/// The buttons that hold some messages while all others arrive.
+/// Draws the buttons that hold some messages while all others arrive.
 fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
     let (from, kind) = (envelope.from, Some(envelope.message.kind()));
     let (alike, way) = (
@@ -214,7 +214,7 @@ fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
     }
 }
 
-/// The buttons that cut and heal a link.
+/// Draws the buttons that cut and heal a link.
 pub fn link_actions(
     page: &Page,
     dispatch: &Dispatch,
@@ -238,7 +238,7 @@ pub fn link_actions(
     }
 }
 
-/// The card of a link.
+/// Draws the card of a link.
 pub fn link_card(page: &Page, dispatch: &Dispatch, one: ProcessId, other: ProcessId) -> Html {
     let session = page.session.borrow();
     let run = session.run();

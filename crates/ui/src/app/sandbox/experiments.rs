@@ -1,11 +1,11 @@
-//! The experiments of a live cluster, and what to watch after one.
+//! The buttons for the experiments on a live cluster, and the caption of the latest one.
 
 use yew::prelude::*;
 
 use crate::app::state::{Action, ClusterAction, Dispatch, Experiment, Page};
 use crate::app::widgets::buttons::button;
 
-/// A row of buttons above the stage, if the cluster offers experiments.
+/// Draws a row of buttons above the stage, if the cluster offers experiments.
 pub fn experiments(page: &Page, dispatch: &Dispatch) -> Html {
     if !page.offers_experiments() {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The card of one process: its roles, what it holds, and what can be done to it.
+//! The card of one process: its state, its roles, and the actions on it.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -16,10 +16,10 @@ use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::{button, command_button, press};
 use crate::view::barriers::talk;
 
-/// No more links than this are listed.
+/// The most links that are listed.
 const PEERS: usize = 24;
 
-/// The card. An embed with minimal controls offers only to crash, restart and retry.
+/// Draws the card. An embed with minimal controls offers only to crash, restart and retry.
 pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -42,7 +42,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 <h2 id="inspector-title">{ shorten(&spec.name, NAME_LIMIT) }</h2>
                 <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
             </header>
-            // What a client was told is in its timeline.
+            // A client's replies are shown in its timeline instead.
             if !spec.roles.client { { condition(setup, cluster, id, process) } }
             if spec.roles.can_be_asked() && page.takes_proposals() && (page.is_sandbox() || PROGRAMS || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
             <div class="actions">
@@ -70,15 +70,15 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                         { for peers.iter().map(|&other| link_actions(page, dispatch, (id, other))) }
                     </details>
                 }
-                // With the key each process has a field of its own, and nobody gets a name that was
-                // typed for another.
+                // The key gives each process its own field, so that a name typed for one does not carry over to
+                // another.
                 <Rename key={id.0} {id} name={spec.name.to_string()} dispatch={dispatch.clone()} />
             }
         </section>
     }
 }
 
-/// The buttons that change a server's membership through the log.
+/// Draws the buttons that change a server's membership through the replicated log.
 fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, name: &str) -> Html {
     let change = |add, remove, verb: &str| {
         let command = Command::change_server(add, remove);
@@ -99,7 +99,7 @@ fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, nam
     }
 }
 
-/// Whom a process talks with, the first of them.
+/// Returns the processes that this one exchanges messages with, up to `PEERS`.
 fn peers(setup: &Setup, cluster: &Cluster, id: ProcessId) -> Vec<ProcessId> {
     let roles = |id| setup.spec(id).roles;
     let peers = setup
@@ -109,7 +109,7 @@ fn peers(setup: &Setup, cluster: &Cluster, id: ProcessId) -> Vec<ProcessId> {
     peers.take(PEERS).collect()
 }
 
-/// The roles that a process has, and could have.
+/// Draws a checkbox for each role.
 fn roles(dispatch: &Dispatch, id: ProcessId, now: Roles) -> Html {
     let role = |label: &'static str, has: bool, with: fn(Roles, bool) -> Roles| {
         let changed = with(now, !has);
@@ -143,14 +143,14 @@ struct RenameProps {
     dispatch: Dispatch,
 }
 
-/// A field for another name.
+/// The form that renames a process.
 #[component]
 fn Rename(props: &RenameProps) -> Html {
     let field = use_node_ref();
     let onsubmit = {
         let (field, id, dispatch) = (field.clone(), props.id, props.dispatch.clone());
         Callback::from(move |event: SubmitEvent| {
-            // The browser would load the page anew, with the field in its address.
+            // Otherwise the browser would submit the form and reload the page.
             event.prevent_default();
             if let Some(field) = field.cast::<HtmlInputElement>() {
                 dispatch.dispatch(Action::Cluster(ClusterAction::Rename(id, field.value())));

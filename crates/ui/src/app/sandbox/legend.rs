@@ -1,4 +1,4 @@
-//! What the symbols on the stage mean, in its corner.
+//! The legend in the corner of the stage, which explains its symbols.
 
 use yew::prelude::*;
 
@@ -6,7 +6,7 @@ use crate::app::state::Page;
 use crate::view::profile::Symbol;
 use crate::view::style::Outline;
 
-/// The legend of this cluster, if its protocol has one.
+/// Draws the legend, if the protocol has one.
 pub fn legend(page: &Page) -> Html {
     let entries = (page.profile().legend)(&page.scenario().setup);
     let entry = |&(symbol, means): &(Symbol, &'static str)| {

@@ -1,4 +1,4 @@
-//! What may happen next, where the reader has the network in hand: a strip of things to choose from.
+//! The "Next actions" strip of manual delivery, which lists everything that can happen next.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -14,24 +14,22 @@ use crate::app::playback::painter::Painter;
 use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, NoticeAction, Page};
 use crate::app::widgets::buttons::button;
 
-/// More than these are not listed; the stage and the messages' tab have them all.
+/// The most actions that are listed. The stage and the Messages tab have all of them.
 const MOST: usize = 60;
 
-/// What is said before anything has happened.
+/// The hint that is shown before anything has happened.
 const HINT: &str = "Click an action here or on the stage. Flick a message off its link to drop it.";
 
-/// What the strip needs.
+/// The props of [`NextActs`].
 #[derive(Properties, PartialEq)]
 pub struct NextActsProps {
-    /// The page.
     pub page: Page,
-    /// Takes the gestures.
     pub dispatch: Dispatch,
-    /// Lights the message that is looked at on the stage, and says which one is pointed at there.
+    /// Highlights the previewed message on the stage, and reports which one the user points at there.
     pub painter: ByAddress<Painter>,
 }
 
-/// The strip.
+/// The strip of possible actions, with a preview of the one that the user points at.
 #[component]
 pub fn NextActs(props: &NextActsProps) -> Html {
     let NextActsProps {
@@ -52,7 +50,7 @@ pub fn NextActs(props: &NextActsProps) -> Html {
         painter.0.onforesee.replace(hears);
     }
     {
-        // Whoever works by keys stays in the strip, where the next thing has come.
+        // After a keyboard action, keep the focus at the same position in the new list.
         let (place, list) = (place.clone(), list.clone());
         use_effect(move || {
             if let (Some(place), Some(list)) = (place.take(), list.cast::<Element>()) {
@@ -63,7 +61,7 @@ pub fn NextActs(props: &NextActsProps) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let look = Look::new(&run.scenario().setup, run.cluster());
-    // Each is tried to know whether it chooses: not again for every thing that is only looked at.
+    // Listing the actions simulates each one to see whether it chooses a value, so do not repeat that on every hover.
     let all = use_memo(page.clone(), Page::next_actions);
     let looks = |command: Option<Command>| {
         let (looked_at, painter) = (looked_at.clone(), painter.0.clone());
@@ -176,7 +174,7 @@ fn message_of(command: &Command) -> Option<crate::simulation::MessageId> {
     }
 }
 
-/// The sign of a kind of message, as it is on the stage.
+/// Draws the symbol that this kind of message has on the stage.
 fn sign(kind: crate::protocol::Kind) -> Html {
     if kind == crate::protocol::Kind::Heartbeat {
         return html! { <svg viewBox="0 0 14 14" aria-hidden="true"><circle class="answers" cx="7" cy="7" r="3" /></svg> };
@@ -198,7 +196,8 @@ fn focus_act(list: &Element, place: usize) {
     }
 }
 
-/// Goes to the next thing in the strip, or to the one before; from elsewhere to the first one.
+/// Moves the focus to the next action if `on`, or else to the previous one. From outside the strip, moves it to the
+/// first.
 pub fn walk(on: bool) {
     let Some(list) = find::<Element>(".acts ul") else {
         return;

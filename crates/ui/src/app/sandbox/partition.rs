@@ -9,7 +9,7 @@ use crate::app::browser::focus::focus_soon;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, Tool, ViewAction};
 use crate::app::widgets::buttons::press;
 
-/// The bar, while the tool is in use.
+/// Draws the bar while the tool is in use.
 pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
     if page.stage.tool != Tool::Partition {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The card of the selected process, link or message, right beside it.
+//! Positions the card of the selected process, link or message beside it.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
 /// The gap between the card and its subject, and between the card and the edge of the window.
 const GAP: f64 = 10.0;
 
-/// The card, if something is selected. `anchor` is where that is on the stage.
+/// Draws the card, if something is selected. `anchor` is the selection's area on the stage.
 pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>) -> Html {
     let is_shown = page.has_card() && !page.teaching.presents && page.embed != Some(Controls::None);
     let Some(thing) = page.stage.selected.filter(|_| is_shown) else {
@@ -59,7 +59,7 @@ fn Popover(props: &PopoverProps) -> Html {
             position();
         });
     }
-    // An action closes the card. A keyboard user then continues from its subject.
+    // An action closes the card. For a keyboard user, the focus then returns to the card's subject.
     let resize = position.clone();
     let after = Rc::new(move |by_keys: bool| {
         let subject = find::<Element>(".stage .selected[tabindex]").filter(|_| by_keys);
@@ -94,7 +94,7 @@ fn Popover(props: &PopoverProps) -> Html {
         if closest(&event, "button").is_some() {
             after(event.detail() == 0);
         } else if closest(&event, "summary").is_some() {
-            // A section is about to unfold.
+            // A section is about to expand or collapse, so position the card again afterward.
             let position = resize.clone();
             Timeout::new(0, move || {
                 position();

@@ -1,11 +1,11 @@
-//! What letters do to the process that has the focus.
+//! The keyboard shortcuts of a focused process.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::simulation::Command;
 
 use crate::app::state::{Action, ClusterAction};
 
-/// What a key does to a process that is up or down; nothing if it means nothing to it.
+/// Returns the action for a key on a process, if there is one.
 pub fn act(key: &str, process: ProcessId, is_up: bool, may_retry: bool) -> Option<Action> {
     let amnesia = Amnesia::NONE;
     Some(Action::Cluster(match key {

@@ -10,12 +10,13 @@ use crate::app::browser::dom::{on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 
-/// The form in the card of a process. A crowd and a Multi-Paxos cluster have no other.
+/// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this is their
+/// only one.
 pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let input = page.profile().input;
     let obstacle = page.proposal(id).err();
     let onsubmit = match obstacle {
-        // The form already says why.
+        // The form already shows why the value cannot be proposed.
         Some(_) => Callback::from(|event: SubmitEvent| event.prevent_default()),
         None => submit(dispatch, id, !input.is_sequence),
     };
@@ -38,7 +39,7 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
     let dispatch = dispatch.clone();
     Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
-        // This uncovers the proposer, and puts a phone's keyboard away.
+        // This uncovers the proposer, and closes a phone's keyboard.
         if is_done {
             focus_stage();
         }
@@ -46,28 +47,27 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
     })
 }
 
-/// The field on a proposer.
+/// The props of [`ValueField`].
 #[derive(Properties, PartialEq)]
 pub struct ValueFieldProps {
     /// The proposer.
     pub id: ProcessId,
     /// Its name, which the stage's gestures look up.
     pub owner: AttrValue,
-    /// Its name as it is shown.
+    /// Its name as displayed.
     pub name: AttrValue,
     /// The slot that the field covers, measured from the lower left corner of the stage.
     pub area: Area,
-    /// What is typed.
+    /// The typed text.
     pub text: AttrValue,
-    /// Whether that can be proposed.
+    /// Whether the text can be proposed.
     pub is_valid: bool,
-    /// Whether the slot is empty. Otherwise it shows through until the user types.
+    /// Whether the slot is empty. Otherwise its content shows through until the user types.
     pub is_idle: bool,
-    /// Takes the input.
     pub dispatch: Dispatch,
 }
 
-/// Enter, like Play, proposes the values of all fields together.
+/// The input field on a proposer. Enter, like Play, proposes the values of all fields together.
 #[component]
 pub fn ValueField(props: &ValueFieldProps) -> Html {
     let ValueFieldProps { id, dispatch, .. } = props;

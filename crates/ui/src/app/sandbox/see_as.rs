@@ -1,4 +1,4 @@
-//! Whose knowledge the stage shows: all there is, or what one process has heard.
+//! The switch between seeing everything and seeing only what one process knows.
 
 use yew::prelude::*;
 
@@ -9,7 +9,7 @@ use super::cards::card_name;
 use crate::app::state::{Action, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::press;
 
-/// The switch on the card of a process.
+/// Draws the switch for the card of a process.
 pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId) -> Html {
     let is_seen = page.seen_as(run) == Some(id);
     let (label, next) = match is_seen {

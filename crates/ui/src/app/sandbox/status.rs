@@ -1,4 +1,4 @@
-//! Where things stand, in one line: what is chosen and who knows, or why nothing can be.
+//! The status line: what is chosen and who has learned it, or why nothing can be chosen.
 
 use yew::prelude::*;
 
@@ -14,10 +14,10 @@ use crate::app::look::Look;
 use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
 use crate::app::widgets::buttons::button;
 
-/// The line has room for more of a value than a card has.
+/// The most characters of a value. The line has room for more than a card has.
 const SHOWN: usize = 60;
 
-/// The line.
+/// Draws the status line.
 pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -95,7 +95,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         Some(vote) => {
             let tally = cluster.votes_cast().iter().find(|tally| tally.vote == vote);
             let who = tally.map_or_else(Phrase::default, |tally| match tally.voted_by.len() {
-                // Nobody reads more names than these.
+                // Too many names to read, so count them.
                 many if many > 8 => Phrase(vec![format!("{many} acceptors").into()]),
                 _ => look.names.list(&tally.voted_by),
             });
@@ -125,7 +125,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let mut others = others.into_iter().peekable();
     let broken = match others.peek() {
         Some(_) => Some(html! { <p class="obstacle">{ for others }</p> }),
-        // What else is broken only those need to know who build: a story tells of it.
+        // Other violations are shown only in the sandbox, because a lesson's notes explain them.
         None if page.tells() => None,
         None => cluster.invariants().find_map(|(invariant, failure)| {
             let at = failure?.at;
@@ -138,12 +138,12 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
             Some(html! { <p class="obstacle">{ says }</p> })
         }),
     };
-    // In a lesson the notes say it, and are read aloud.
+    // In a lesson, screen readers get the notes instead.
     let role = (page.screen != Screen::Lesson).then_some("status");
     html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ suggestions(page, dispatch, moves) }</div> }
 }
 
-/// Says which rules are broken or varied, for as long as they are.
+/// Draws the banner that lists the broken rules and variants, if any.
 pub fn rules_off(page: &Page) -> Html {
     let setup = &page.scenario().setup;
     let list = |class: &'static str, are_variants: bool| {
@@ -157,7 +157,7 @@ pub fn rules_off(page: &Page) -> Html {
     }
 }
 
-/// Whether one process can tell that a value is chosen.
+/// Draws the status line for one process's view: whether it can tell that a value is chosen.
 fn knowledge_of(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
     if setup.protocol.has_log() {
@@ -188,7 +188,7 @@ fn knowledge_of(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
     html! { <div class="status" role="status"><p class="open">{ look.phrase(&Phrase(says)) }</p></div> }
 }
 
-/// That somebody voted, and in which ballot if there are any.
+/// Returns the phrase " voted in" with the ballot, or " voted for it" if the protocol has no ballots.
 fn voted(look: &Look, ballot: Ballot) -> Vec<Token> {
     match ballot.is_none() {
         true => vec![" voted for it".into()],
@@ -196,7 +196,7 @@ fn voted(look: &Look, ballot: Ballot) -> Vec<Token> {
     }
 }
 
-/// The values that are chosen beside the first one, each with who voted for it.
+/// Describes each chosen value that conflicts with the first one, with its voters.
 fn others(cluster: &Cluster, look: &Look) -> Vec<Html> {
     let first = cluster.chosen().map(|vote| vote.value);
     let quorum = cluster.quorums().votes();
@@ -217,7 +217,7 @@ fn others(cluster: &Cluster, look: &Look) -> Vec<Html> {
     others.map(says).collect()
 }
 
-/// Which learners know that this value is chosen.
+/// Says which learners know that this value is chosen.
 fn knowledge(cluster: &Cluster, look: &Look, value: Value) -> Html {
     let learners = || {
         cluster

@@ -6,18 +6,18 @@ use crate::app::browser::focus::focus_soon;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::press;
 
-/// A button for each labeled action.
+/// Draws a button for each labeled action.
 pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
     let offer = |(label, action): (String, Action)| {
         let does = press(dispatch, action, None);
         let onclick = Callback::from(move |event: MouseEvent| {
-            // The button is about to go, and Space should then play and pause.
+            // The button is about to disappear. Focus Play, so that Space plays and pauses.
             focus_soon(".controls .primary, .bar .primary, .walk .next");
             does.emit(event);
         });
         html! { <button type="button" {onclick}>{ label }</button> }
     };
-    // Where its switch is in the menu, nothing else shows that chaos is on.
+    // If the chaos switch is in the menu, nothing else shows that chaos is on.
     let stop = (page.has_chaos(page.session.borrow().run()) && !page.has_chaos_switch_in_view())
         .then(|| {
             (

@@ -1,4 +1,4 @@
-//! When the session is saved: a second after a change, and when the page is hidden or left.
+//! Saves the session a second after a change, and when the page is hidden or left.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,22 +12,21 @@ use crate::app::browser::dom::{fragment, is_framed, on_window, root};
 use crate::app::state::Page;
 use crate::view::address::Wanted;
 
-/// From a change until it is saved, in milliseconds.
+/// The delay between a change and saving it, in milliseconds.
 const DELAY: u32 = 1_000;
 
-/// Whether the page is covered, since the core has failed (`www/rescue.js`): its state may be what
-/// makes it fail.
+/// Returns whether `www/rescue.js` has reported a crash. The state is not saved then, because it may be the cause.
 fn has_failed() -> bool {
     root().is_some_and(|root| root.has_attribute("data-failed"))
 }
 
-/// Saves the session from now on. If the URL names what to show, it is saved only for a reload of this tab
-/// until the user changes something.
+/// Saves the session whenever it changes. If the URL names what to show, the session is saved only for a reload of this
+/// tab until the user changes something.
 #[hook]
 pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
     let (on, wanted) = (wanted.keeps, wanted.clone());
     let latest = use_mut_ref(|| Page::clone(page));
-    // What is saved is the page as it is then, and not as it was when the timer began.
+    // Save the page as it is when the timer fires, not as it was when the timer started.
     latest.replace(Page::clone(page));
     let waiting: Rc<RefCell<Option<Timeout>>> = use_mut_ref(|| None);
     let dispatch = page.dispatcher();
@@ -36,7 +35,7 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
         let (latest, waiting) = (latest.clone(), waiting.clone());
         Rc::new(move || {
             tab_session::save_drafts(&latest.borrow());
-            // Where no timer waits, nothing has changed since it was saved last.
+            // A pending timer means that there are unsaved changes.
             let has_changed = waiting.borrow_mut().take().is_some();
             if has_failed() {
                 return;
@@ -55,7 +54,7 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
         let waiting = waiting.clone();
         let saves = on || page.history.has_work && page.embed.is_none() && !is_framed();
         use_effect_with(page.edits, move |_| {
-            // The page as it opens is not worth saving.
+            // The unchanged initial page is not worth saving.
             if saves && latest.borrow().edits > 0 && waiting.borrow().is_none() {
                 let later = Timeout::new(DELAY, move || save());
                 waiting.replace(Some(later));
@@ -69,8 +68,8 @@ pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
         if let Some(root) = root() {
             let _ = root.set_attribute("data-keeps", if on { "true" } else { "false" });
         }
-        // That of the document reaches the window.
-        // A phone may end a page that is hidden without another event, so this is the last chance.
+        // The document's `visibilitychange` bubbles to the window. A phone may kill a hidden page without another
+        // event, so this is the last chance to save.
         for name in ["pagehide", "visibilitychange"] {
             let save = save.clone();
             on_window(name, move |_| save());

@@ -1,10 +1,10 @@
-//! The address that shows the same comparison.
+//! Builds the URL that reopens a comparison.
 
 use crate::app::state::Page;
 use crate::scenario::built_in;
 use crate::view::address::BETWEEN;
 
-/// What follows the address of the page; empty if nothing is compared.
+/// Returns the query and fragment of that URL, or an empty string if nothing is compared.
 pub fn address(page: &Page) -> String {
     let Some(beside) = page.beside() else {
         return String::new();
@@ -18,7 +18,7 @@ pub fn address(page: &Page) -> String {
     let run = page.compared_example().unwrap_or(session.run());
     let scenario = run.scenario();
     let rule = rule.name();
-    // What the library has needs no link, and its address says what it is.
+    // An unchanged built-in scenario needs no link, and its own URL is more readable.
     match built_in(&scenario.id).is_some_and(|known| known == **scenario) && !run.is_touched() {
         true => format!("?scenario={}&compare={rule}", scenario.id),
         false => format!("?compare={rule}#{}", run.to_link()),

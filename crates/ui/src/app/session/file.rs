@@ -1,13 +1,13 @@
-//! Files for the reader to keep.
+//! Offers text as a file download.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
-/// After so many milliseconds a file that is saved is read: not every browser reads it at once.
+/// The delay before a download's URL is revoked, in milliseconds. Not every browser reads it at once.
 const LATER: u32 = 10_000;
 
-/// The address of a file with this text, until it is given back.
+/// Creates an object URL for a file with this text. The caller must revoke it.
 pub fn address(media: &str, text: &str) -> Option<String> {
     let kind = BlobPropertyBag::new();
     kind.set_type(media);
@@ -16,7 +16,7 @@ pub fn address(media: &str, text: &str) -> Option<String> {
     Url::create_object_url_with_blob(&blob).ok()
 }
 
-/// Saves a text as a file where the browser keeps such things. `false` if it does not.
+/// Downloads a text as a file. Returns `false` if that cannot be started.
 pub fn save(name: &str, media: &str, text: &str) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     let anchor = document.and_then(|document| document.create_element("a").ok());
@@ -26,7 +26,7 @@ pub fn save(name: &str, media: &str, text: &str) -> bool {
     };
     anchor.set_href(&address);
     anchor.set_download(name);
-    // Every browser saves a text as a file when a link with `download` is clicked.
+    // Clicking a link with `download` works in every browser.
     anchor.click();
     let revoke = move || {
         let _ = Url::revoke_object_url(&address);

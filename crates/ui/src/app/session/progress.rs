@@ -1,4 +1,4 @@
-//! Which scenarios the reader has seen to their last note.
+//! Records which built-in scenarios the user has watched to their last note.
 
 use yew::prelude::*;
 
@@ -7,32 +7,32 @@ use crate::scenario::{BUILT_IN, COURSE};
 use crate::app::browser::storage::{read, write};
 use crate::app::state::Page;
 
-/// Where their ids are kept.
+/// The storage key of their ids.
 const SEEN: &str = "paxos-seen";
 
-/// The scenarios that were seen, as far as this browser knows.
+/// The ids of the scenarios that were watched in this browser, separated by spaces.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Progress(String);
 
 impl Progress {
-    /// What the browser has kept.
+    /// Reads the record from the browser's storage.
     pub fn read() -> Self {
         Self(read(SEEN).unwrap_or_default())
     }
 
-    /// Whether the scenario with this id was seen.
+    /// Returns whether the scenario with this id was watched.
     pub fn has_seen(&self, id: &str) -> bool {
         self.0.split(' ').any(|seen| seen == id)
     }
 
-    /// The first lesson that was not seen, unless all were.
+    /// Returns the first lesson that was not watched, if any.
     pub fn next(&self) -> Option<&'static str> {
         let mut ids = COURSE.iter().map(|lesson| lesson.id);
         ids.find(|id| !self.has_seen(id))
     }
 }
 
-/// Keeps that the scenario on the stage was seen, once its last note is shown; draws nothing.
+/// Records the shown scenario as watched once its last note is shown. Draws nothing.
 pub fn seen(page: &Page) -> Html {
     let session = page.session.borrow();
     let run = session.run();

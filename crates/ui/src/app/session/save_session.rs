@@ -1,4 +1,4 @@
-//! Saves the session of the page in the browser, and says so where something is not as the reader expects.
+//! Saves the page's session in the browser, and warns the user if that fails or conflicts with another tab.
 
 use std::cell::Cell;
 
@@ -7,9 +7,9 @@ use crate::app::browser::dom::{on_window, root, text};
 use crate::app::state::{Action, Dispatch, NoticeAction, Page};
 
 thread_local! {
-    /// Whether the saved session is the one of this page.
+    /// Whether the saved session is this tab's.
     static OURS: Cell<bool> = const { Cell::new(false) };
-    /// Whether the reader knows that nothing is saved.
+    /// Whether the user has been warned that saving fails.
     static WARNED: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -27,18 +27,18 @@ pub fn save_session(page: &Page, dispatch: &Dispatch) {
     if saved == Saved::OverAnother {
         dispatch.dispatch(Action::Notice(NoticeAction::SessionPutAside));
     }
-    // Said once, until it works again.
+    // Warn only once, until saving works again.
     if !WARNED.replace(!is_saved) && !is_saved {
         let why = "Browser storage is unavailable, so a reload will lose this session.";
         dispatch.dispatch(Action::Notice(NoticeAction::Warn(why.into())));
     }
 }
 
-/// Says when the page in another tab has saved its session over this one.
+/// Warns the user when another tab overwrites this tab's saved session.
 pub fn watch_other_tabs(dispatch: Dispatch) {
     on_window("storage", move |event| {
         let key = text(event, "key");
-        // Where a session is only put aside, nothing is in its place.
+        // A removal, which happens while a session is being moved, is not an overwrite.
         let over = key.as_deref() == Some(SESSION) && text(event, "newValue").is_some();
         if over && OURS.take() {
             let why = "Another tab has overwritten the saved session. A reload opens the one that changed last. Use Share to get a link to this run.";

@@ -1,5 +1,5 @@
-//! Sharing what is shown: an address to pass on, or a file where that would be too long. And the run
-//! in the formats of other tools, by `www/export.js`, which is loaded when this is opened.
+//! The Share dialog: a link to the shown run, or a file if the link would be too long. `www/export.js` is loaded on
+//! demand and adds the export formats.
 
 use std::rc::Rc;
 
@@ -16,10 +16,10 @@ use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::dialog::{coming, dialog, open};
 
-/// Addresses up to this length pass everywhere.
+/// The longest link that every email and chat app accepts, in characters.
 const COMFORTABLE: usize = 2_000;
 
-/// The button and what it opens.
+/// Draws the dialog and its button.
 pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
     dialog(Dialog::Share, None, page, dispatch, || {
         let key = format!("{:?}", page.session.borrow().run().id());
@@ -27,11 +27,11 @@ pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
     })
 }
 
-/// What there is to pass on.
+/// The form in which a run is shared.
 enum Shared {
-    /// An address.
+    /// A URL.
     Address(String),
-    /// A file, and why it is not an address.
+    /// A file, with the reason that a link is not possible.
     File {
         why: String,
         name: String,
@@ -40,12 +40,12 @@ enum Shared {
 }
 
 impl Shared {
-    /// The moment that the picture shows.
+    /// Shares the shown run at the displayed moment.
     fn of(page: &Page) -> Self {
         let mut run = page.session.borrow().run().clone();
         let instant = Millis(page.time.instant.get() as u64);
         page.without_waiting(|| {
-            // The session stands at its last event, and the picture may be further: the copy follows it.
+            // The displayed time may be ahead of the run's last event, so advance the copy to it.
             if run.next_due().is_some_and(|due| due > instant) {
                 run.run_until(instant);
             }
@@ -65,15 +65,15 @@ impl Shared {
     }
 }
 
-/// The address of this page, without what it asks for.
+/// Returns this page's URL without its query and fragment.
 fn here() -> String {
     let href = web_sys::window().and_then(|window| window.location().href().ok());
     let href = href.unwrap_or_default();
     String::from(href.split(['?', '#']).next().unwrap_or_default())
 }
 
-/// Copies a text, and says whether that went well. Where there is no clipboard, as in a frame or
-/// without https, it did not.
+/// Copies a text to the clipboard, and reports success to `then`. It fails if there is no clipboard, as in a frame or
+/// without HTTPS.
 fn copy(text: &str, then: Callback<bool>) {
     let clipboard = web_sys::window()
         .map(|window: Window| window.navigator())
@@ -93,19 +93,17 @@ fn copy(text: &str, then: Callback<bool>) {
     refused.forget();
 }
 
-/// What is shared.
+/// The props of [`Share`].
 #[derive(Properties, PartialEq)]
 pub struct ShareProps {
-    /// The page.
     pub page: Page,
-    /// Opens the dialog for embedding.
     pub dispatch: Dispatch,
 }
 
-/// The address, or why there is none.
+/// The content of the dialog: the link or file, and the exports.
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    // The moment at which the reader asked, also if time goes on behind this.
+    // Capture the moment at which the dialog opened.
     let shared = use_memo((), |()| Shared::of(&props.page));
     let copied = use_state_eq(|| None);
     let field = use_node_ref();
@@ -123,10 +121,10 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     {
         let (shared, again) = (shared.clone(), again.clone());
-        // An author comes for the figure, and may have its HTML on the clipboard.
+        // Do not copy the link for a narrated run: its author wants the figure, and may have its HTML on the clipboard.
         let wants_link = !props.page.is_narrated();
         use_effect_with((), move |()| {
-            // A browser allows copying only just after a click, as now.
+            // Copy at once, because browsers allow that only just after a click.
             if wants_link {
                 again.emit(());
             }
@@ -172,7 +170,7 @@ pub fn Share(props: &ShareProps) -> Html {
     html! {
         <>
             { moment }
-            // Formats are of one run.
+            // The export formats hold only one run.
             if !compares {
                 <section class="destinations" aria-label="Figure">
                     <@{"paxos-destinations"} />

@@ -4,12 +4,12 @@ use crate::app::browser::storage::{read, write};
 
 const KEY: &str = "paxos-keys";
 
-/// Whether they are on.
+/// Returns whether single-key shortcuts are on.
 pub fn are_on() -> bool {
     read(KEY).as_deref() != Some("off")
 }
 
-/// Switches them on or off.
+/// Turns single-key shortcuts on or off.
 pub fn switch(on: bool) {
     write(KEY, if on { "on" } else { "off" });
 }

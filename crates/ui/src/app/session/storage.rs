@@ -1,7 +1,7 @@
-//! What the browser keeps for the page: the session, so that it survives a reload, and a few choices.
+//! Stores the session in the browser's local storage, so that it survives a reload.
 //!
-//! A session that cannot be read is put in quarantine under another name, not lost, and so is what
-//! another page has saved meanwhile.
+//! Nothing is overwritten. A session that cannot be read, or that another tab has saved in the meantime, is moved to
+//! another key. The library lists those as recovered sessions.
 
 use std::cell::RefCell;
 
@@ -10,24 +10,24 @@ use crate::scenario::limits::{KEPT, KEPT_EVENTS};
 
 use crate::app::browser::storage::{delete, keys, read, storage, write};
 
-/// Where the session is.
+/// The storage key of the session.
 pub const SESSION: &str = "paxos-session";
-/// Where one is that could not be read; where the next ones are, with a number behind.
+/// The storage key of a session that could not be read. Further ones get a numeric suffix.
 const QUARANTINE: &str = "paxos-session-broken";
-/// Where one is that another page had saved in its place; where the next ones are, with a number behind.
+/// The storage key of another tab's session that was replaced. Further ones get a numeric suffix.
 const OTHER: &str = "paxos-session-other";
 
 thread_local! {
-    /// The session as this page has saved, or loaded, it last.
+    /// The session's text as this page last saved or loaded it.
     static LAST: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// Where the session is that this page could not read.
+    /// The key of the session that this page could not read.
     static UNREADABLE: RefCell<String> = const { RefCell::new(String::new()) };
-    /// Where this page last moved another page's session.
+    /// The key to which this page last moved another tab's session.
     static DISPLACED: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Adds the runs of the sessions that tabs have replaced to the saved one. A session that cannot be read, or does not
-/// fit, stays where it is.
+/// Merges the runs of the replaced sessions into the saved one. A session that cannot be read, or does not fit, stays
+/// where it is.
 fn merge_other_tabs() {
     let merged = |name: &str| {
         let restore = |name: &str| Session::restore(&read(name)?).ok();
@@ -48,8 +48,8 @@ fn merge_other_tabs() {
     }
 }
 
-/// Loads the saved session, if there is one. If it cannot be read it is put in quarantine, and the
-/// error is two sentences: what is wrong with it, and where it is now.
+/// Loads the saved session, if there is one. An unreadable one is quarantined, and the error says what is wrong with it
+/// and where it is now.
 pub fn load_session() -> Option<Result<Session, String>> {
     merge_other_tabs();
     let text = read(SESSION)?;
@@ -67,7 +67,7 @@ pub fn load_session() -> Option<Result<Session, String>> {
 }
 
 /// Loads the saved session for a page that shows something else. One that is unreadable, or would leave that page too
-/// little room, stays where it is until the page saves and so puts it aside.
+/// little room, stays where it is until the page's first save moves it aside.
 pub fn load_in_background() -> Option<Session> {
     merge_other_tabs();
     let text = read(SESSION)?;
@@ -78,16 +78,16 @@ pub fn load_in_background() -> Option<Session> {
     })
 }
 
-/// The first name with this prefix under which a session can be stored without replacing another.
+/// Returns the first key with this prefix under which a session can be stored without replacing another.
 fn free_name(prefix: &str, text: &str) -> String {
     let numbered = (2..).map(|number| format!("{prefix}-{number}"));
     let mut names = std::iter::once(prefix.to_owned()).chain(numbered);
-    // The same text may lie there already, and needs no second place.
+    // A key that already has the same text can be reused.
     let free = |name: &String| read(name).is_none_or(|before| before == text);
     names.find(free).unwrap_or_default()
 }
 
-/// Moves the saved session to where none was put before; `false` if it does not fit.
+/// Moves the saved session to a free quarantine key. Returns `false` if it does not fit.
 fn quarantine(text: &str) -> bool {
     let name = free_name(QUARANTINE, text);
     let moved = move_session_to(&name, text);
@@ -95,9 +95,9 @@ fn quarantine(text: &str) -> bool {
     moved
 }
 
-/// Moves the saved session to this name; it stays where it is, and this is `false`, if it does not fit.
+/// Moves the saved session to this key. If it does not fit, leaves it in place and returns `false`.
 fn move_session_to(name: &str, text: &str) -> bool {
-    // A large one does not fit twice.
+    // Delete it first, because a large session does not fit twice.
     delete(SESSION);
     let moved = write(name, text);
     if !moved {
@@ -106,55 +106,55 @@ fn move_session_to(name: &str, text: &str) -> bool {
     moved
 }
 
-/// The session that this page could not read, as text.
+/// Returns the text of the session that this page could not read.
 pub fn unreadable_session() -> Option<String> {
     UNREADABLE.with_borrow(|name| read(name))
 }
 
-/// The session that another page had saved where this one has saved its own since, as text.
+/// Returns the text of the other tab's session that this page last replaced.
 pub fn session_of_other_page() -> Option<String> {
     DISPLACED.with_borrow(|name| read(name))
 }
 
-/// The names of the sessions that other tabs had saved before one tab replaced them.
+/// Returns the keys of the sessions that one tab saved and another replaced.
 fn sessions_of_other_tabs() -> Vec<String> {
     let mut names = sessions_put_aside();
     names.retain(|name| name.starts_with(OTHER));
     names
 }
 
-/// The names of all sessions that gave way to others, whenever that was.
+/// Returns the keys of all recovered sessions, whether unreadable or replaced.
 pub fn sessions_put_aside() -> Vec<String> {
     let mut names = storage().map_or_else(Vec::new, |it| keys(&it));
     names.retain(|name| name.starts_with(QUARANTINE) || name.starts_with(OTHER));
     names
 }
 
-/// How saving a session went.
+/// The result of saving a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Saved {
-    /// It is as it was saved, or loaded, last.
+    /// The session has not changed since it was last saved or loaded.
     Unchanged,
-    /// It is saved.
+    /// The session was saved.
     Yes,
-    /// It is saved where another page had saved its own, which was put aside.
+    /// The session was saved, and another tab's was moved aside.
     OverAnother,
-    /// The browser, or the room that there is, does not allow it.
+    /// The session was not saved, because storage is blocked or full.
     No,
 }
 
 /// Saves a session.
 pub fn save_session(text: String) -> Saved {
-    // A page that was only told something leaves what another one has saved.
+    // An unchanged session must not replace what another tab has saved.
     if is_last(&text) {
         return Saved::Unchanged;
     }
-    // What could not be read and has found no other place stays where the session would go.
+    // An unreadable session that could not be quarantined must not be overwritten.
     let stuck = UNREADABLE.with_borrow(|name| name == SESSION);
     if stuck || text.len() > KEPT {
         return Saved::No;
     }
-    // What this page has neither saved nor loaded is another page's.
+    // A session that this page has neither saved nor loaded is another tab's.
     let other = read(SESSION).filter(|now| !is_last(now));
     if let Some(other) = &other {
         DISPLACED.set(free_name(OTHER, other));
@@ -165,7 +165,7 @@ pub fn save_session(text: String) -> Saved {
     if !write(SESSION, &text) {
         return Saved::No;
     }
-    // Another tab may have put this page's previous session aside, which the new one supersedes.
+    // Another tab may have moved this page's previous session aside, which the new one supersedes.
     for name in sessions_of_other_tabs() {
         if read(&name).is_some_and(|aside| is_last(&aside)) {
             delete(&name);
@@ -178,12 +178,12 @@ pub fn save_session(text: String) -> Saved {
     }
 }
 
-/// Identifies the session that this page saved or loaded last, so that it can be recognized after a reload.
+/// Returns a hash of the session that this page last saved or loaded, so that it can be recognized after a reload.
 pub fn last_fingerprint() -> String {
     LAST.with_borrow(|last| fingerprint(last.as_deref()))
 }
 
-/// Takes the saved session for this page's own if it has this fingerprint, and so not for another tab's.
+/// Treats the saved session as this tab's own if it has this fingerprint.
 pub fn recognize_session(own: &str) {
     let saved = read(SESSION);
     if fingerprint(saved.as_deref()) == own {
@@ -198,7 +198,7 @@ fn fingerprint(text: Option<&str>) -> String {
         .to_string()
 }
 
-/// Whether this page has saved or loaded nothing else since.
+/// Returns whether this is the text that this page last saved or loaded.
 fn is_last(text: &str) -> bool {
     LAST.with_borrow(|last| last.as_deref() == Some(text))
 }

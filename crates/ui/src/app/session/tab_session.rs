@@ -1,4 +1,4 @@
-//! Keeps the shown run across a reload where the URL names what to show, so that the saved session is not shown.
+//! Saves the session for one tab, so that a reload restores it even when the URL names a scenario or link.
 
 use web_sys::Storage;
 
@@ -44,7 +44,7 @@ pub fn take() -> Option<Session> {
     Session::restore(&saved).ok()
 }
 
-/// Whether the previous page was this one.
+/// Returns whether this page was loaded by a reload.
 pub fn is_reload() -> bool {
     reloaded().is_some()
 }
@@ -65,7 +65,7 @@ pub fn save_drafts(page: &Page) {
     let _ = storage().map(|storage| storage.set_item(DRAFTS, &lines));
 }
 
-/// After a reload, types them again.
+/// Restores the typed values after a reload.
 pub fn restore_drafts(page: &mut Page) {
     let ids = page.scenario().setup.ids().collect::<Vec<_>>();
     for (id, text) in ids.into_iter().zip(saved_drafts()) {
@@ -75,7 +75,7 @@ pub fn restore_drafts(page: &mut Page) {
     }
 }
 
-/// The values that were typed on the previous page, whose session this is, by process name.
+/// Returns the values that were typed on this tab's previous page, by process name. `previous` is that page's session.
 pub fn previous_drafts(previous: &Session) -> Vec<(std::sync::Arc<str>, String)> {
     let processes = previous.run().scenario().setup.processes.iter();
     let names = processes.map(|spec| spec.name.clone());

@@ -1,4 +1,5 @@
-//! The browser's way back: each screen, and each scenario that was opened, is an entry of its history.
+//! Integrates with the browser's Back and Forward buttons: each screen, and each scenario that is opened, is an entry
+//! in its history.
 
 use gloo_events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
@@ -30,7 +31,7 @@ impl Stop {
         format!("{screen} {} {} {}", self.run.0, self.goal, self.scenario).into()
     }
 
-    /// What an entry says; nothing, if it is of another page.
+    /// Parses the state of a history entry. Returns `None` if another page wrote it.
     fn read(state: &JsValue) -> Option<Self> {
         let text = state.as_string()?;
         let mut parts = text.splitn(4, ' ');
@@ -47,13 +48,13 @@ fn history() -> Option<History> {
     web_sys::window()?.history().ok()
 }
 
-/// Where this entry was left, when the page is loaded again.
+/// Returns the state of the current history entry, which exists after a reload.
 pub fn stop_before() -> Option<Stop> {
     Stop::read(&history()?.state().ok()?)
 }
 
-/// The address, if it names a goal and the reader is after another one by now: who copies it would hand in the wrong
-/// thing.
+/// Returns a corrected URL if the current one names a challenge that is no longer active. Otherwise the user could copy
+/// and submit the wrong one.
 fn address_of(stop: &Stop) -> Option<String> {
     let location = web_sys::window()?.location();
     let search = location.search().ok()?;
@@ -66,36 +67,37 @@ fn address_of(stop: &Stop) -> Option<String> {
     })
 }
 
-/// What the browser's history stands on.
+/// Tracks the current entry of the browser's history.
 #[derive(Default)]
 struct Noted {
     stop: Option<Stop>,
-    /// Whether the reader has just gone there, and so it is not to grow.
+    /// Whether the user has just navigated to this entry, so that no new one must be pushed.
     arrived: bool,
 }
 
 impl Noted {
-    /// Another screen or scenario is an entry of its own; another run of the same is not.
+    /// Writes the page's position to the history. Another screen or scenario gets a new entry, but another run of the
+    /// same one does not.
     fn note(&mut self, history: &History, stop: &Stop) {
         let before = self.stop.replace(stop.clone());
         let arrived = std::mem::take(&mut self.arrived);
-        // The first stop is no new entry, but says what it is to the one that the browser has made.
+        // The first position describes the entry that the browser has already made.
         let is_new = before
             .as_ref()
             .is_some_and(|before| before.screen != stop.screen || before.scenario != stop.scenario);
         let address = address_of(stop);
         let address = address.as_deref();
-        // Where a browser refuses, its way back leads out of the page, as it would without this.
+        // Ignore a refusal: Back then simply leaves the page.
         let _ = match is_new && !arrived {
             true => history.push_state_with_url(&stop.write(), "", address),
-            // A browser refuses a page that writes this too often.
+            // Skip needless writes, because browsers limit their rate.
             false if before.as_ref() == Some(stop) => Ok(()),
             false => history.replace_state_with_url(&stop.write(), "", address),
         };
     }
 }
 
-/// Keeps the history of the browser, if `on`, and follows it.
+/// Keeps the browser's history and the page in sync, if `on`.
 #[hook]
 pub fn use_way_back(page: &UseReducerHandle<Page>, on: bool) {
     let noted = use_mut_ref(Noted::default);

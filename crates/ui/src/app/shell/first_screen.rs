@@ -1,5 +1,5 @@
-//! The first screen, which is in `index.html`, so that it is painted before the wasm has come: what its
-//! doors do, and when it is seen.
+//! The front page. Its markup is in `index.html`, so that it is painted before the WebAssembly loads. This file shows
+//! and hides it, and handles its buttons, which have a `data-door` attribute.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -17,12 +17,12 @@ use crate::app::session::progress::Progress;
 use crate::app::state::{Action, Dialog, Dispatch, OpenAction, StoryAction};
 use crate::app::widgets::dialog::open;
 
-/// Whether it is seen. At first the script in `index.html` decides.
+/// Returns whether the front page is shown. Initially the script in `index.html` decides that.
 pub fn is_open() -> bool {
     root().is_some_and(|root| root.has_attribute("data-front"))
 }
 
-/// What a door asks for.
+/// Dispatches the actions of the button with this `data-door`.
 pub fn enter(dispatch: &Dispatch, door: &str) {
     let actions = match door {
         "play" => vec![
@@ -45,7 +45,7 @@ pub fn enter(dispatch: &Dispatch, door: &str) {
     }
 }
 
-/// Shows the first screen, or what it covers.
+/// Shows or hides the front page.
 pub fn show_front(seen: bool) {
     if let Some(front) = find::<HtmlElement>("#front") {
         front.set_hidden(!seen);
@@ -54,7 +54,7 @@ pub fn show_front(seen: bool) {
         let _ = match seen {
             true => root.set_attribute("data-front", "open"),
             false => {
-                // What was pressed there is gone, and the focus with it.
+                // The clicked button disappears, so move the focus.
                 if root.has_attribute("data-front") {
                     focus_onward();
                 }
@@ -65,7 +65,7 @@ pub fn show_front(seen: bool) {
     }
 }
 
-/// Says which lesson Play opens, if the user has already finished some.
+/// Updates the hint on which lesson Play opens, from the user's progress.
 fn show_progress() {
     let next = Progress::read().next();
     let next = COURSE.iter().position(|lesson| Some(lesson.id) == next);
@@ -78,7 +78,7 @@ fn show_progress() {
     }
 }
 
-/// Shows the first screen if it is `seen`, and hears its doors. Returns the cluster that replaces its picture once the
+/// Shows the front page if `seen`, and handles its buttons. Returns the live cluster that replaces its picture once the
 /// user has clicked a process there.
 #[hook]
 pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
@@ -90,7 +90,7 @@ pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
             Some(door) => enter(&dispatch, door),
             None => {}
         };
-        // What was pressed before the wasm had come.
+        // Handle a click that came before the WebAssembly had loaded.
         open(root().and_then(|root| root.get_attribute("data-door")));
         let front = find::<Element>("#front");
         let hears = front.map(|front| {

@@ -1,4 +1,4 @@
-//! What stands above the stage: during a lesson what the lesson needs, and otherwise the sandbox's toolbar.
+//! The header above the stage: the sandbox's toolbar, or a smaller header during a lesson.
 
 use yew::prelude::*;
 
@@ -27,7 +27,8 @@ struct HeaderProps {
     panel: OpenPanel,
     theme: Option<&'static str>,
     svg: NodeRef,
-    /// All that can change the header. Its many buttons are not rendered again for each event of a playing run.
+    /// Everything that can change the header. Only this is compared, so that its many buttons do not render again for
+    /// each event during playback.
     inputs: (Option<u32>, u32, Option<Panel>, [bool; 3]),
 }
 
@@ -37,7 +38,7 @@ impl PartialEq for HeaderProps {
     }
 }
 
-/// The header.
+/// Draws the header.
 pub fn header(
     page: &Page,
     dispatch: &Dispatch,
@@ -105,7 +106,7 @@ fn Header(props: &HeaderProps) -> Html {
             html! { <button type="button" aria-expanded="false" {onclick}>{ name }</button> }
         }
     };
-    // In the toolbar where it has room, and otherwise in the menu.
+    // These are in both the toolbar and the menu, and the style sheet shows the copy that has room.
     let panels = html! {
         <div class="panels">
             { tab("Rules", Tab::Mutations) }

@@ -1,4 +1,4 @@
-//! Help: what is seen, and what the keys do.
+//! The Help dialog, which explains the picture and the keyboard shortcuts.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::app::specific::{checks_help, explanation};
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::dialog::dialog;
 
-/// The button and the text that it opens.
+/// Draws the dialog and its button.
 pub fn help(page: &Page, dispatch: &Dispatch) -> Html {
     let protocol = page.scenario().setup.protocol;
     dialog(
@@ -27,7 +27,7 @@ struct HelpProps {
     protocol: ProtocolName,
 }
 
-/// The text.
+/// The content of the dialog.
 #[component]
 fn Help(props: &HelpProps) -> Html {
     let keys = use_state_eq(are_on);
@@ -35,7 +35,7 @@ fn Help(props: &HelpProps) -> Html {
         let keys = keys.clone();
         Callback::from(move |_: Event| {
             switch(!*keys);
-            // Asked again, since a browser that stores nothing has not switched anything.
+            // Read the setting back, because it does not change if storage is blocked.
             keys.set(are_on());
         })
     };

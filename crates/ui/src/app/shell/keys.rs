@@ -1,4 +1,4 @@
-//! Keys that work wherever the focus is, unless a control has a use for them.
+//! The global keyboard shortcuts. They work wherever the focus is, unless the focused control uses the key itself.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
@@ -21,7 +21,7 @@ use crate::app::toolbar::tools::{NEARER, take_or_give_back, zoom};
 use crate::app::widgets::dialog;
 use crate::view::address::Controls;
 
-/// The keys with what they do, for the help.
+/// The keys and their meanings, for the Help dialog.
 pub const KEYS: [(&str, &str); 19] = [
     ("Space", "play, pause, or continue a lesson"),
     (". and ,", "one step forward, one step back"),
@@ -56,7 +56,7 @@ pub const KEYS: [(&str, &str); 19] = [
     ),
 ];
 
-/// Listens to the keys.
+/// Installs the listener for the global shortcuts.
 #[hook]
 pub fn use_keys(page: &UseReducerHandle<Page>) {
     let dispatch = page.dispatcher();
@@ -72,11 +72,10 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
                 target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
             };
             let command = event.ctrl_key() || event.meta_key();
-            // With Alt, browsers and systems have commands of their own; in a field a letter is a
-            // letter.
+            // Alt combinations belong to the browser and the system, and keys in a field or dialog belong to that.
             if event.alt_key()
                 || inside("input:not([type=checkbox], .position, .steps *), textarea, dialog, .cm-editor")
-                // A closed list has no use for Escape, and an open one does not pass it on.
+                // A closed dropdown has no use for Escape, and an open one does not pass it on.
                 || inside("select") && event.key() != "Escape"
             {
                 return;
@@ -86,7 +85,8 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
                 return;
             }
             let page = latest.borrow();
-            // Whoever embeds it so leads alone, and by the same actions: here they can be told apart.
+            // An embed without controls obeys only its host page. Both send the same actions, so keys must be ignored
+            // here.
             if page.embed == Some(Controls::None) {
                 return;
             }
@@ -99,7 +99,7 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
                 event.prevent_default();
                 return dispatch.dispatch(action);
             }
-            // What has the focus has its own use for these.
+            // The focused control uses these keys itself.
             let taken = match key.as_str() {
                 " " => inside(
                     "button, [type=checkbox], summary, [role=button], [role=slider], a[href]",
@@ -110,11 +110,11 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
                 }
                 _ => false,
             };
-            // A key that is held down repeats: steps may, but nobody wants a crowd of proposers.
+            // Only the step keys may auto-repeat, so that holding a key does not add dozens of processes.
             if taken || (event.repeat() && !matches!(key.as_str(), "." | ",")) {
                 return;
             }
-            // What the other keys would do is not seen there.
+            // On the front page, the effect of the other keys would be hidden.
             #[cfg(not(feature = "programs"))]
             if page.screen == Screen::Front && key != "?" {
                 if key == " " {
@@ -143,8 +143,7 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             }
             dispatch.dispatch(action);
         };
-        // At the body, where a key arrives last: what has the focus can use it, and stop it before
-        // that.
+        // Listen on the body, so that the focused element gets the key first and can stop it.
         let body = root().and_then(|root| root.owner_document()?.body());
         let listener = body.map(|body| {
             let options = EventListenerOptions::enable_prevent_default();
@@ -156,12 +155,12 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
     });
 }
 
-/// Whether all of the story was told, and nothing is left to happen.
+/// Returns whether the lesson is at its last note, and no event is pending.
 fn is_over(page: &Page, run: &Run) -> bool {
     !run.is_changed() && page.note_after(run).is_none() && run.next_due().is_none()
 }
 
-/// What a key asks for.
+/// Returns the action for a key, if it has one now.
 fn meant(page: &Page, key: &str) -> Option<Action> {
     let session = page.session.borrow();
     let run = session.run();
@@ -177,14 +176,14 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "f" => Action::Teach(TeachAction::Present(true)),
         " " if page.time.mode == Mode::Playing => Action::Time(TimeAction::Pause),
         " " if page.time.mode == Mode::Reading => Action::Story(StoryAction::Next),
-        // Who goes from note to note by hand goes on so.
+        // A user who is stepping from note to note continues that way.
         " " if page.screen == Screen::Lesson
             && !page.notes.performs
             && page.note_after(run).is_some() =>
         {
             Action::Story(StoryAction::Next)
         }
-        // At its end, as the button does that stands where Next stood.
+        // At the end of a lesson, Space opens the next one, like the main button.
         " " if page.screen == Screen::Lesson && is_over(page, run) => Onward::of(run)?.action(),
         " " => Action::Time(TimeAction::Play),
         "." => Action::Time(TimeAction::Step),
@@ -218,7 +217,7 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "h" => take_or_give_back(page),
         "+" | "=" => zoom(page, NEARER),
         "-" | "−" => zoom(page, 1.0 / NEARER),
-        // Further away than there is: the view ends at the whole.
+        // The zoom is clamped, so a tiny factor shows everything.
         "0" => zoom(page, 0.01),
         // A late or repeated answer must not open a panel.
         "1" | "2" | "3" | "4" if page.teaching.asked.is_some() => return None,

@@ -1,4 +1,4 @@
-//! What every root component needs: its start, its clock and its listeners.
+//! The startup code and hooks that the playground's and the embed's root components share.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use crate::app::playback::painter::Painter;
 use crate::app::state::{Mode, Page};
 use crate::view::address::{self, Wanted};
 
-/// Renders a root component.
+/// Reads the URL, and renders a root component into `#playground`.
 pub fn start<Root: BaseComponent<Properties = AppProps>>() {
     let document = web_sys::window().and_then(|window| window.document());
     let place = document.and_then(|document| document.get_element_by_id("playground"));
@@ -34,12 +34,12 @@ pub fn start<Root: BaseComponent<Properties = AppProps>>() {
     let props = AppProps {
         wanted: Rc::new(wanted),
     };
-    // A task of its own: starting the wasm was one already.
+    // Render in a separate task, because starting the WebAssembly has already taken a long one.
     let draw = || drop(yew::Renderer::<Root>::with_root_and_props(place, props).render());
     Timeout::new(0, draw).forget();
 }
 
-/// What the address asks for.
+/// Reads the options from the URL.
 fn wanted() -> Wanted {
     let wanted = address::read(parameters());
     Wanted {
@@ -51,8 +51,8 @@ fn wanted() -> Wanted {
     }
 }
 
-/// A fault in the core is told to `rescue.js`, which can still act. To see it do so, an address
-/// with `?crash-test` makes the core fail when the window gets the event `paxos:crash-test`.
+/// Reports panics to `rescue.js`, which still works after one. To test that, a page with `?crash-test` in its URL
+/// panics when the window gets the event `paxos:crash-test`.
 fn report_panics() {
     yew::set_custom_panic_hook(Box::new(|info| {
         let init = CustomEventInit::new();
@@ -68,23 +68,23 @@ fn report_panics() {
     }
 }
 
-/// What a root component gets.
+/// The props of a root component.
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
     /// What the URL asks for.
     pub wanted: Rc<Wanted>,
 }
 
-/// What only one build shows.
+/// Markup that only one of the two builds has.
 #[derive(Default)]
 pub struct Extras {
-    /// It precedes the stage, except in a presentation.
+    /// Goes before the stage, except in a presentation.
     pub before: Html,
-    /// It follows the stage, except in an embed.
+    /// Goes after the stage, except in an embed.
     pub after: Html,
 }
 
-/// Runs the clock and listens to the user, in the playground and in an embed alike.
+/// Runs the clock and installs the input listeners, in the playground and in an embed alike.
 #[hook]
 pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     let painter = use_memo((), |()| Painter::default());
@@ -107,7 +107,7 @@ pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     ByAddress(painter)
 }
 
-/// The root of the document says how things stand, for tests and hosts, and that the page is ready.
+/// Mirrors the page's state in attributes of the root element, for tests and host pages.
 #[hook]
 fn use_root_attributes(page: &Page) {
     let [chosen, learned] = page.decided();
@@ -133,7 +133,7 @@ fn use_root_attributes(page: &Page) {
                 "data-playing",
                 Some(if *playing { "true" } else { "false" }),
             );
-            // Last of all, since tests wait for this and then read the others.
+            // Set this last, because tests wait for it and then read the others.
             set("data-ready", is_loaded.then_some("true"));
         },
     );

@@ -19,7 +19,7 @@ use crate::app::widgets::buttons::press;
 use crate::app::widgets::menu::Menu;
 use crate::scenario::{COURSE, Scenario};
 
-/// The header. `views` are the buttons that open panels.
+/// Draws the header. `views` are the buttons that open panels.
 pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'static str>) -> Html {
     let session = page.session.borrow();
     let scenario = session.run().scenario();
@@ -29,7 +29,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
         None,
     )
     .reform(|event| {
-        // The button goes with the lesson.
+        // The clicked button disappears, so move the focus.
         focus_stage();
         event
     });
@@ -41,7 +41,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
             { lessons_button(page, dispatch) }
             { leave.clone() }
             <Menu label="More" sign="⋯" class="popup">
-                // A phone has no room for it in the header.
+                // Repeated here for phones, which have no room for it in the header.
                 { leave }
                 { views }
                 { any_rule(dispatch) }
@@ -58,7 +58,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
     }
 }
 
-/// Which lesson it is, if it is one.
+/// Draws the lesson's number in the course, if it has one.
 fn place(scenario: &Scenario) -> Option<Html> {
     let index = COURSE.iter().position(|lesson| lesson.id == scenario.id)?;
     let (place, count) = (index + 1, COURSE.len());

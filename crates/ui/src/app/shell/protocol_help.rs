@@ -6,7 +6,7 @@ use crate::app::toolbar::palette::sign;
 use crate::protocol::ProtocolName;
 use crate::simulation::Roles;
 
-/// The roles and the messages of a protocol.
+/// Explains the roles and messages of a protocol.
 pub fn explanation(protocol: ProtocolName) -> Html {
     match protocol {
         ProtocolName::Paxos => single_decree(),
@@ -97,7 +97,7 @@ fn multi_paxos() -> Html {
     }
 }
 
-/// How to break rules, and to check traces and schedules.
+/// Explains how to break rules, validate traces and use the model checker.
 pub fn checks_help() -> Html {
     html! {
         <>

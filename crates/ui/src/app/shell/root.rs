@@ -1,4 +1,4 @@
-//! The whole page.
+//! The root component of the full playground, and the layout of its screens.
 
 use yew::prelude::*;
 
@@ -40,8 +40,7 @@ fn App(props: &AppProps) -> Html {
         let wanted = wanted.clone();
         use_reducer_eq(move || open(&wanted))
     };
-    // All hooks come before the first `return`: Yew knows them by their order, which must not
-    // change.
+    // All hooks come before the first `return`, because Yew identifies them by their order.
     let Extras { before, after } = use_session(&page, wanted);
     let painter = use_playback(&page);
     let svg = use_node_ref();
@@ -110,7 +109,7 @@ fn App(props: &AppProps) -> Html {
     }
 }
 
-/// What stands beside the stage: a lesson, a challenge or a trace, and what the user opened.
+/// Draws the column beside the stage: a lesson, challenge or trace, and the panels that the user opened.
 fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     let builds = page.screen == Screen::Build;
     let details = if builds {
@@ -119,7 +118,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
         panel.is(Panel::Log)
     };
     let is_editing = builds && page.notes.is_editing;
-    // Only the user's own notes call for a warning when they lose their events.
+    // An own narration gets a card even without shown notes, to warn when its notes have lost their events.
     let has_card = page.goal.is_some()
         || is_editing
         || page.has_story()
@@ -135,7 +134,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     }
     let has_story = match page.is_narrated() {
         true => has_card,
-        // What is said about a log has the words of its note.
+        // A trace's result card already has the text of its note.
         false => page.judged().is_none_or(|log| log.scenario.is_none()),
     };
     let close = panel.close();

@@ -1,4 +1,4 @@
-//! Light, dark, or as the reader's system has it.
+//! The color theme: light, dark, or following the system.
 
 use yew::prelude::*;
 
@@ -6,10 +6,10 @@ use crate::app::browser::dom::root;
 use crate::app::browser::storage::{read, write};
 use crate::view::address::THEMES;
 
-/// Where the choice is kept.
+/// The storage key of the chosen theme.
 const KEPT: &str = "paxos-theme";
 
-/// The theme in the URL, which is not saved, or else the saved one.
+/// Returns the theme in the URL, which is not saved, or else the saved one.
 pub fn initial(requested: Option<&str>) -> &'static str {
     let name = requested.map(String::from).or_else(|| read(KEPT));
     THEMES
@@ -26,7 +26,7 @@ pub fn show(theme: &str) {
     }
 }
 
-/// The button that goes from one to the next; the address may have asked for one.
+/// The button that cycles through the themes.
 #[component]
 pub fn Theme(props: &ThemeProps) -> Html {
     let theme = use_state_eq(|| initial(props.wanted));
@@ -50,9 +50,9 @@ pub fn Theme(props: &ThemeProps) -> Html {
     }
 }
 
-/// What the button needs.
+/// The props of [`Theme`].
 #[derive(Properties, PartialEq)]
 pub struct ThemeProps {
-    /// What the address asks for.
+    /// The theme that the URL asks for.
     pub wanted: Option<&'static str>,
 }

@@ -1,4 +1,5 @@
-//! The part of the stage that works for any described protocol: a scene's layers, and its messages in the painter.
+//! The part of the stage that works for any described protocol: draws a scene's layers, and passes its messages to the
+//! painter.
 
 use std::rc::Rc;
 
@@ -17,7 +18,7 @@ use crate::view::scene::{Layer, Scene};
 use super::drag::Gestures;
 use super::{flights, leaving};
 
-/// What processes and messages respond to.
+/// The event handlers of processes and messages.
 #[derive(Default)]
 pub struct Listeners {
     pub processes: Gestures,
@@ -25,24 +26,24 @@ pub struct Listeners {
     pub message_keys: Callback<KeyboardEvent>,
 }
 
-/// What moves between renderings, and how.
+/// What the painter animates between renderings.
 #[derive(Default)]
 pub struct Motion {
-    /// The messages.
+    /// The messages in flight.
     pub flights: Vec<Flight>,
-    /// Where each retry timer is written, and when it fires.
+    /// The area of each retry timer's text, and its due time.
     pub retries: Vec<(Area, f64)>,
     /// The virtual time on screen.
     pub instant: f64,
-    /// Whether messages rest.
+    /// Whether messages stay at their resting places.
     pub is_still: bool,
-    /// Whether one step is being animated, and when it happens.
+    /// `Some` while a single step is animated, with the time of its event if there is one.
     pub step: Option<Option<f64>>,
     /// The messages that manual delivery has just delivered.
     pub delivered: Vec<MessageId>,
 }
 
-/// The classes that the style sheet needs on the stage.
+/// Returns the classes that the style sheet needs on the stage.
 pub fn stage_classes(frame: Frame, scene: &Scene) -> Classes {
     classes!(
         "stage",
@@ -52,7 +53,7 @@ pub fn stage_classes(frame: Frame, scene: &Scene) -> Classes {
     )
 }
 
-/// The layers of a scene, from the bottom up. The painter fills those for messages after each rendering.
+/// Draws the layers of a scene, from the bottom up. The painter fills the message layers after each rendering.
 #[hook]
 pub fn use_layers(
     scene: &Scene,

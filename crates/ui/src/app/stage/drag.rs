@@ -1,4 +1,4 @@
-//! Dragging a process: the place changes on the stage at once, and in the page when it is dropped.
+//! Dragging a process. The stage shows it under the pointer at once, but the page changes only when it is dropped.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,25 +21,25 @@ use crate::view::frame::Frame;
 use crate::view::free_place::landing;
 use crate::view::geometry::{Point, Shape, length};
 
-/// Less movement than this is a click.
+/// A pointer that moves fewer pixels than this makes a click.
 const SLACK: f64 = 5.0;
 
 #[derive(Clone, Debug)]
 struct Drag {
     id: ProcessId,
-    /// Of which run it is.
+    /// The run that the process belongs to.
     run: RunId,
-    /// What the process is called: another one may get its number.
+    /// The process's name, to detect that another process has taken its id.
     name: Arc<str>,
-    /// Which pointer it follows.
+    /// The id of the pointer that drags.
     pointer: i32,
     /// Where the pointer went down, on the screen.
     origin: Point,
-    /// From the pointer to the centre of the process.
+    /// The vector from the pointer to the center of the process.
     offset: Point,
     /// Where the process is now, once the pointer has moved.
     place: Option<Place>,
-    /// Whether it began on the value field, where a click is for typing.
+    /// Whether the drag began on the value field, where a click is for typing.
     on_field: bool,
 }
 
@@ -49,7 +49,7 @@ impl Drag {
     }
 }
 
-/// The gestures that processes understand: their group has them.
+/// The pointer handlers for the group that contains all processes.
 #[derive(Clone, Default)]
 pub(super) struct Gestures {
     pub(super) down: Callback<PointerEvent>,
@@ -61,7 +61,7 @@ pub(super) struct Gestures {
 
 #[derive(Clone)]
 pub(super) struct Dragging {
-    /// What the handlers share: events may come faster than renderings.
+    /// The current drag. The handlers share it, because events may come faster than renderings.
     drag: Rc<RefCell<Option<Drag>>>,
     render: UseForceUpdateHandle,
     svg: NodeRef,
@@ -83,8 +83,8 @@ pub(super) fn use_drag(svg: &NodeRef, frame: Frame, dispatch: &Dispatch) -> Drag
     }
 }
 
-/// A finger that moves a process does not scroll the page. The style sheet says so too, but Chromium forgets it
-/// of the parts of a drawing that have moved. In a page of somebody else the finger scrolls that.
+/// Keeps a finger that drags a process from scrolling the page. The style sheet says so too, but Chromium ignores that
+/// for SVG elements that have moved. In an embed, a finger scrolls the host page instead.
 #[hook]
 fn use_steady_page(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
     let (svg, drag) = (svg.clone(), drag.clone());
@@ -92,8 +92,7 @@ fn use_steady_page(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
         let stage = svg.cast::<Element>();
         let own = stage.filter(|stage| !matches!(stage.closest(".figure"), Ok(Some(_))));
         let listener = own.map(|stage| {
-            // A browser lets a finger scroll at once, unless a listener says beforehand that it may
-            // prevent that.
+            // Only a non-passive listener can prevent scrolling.
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&stage, "touchmove", options, move |event| {
                 if drag.borrow().is_some() {
@@ -106,25 +105,25 @@ fn use_steady_page(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
 }
 
 impl Dragging {
-    /// The process of this run that is being dragged, and where it is.
+    /// Returns the process of this run that is being dragged, and its current place.
     pub(super) fn dragged(&self, run: RunId) -> Option<(ProcessId, Place)> {
         let drag = self.drag.borrow();
         let drag = drag.as_ref().filter(|drag| drag.run == run)?;
         Some((drag.id, drag.place?))
     }
 
-    /// The gestures of all processes.
+    /// Returns the pointer handlers for all processes.
     pub(super) fn gestures(&self, standing: &Standing) -> Gestures {
         let hand = Rc::new((self.clone(), standing.clone()));
         let hears = |what: fn(&Dragging, &Standing, &PointerEvent)| {
             let hand = hand.clone();
             Callback::from(move |event: PointerEvent| what(&hand.0, &hand.1, &event))
         };
-        // Those who say or read out what they press have no pointer.
+        // Screen readers and voice control send a click without pointer events.
         let click = {
             let hand = hand.clone();
             Callback::from(move |event: MouseEvent| {
-                // After a pointer a click has a detail above 0, and `up` has answered it.
+                // A pointer's click has a `detail` above 0, and `up` has already handled it.
                 let chosen = hand.1.whose(&event).filter(|_| event.detail() == 0);
                 if let Some((id, ..)) = chosen {
                     hand.0.select(id);
@@ -141,7 +140,7 @@ impl Dragging {
     }
 
     fn down(&self, standing: &Standing, event: &PointerEvent) {
-        // A second finger does not take it from the first one.
+        // A second finger does not take over the drag.
         let hit = standing.whose(event);
         let hit = hit.filter(|_| event.button() == 0 && event.is_primary());
         let Some((id, place, group)) = hit else {
@@ -151,7 +150,7 @@ impl Dragging {
         if group.matches("input:focus").unwrap_or_default() {
             return;
         }
-        // The group itself: what is in it may be drawn anew during the drag.
+        // Capture on the group, because its children may be replaced during the drag.
         let _ = group.set_pointer_capture(event.pointer_id());
         let (pointer, centre) = (
             on_stage(&self.svg, event),
@@ -163,8 +162,7 @@ impl Dragging {
             name: standing.name(id),
             pointer: event.pointer_id(),
             origin: screen(event),
-            // The process stays under the pointer as it was caught, and does not jump to have its
-            // centre there.
+            // Keep the grab offset, so that the process's center does not jump to the pointer.
             offset: Point {
                 x: centre.x - pointer.x,
                 y: centre.y - pointer.y,
@@ -176,7 +174,7 @@ impl Dragging {
 
     fn shift(&self, standing: &Standing, event: &PointerEvent) {
         let mut drag = self.drag.borrow_mut();
-        // The process may have gone, and with its node the news that it was let go.
+        // If the process's node was removed, the `pointerup` event was lost with it.
         let is_over =
             |drag: &mut Drag| drag.is_by(event) && (event.buttons() == 0 || !standing.has(drag));
         if drag.take_if(is_over).is_some() {
@@ -222,8 +220,7 @@ impl Dragging {
     }
 
     fn cancel(&self, _: &Standing, event: &PointerEvent) {
-        // The browser has taken the pointer away, to scroll for instance: the process is back where
-        // it was.
+        // The browser has taken over the pointer, for example to scroll, so the process returns to its place.
         self.drag.borrow_mut().take_if(|drag| drag.is_by(event));
         self.render.force_update();
     }
@@ -235,7 +232,7 @@ impl Dragging {
     }
 }
 
-/// Who stands where on the stage as it is drawn. Something may have happened to the session since.
+/// The places of the processes as last drawn, for hit testing. The session may have changed since.
 #[derive(Clone)]
 pub struct Standing {
     session: Rc<RefCell<Session>>,
@@ -243,13 +240,13 @@ pub struct Standing {
 }
 
 impl Standing {
-    /// The processes of the page, at these places.
+    /// Pairs the page's processes with these places.
     pub fn of(page: &Page, places: Rc<Vec<Place>>) -> Self {
         let session = page.session.clone();
         Self { session, places }
     }
 
-    /// The process that something happens to, where it stands, and its node.
+    /// Returns the process that an event targets, with its place and its node.
     pub(super) fn whose(&self, event: &Event) -> Option<(ProcessId, Place, Element)> {
         let group = closest(event, "[data-process], [data-owner]")?;
         let name = group
@@ -261,13 +258,13 @@ impl Standing {
         Some((id, place, group))
     }
 
-    /// Where and in which shape a process is drawn if it has this place.
+    /// Returns the center and shape with which a process is drawn at this place.
     fn figure(&self, frame: Frame, id: ProcessId, place: Place) -> (Point, Shape) {
         let shape = frame.shape(self.session.borrow().run().scenario().setup.spec(id).roles);
         (frame.kept_inside(frame.point(place), shape), shape)
     }
 
-    /// Where a figure lands when it is dropped. `moved` is the process that it is, unless it is new.
+    /// Returns the place where a dropped figure lands, clear of the others. `moved` is its process, unless it is new.
     pub fn landing(&self, frame: Frame, figure: (Point, Shape), moved: Option<ProcessId>) -> Place {
         let others = self
             .figures(frame)
@@ -280,7 +277,7 @@ impl Standing {
         )
     }
 
-    /// The processes on the stage, as they are drawn.
+    /// Returns the center and shape of each process on the stage.
     pub(super) fn figures(&self, frame: Frame) -> Vec<(ProcessId, (Point, Shape))> {
         let all = (0..).map(ProcessId).zip(self.places.iter());
         let there = all.filter(|&(id, _)| self.is(id, |_| true));
@@ -289,17 +286,17 @@ impl Standing {
             .collect()
     }
 
-    /// The run on the stage.
+    /// Returns the id of the shown run.
     fn run(&self) -> RunId {
         self.session.borrow().run().id()
     }
 
-    /// Whether what is dragged is still there.
+    /// Returns whether the dragged process still exists.
     fn has(&self, drag: &Drag) -> bool {
         self.run() == drag.run && self.name(drag.id) == drag.name
     }
 
-    /// What a process is called; nothing if it is not there.
+    /// Returns the name of a process, or an empty string if it does not exist.
     fn name(&self, id: ProcessId) -> Arc<str> {
         let session = self.session.borrow();
         let processes = &session.run().scenario().setup.processes;
@@ -307,7 +304,7 @@ impl Standing {
         spec.map_or_else(|| "".into(), |spec| spec.name.clone())
     }
 
-    /// Whether this is so of the process.
+    /// Returns whether the process is on the stage and satisfies the predicate.
     pub(super) fn is(&self, id: ProcessId, so: fn(&Process) -> bool) -> bool {
         let session = self.session.borrow();
         let cluster = session.run().cluster();
@@ -322,7 +319,7 @@ fn screen(event: &web_sys::MouseEvent) -> Point {
     }
 }
 
-/// Where the pointer is on the stage.
+/// Converts the pointer's position to the coordinates of an SVG element.
 pub fn on_stage(svg: &NodeRef, event: &web_sys::MouseEvent) -> Point {
     let Point { x, y } = screen(event);
     let Some(svg) = svg.cast::<Element>() else {

@@ -1,4 +1,4 @@
-//! The messages in flight. Their nodes are made once and the painter moves them; nothing here depends on the time.
+//! Creates the DOM nodes of the messages in flight. The painter moves them, so nothing here depends on the time.
 
 use std::rc::Rc;
 
@@ -23,11 +23,11 @@ use crate::view::style::Style;
 
 use super::ground::message;
 
-/// At most this many messages are drawn and listed, those that arrive next. A page with more nodes hardly moves.
-/// A program can flood the network by mistake, and drawing all of that would stall the editor.
+/// The most messages that are drawn and listed; those that arrive next are preferred. With more nodes the page barely
+/// moves. A program can flood the network by mistake, and drawing all of that would stall the editor.
 pub const MOST: usize = if crate::PROGRAMS { 200 } else { 2_000 };
 
-/// Adds what the page knows to the messages of a scene, which are in the order of their numbers.
+/// Adds the page's selection, dimming and accessible names to the messages of a scene, which are sorted by id.
 pub fn on_page(
     page: &Page,
     moment: &Moment<Active>,
@@ -67,7 +67,7 @@ pub fn on_page(
     all.into_iter().map(dress).collect()
 }
 
-/// A message's accessible name, which begins with its label, and its description in full.
+/// Returns a message's accessible name, which begins with its label, and its full description.
 fn describe(names: &Names, envelope: &Envelope, label: &Phrase) -> [String; 2] {
     let [from, to] = [envelope.from, envelope.to].map(|id| names.name(id));
     let copy = if envelope.copy {
@@ -81,7 +81,7 @@ fn describe(names: &Names, envelope: &Envelope, label: &Phrase) -> [String; 2] {
     ]
 }
 
-/// Brings the nodes in the painter's layer in line with the messages.
+/// Updates the nodes in the painter's layer to match the messages.
 pub fn draw(painter: &Painter, flights: &[Flight]) {
     if let Some(layer) = painter.layer.cast::<Element>() {
         let is_hidden = flights.iter().all(|flight| flight.says.is_none());
@@ -105,7 +105,7 @@ pub fn draw(painter: &Painter, flights: &[Flight]) {
         painter.nodes.sync(&layer, &wanted, |document, index| {
             node(document, &painter.templates, &flights[index])
         });
-        // A message at rest can be reached with Tab.
+        // While paused, a message is a tab stop.
         painter.nodes.each(|index, child| {
             let says = flights.get(index).and_then(|flight| flight.says.as_ref());
             child.focusable.set(&child.node, says.is_some());
@@ -119,7 +119,8 @@ pub fn draw(painter: &Painter, flights: &[Flight]) {
     }
 }
 
-/// The message under the pointer waits to be caught, and the diagram highlights it.
+/// Returns the handler for the pointer entering (`on`) or leaving a message. Playback waits for a click, and the
+/// diagram highlights the message.
 pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
     let painter = painter.clone();
     Callback::from(move |event: PointerEvent| {
@@ -135,7 +136,7 @@ pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
     })
 }
 
-/// Enter or Space opens the card of the focused message.
+/// Returns the key handler with which Enter or Space opens the card of the focused message.
 pub fn keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -148,7 +149,7 @@ pub fn keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The node of a message.
+/// Creates the node of a message.
 fn node(
     document: &Document,
     templates: &Templates<Appearance>,
@@ -172,14 +173,14 @@ fn node(
     Some(node)
 }
 
-/// The node without its number, its tooltip and its direction.
+/// Creates the template of a message's node, without its id, tooltip and direction.
 fn template(document: &Document, appearance: &Appearance) -> Option<Element> {
     let whole = appearance
         .group()
         // The painter needs a translation to change.
         .set("transform", "translate(0)")
         .set("role", "button")
-        // The marker is too small for a finger.
+        // Add a touch target, because the marker is too small for a finger.
         .with(element::Element::circle(&["touch"], element::ORIGIN, 22.0))
         .with_all(appearance.parts())
         .with(element::Element::new("title", &[]));

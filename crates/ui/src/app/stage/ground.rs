@@ -1,5 +1,5 @@
-//! Gestures on the ground of the stage: it is moved and pinched, a line across it parts the
-//! network, and a click on a message or a link opens its card.
+//! Gestures on the stage other than dragging a process: panning, pinching, drawing a partition line, and clicking or
+//! flicking a message or link.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,32 +23,32 @@ use crate::view::geometry::{Point, Shape, length};
 
 use super::drag::{Standing, on_stage};
 
-/// Less movement than this is a click.
+/// A pointer that moves fewer pixels than this makes a click.
 const SLACK: f64 = 5.0;
-/// A message that is moved further than this has left its link, in pixels.
+/// A message that is dragged more pixels than this is dropped from the network.
 const FLICK: f64 = 44.0;
-/// A press this long opens a card, in milliseconds.
+/// The duration of a long press, which opens a card, in milliseconds.
 const LONG: u32 = 550;
 
-/// What goes on.
+/// The state of the gesture in progress.
 #[derive(Default)]
 struct Going {
     /// The pointers that are down, and where they are.
     pointers: Vec<(i32, Point)>,
-    /// Where the first one went down, and whether it has moved since.
+    /// Where the first pointer went down.
     origin: Option<Point>,
     moved: bool,
-    /// What it went down on.
+    /// The message or link that it went down on.
     thing: Option<Thing>,
-    /// The line that is drawn.
+    /// The partition line being drawn.
     line: Option<(Point, Point)>,
-    /// The message that is flicked, and where it was.
+    /// The transform of the message being flicked, and its original position.
     flicked: Option<(SvgTransform, Point)>,
-    /// Opens the card of what is pressed for long.
+    /// The timer that opens the card after a long press.
     long: Option<Timeout>,
 }
 
-/// The gestures.
+/// The pointer handlers for the stage's SVG element.
 pub(super) struct Ground {
     going: Rc<RefCell<Going>>,
     pub(super) down: Callback<PointerEvent>,
@@ -59,13 +59,13 @@ pub(super) struct Ground {
 }
 
 impl Ground {
-    /// The line that is being drawn.
+    /// Returns the partition line being drawn.
     pub(super) fn line(&self) -> Option<(Point, Point)> {
         self.going.borrow().line
     }
 }
 
-/// Lets the ground be moved, pinched, parted and clicked.
+/// Creates the handlers for panning, pinching, partitioning and clicking.
 #[hook]
 pub(super) fn use_ground(
     svg: &NodeRef,
@@ -78,7 +78,7 @@ pub(super) fn use_ground(
     let going = use_mut_ref(Going::default);
     let render = use_force_update();
     {
-        // With Ctrl, which is also what a pinch on a touchpad is; without it the page scrolls as ever.
+        // Zoom only with Ctrl, which a touchpad's pinch also sends. Without it, the page scrolls as usual.
         let (node, dispatch) = (svg.clone(), dispatch.clone());
         use_wheel(svg, move |event| {
             let close = event.ctrl_key() || event.meta_key();
@@ -115,14 +115,14 @@ pub(super) fn use_ground(
     }
 }
 
-/// The stage as it is drawn now, with what goes on.
+/// Everything that the handlers need, as of the last rendering.
 struct Stage {
     going: Rc<RefCell<Going>>,
     render: UseForceUpdateHandle,
     svg: NodeRef,
     frame: Frame,
     tool: Tool,
-    /// Whether the reader has the network in hand: then a message can be clicked and flicked.
+    /// Whether manual delivery is on, in which a click delivers a message and a flick drops it.
     hand: bool,
     standing: Standing,
     painter: Rc<Painter>,
@@ -131,7 +131,7 @@ struct Stage {
 
 impl Stage {
     fn down(&self, event: &PointerEvent) {
-        // A process has gestures of its own, in `drag`.
+        // A process has its own gestures, in `drag`.
         if event.button() != 0 || closest(event, "[data-process]").is_some() {
             return;
         }
@@ -157,11 +157,11 @@ impl Stage {
                 .and_then(|flight| place_of(&flight));
             going.long = Some(self.card_of(going.thing));
         } else {
-            // A second finger means something else.
+            // A second finger cancels the flick and the long press.
             going.put_back();
         }
         going.pointers.push((event.pointer_id(), at));
-        // A finger that moves the page is not to be caught.
+        // Do not capture a finger, which may be scrolling the page, unless it draws a partition.
         let catches = event.pointer_type() != "touch" || parts;
         if let (true, Some(svg)) = (catches, self.svg.cast::<Element>()) {
             let _ = svg.set_pointer_capture(event.pointer_id());
@@ -175,15 +175,14 @@ impl Stage {
         let Some(index) = going.pointers.iter().position(|&(known, _)| known == id) else {
             return;
         };
-        // A hand that goes after a moving message does not hold still.
+        // Allow more movement on a message, because the pointer may be chasing it.
         let slack = if matches!(going.thing, Some(Thing::Message(_))) {
             2.0 * SLACK
         } else {
             SLACK
         };
         let is_far = |from: Point| length(at.x - from.x, at.y - from.y) > slack;
-        // Whoever comes back to where the pointer went down has moved all the same: that is no
-        // click.
+        // Once the pointer has moved, it is not a click, even if it returns to its origin.
         going.moved |= going.origin.is_some_and(is_far);
         if !going.moved {
             return;
@@ -203,14 +202,14 @@ impl Stage {
         }
         let other = going.pointers.iter().find(|&&(known, _)| known != id);
         let view = self.moved((before, at), other.map(|&(_, other)| other));
-        // At the edge of the plane nothing moves, and nothing has to be drawn.
+        // At the edge of the plane the view does not change, so skip the rendering.
         if view != self.frame.view {
             self.dispatch
                 .dispatch(Action::View(ViewAction::SetView(view)));
         }
     }
 
-    /// What is seen when a pointer has moved: two of them pinch.
+    /// Returns the view after a pointer has moved. One pointer pans, and two pinch.
     fn moved(&self, (before, at): (Point, Point), other: Option<Point>) -> View {
         let (view, frame) = (self.frame.view, self.frame);
         let Some(other) = other else {
@@ -221,7 +220,7 @@ impl Stage {
             return view.panned(frame.parts(by));
         };
         let apart = |one: Point| length(one.x - other.x, one.y - other.y).max(1.0);
-        // The finger that rests stays on what it touches.
+        // Zoom around the other finger, so that it stays on what it touches.
         view.zoomed(apart(at) / apart(before), frame.parts(other))
     }
 
@@ -229,7 +228,7 @@ impl Stage {
         let mut going = self.going.borrow_mut();
         let before = going.pointers.len();
         going.pointers.retain(|&(id, _)| id != event.pointer_id());
-        // This one went down on a process, or another finger is still down.
+        // Ignore a pointer that went down on a process, and wait for the last finger.
         if before == 0 || !going.pointers.is_empty() {
             return;
         }
@@ -238,7 +237,7 @@ impl Stage {
             let at = on_stage(&self.svg, event);
             length(at.x - from.x, at.y - from.y)
         });
-        // The card of a long press is open by now.
+        // A long press has already opened the card.
         let pressed = ended.flicked.is_some() && ended.long.is_none() && !ended.moved;
         match (ended.line, ended.moved) {
             _ if pressed => {}
@@ -268,7 +267,7 @@ impl Stage {
                 let card = Action::View(ViewAction::Select(ended.thing));
                 self.dispatch.dispatch(card);
             }
-            // A stage that was moved stays so.
+            // A pan or pinch is already complete.
             _ => {}
         }
         self.render.force_update();
@@ -282,7 +281,7 @@ impl Stage {
         self.render.force_update();
     }
 
-    /// The message under the pointer. Their touch targets overlap, so the nearest one wins.
+    /// Returns the node of the message under the pointer. Touch targets overlap, so the nearest one wins.
     fn flight(&self, event: &MouseEvent) -> Option<Element> {
         let hit = closest(event, "[data-flight]")?;
         let nearest =
@@ -290,7 +289,7 @@ impl Stage {
         Some(nearest.unwrap_or(hit))
     }
 
-    /// What is under the pointer. A message lies on its link, and wins over it.
+    /// Returns the message or link under the pointer. A message lies on its link, and wins over it.
     fn thing(&self, event: &MouseEvent) -> Option<Thing> {
         let flight = self.flight(event).and_then(|flight| message(&flight));
         let marker = || {
@@ -305,7 +304,7 @@ impl Stage {
             .or_else(|| link(&closest(event, "[data-link]")?))
     }
 
-    /// The other button opens the card of what it is pressed on.
+    /// Opens the card of the item under a right click.
     fn menu(&self, event: &MouseEvent) {
         let process = || Some(Thing::Process(self.standing.whose(event)?.0));
         // In a field with text, the browser's menu is needed for copying.
@@ -317,7 +316,7 @@ impl Stage {
         }
     }
 
-    /// So does a finger that rests on it.
+    /// Starts the timer that opens the card after a long press.
     fn card_of(&self, thing: Option<Thing>) -> Timeout {
         let (going, dispatch) = (self.going.clone(), self.dispatch.clone());
         Timeout::new(LONG, move || {
@@ -328,7 +327,7 @@ impl Stage {
 }
 
 impl Going {
-    /// What was about to be flicked is where it was.
+    /// Cancels the flick, returning the message to its position, and the long press.
     fn put_back(&mut self) {
         if let Some((slide, home)) = self.flicked.take() {
             let _ = slide.set_translate(home.x as f32, home.y as f32);
@@ -337,7 +336,7 @@ impl Going {
     }
 }
 
-/// What moves a message, and where it is.
+/// Returns the transform of a message's node, and its position.
 fn place_of(flight: &Element) -> Option<(SvgTransform, Point)> {
     let drawn = flight.dyn_ref::<SvgGraphicsElement>()?;
     let slide = drawn.transform().base_val().get_item(0).ok()?;
@@ -349,7 +348,7 @@ fn place_of(flight: &Element) -> Option<(SvgTransform, Point)> {
     Some((slide, at))
 }
 
-/// Whoever is on one side of the line hears nobody on the other side any more.
+/// Partitions the network into the processes on either side of the line.
 fn part(figures: &[(ProcessId, (Point, Shape))], (from, to): (Point, Point), dispatch: &Dispatch) {
     let left = |point: &Point| {
         (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) > 0.0

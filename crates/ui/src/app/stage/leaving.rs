@@ -1,4 +1,4 @@
-//! Messages that the reader lets arrive: time stands still, and yet they are seen to fly.
+//! Animates a message to its recipient in manual delivery, where no virtual time passes.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -8,10 +8,10 @@ use crate::app::browser::dom::prefers_reduced_motion;
 use crate::app::playback::painter::Painter;
 use crate::simulation::MessageId;
 
-/// How long the way takes, in milliseconds: as `style.css` says.
+/// The duration of the animation, in milliseconds. It must match `style.css`.
 const FLIGHT: u32 = 350;
 
-/// Shows those of the messages that are drawn, and have arrived by now, on the rest of their way.
+/// Animates a copy of each drawn message that has just arrived, along the rest of its path.
 pub fn fly(painter: &Painter, arrived: &[MessageId]) {
     let Some(layer) = painter.leaving.cast::<Element>() else {
         return;
@@ -31,11 +31,11 @@ pub fn fly(painter: &Painter, arrived: &[MessageId]) {
         let Some(copy) = copy.and_then(|copy| copy.dyn_into::<SvgGraphicsElement>().ok()) else {
             return;
         };
-        // It is no message on the stage any more.
+        // The copy must not be mistaken for a message in flight.
         let _ = copy.remove_attribute("data-flight");
         let _ = copy.remove_attribute("tabindex");
         let _ = layer.append_child(&copy);
-        // Asked for its size, the browser takes note of where it is now, and so of the way from there.
+        // Force a layout, so that the CSS transition starts from the current position.
         let _ = copy.get_bounding_client_rect();
         if let Ok(slide) = copy.transform().base_val().get_item(0) {
             let end = flight.flies.way.end;

@@ -1,4 +1,4 @@
-//! The stage: the processes where they stand, their links, and what flies between them.
+//! The stage: an SVG picture of the processes, their links, and the messages in flight.
 
 mod canvas;
 mod drag;
@@ -46,23 +46,21 @@ use ground::use_ground;
 /// How far an arrow key moves a process, in pixels.
 const NUDGE: f64 = 16.0;
 
-/// What the stage needs.
+/// The props of [`Stage`].
 #[derive(Clone, Properties, PartialEq)]
 pub struct StageProps {
-    /// The page.
     pub page: Page,
     /// Moves the messages.
     pub painter: ByAddress<Painter>,
-    /// Takes the gestures.
     pub dispatch: Dispatch,
-    /// The drawing, whose position on the screen others need to know.
+    /// The SVG element, whose position on the screen other components need.
     pub svg: NodeRef,
-    /// A message to draw again, if it is no longer in flight.
+    /// A message to draw again, even if it is no longer in flight.
     #[prop_or_default]
     pub recalled: Option<Envelope>,
 }
 
-/// The stage.
+/// The stage, with its value fields and the card of the selection.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps {
@@ -74,7 +72,7 @@ pub fn Stage(props: &StageProps) -> Html {
     } = props;
     let scenario = page.scenario();
     let size = use_size(svg);
-    // Laid out for a stage of another size, and scaled.
+    // The front page and a presentation lay out the stage at another size, and scale it.
     let reduced = match page.is_demo() {
         true => Some(front_frame(size)),
         false => page.teaching.presents.then(|| in_hall(size)),
@@ -106,12 +104,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let mut scene = stage
         .borrow_mut()
         .scene(&moment, placement, focus(page, page.spotlight(run)));
-    // From here on each part keeps off what those before it have taken.
+    // Each overlay avoids the areas that the earlier ones have taken.
     let retries = overlays::timers(page, cluster, frame, figures, &scene.written);
     scene.written.extend(retries.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, figures, &scene.written);
     scene.written.extend(plans.iter().map(|plan| plan.area));
-    // With reduced motion, messages rest also while time passes.
+    // With reduced motion, messages stay at their resting places during playback too.
     let is_still = page.time.mode.is_still() || prefers_reduced_motion();
     let flights = flights::on_page(
         page,
@@ -138,7 +136,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let class = classes!(stage_classes(frame, &scene), looks(page, run));
     html! {
         <>
-        // The focus comes here when what had it goes, but not by Tab.
+        // The stage takes the focus when the focused element disappears, but it is not a tab stop.
         <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label="Cluster" tabindex="-1"
             onpointerdown={ground.down.clone()} onpointermove={ground.shift.clone()}
             onpointerup={ground.up.clone()} onpointercancel={ground.cancel.clone()} oncontextmenu={ground.menu.clone()}>
@@ -162,7 +160,7 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// Where the selected thing is.
+/// Returns the area of the selected item.
 fn anchor(selected: Option<Thing>, figures: &[(Point, Shape)], flights: &[Flight]) -> Option<Area> {
     let around = |id: ProcessId| figures.get(usize::from(id.0)).copied().map(Area::around);
     match selected? {
@@ -182,13 +180,13 @@ fn anchor(selected: Option<Thing>, figures: &[(Point, Shape)], flights: &[Flight
     }
 }
 
-/// The stage of this size, as it is laid out for a hall.
+/// Returns the smaller frame in which a stage of this size is laid out for a presentation, before it is magnified.
 fn in_hall(size: Frame) -> Frame {
     let by = magnification(window_size());
     Frame::new(size.width / by, size.height / by)
 }
 
-/// What the whole of it looks like.
+/// Returns the CSS classes for the page's tool and modes.
 fn looks(page: &Page, run: &Run) -> Classes {
     classes!(
         tool_class(page),
@@ -200,7 +198,7 @@ fn looks(page: &Page, run: &Run) -> Classes {
     )
 }
 
-/// What the user has singled out.
+/// Returns the selected, picked and highlighted items.
 fn focus<'a>(page: &'a Page, spotlight: &'a [About]) -> Focus<'a> {
     let mut focus = Focus {
         picked: &page.stage.picked,
@@ -215,7 +213,7 @@ fn focus<'a>(page: &'a Page, spotlight: &'a [About]) -> Focus<'a> {
     focus
 }
 
-/// What arrived with the last act, if the network is in the reader's hand.
+/// Returns the messages that the last step delivered, in manual delivery.
 fn arrived_by_hand(run: &Run) -> Vec<MessageId> {
     if !run.cluster().is_in_hand() {
         return Vec::new();
@@ -228,7 +226,7 @@ fn arrived_by_hand(run: &Run) -> Vec<MessageId> {
     arrived.collect()
 }
 
-/// What is to be done, or is left out of the picture.
+/// Draws a hint if the stage is empty, or has too many links or messages to draw.
 fn hints(cluster: &Cluster, setup: &Setup) -> Html {
     let left_out = if has_too_many_links(setup) {
         Some("Too many links to draw. Select a process to see its links.")
@@ -249,11 +247,11 @@ fn hints(cluster: &Cluster, setup: &Setup) -> Html {
     }
 }
 
-/// What the keyboard does to a process.
+/// Returns the key handler of a focused process.
 fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
-        // With these the keys are the browser's: Ctrl and C copies, and crashes nobody.
+        // Leave combinations to the browser, so that Ctrl+C copies instead of crashing the process.
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
@@ -265,8 +263,7 @@ fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<Keybo
         } else {
             NUDGE
         };
-        // In pixels, since the plane may lie on its side: a key moves a process where its arrow
-        // points.
+        // Move in pixels, because the plane may be rotated and the process should follow the arrow.
         let shifted = |dx: f64, dy: f64| {
             let Point { x, y } = frame.point(place);
             let there = Point {
@@ -292,14 +289,13 @@ fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<Keybo
                     return;
                 };
                 if matches!(action, Action::Cluster(ClusterAction::Remove(_))) {
-                    // The node that has the focus goes, and the next Tab would begin at the top of the page.
+                    // The focused node disappears, and the next Tab would start at the top of the page.
                     focus_stage();
                 }
                 action
             }
         };
-        // Arrows would scroll the page as well, and after that the keys of the whole page would
-        // have their turn.
+        // Keep the arrows from scrolling the page, and the key from reaching the global shortcuts.
         event.prevent_default();
         event.stop_propagation();
         dispatch.dispatch(action);

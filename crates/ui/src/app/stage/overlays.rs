@@ -17,7 +17,7 @@ use crate::view::geometry::{Point, Shape};
 /// Half the width and height of a timer's text.
 const TIMER: (f64, f64) = (54.0, 8.0);
 
-/// A field over the value slot of each proposer's card.
+/// Draws an input field over the value slot of each proposer's card.
 pub(super) fn fields(
     page: &Page,
     run: &Run,
@@ -41,7 +41,7 @@ pub(super) fn fields(
             &Active::describe_node(moment, id, process),
         )
         .slots;
-        // Only a learner's slot comes after it.
+        // The value slot is the last one, unless a learner's slot follows it.
         let slot = slots.iter().nth_back(usize::from(spec.roles.learner))?;
         let center = figures[usize::from(id.0)].0;
         let mut area = Area {
@@ -63,7 +63,7 @@ pub(super) fn fields(
     cluster.processes().filter_map(field).collect()
 }
 
-/// Where each running retry timer is written, and when it fires.
+/// Returns the area of each running retry timer's text, and its due time.
 pub(super) fn timers(
     page: &Page,
     cluster: &Cluster,
@@ -78,7 +78,7 @@ pub(super) fn timers(
         let due = process.retries_at()?;
         let (at, shape) = figures[usize::from(id.0)];
         let (w, h) = TIMER;
-        // On the side where no messages leave, and no caption is.
+        // Use the side that has neither outgoing messages nor a caption.
         let side = if frame.upright() || frame.cards().is_none() {
             -1.0
         } else {

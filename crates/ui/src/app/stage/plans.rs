@@ -1,4 +1,4 @@
-//! What the script is still going to do: at the process that it is done to, and as a list.
+//! Shows the script's upcoming commands: as a label at the affected process, and as a list.
 
 use yew::prelude::*;
 
@@ -13,34 +13,34 @@ use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px, within};
 
-/// How far above a process its plan is.
+/// The gap between a process and its label.
 const ABOVE: f64 = 20.0;
-/// About the width of a character.
+/// The approximate width of a character.
 const CHARACTER: f64 = 6.2;
-/// Half the height of a plan.
+/// Half the height of a label.
 const HALF: f64 = 13.0;
-/// Room at either end.
+/// The padding at either end of a label.
 const ENDS: f64 = 10.0;
 
-/// The action that drops an entry of the script, or all of it.
+/// Returns the action that cancels an entry of the script, or with `None` all of it.
 fn drops(entry: Option<u32>) -> Action {
     Action::Cluster(ClusterAction::Do(Command::Cancel { entry }))
 }
 
-/// What the script will have a process do next, with where that is written.
+/// The label for the script's next command on a process.
 pub struct Plan {
     says: String,
-    /// What it does when it is pressed, in words.
+    /// The accessible name, which says what clicking the label does.
     name: String,
     action: Action,
-    /// To whom it is done.
+    /// The process that the command affects.
     process: ProcessId,
-    /// What its label covers.
+    /// The area that the label covers.
     pub area: Area,
 }
 
-/// The next plan for each process, where it covers nothing `written`; the list in *Messages* has all. Where a story is told, it
-/// says what comes.
+/// Returns a label for each process's next command, if it fits without covering anything `written`. The Messages tab
+/// lists all commands. A lesson has no labels, because its notes say what comes.
 pub fn plans(
     page: &Page,
     run: &Run,
@@ -57,7 +57,7 @@ pub fn plans(
     let mut known = ProcessSet::new();
     let mut plans: Vec<Plan> = Vec::new();
     for (at, entry, command) in cluster.planned() {
-        // What comes after so many events goes only with all the rest: the list has it.
+        // A command that is triggered by an event count cannot be canceled on its own, so only the list has it.
         let Some(process) = command.process().filter(|_| entry.is_some()) else {
             continue;
         };
@@ -70,7 +70,7 @@ pub fn plans(
         };
         let doing = look.names.doing(command);
         let says = match frame.compact() {
-            // In hand it is done when the reader wants it, and not dropped.
+            // In manual delivery, a click executes the command instead of canceling it.
             _ if hand => format!("let it {doing}"),
             true => format!("{doing} ×"),
             false => format!("will {doing} at {at} ms ×"),
@@ -115,7 +115,7 @@ pub fn plans(
     plans
 }
 
-/// Draws them, each as a button.
+/// Draws each label as a button.
 pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
     let draw = |plan: Plan| {
         let Plan {
@@ -127,18 +127,18 @@ pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
         } = plan;
         let onclick = press(dispatch, action.clone(), None);
         let dispatch = dispatch.clone();
-        // For a browser a group of a drawing is no button, so no key clicks it.
+        // An SVG group is not a real button, so keys do not click it by themselves.
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             event.stop_propagation();
             if matches!(event.key().as_str(), "Enter" | " ") {
                 // Space would scroll the page.
                 event.prevent_default();
-                // The plan goes, and would take the focus with it.
+                // The label disappears, so move the focus.
                 focus_stage();
                 dispatch.dispatch(action.clone());
             }
         });
-        // The ground would catch the pointer.
+        // Otherwise the stage would capture the pointer and swallow the click.
         let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
         html! {
             <g key={name.clone()} class="plan" role="button" tabindex="0" data-plan={setup.spec(process).name.to_string()}
@@ -151,7 +151,7 @@ pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
     html! { <g class="plans">{ for plans.into_iter().map(draw) }</g> }
 }
 
-/// All that the script is still going to do, each with a button that drops it.
+/// Draws the list of the script's remaining commands, each with a button that cancels it.
 pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();

@@ -29,7 +29,8 @@ use super::drag::Gestures;
 use super::flights::MOST;
 
 /// Shows a run from its start, with controls to play, step and seek. Selecting a process offers to crash or restart it,
-/// and Reset takes such changes back. It goes into the element with the id `stage`, or else at the end of the body.
+/// and Reset takes such changes back. The player goes into the element with the id `stage`, or else at the end of the
+/// body.
 ///
 /// The run may be of an [`Actors`](crate::protocol::actor::Actors) protocol. The document must link the playground's
 /// `style.css`.
@@ -68,7 +69,7 @@ struct Shown<P: Described> {
 }
 
 impl<P: Described> Shown<P> {
-    /// Lets real milliseconds pass, and returns whether the scene has changed.
+    /// Advances playback by real milliseconds, and returns whether the scene has changed.
     fn advance(&self, passed: f64) -> bool {
         let mut run = self.run.borrow_mut();
         let Some(due) = run.next_due() else {
@@ -171,7 +172,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     }
 }
 
-/// A click, Enter or Space selects a process, and Escape deselects it.
+/// Returns the handlers with which a click, Enter or Space selects a process, and Escape deselects it.
 fn selection<P: Described + 'static>(
     shown: &Rc<Shown<P>>,
     render: &UseForceUpdateHandle,

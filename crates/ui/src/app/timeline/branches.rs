@@ -1,4 +1,4 @@
-//! The branches: every future that the run has had, to be switched to, named and deleted.
+//! The controls for a run's branches: a small tree, and buttons to switch, rename, delete and compare them.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -11,12 +11,12 @@ use crate::view::geometry::{Point, px};
 use crate::view::time_scale::TimeScale;
 use crate::view::title::of_branch as name;
 
-/// Height of a branch in the drawing.
+/// The height of a branch in the tree, in pixels.
 pub const ROW: f64 = 6.0;
-/// No more branches than this are drawn; all have their button.
+/// The most branches in the tree. Every branch has a button.
 pub const DRAWN: usize = 6;
 
-/// How many rows the drawing needs.
+/// Returns the number of rows that the tree needs.
 pub fn rows(run: &Run) -> usize {
     match run.branches().len() {
         1 => 0,
@@ -24,7 +24,7 @@ pub fn rows(run: &Run) -> usize {
     }
 }
 
-/// The branches as lines from where they left their parent to their end.
+/// Draws each branch as a line from its fork to its end.
 pub fn draw(run: &Run, scale: &TimeScale) -> Html {
     let rows = rows(run);
     let row = |index: usize| 6.0 + index as f64 * ROW;
@@ -40,7 +40,7 @@ pub fn draw(run: &Run, scale: &TimeScale) -> Html {
             x: from,
             y: above.map_or(y, row),
         };
-        // A branch without any event yet is still to be seen.
+        // Give a branch without events a minimum length, so that it is visible.
         let d = format!("M{start}V{}H{}", px(y), px(to.max(from + 3.0)));
         let shown = branch.id() == run.branch().id();
         html! { <path class={classes!("branch", shown.then_some("shown"))} {d} /> }
@@ -48,7 +48,7 @@ pub fn draw(run: &Run, scale: &TimeScale) -> Html {
     branches.iter().enumerate().take(rows).map(line).collect()
 }
 
-/// The buttons.
+/// Draws the buttons that switch, rename and delete branches.
 pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
     if run.branches().len() < 2 {
         return Html::default();
@@ -88,7 +88,7 @@ pub fn buttons(run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Which run is shown, once there are several.
+/// Draws the dropdown of runs, if there are several.
 pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
     let count = session.runs().len();
     if count < 2 {
@@ -109,7 +109,7 @@ pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
     html! { <Choice label="Run" value={shown} {options} {onchoose} /> }
 }
 
-/// The button that shows this run beside a branch or run that differs from it, or else with and without a rule.
+/// Draws the button that compares this run with a branch or run that differs from it, or else with and without a rule.
 pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
     if session.runs().len() == 1 && session.run().branches().len() == 1 {
         return any_rule(dispatch);
@@ -121,7 +121,7 @@ pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
     )
 }
 
-/// The button that shows the same run with and without a rule.
+/// Draws the button that compares the run with and without a rule.
 pub fn any_rule(dispatch: &Dispatch) -> Html {
     let name = match crate::PROGRAMS {
         true => "Compare: the same run with the code that last passed",

@@ -15,10 +15,11 @@ use crate::view::element::Element;
 use crate::view::geometry::px;
 use crate::view::time_scale::TimeScale;
 
-/// At most this many chunks with messages in flight are drawn, because they are drawn again each time.
+/// The most chunks with messages still in flight that are drawn. They cannot be cached.
 const OPEN: usize = 50;
 
-/// The drawings of the chunks that no longer change.
+/// A cache for the diagram's message lines, which are drawn in chunks. A chunk is *settled* once it can no longer
+/// change.
 #[derive(Default)]
 pub struct Chunks {
     filter: Filter,
@@ -26,7 +27,8 @@ pub struct Chunks {
 }
 
 impl Chunks {
-    /// The lines of all messages, in milliseconds and lanes, so that scrolling and zooming change only a transform.
+    /// Draws the lines of all messages in units of milliseconds and lanes, so that scrolling and zooming change only a
+    /// transform.
     pub fn strokes(&mut self, setup: &Setup, diagram: &Diagram, filter: Filter) -> Html {
         if std::mem::replace(&mut self.filter, filter) != filter {
             self.settled.clear();
@@ -53,9 +55,9 @@ impl Chunks {
     }
 }
 
-/// The time axis.
+/// Draws the labels of the time axis.
 pub fn ticks(scale: &TimeScale, bottom: f64) -> Html {
-    // So many pixels keep two times apart.
+    // Keep the labels at least 64 pixels apart.
     let step = tick(64.0 / scale.across);
     let first = (scale.start.max(0.0) as u64).div_ceil(step);
     let times = (first..).map(|number| number * step);
@@ -67,7 +69,7 @@ pub fn ticks(scale: &TimeScale, bottom: f64) -> Html {
         .collect()
 }
 
-/// Highlights the message under the pointer and, with `why`, all that led to it or to the last event.
+/// Highlights the message under the pointer. With `why`, also highlights its causal past, or that of the last event.
 pub fn highlighted(run: &Run, diagram: &Diagram, lit: Option<&Stroke>, why: bool) -> Html {
     let led = why.then(|| match lit {
         Some(stroke) => past(diagram.strokes(), stroke.from, stroke.sent),
@@ -84,14 +86,14 @@ pub fn highlighted(run: &Run, diagram: &Diagram, lit: Option<&Stroke>, why: bool
     }
 }
 
-/// The messages that led to the last thing that happened to a process.
+/// Returns the messages in the causal past of the last event at a process.
 fn led_to_last<'a>(run: &Run, diagram: &'a Diagram) -> Vec<&'a Stroke> {
     let events = run.events();
     let last = events
         .iter()
         .enumerate()
         .rev()
-        // Not every event is one of a process.
+        // Not every event belongs to a process.
         .find_map(|(index, event)| Some((process_of(event)?, index)));
     last.map_or_else(Vec::new, |(process, event)| {
         past(diagram.strokes(), process, event)
@@ -106,7 +108,7 @@ fn process_of(event: &Event) -> Option<ProcessId> {
     }
 }
 
-/// The message with this number, if it is in the diagram.
+/// Returns the line of the message with this id, if it is in the diagram.
 pub fn find(diagram: &Diagram, id: MessageId) -> Option<&Stroke> {
     diagram
         .strokes()

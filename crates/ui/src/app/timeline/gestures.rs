@@ -1,4 +1,4 @@
-//! Gestures on the diagram: they go to another moment, or show another part of time.
+//! Gestures on the space-time diagram: seeking, scrolling, zooming, and dragging an arrival to delay it.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -17,43 +17,43 @@ use crate::view::time_scale::TimeScale;
 
 use super::time_window::TimeWindow;
 
-/// A click finds what is so near, in pixels.
+/// The distance within which a click hits an event or message, in pixels.
 const REACH: f64 = 9.0;
-/// Less movement than this is a click.
+/// A pointer that moves fewer pixels than this makes a click.
 const SLACK: f64 = 4.0;
 
 /// A pointer that is down.
 #[derive(Clone, Copy)]
 pub(super) struct Press {
     from: Point,
-    /// Whether it has moved since.
+    /// Whether it has moved since it went down.
     moved: bool,
-    /// The message whose arrival it went down on, and when that is to be: it is dragged to a later time.
+    /// The message whose arrival it went down on, and the time of that arrival. Dragging delays it.
     arrival: Option<(MessageId, u64)>,
 }
 
-/// The diagram as it is drawn now.
+/// Everything that the handlers need, as of the last rendering.
 #[derive(Clone)]
 pub(super) struct Gestures {
     pub(super) window: Rc<RefCell<TimeWindow>>,
     pub(super) pressed: Rc<Cell<Option<Press>>>,
-    /// When the message whose arrival is dragged would arrive.
+    /// The new arrival time, while an arrival is dragged.
     pub(super) delayed: UseStateHandle<Option<f64>>,
     pub(super) svg: NodeRef,
     pub(super) scale: TimeScale,
     pub(super) lanes: usize,
     pub(super) filter: Filter,
-    /// The event after the cursor, and how many there are.
+    /// The index of the event after the cursor. `count` is the number of recorded events.
     pub(super) next: usize,
     pub(super) count: usize,
-    /// The message that the reader points at.
+    /// The message that the user points at.
     pub(super) lit: UseStateHandle<Option<MessageId>>,
     pub(super) painter: Rc<Painter>,
     pub(super) dispatch: Dispatch,
 }
 
 impl Gestures {
-    /// Goes to the event that is near, if one is looked for, or else to the time that is there.
+    /// Seeks to the time at a point, or with `near` to an event close to it.
     fn go(&self, at: Point, near: bool) {
         let found = near.then(|| {
             let lane = within(
@@ -71,7 +71,7 @@ impl Gestures {
             None => TimeAction::Seek(Millis(self.scale.time(at.x) as u64)),
         };
         self.dispatch.dispatch(Action::Time(action));
-        // Between its ends a message is on its way then, and has its card.
+        // A click on the middle of a message's line also opens its card, since it is in flight at that time.
         let message = self.message(at).filter(|_| near && found.is_none());
         if let Some(message) = message {
             let thing = Some(Thing::Message(message));
@@ -108,7 +108,7 @@ impl Gestures {
             let Press { from, moved, .. } = press;
             let (across, down) = (at.x - from.x, at.y - from.y);
             if !moved && event.pointer_type() == "touch" && down.abs() > SLACK.max(across.abs()) {
-                // A finger that moves up or down scrolls the page, and time stays what it is.
+                // A finger that moves vertically scrolls the page instead of seeking.
                 return this.pressed.set(None);
             }
             if moved || length(across, down) > SLACK {
@@ -118,7 +118,7 @@ impl Gestures {
                 }));
                 match press.arrival {
                     Some((_, end)) => {
-                        // A message can only be made slower.
+                        // A message can only be delayed, not sped up.
                         let to = this.scale.time(at.x).max(end as f64);
                         this.delayed.set(Some(to));
                     }
@@ -155,7 +155,7 @@ impl Gestures {
         })
     }
 
-    /// The message that is to arrive there, and when.
+    /// Returns the message in flight that arrives near this point, and its arrival time.
     fn arrival(&self, at: Point) -> Option<(MessageId, u64)> {
         let window = self.window.borrow();
         let strokes = window.diagram.strokes().iter();
@@ -170,7 +170,7 @@ impl Gestures {
         open.find(near).map(|stroke| (stroke.id, stroke.end))
     }
 
-    /// The message whose line is there.
+    /// Returns the message whose line is near this point.
     fn message(&self, at: Point) -> Option<MessageId> {
         let window = self.window.borrow();
         let strokes = window.diagram.strokes().iter();
@@ -178,7 +178,7 @@ impl Gestures {
         nearest(shown, &self.scale, at, REACH).map(|stroke| stroke.id)
     }
 
-    /// Shows which message it is, here and on the stage.
+    /// Highlights a message, both here and on the stage.
     fn light(&self, message: Option<MessageId>) {
         if *self.lit != message {
             self.lit.set(message);
@@ -205,7 +205,7 @@ impl Gestures {
             let action = match event.key().as_str() {
                 "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
                 "ArrowRight" | "ArrowUp" if next < count => TimeAction::SeekEvent(next),
-                // The event at `next` is the first of ten.
+                // Move by ten events, of which `next` is the first.
                 "PageUp" if next < count => TimeAction::SeekEvent(next + 9),
                 "PageDown" if next > 10 => TimeAction::SeekEvent(next - 11),
                 "PageDown" | "Home" => TimeAction::Seek(Millis(0)),
@@ -213,17 +213,16 @@ impl Gestures {
                 _ => return,
             };
             event.prevent_default();
-            // The whole page has uses of its own for some of these keys.
+            // Some of these keys are also global shortcuts.
             event.stop_propagation();
             dispatch.dispatch(Action::Time(action));
         })
     }
 
-    /// The wheel moves through time sideways, and zooms with Ctrl. Whether it was used.
+    /// Scrolls through time on a sideways wheel movement, and zooms with Ctrl. Returns whether the event was used.
     pub(super) fn wheel(&self, event: &WheelEvent) -> bool {
         let mut window = self.window.borrow_mut();
-        // With Shift some browsers turn the wheel sideways by themselves, and others leave that to
-        // the page.
+        // With Shift, some browsers report the movement as horizontal and others as vertical.
         let sideways = match event.shift_key() {
             true => event.delta_y() + event.delta_x(),
             false => event.delta_x(),

@@ -1,17 +1,17 @@
-//! The edge between stage and diagram: dragged, or moved by keys, it gives one of them more room.
+//! The splitter between the stage and the diagram, which resizes the diagram by dragging or with the arrow keys.
 
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::view::geometry::{px, within};
 
-/// The least and the greatest height of the diagram, in pixels.
+/// The minimum and maximum height of the diagram, in pixels.
 const HEIGHTS: (f64, f64) = (120.0, 520.0);
-/// By so much a key moves it.
+/// The change per key press, in pixels.
 const STEP: f64 = 24.0;
 
-/// Gives the diagram its height, or the one that the page has for it: all of its lanes are seen if that is at
-/// least so high.
+/// Sets the diagram's height, or with `None` leaves it to the style sheet. `least` is the height at which all lanes
+/// fit.
 #[hook]
 pub fn use_height(section: &NodeRef, height: Option<f64>, least: f64) {
     let section = section.clone();
@@ -19,7 +19,7 @@ pub fn use_height(section: &NodeRef, height: Option<f64>, least: f64) {
         let Some(section) = section.cast::<HtmlElement>() else {
             return;
         };
-        // The content policy allows no `style` in the markup.
+        // The content security policy forbids `style` in the markup.
         let height = height.map(|height| px(height) + "px").unwrap_or_default();
         let style = section.style();
         let _ = style.set_property("height", &height);
@@ -27,16 +27,16 @@ pub fn use_height(section: &NodeRef, height: Option<f64>, least: f64) {
     });
 }
 
-/// What the edge needs.
+/// The props of [`Edge`].
 #[derive(Properties, PartialEq)]
 pub struct EdgeProps {
     /// The section whose height it changes.
     pub section: NodeRef,
-    /// Hears the new height.
+    /// Receives the new height.
     pub onheight: Callback<f64>,
 }
 
-/// The edge.
+/// The splitter.
 #[component]
 pub fn Edge(props: &EdgeProps) -> Html {
     // Where the pointer went down, and how high the diagram was then.

@@ -1,4 +1,4 @@
-//! What is beside the lanes of the diagram, and which messages can be picked out.
+//! The static parts of the diagram: its lanes, their names, and the options of the message filter.
 
 use std::rc::Rc;
 
@@ -13,16 +13,16 @@ use crate::view::profile::Bound;
 use crate::view::registry::profile;
 use crate::view::time_scale::TimeScale;
 
-/// Messages of so many processes can be picked out.
+/// The most processes that the filter offers.
 const LISTED: usize = 40;
 
-/// So many slots of a log can be.
+/// The number of log slots that the filter offers.
 const SLOTS: u32 = 12;
 
-/// The value of the choice to see all messages.
+/// The option value that shows all messages.
 pub(super) const ALL: &str = "a";
 
-/// What is to be seen: all, unless it is of a process that is there.
+/// Parses the value of a filter option. Falls back to all messages if its process no longer exists.
 pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
     let (kind, name) = chosen.split_at_checked(1).unwrap_or_default();
     if let ("s", Ok(slot)) = (kind, name.parse()) {
@@ -35,7 +35,7 @@ pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
     }
 }
 
-/// What of the diagram does not change with the time.
+/// The parts of the diagram that do not change with time.
 pub(super) struct Margin {
     pub(super) lanes: Rc<Element>,
     pub(super) names: Rc<Element>,

@@ -1,4 +1,4 @@
-//! The time of a run: the space-time diagram, its scrubber, and the branches.
+//! The space-time diagram below the stage, with its time cursor and the run's branches.
 
 mod branches;
 mod drawing;

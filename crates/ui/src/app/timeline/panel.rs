@@ -1,4 +1,4 @@
-//! The space-time diagram in the page: it shows where the cursor is, and takes it elsewhere.
+//! The panel with the space-time diagram, which shows the current moment and lets the user seek.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -31,27 +31,25 @@ use super::time_window::TimeWindow;
 
 /// The minimum height of a lane.
 const LEAST_LANE: f64 = 12.0;
-/// The room for lanes is fixed, so that the stage does not shrink when a process is added.
+/// The height reserved for lanes. It is fixed, so that the stage does not shrink when a process is added.
 const LANES: f64 = 9.0 * LEAST_LANE;
-/// How much of the panel is not the picture.
+/// The height of the panel's controls.
 const BAR: f64 = 58.0;
 /// The height of the row of branches.
 const BRANCHES: f64 = 40.0;
-/// Room for the time axis.
+/// The height of the time axis.
 const AXIS: f64 = 18.0;
 
-/// What the diagram draws, and what it does.
+/// The props of [`Timeline`].
 #[derive(Properties, PartialEq, Clone)]
 pub struct TimelineProps {
-    /// What is drawn.
     pub playback: Playback,
-    /// Takes the gestures.
     pub dispatch: Dispatch,
     /// Moves the cursor.
     pub painter: ByAddress<Painter>,
 }
 
-/// The diagram.
+/// The space-time diagram. It updates less often during playback.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     let playback = use_steady(&props.playback);
@@ -74,8 +72,7 @@ fn Drawn(props: &TimelineProps) -> Html {
     let run = session.run();
     let setup = &run.scenario().setup;
     let instant = playback.instant.get();
-    // In this order: how much time is seen follows from the run, where it begins from that, and the
-    // scale from both.
+    // The order matters: the visible span depends on the run, its start on the span, and the scale on both.
     window.borrow_mut().update(run, playback.hides_future);
     window.borrow_mut().keep_in_view(instant);
     let scale = scale(run, size, &window.borrow());
@@ -98,8 +95,7 @@ fn Drawn(props: &TimelineProps) -> Html {
     let margin = use_margin(run, size.compact(), scale);
     let onchoose = {
         let chosen = chosen.setter();
-        // The same callback each time: with a new one the list would be rendered anew with every
-        // event.
+        // Keep the same callback, or the dropdown would render again with every event.
         use_callback((), move |now: String, ()| chosen.set(now))
     };
     let branches = if run.branches().len() > 1 {
@@ -137,7 +133,7 @@ fn toggle(open: &UseStateHandle<bool>) -> Callback<MouseEvent> {
     Callback::from(move |_| open.set(!*open))
 }
 
-/// What is chosen of what there is to choose: the process may have gone.
+/// Returns the filter option to show as selected. The chosen process may no longer exist.
 fn shown_choice(filter: Filter, chosen: &str) -> String {
     match filter {
         Filter::All => ALL.into(),
@@ -145,7 +141,7 @@ fn shown_choice(filter: Filter, chosen: &str) -> String {
     }
 }
 
-/// The wheel moves and zooms what is seen.
+/// Scrolls and zooms the diagram with the wheel.
 #[hook]
 fn use_zoom(area: &NodeRef, gestures: &Gestures, render: &UseForceUpdateHandle) {
     let (gestures, render) = (gestures.clone(), render.clone());
@@ -158,7 +154,7 @@ fn use_zoom(area: &NodeRef, gestures: &Gestures, render: &UseForceUpdateHandle) 
     });
 }
 
-/// What is beside the lanes, which changes only with the processes and the room.
+/// Memoizes the lanes and their names, which change only with the processes and the size.
 #[hook]
 fn use_margin(run: &Run, compact: bool, scale: TimeScale) -> Rc<Margin> {
     let about = (ByScenario(run.scenario().clone()), compact, scale.lanes());
@@ -167,7 +163,7 @@ fn use_margin(run: &Run, compact: bool, scale: TimeScale) -> Rc<Margin> {
     })
 }
 
-/// Puts the cursor where this instant is, after each rendering; the painter moves it on.
+/// Moves the cursor to this instant after each rendering. Between renderings, the painter moves it.
 #[hook]
 fn use_cursor(painter: &Rc<Painter>, scale: TimeScale, instant: f64) {
     let painter = painter.clone();
@@ -177,7 +173,7 @@ fn use_cursor(painter: &Rc<Painter>, scale: TimeScale, instant: f64) {
     });
 }
 
-/// The message that the reader points at, here or on the stage.
+/// Tracks the message that the user points at, here or on the stage.
 #[hook]
 fn use_lit(painter: &Rc<Painter>) -> UseStateHandle<Option<MessageId>> {
     let lit = use_state_eq(|| None::<MessageId>);
@@ -190,7 +186,7 @@ fn use_lit(painter: &Rc<Painter>) -> UseStateHandle<Option<MessageId>> {
     lit
 }
 
-/// Where times and lanes are: the lanes share the height that there is, if it is enough.
+/// Returns the mapping of times and lanes to pixels. The lanes share the available height, down to a minimum.
 fn scale(run: &Run, size: Frame, window: &TimeWindow) -> TimeScale {
     let lanes = run.scenario().setup.processes.len();
     let left = if size.compact() { 48.0 } else { 84.0 };
@@ -208,7 +204,7 @@ fn scale(run: &Run, size: Frame, window: &TimeWindow) -> TimeScale {
     }
 }
 
-/// The buttons that show a longer or a shorter time, or all until `end`.
+/// Draws the buttons that zoom out, zoom in, and show everything until `end`.
 fn zoom_buttons(window: &Rc<RefCell<TimeWindow>>, render: &UseForceUpdateHandle, end: f64) -> Html {
     let change = |how: fn(&mut TimeWindow, f64)| {
         let (window, render) = (window.clone(), render.clone());
@@ -230,10 +226,10 @@ fn zoom_buttons(window: &Rc<RefCell<TimeWindow>>, render: &UseForceUpdateHandle,
     }
 }
 
-/// How wide a round has to be for the words in it.
+/// The minimum width of a livelock's cycle for its label to fit.
 const WORDS: f64 = 190.0;
 
-/// Where a run comes to where it was before.
+/// Marks the cycle of a livelock.
 fn again((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize) -> Html {
     let within = |time: Millis| scale.x(time.0 as f64).max(scale.left).min(scale.right);
     let (from, to) = (within(begin), within(end));
@@ -251,7 +247,7 @@ fn again((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize) -> Htm
     }
 }
 
-/// The lanes with all that happened, and the cursor, which is a slider.
+/// Draws the lanes with all events, and the cursor. The whole picture acts as a slider.
 fn picture(
     run: &Run,
     instant: f64,
@@ -282,7 +278,7 @@ fn picture(
         &mut marks.map(|mark| (mark, &events[mark.event].fact)),
     );
     let (labels, outcomes) = strip.labels(Labels::Distinct);
-    // The label of a past event may reach under the veil.
+    // Labels of past events are drawn above the veil that dims the future, because they may reach under it.
     let outcomes = |is_past: bool| -> Html {
         let those = outcomes
             .iter()
@@ -298,7 +294,7 @@ fn picture(
     let end = run.end().time;
     let (height, width) = (scale.y(lanes as f64) + AXIS, scale.right + 8.0);
     let axis = scale.y(lanes as f64) + 13.0;
-    // Hundredths are too coarse for pixels in a millisecond.
+    // `px` rounds to hundredths, which is too coarse for pixels per millisecond, so scale in two steps.
     let transform = format!(
         "translate({} {}) scale(.0001 1) scale({} {})",
         px(scale.x(0.0)),
@@ -322,12 +318,12 @@ fn picture(
             { markup(&strip.crosses()) }
             { markup(&strip.marks()) }
             <g ref={painter.cursor.clone()} class="cursor">
-                // Over what lies ahead of this moment.
+                // The veil dims the future.
                 <rect class="veil" x="1" y="0" width={px(width)} height={px(height)} />
                 <path d={format!("M0 0V{}", px(axis - 11.0))} /><path class="handle" d="M-6 0H6L0 8Z" />
             </g>
             { outcomes(true) }
-            // Covers the lines that begin before what is seen, so that the names can be read.
+            // Covers the lines that begin before the visible range, so that the names stay readable.
             <rect class="margin" x="0" y="0" width={px(scale.left)} height={px(height)} />
             { branches::draw(run, &scale) }
             <g>{ shared(0, &margin.names) }</g>

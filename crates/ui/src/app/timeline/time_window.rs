@@ -1,4 +1,4 @@
-//! Which part of a run's time the diagram shows, and what is drawn of it.
+//! The time range that the diagram shows, and its cached drawing.
 
 use yew::prelude::*;
 
@@ -9,12 +9,11 @@ use crate::view::geometry::within;
 
 use super::drawing::Chunks;
 
-/// The time that is seen at first of a run without a story, and the least and the most of one with a story, in
-/// milliseconds.
+/// The initial span of a run without notes, and the bounds of that of a run with notes, in milliseconds.
 const SPAN: f64 = 600.0;
 const LEAST: f64 = 240.0;
 const MOST: f64 = 900.0;
-/// The shortest and the longest time that can be seen.
+/// The shortest and longest span to which the user can zoom.
 const SPANS: (f64, f64) = (8.0, 1e7);
 
 /// What decides how much time is shown.
@@ -28,17 +27,17 @@ enum Zoom {
     Manual,
 }
 
-/// What is kept from one rendering to the next.
+/// The diagram's state that persists between renderings.
 pub(super) struct TimeWindow {
     pub(super) diagram: Diagram,
     drawn: Chunks,
-    /// Which line the diagram is of.
+    /// The branch that the diagram shows.
     line: Option<LineId>,
-    /// The first millisecond that is seen.
+    /// The first visible time, in milliseconds.
     pub(super) start: f64,
-    /// How many are seen.
+    /// The visible duration, in milliseconds.
     pub(super) span: f64,
-    /// Where the cursor was.
+    /// The time of the cursor at the last rendering.
     pub(super) cursor: f64,
     zoom: Zoom,
     /// The run that the zoom was chosen for.
@@ -61,8 +60,8 @@ impl Default for TimeWindow {
 }
 
 impl TimeWindow {
-    /// Takes in what has happened since, or all of another line; what is recorded of the future only if it may be
-    /// seen.
+    /// Adds the new events to the diagram, or rebuilds it for another branch. With `hides_future`, leaves out the
+    /// events after the cursor.
     pub(super) fn update(&mut self, run: &Run, hides_future: bool) {
         let line = Some(run.line_id());
         let recorded = match hides_future {
@@ -89,13 +88,13 @@ impl TimeWindow {
         }
     }
 
-    /// Keeps the cursor in view, unless the reader looks elsewhere.
+    /// Scrolls to the cursor when it moves. While it stands still, the user can scroll elsewhere.
     pub(super) fn keep_in_view(&mut self, cursor: f64) {
         if cursor == self.cursor {
             return;
         }
         self.cursor = cursor;
-        // Moved on before the cursor is at the edge, and so far that there is room ahead of it.
+        // Scroll before the cursor reaches the edge, and leave room ahead of it.
         if matches!(self.zoom, Zoom::Whole) {
             self.span = self.span.max(cursor * 1.05);
         } else if cursor < self.start || cursor > self.start + self.span * 0.94 {
@@ -103,12 +102,12 @@ impl TimeWindow {
         }
     }
 
-    /// The messages that are seen.
+    /// Draws the lines of the messages that pass the filter.
     pub(super) fn strokes(&mut self, setup: &Setup, filter: Filter) -> Html {
         self.drawn.strokes(setup, &self.diagram, filter)
     }
 
-    /// Shows a longer or a shorter time; what is at `about` stays where it is.
+    /// Multiplies the span by a factor, keeping the time `about` in place.
     pub(super) fn zoom(&mut self, by: f64, about: f64) {
         let span = within(self.span * by, SPANS.0, SPANS.1);
         self.start = (about - (about - self.start) * span / self.span).max(0.0);
@@ -119,19 +118,19 @@ impl TimeWindow {
     /// Shows everything until `end`.
     pub(super) fn fit(&mut self, end: f64) {
         self.start = 0.0;
-        // Some room ahead: while it plays, the cursor would soon be out of sight.
+        // Leave room ahead, or the cursor would soon be out of view during playback.
         self.span = (end * 1.25).max(SPANS.0);
         self.zoom = Zoom::Whole;
     }
 }
 
-/// So many acts are seen at least where the network is in hand.
+/// The minimum number of actions that are visible in manual delivery.
 const ACTS: f64 = 12.0;
 
-/// The time that is seen of a run until the reader chooses: all of its story, as long as that can be read.
+/// Returns the default span of a run: up to its last note, as far as that stays readable.
 fn span(run: &Run) -> f64 {
     if run.cluster().is_in_hand() {
-        // Room for the next one.
+        // Leave room for the next action.
         return within(run.end().time.0 as f64 + 2.0, ACTS, 3.0 * ACTS);
     }
     let last = run.beats().last();

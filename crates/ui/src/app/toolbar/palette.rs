@@ -1,4 +1,4 @@
-//! The palette: puts processes on the stage, by a click or a key, or by dragging.
+//! The palette, which adds a process on a click or a key, or by dragging it onto the stage.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -16,21 +16,19 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
 use crate::view::scene::Layout;
 
-/// Selects the value field of the proposer that was added last.
+/// The selector of the value field of the proposer that was added last.
 pub const NEW_VALUE_FIELD: &str = ".value-fields .vacant:last-child input";
-/// Less movement than this is a click.
+/// A pointer that moves fewer pixels than this makes a click.
 const SLACK: f64 = 6.0;
-/// The size of what is dragged.
+/// The size of the dragged icon, in pixels.
 const SIGN: f64 = 64.0;
 
-/// What the palette needs.
+/// The props of [`Palette`].
 #[derive(Clone, Properties, PartialEq)]
 pub struct PaletteProps {
-    /// The page.
     pub page: Page,
-    /// Takes the gestures.
     pub dispatch: Dispatch,
-    /// The drawing onto which things are dropped.
+    /// The stage's SVG element, onto which processes are dropped.
     pub svg: NodeRef,
 }
 
@@ -48,10 +46,10 @@ impl Drag {
     }
 }
 
-/// What the handlers of all buttons share: events may come faster than renderings.
+/// The state that the handlers of all buttons share, because events may come faster than renderings.
 struct Table {
     drag: Rc<RefCell<Option<Drag>>>,
-    /// Whether a drag has just ended: the click that comes with that is none.
+    /// Whether a drag has just ended, so that the click which follows it must be ignored.
     dropped: Rc<Cell<bool>>,
     render: UseForceUpdateHandle,
     props: PaletteProps,
@@ -64,7 +62,7 @@ impl Table {
             return;
         }
         if let Some(target) = event.target_dyn_into::<Element>() {
-            // The pointer leaves the button at once, and what it does is still to be heard here.
+            // Capture the pointer, so that the button keeps getting its events after it has left.
             let _ = target.set_pointer_capture(event.pointer_id());
         }
         let origin = screen(event);
@@ -89,7 +87,7 @@ impl Table {
         self.dropped.set(true);
         let place = self.props.svg.cast::<Element>();
         let place = place.and_then(|svg| over(&svg, &self.props.page, drag.roles, now));
-        // What is dropped beside the stage is not wanted after all.
+        // A drop outside the stage cancels the drag.
         if place.is_some() {
             self.add(drag.roles, place);
         }
@@ -101,7 +99,7 @@ impl Table {
     }
 
     fn add(&self, roles: Roles, place: Option<Place>) {
-        // A new proposer needs a value next. On the button, its letters would be shortcuts.
+        // A new proposer needs a value next. With the focus on the button, typing would trigger shortcuts.
         if roles == Roles::PROPOSER {
             focus_soon(NEW_VALUE_FIELD);
         }
@@ -110,7 +108,7 @@ impl Table {
     }
 }
 
-/// The palette.
+/// A button for each kind of process that can be added.
 #[component]
 pub fn Palette(props: &PaletteProps) -> Html {
     let table = Rc::new(Table {
@@ -141,7 +139,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
         }
     };
     let ghost = table.drag.borrow().filter(Drag::is_far).map(|drag| {
-        // In its middle.
+        // Center the icon on the pointer.
         let (x, y) = (drag.now.0 - SIGN / 2.0, drag.now.1 - SIGN / 2.0);
         html! { <svg class="ghost"><g transform={format!("translate({})", Point { x, y })}>{ sign(drag.roles) }</g></svg> }
     });
@@ -149,13 +147,13 @@ pub fn Palette(props: &PaletteProps) -> Html {
     html! {
         <div class="palette" role="group" aria-label="Add a process">
             { for offered.iter().map(|&(roles, name)| button(roles, name)) }
-            // Always there, so that the buttons keep their nodes during a drag.
+            // Always rendered, so that the buttons keep their nodes during a drag.
             <div key="ghost" aria-hidden="true">{ for ghost }</div>
         </div>
     }
 }
 
-/// The little picture of a role.
+/// Draws the icon of a role.
 pub fn sign(roles: Roles) -> Html {
     let shape = match roles {
         _ if roles.acceptor => html! { <circle r="6.5" /> },
@@ -171,7 +169,7 @@ fn screen(event: &PointerEvent) -> (f64, f64) {
     (f64::from(event.client_x()), f64::from(event.client_y()))
 }
 
-/// The place of the plane that is under the pointer, if the stage is.
+/// Returns the place where a process dropped at this screen position lands, if that is on the stage.
 fn over(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<Place> {
     let area = svg.get_bounding_client_rect();
     let inside =

@@ -8,17 +8,17 @@ use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, Page, Tool,
 use crate::app::widgets::buttons::{button, press};
 use crate::view::geometry::Point;
 
-/// How much closer one press brings the stage.
+/// The zoom factor of one button press.
 pub const NEARER: f64 = 1.4;
 
-/// Closer or further by this factor, about the middle.
+/// Returns the action that zooms by this factor around the center.
 pub fn zoom(page: &Page, by: f64) -> Action {
     Action::View(ViewAction::SetView(
         page.stage.view.zoomed(by, Point { x: 0.5, y: 0.5 }),
     ))
 }
 
-/// Takes the network in hand, or gives it back.
+/// Returns the action that toggles manual delivery.
 pub fn take_or_give_back(page: &Page) -> Action {
     Action::Hand(match page.is_in_hand() {
         true => HandAction::GiveBack,
@@ -26,14 +26,14 @@ pub fn take_or_give_back(page: &Page) -> Action {
     })
 }
 
-/// The tools that are always in view: the palette and the partition tool.
+/// Draws the tools that are always visible: the palette and the partition tool.
 pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
     let parting = page.stage.tool == Tool::Partition;
     let toggle = {
         let dispatch = dispatch.clone();
         let other = if parting { Tool::Hand } else { Tool::Partition };
         Callback::from(move |event: MouseEvent| {
-            // A keyboard cannot draw a line.
+            // A keyboard user cannot draw a line, so focus the buttons that pick a side.
             if event.detail() == 0 {
                 focus_soon(".sides button");
             }
@@ -50,7 +50,7 @@ pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
     }
 }
 
-/// The switch that injects random faults.
+/// Draws the switch that injects random faults.
 pub fn chaos(page: &Page, dispatch: &Dispatch) -> Html {
     let on = page.has_chaos(page.session.borrow().run());
     let onclick = press(
@@ -64,7 +64,7 @@ pub fn chaos(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Tidying up and zooming.
+/// Draws the buttons for tidying up and zooming.
 pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
     let reached = |scale: f64, why: &'static str| (page.stage.view.scale == scale).then_some(why);
     let whole = reached(1.0, "everything is shown");

@@ -1,4 +1,4 @@
-//! Buttons that give a command; off, with the reason, when it would change nothing.
+//! Buttons that dispatch an action. A button whose action is not possible is disabled, and says why.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ use crate::app::state::{
     Action, ClusterAction, Dispatch, HistoryAction, NarrateAction, NoticeAction,
 };
 
-/// A button for a command.
+/// Draws a button for a command. It is disabled if the cluster would refuse the command.
 pub fn command_button(
     cluster: &Cluster,
     dispatch: &Dispatch,
@@ -27,7 +27,8 @@ pub fn command_button(
     )
 }
 
-/// A button for any action; off, if there is a reason, which it says when it is pressed.
+/// Draws a button for any action. If `off` gives a reason, the button is disabled and shows that reason when pressed.
+/// `name` overrides its accessible name.
 pub fn button(
     dispatch: &Dispatch,
     action: Action,
@@ -37,14 +38,14 @@ pub fn button(
 ) -> Html {
     let onclick = press(dispatch, action, off);
     html! {
-        // Not `disabled`: such a button loses the focus, and says nothing when it is pressed.
+        // `aria-disabled`, because a `disabled` button loses the focus and cannot explain itself when pressed.
         <button type="button" aria-disabled={off.is_some().to_string()} title={off} aria-label={name} {onclick}>
             { label }
         </button>
     }
 }
 
-/// What a button does when it is pressed: if there is a reason why it is off, it says that.
+/// Returns a click handler that dispatches the action, or shows the reason if `off` gives one.
 pub fn press(
     dispatch: &Dispatch,
     action: Action,
@@ -54,18 +55,18 @@ pub fn press(
     Callback::from(move |_: MouseEvent| {
         dispatch.dispatch(match off {
             None => action.clone(),
-            // Not everybody has a mouse that could rest on the button.
+            // Show a notice, because the tooltip needs a mouse.
             Some(why) => Action::Notice(NoticeAction::Explain(why)),
         });
     })
 }
 
-/// The sign on a button.
+/// Draws a button's icon from SVG path data.
 pub fn shape_icon(d: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg> }
 }
 
-/// Shows a run with its notes in the editor.
+/// Returns a click handler that shows a run and opens its notes in the editor.
 pub fn edit_notes(dispatch: &Dispatch, run: RunId) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {

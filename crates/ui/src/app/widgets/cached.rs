@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::app::browser::identity::ByAddress;
 
-/// Shows markup, and reconciles it only when its address changes.
+/// Shows markup, and reconciles it only when it is a different `Rc`.
 pub fn cached(markup: Rc<Html>) -> Html {
     html! { <Cached markup={ByAddress(markup)} /> }
 }

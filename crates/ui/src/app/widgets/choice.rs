@@ -1,33 +1,32 @@
-//! A list of which one thing is chosen.
+//! A labeled dropdown.
 
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// What the list needs.
+/// The props of [`Choice`].
 #[derive(Properties, PartialEq)]
 pub struct ChoiceProps {
-    /// Its name.
+    /// The visible label and accessible name.
     pub label: AttrValue,
-    /// More classes for the label.
+    /// Additional classes for the label.
     #[prop_or_default]
     pub class: Classes,
-    /// Value and text of each thing.
+    /// The value and text of each option.
     pub options: Vec<(AttrValue, AttrValue)>,
-    /// The value of the chosen one.
+    /// The value of the selected option.
     pub value: AttrValue,
-    /// Takes the value that the reader chose.
+    /// Receives the value that the user chose.
     pub onchoose: Callback<String>,
 }
 
-/// The list. A browser stops to follow the `selected` attribute once the reader has chosen, so
-/// what is chosen is set on the element itself.
+/// A labeled dropdown. A browser ignores the `selected` attribute once the user has chosen, so the value is set on the
+/// element directly.
 #[component]
 pub fn Choice(props: &ChoiceProps) -> Html {
     let list = use_node_ref();
     {
         let (list, value) = (list.clone(), props.value.clone());
-        // After each rendering, also of the same value: the page may have refused what the reader
-        // chose.
+        // Set it after every rendering, even if unchanged, because the page may have refused the user's choice.
         use_effect(move || {
             if let Some(list) = list.cast::<HtmlSelectElement>() {
                 list.set_value(&value);

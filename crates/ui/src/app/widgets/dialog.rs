@@ -1,4 +1,4 @@
-//! A button, and the dialog that it opens. What is in it is there only while it is open.
+//! A modal dialog with the button that opens it. The content is rendered only while the dialog is open.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
@@ -9,7 +9,7 @@ use crate::app::browser::layout_effect::use_layout_effect;
 use crate::app::state::{Action, Dialog, DialogAction, Dispatch, Page};
 
 impl Dialog {
-    /// What it is called, on its button unless that says more.
+    /// Returns the dialog's name, which is the default label of its button.
     fn name(self) -> &'static str {
         match self {
             Self::Scenarios if crate::PROGRAMS => "Programs",
@@ -24,7 +24,7 @@ impl Dialog {
         }
     }
 
-    /// What stands above it.
+    /// Returns the dialog's heading.
     fn title(self) -> &'static str {
         match self {
             Self::Scenarios if crate::PROGRAMS => "Examples, the course and your programs",
@@ -41,18 +41,18 @@ impl Dialog {
     }
 }
 
-/// What stands in an element of a dialog until the script that fills it has come and takes it away.
+/// Draws the placeholder for content that a script loads on demand. The script removes it.
 pub fn coming() -> Html {
     html! { <p class="nothing" role="status">{ "Loading… If nothing appears, close this and open it again." }</p> }
 }
 
-/// The action that opens a dialog.
+/// Returns the action that opens a dialog.
 pub fn open(dialog: Dialog) -> Action {
     Action::Dialog(DialogAction::Open(dialog))
 }
 
-/// The button of a dialog, which may say more than its name, and the dialog, with `content` in it while
-/// it is open.
+/// Draws a dialog and its button. `label` overrides the button's text, and `content` is called only while the dialog is
+/// open.
 pub fn dialog(
     dialog: Dialog,
     label: Option<AttrValue>,
@@ -64,7 +64,7 @@ pub fn dialog(
     html! { <WithButton {dialog} {label} {content} dispatch={dispatch.clone()} /> }
 }
 
-/// A dialog that another one opens, and no button of its own.
+/// Draws a dialog without a button, for one that is opened from elsewhere.
 pub fn hidden_dialog(
     dialog: Dialog,
     page: &Page,
@@ -75,7 +75,7 @@ pub fn hidden_dialog(
     html! { <WithButton {dialog} hidden=true {content} dispatch={dispatch.clone()} /> }
 }
 
-/// What had the focus before a dialog may have gone: then its button has it, or the menu that this is in.
+/// If nothing has the focus after a dialog closes, focuses its button, or else the menu that hides the button.
 fn give_back_focus(button: &NodeRef) {
     let Some(button) = button.cast::<HtmlElement>().filter(|_| !has_focus()) else {
         return;
@@ -97,10 +97,10 @@ struct WithButtonProps {
     dialog: Dialog,
     #[prop_or_default]
     label: Option<AttrValue>,
-    /// Whether its button is not there.
+    /// Whether the button is left out.
     #[prop_or_default]
     hidden: bool,
-    /// What is in it, if it is open.
+    /// The content, if the dialog is open.
     content: Option<Html>,
     dispatch: Dispatch,
 }
@@ -130,8 +130,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
                 return;
             };
             if open {
-                // Opened like this, a dialog keeps the focus, and nothing behind it can be used. The
-                // attribute `open` would do neither.
+                // Unlike the `open` attribute, `showModal` traps the focus and makes the rest of the page inert.
                 let _ = shown.show_modal();
             } else if was_open {
                 shown.close();
@@ -180,10 +179,10 @@ fn WithButton(props: &WithButtonProps) -> Html {
                     if let Some(label) = &props.label { <span>{ label }</span>{ "▾" } } else { { dialog.name() } }
                 </button>
             }
-            // Where a browser knows `closedby`, a click beside the dialog closes it.
+            // In browsers that support `closedby`, a click outside the dialog closes it.
             <dialog ref={node} closedby="any" class={classes!("dialog", class.clone())} aria-labelledby={heading.clone()} {onclose}>
                 if let Some(content) = &props.content {
-                    // In the page's own header this is no other landmark.
+                    // The dialog may be inside the page's header, and must not add a second banner landmark.
                     <header role="none">
                         <h2 id={heading}>{ dialog.title() }</h2>
                         <button type="button" class="icon" aria-label={format!("Close {name}")} onclick={closes}>{ "×" }</button>

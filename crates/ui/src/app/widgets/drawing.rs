@@ -1,4 +1,5 @@
-//! The page's back ends for a display list: Yew for what stands still, and plain DOM nodes for messages.
+//! Converts the SVG elements of `view` for the page: into Yew markup for static parts, and into plain DOM nodes for
+//! messages.
 
 use std::rc::Rc;
 
@@ -10,7 +11,7 @@ use crate::app::browser::identity::ByAddress;
 use crate::app::browser::keyed::drawn;
 use crate::view::element::Element;
 
-/// An element as markup.
+/// Converts an element to Yew markup.
 pub fn markup(element: &Element) -> Html {
     let mut nodes = Vec::new();
     flatten(element, &mut nodes);
@@ -38,7 +39,7 @@ fn flatten(element: &Element, nodes: &mut Vec<Html>) {
         .for_each(|child| flatten(child, nodes));
 }
 
-/// The same for an element that is shared. It is not rendered again while it keeps its address.
+/// Like [`markup`], but skips rendering while the element is the same `Rc`.
 pub fn shared(key: usize, element: &Rc<Element>) -> Html {
     html! { <Drawn {key} element={ByAddress(Rc::clone(element))} /> }
 }

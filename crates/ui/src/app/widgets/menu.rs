@@ -1,4 +1,4 @@
-//! Buttons that stand side by side where there is room, and behind one button where there is none.
+//! A group of buttons that are side by side where there is room, and otherwise in a popup menu.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusEvent, HtmlElement};
@@ -6,22 +6,23 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::closest;
 
-/// What the menu needs.
+/// The props of [`Menu`].
 #[derive(Properties, PartialEq)]
 pub struct MenuProps {
-    /// What its button is called.
+    /// The accessible name of the menu's button.
     pub label: &'static str,
-    /// What is written on it.
+    /// The symbol on that button.
     pub sign: &'static str,
-    /// More classes.
+    /// Additional classes.
     #[prop_or_default]
     pub class: Classes,
-    /// The buttons.
+    /// The menu's items.
     pub children: Html,
 }
 
-/// The menu. On a wide screen the style sheet shows its buttons and not its own; on a phone, or with the class `popup`,
-/// they are there while it is open. They are hidden and not taken away, for a dialog that one of them opens stays in it.
+/// The menu. On a wide screen the style sheet shows the items instead of the menu's button. On a phone, or with the
+/// class `popup`, it shows them only while the menu is open. They are hidden and not removed, because a dialog that an
+/// item opens is inside it.
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
     let open = use_state_eq(|| false);
@@ -32,7 +33,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     let close = {
         let open = open.setter();
         Callback::from(move |event: MouseEvent| {
-            // Zooming takes several presses, and a list is only being opened.
+            // Stay open for zooming, which takes several presses, and for a click on a dropdown.
             if closest(&event, "button").is_some() && closest(&event, "dialog, .zoom").is_none() {
                 focus_opener(&event);
                 open.set(false);
@@ -44,7 +45,7 @@ pub fn Menu(props: &MenuProps) -> Html {
         Callback::from(move |event: FocusEvent| {
             let to = event.related_target();
             let to = to.and_then(|to| to.dyn_into::<Element>().ok());
-            // Without a target the window has lost the focus, or nothing that can have it was touched.
+            // There is no target if the window lost the focus, or the user touched something that cannot take it.
             let stays = to.is_some_and(|to| to.closest(".menu").ok().flatten().is_some());
             if !stays {
                 open.set(false);
@@ -69,20 +70,20 @@ pub fn Menu(props: &MenuProps) -> Html {
     html! {
         <div class={classes!("menu", props.class.clone(), open.then_some("open"))} {onfocusout} {onkeydown}>
             <button type="button" class="icon opener" aria-label={props.label} aria-expanded={open.to_string()} onclick={toggle} {onmousedown}>{ props.sign }</button>
-            // Whichever of them is pressed, the menu has done its work.
+            // Pressing any item closes the menu.
             <div class="items" tabindex="-1" onclick={close}>{ props.children.clone() }</div>
         </div>
     }
 }
 
-/// Focuses the button of the menu in which this happened, if that button is shown.
+/// Focuses the button of the menu in which the event happened, if that button is visible.
 fn focus_opener(event: &Event) {
     if let Some(opener) = opener(event) {
         let _ = opener.focus();
     }
 }
 
-/// Returns that button.
+/// Returns the button of the menu in which the event happened, if it is visible.
 pub fn opener(event: &Event) -> Option<HtmlElement> {
     let opener = closest(event, ".menu")?.first_element_child()?;
     opener

@@ -7,74 +7,74 @@ use super::document::Document;
 use super::order::Rewind;
 use crate::base::ProcessId;
 
-/// What can be done to the code, and what the workers report.
+/// An action of the code editor, or a report from a worker.
 #[derive(Clone, Debug)]
 pub enum CodeAction {
-    /// Show a document, and play its run if this is `true`.
+    /// Shows a document, and plays its run if the flag is `true`.
     Open(Rc<Document>, bool),
     /// The user has changed the code, perhaps through Undo or Redo.
     Edited(Rc<str>, Option<Rewind>),
-    /// What the code editor's own history holds, after Undo or Redo, or after a document is opened.
+    /// Reports what the code editor's own history holds, after Undo or Redo, or after a document is opened.
     #[allow(missing_docs)]
     History { can_undo: bool, can_redo: bool },
-    /// The user has paused, or asked for a check: run and check the code as it is.
+    /// Runs and checks the current code, because the user has paused typing or asked for a check.
     Settle,
-    /// Play the run from its start.
+    /// Plays the run from its start.
     Run,
-    /// Start another run with the same processes and no script.
+    /// Starts another run with the same processes and no script.
     NewRun,
-    /// Show the moment after so many steps.
+    /// Seeks to the moment after this many steps.
     Seek(u64),
-    /// Include a crash in the checks, or not.
+    /// Sets whether the checks include a crash.
     SetCrash(bool),
-    /// Play the counterexample of a stage of the checks.
+    /// Plays the counterexample of the check stage with this index.
     Play(usize),
-    /// Show the code beside the other program of its pair.
+    /// Shows the program beside the other program of its pair.
     Pair(PairAction),
-    /// Show or hide the code.
+    /// Shows or hides the code.
     Show(bool),
-    /// Pass something on to the code editor.
+    /// Passes a request on to the code editor.
     Request(Request),
-    /// The document is the user's own from now on, with this id and title.
+    /// Makes the document the user's own, with this id and title.
     Name(String, String),
     /// The worker's reply to the last batch.
     Answered(Result<String, String>),
     /// The progress of the job with this number, as JSON.
     Progress(u32, String),
-    /// Its report as JSON, or why there is none.
+    /// The report of the job with this number, as JSON, or the error that prevented it.
     Finished(u32, Result<String, Problem>),
 }
 
 impl CodeAction {
-    /// Whether it waits for its turn among the actions on the run.
+    /// Returns whether the action must be queued with the other actions on the run.
     pub(super) fn needs_run(&self) -> bool {
         matches!(self, Self::Run | Self::NewRun | Self::Seek(_))
     }
 }
 
-/// Something for the code editor to do.
+/// A request to the code editor.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(missing_docs)]
 pub enum Request {
     Undo,
     Redo,
-    /// Scroll to a line.
+    /// Scrolls to a line.
     Reveal(u32),
-    /// Replace the code, as an edit that can be undone.
+    /// Replaces the code, as an edit that can be undone.
     Replace(Rc<str>),
 }
 
-/// What to do to the script of a pair before it is shown.
+/// A change to the script of a pair, which is two example programs that play the same script side by side.
 #[derive(Clone, Copy, Debug)]
 pub enum PairAction {
-    /// Nothing: it is the script of the run on the stage.
+    /// Changes nothing: the pair plays the script of the run on the stage.
     Show,
-    /// Go back to the pair's own script.
+    /// Goes back to the pair's own script.
     Reset,
-    /// Crash a server at the moment that is shown, or restart it.
+    /// Crashes a server at the displayed moment, or restarts it.
     Crash(ProcessId),
-    /// Cut a server off from all others at that moment, or connect it again.
+    /// Cuts a server off from all others at the displayed moment, or reconnects it.
     Isolate(ProcessId),
-    /// Have a client send a command.
+    /// Has a client send a command.
     Send(ProcessId),
 }

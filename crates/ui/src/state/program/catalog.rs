@@ -17,7 +17,7 @@ pub struct Catalog {
     pub pairs: Vec<Entry>,
     pub bugs: Vec<Entry>,
     pub course: Vec<Entry>,
-    /// The exercises that are no part of the course, because they have starting code of their own.
+    /// The exercises that are not part of the course, because they have their own starting code.
     pub puzzles: Vec<Entry>,
 }
 
@@ -33,7 +33,7 @@ pub struct Entry {
     pub source: String,
     /// The actions of its first run, for manual delivery, each with an optional `note`.
     script: Option<Value>,
-    /// Or else its first run as a scenario file without a program.
+    /// Its first run as a scenario file without a program, as an alternative to `script`.
     pub(super) scenario: Option<Value>,
     pub(super) acceptors: Option<usize>,
     /// Whether its check has a crash.
@@ -42,12 +42,13 @@ pub struct Entry {
     violates: Option<String>,
     /// For a pair: the examples that play its scenario. The editor has the last one.
     pub sides: Vec<Side>,
-    /// For a bug: the example that it breaks, the text that it replaces there and its replacement, and what mends it.
+    /// For a bug: the id of the example that it breaks. `broken` has the text to replace there and its replacement, and
+    /// `fix` explains the fix.
     example: String,
     broken: [String; 2],
     pub fix: String,
     pub reference: Option<Reference>,
-    /// The rest is for exercises.
+    /// The solution of an exercise. This and all later fields are only for exercises.
     #[serde(skip)]
     pub solution: String,
     /// Its starting code, unless that is the previous answer.
@@ -57,7 +58,7 @@ pub struct Entry {
     pub(super) servers: Option<usize>,
     pub hints: Vec<String>,
     pub(super) checks: Vec<Bounds>,
-    /// What to say when the checks pass.
+    /// The message to show when the checks pass.
     pub(super) passed: String,
     /// The example that follows the last exercise.
     next: Option<String>,
@@ -71,7 +72,7 @@ pub struct Side {
     pub notes: Vec<Caption>,
 }
 
-/// What is said about one side of a pair from a moment on.
+/// A caption for one side of a pair, shown from the time `at` on.
 #[derive(Debug, Deserialize)]
 #[allow(missing_docs)]
 pub struct Caption {
@@ -134,7 +135,7 @@ impl Catalog {
         self.entries().find(|it| it.id == id)
     }
 
-    /// Whether an entry's run has a note with this text.
+    /// Returns whether any entry's run has a note with this text.
     pub(super) fn has_note(&self, text: &str) -> bool {
         let has = |list: Option<&Value>, field: &str| {
             let mut items = list.and_then(Value::as_array).into_iter().flatten();
@@ -146,18 +147,18 @@ impl Catalog {
         })
     }
 
-    /// The number of an exercise of the course, from 0.
+    /// Returns the index of an exercise in the course.
     pub fn position(&self, id: &str) -> Option<usize> {
         self.course.iter().position(|it| it.id == id)
     }
 
-    /// The exercise whose answer this one starts from.
+    /// Returns the exercise whose answer this one starts from.
     pub fn before(&self, exercise: &Entry) -> Option<&Entry> {
         self.course
             .get(self.position(&exercise.id)?.checked_sub(1)?)
     }
 
-    /// What follows an exercise.
+    /// Returns the exercise or example that follows an exercise.
     pub fn after(&self, exercise: &Entry) -> Option<&Entry> {
         let next = self
             .position(&exercise.id)
@@ -165,7 +166,8 @@ impl Catalog {
         next.or_else(|| self.get(exercise.next.as_ref()?))
     }
 
-    /// The code that an exercise starts with: the user's answer to the previous one if that has passed, or else the solution.
+    /// Returns the code that an exercise starts with: the user's answer to the previous one if that has passed, or else
+    /// its solution.
     pub fn start_of(&self, exercise: &Entry, saved: impl Fn(&str) -> Option<Document>) -> Rc<str> {
         let answer = self.before(exercise).and_then(|it| saved(&it.id)?.passed);
         answer.map_or(exercise.source.as_str().into(), |it| {
@@ -173,7 +175,8 @@ impl Catalog {
         })
     }
 
-    /// The document with this id, given those that are saved. Only an exercise is saved under an entry's id.
+    /// Returns the document with this id. `saved` looks up saved documents; only an exercise is saved under an entry's
+    /// id.
     pub fn open(
         &self,
         id: &str,
@@ -187,7 +190,8 @@ impl Catalog {
         if !entry.is_exercise() {
             return Some(original);
         }
-        // Having looked at an exercise too early must not cost the user their previous answer.
+        // If the user opened this exercise earlier but left its default code unchanged, start from their previous
+        // answer instead.
         let source = self.start_of(entry, &saved);
         let begun = saved(id).filter(|it| *it.source != entry.source || it.source == source);
         Some(begun.unwrap_or(Document { source, ..original }))
@@ -195,19 +199,19 @@ impl Catalog {
 }
 
 impl Entry {
-    /// Whether it is an exercise.
+    /// Returns whether the entry is an exercise.
     pub fn is_exercise(&self) -> bool {
         !self.checks.is_empty()
     }
 
-    /// Whether its run has clients that keep sending commands.
+    /// Returns whether the entry's run has clients that keep sending commands.
     pub(super) fn is_live(&self) -> bool {
         self.scenario
             .as_ref()
             .is_some_and(|it| it["workload"].is_u64())
     }
 
-    /// The previous answer with what this exercise adds to it.
+    /// Returns the previous answer with this exercise's additions appended.
     fn continuing(&self, answer: &str) -> String {
         match self.adds.trim() {
             "" => answer.into(),
@@ -215,7 +219,8 @@ impl Entry {
         }
     }
 
-    /// Whether a version of a bug's code has the bug, and the same code with its switch flipped. `None` if the line is gone.
+    /// Returns whether `source` has this entry's bug, and the same code with the bug toggled. Returns `None` if the
+    /// affected line is gone.
     pub fn switched(&self, source: &str) -> Option<(bool, String)> {
         let [right, wrong] = self.reference.as_ref().map(|_| &self.broken)?;
         let is_on = source.contains(wrong) && !(right.contains(wrong) && source.contains(right));
@@ -229,14 +234,14 @@ impl Entry {
             .then(|| (is_on, source.replacen(old, new, 1)))
     }
 
-    /// The original as a document.
+    /// Returns the unedited entry as a document.
     pub fn document(&self, is_embedded: bool) -> Document {
         let run = match self.scenario.clone() {
             Some(mut file) => {
                 file["program"] = "".into();
                 json!({"file": file.to_string()})
             }
-            // The code gets its usual run.
+            // Without a stored run, the code gets its default run.
             None if self.servers.is_some() => Value::Null,
             None => first_run(self.acceptors, self.script.as_ref(), is_embedded),
         };

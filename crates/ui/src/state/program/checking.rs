@@ -1,4 +1,4 @@
-//! Starts the checks, and takes the worker's reports.
+//! Starts the checks of a program, and handles the worker's reports.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::simulation::ProcessSpec;
 use crate::state::Page;
 
 impl Page {
-    /// The processes to check: an exercise's own, or else those on the stage.
+    /// Returns the processes to check: an exercise's own, or else those on the stage.
     fn checked_processes(&self) -> Vec<ProcessSpec> {
         let Some(exercise) = self.editor.exercise() else {
             return self
@@ -31,7 +31,7 @@ impl Page {
             .unwrap_or_default()
     }
 
-    /// The checks of code that is no answer to an exercise.
+    /// Returns the default checks, for code that is not an answer to an exercise.
     fn usual_checks(&self) -> Vec<Bounds> {
         let crashes = u32::from(self.editor.document.has_crash);
         let searches = [
@@ -39,7 +39,7 @@ impl Page {
             json!({"proposals": 3, "crashes": crashes}),
             json!({"proposals": 2, "crashes": crashes, "property": "progress"}),
         ];
-        // A log has too many states for those.
+        // A replicated log has too many states for these searches.
         let searches = searches
             .into_iter()
             .filter(|_| !self.program().takes_requests());
@@ -49,12 +49,13 @@ impl Page {
             .collect()
     }
 
-    /// The random runs have crashes in any case if the program uses `disk`.
+    /// Returns the options of the random runs. They include crashes in any case if the program uses `disk`.
     fn random_runs(&self) -> Value {
         json!({"test": true, "crashes": self.editor.document.has_crash.then_some(4)})
     }
 
-    /// The runs that go on in the background. Three servers show a bug sooner than five, if the code can run on them.
+    /// Returns the options of the random runs that continue in the background. Three servers show a bug sooner than
+    /// five, if the code can run on them.
     fn background_runs(&self) -> Bounds {
         let (mut options, program) = (self.random_runs(), self.program());
         options["steps"] = MANY_STEPS.into();
@@ -85,7 +86,7 @@ impl Page {
             (self.editor.has_run && self.editor.problem.is_none()).then(|| checks.into());
     }
 
-    /// Whether the checks are about other processes, or another kind of program, than they should be.
+    /// Returns whether the processes or the kind of program have changed since the checks started.
     pub(super) fn are_checks_stale(&self) -> bool {
         self.editor.exercise().is_none()
             && self.editor.checks.as_ref().is_some_and(|it| {

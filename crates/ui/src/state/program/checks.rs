@@ -1,4 +1,5 @@
-//! The checks and tests of one version of the code. They run in a worker, one after another, until one does not pass.
+//! The checks and tests of one version of the code. Each is a *stage*. Stages run in a worker, one after another, until
+//! one does not pass.
 
 use std::rc::Rc;
 
@@ -12,10 +13,12 @@ use crate::simulation::{ProcessSpec, Roles};
 /// The limit on a check's memory, in MiB.
 const MEMORY: u32 = 512;
 
-/// The steps of a stage's random runs, and of one whose bounds the last stage's runs mostly cover.
+/// The step budget of a stage's random runs. `FEW_STEPS` is for a stage whose bounds the last stage's runs mostly
+/// cover.
 const STEPS: u32 = 60_000;
 const FEW_STEPS: u32 = 12_000;
-/// The steps of the runs that go on in the background, if not every schedule can be searched. `paxos test` has as many.
+/// The step budget of the background runs, which follow if not every schedule can be searched. `paxos test` uses the
+/// same.
 pub(super) const MANY_STEPS: u32 = 500_000;
 
 /// An error in the code.
@@ -60,7 +63,7 @@ impl Bounds {
         self.0.get("property").is_some_and(|it| it == "progress")
     }
 
-    /// What an exercise calls it.
+    /// Returns the label that an exercise gives this stage.
     pub fn label(&self) -> Option<&str> {
         self.0.get("label")?.as_str()
     }
@@ -87,12 +90,13 @@ impl From<Bounds> for Stage {
 }
 
 impl Stage {
-    /// The report, if it is that of a check.
+    /// Returns the report, if it comes from a search and not only from random runs.
     pub(super) fn checked(&self) -> Option<&Value> {
         self.report.as_deref().filter(|it| it["tests"].is_object())
     }
 
-    /// Whether it has found that a command needs more than one round trip. Only that kind of stall has no retries.
+    /// Returns whether the stage found that a command needs more than one round trip. Only that kind of stall has no
+    /// retries.
     pub(super) fn is_too_slow(&self) -> bool {
         let has_no_retries =
             |it: &Rc<Value>| it["property"] == "progress" && it["retries"][0].is_null();
@@ -103,7 +107,7 @@ impl Stage {
         self.report.as_ref()?["verdict"].as_str()
     }
 
-    /// Whether it has found no violation, in every schedule or else in random runs that have achieved something.
+    /// Returns whether the stage found no violation, either in every schedule or in random runs that were not vacuous.
     pub fn passes(&self) -> bool {
         match (self.verdict(), self.checked()) {
             (Some("incomplete"), Some(report)) => report["tests"]["passed"] == true,
@@ -116,7 +120,7 @@ impl Stage {
 /// Work for the worker.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Job {
-    /// The number that its progress and its result must have.
+    /// Identifies the job in its progress reports and its result.
     pub number: u32,
     /// A `Job` of `www/program-jobs.js`, as JSON.
     pub json: Rc<str>,
@@ -126,7 +130,7 @@ pub struct Job {
 #[derive(Clone, Debug)]
 pub struct Checks {
     pub(super) stages: Vec<Stage>,
-    /// How many of them come before the first verdict. One more may follow in the background.
+    /// The number of stages that decide the first verdict. One more may follow in the background.
     pub(super) graded: usize,
     /// The index of the stage that is running, and its job.
     pub running: Option<(usize, Job)>,
@@ -138,12 +142,12 @@ pub struct Checks {
 }
 
 impl Checks {
-    /// Whether all stages that decide the verdict have passed.
+    /// Returns whether all stages that decide the verdict have passed.
     pub(super) fn have_passed(&self) -> bool {
         self.stages[..self.graded].iter().all(Stage::passes)
     }
 
-    /// Whether the verdict so far rests on random runs.
+    /// Returns whether the verdict so far relies on random runs.
     pub(super) fn is_only_tested(&self) -> bool {
         let stages = &self.stages[..self.graded];
         stages.iter().all(|it| it.bounds.is_test())
@@ -176,7 +180,7 @@ impl Checks {
                 || bounds.count("proposers") == 0
                 || proposers <= bounds.count("proposers")
         });
-        // With three proposals, the shortest counterexample takes too long.
+        // With three proposals, finding the shortest counterexample takes too long.
         let (is_check, is_small) = (
             !bounds.is_test() && !is_tested,
             bounds.count("proposals") < 3,
@@ -208,8 +212,8 @@ impl Checks {
         self.running = Some((index, Job { number, json }));
     }
 
-    /// The scenario file of a stage's counterexample. For progress, a note says where the failures and retries start.
-    /// The check's own title names the violation, which an edit may fix, so it gets another one.
+    /// Returns the scenario file of a stage's counterexample. For a progress violation, a note marks where the failures
+    /// and retries start. The file gets `title`, because the check's own title names a violation that an edit may fix.
     pub(super) fn counterexample(&self, stage: usize, title: &str) -> Option<String> {
         let report = self.stages.get(stage)?.report.as_ref()?;
         let mut file = Some(report["counterexample"].clone()).filter(Value::is_object)?;

@@ -1,7 +1,7 @@
-//! A program with its runs, as the browser saves it. A link is the same JSON with one run, compressed.
+//! A document: a program with its runs, as the browser saves it. A link is the same JSON with one run, compressed.
 //!
-//! A run is an ordinary link, with the `code` that it ran if that is not the document's. Documents of version 1 have
-//! schedules instead, and links of version 1 are scenario files. Both open as scenario files.
+//! A run is stored as an ordinary link, plus the `code` that it ran if that differs from the document's. Documents of
+//! version 1 have schedules instead, and links of version 1 are scenario files. Both open as scenario files.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::base::shorten;
 use crate::history::{LINK_LIMIT, Run};
 use crate::scenario::{limits, sniff};
 
-/// What a program's link starts with, before the digit of its version.
+/// The prefix of a program's link, before the digit of its version.
 pub const LINK_PREFIX: &str = "js.";
 
 const BLANK: &str = r#"// Every process runs this file. Help, in the ⋯ menu, lists what it can call.
@@ -29,15 +29,15 @@ function receiveHello(value) {
 }
 "#;
 
-/// Whose a document is.
+/// Who owns a document.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
-    /// An example or a link. It is saved as the user's own once they write something.
+    /// An example or a link. It is saved as the user's own once they edit it.
     #[default]
     Shared,
     /// The user's answer to an exercise.
     Exercise,
-    /// The user's own.
+    /// The user's own program.
     Own,
 }
 
@@ -47,20 +47,20 @@ const KINDS: [(Kind, &str); 3] = [
     (Kind::Own, "own"),
 ];
 
-/// What the editor has open.
+/// A program with its runs, as the editor opens and saves it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Document {
-    /// What follows `?code=` in its URL.
+    /// The value of `?code=` in its URL.
     pub id: String,
-    /// Whose it is.
+    /// Who owns it.
     pub kind: Kind,
-    /// Its name.
+    /// The name that the user sees.
     pub title: String,
-    /// The code.
+    /// The JavaScript source.
     pub source: Rc<str>,
     /// The latest version of the code that has passed the checks.
     pub passed: Option<Rc<str>>,
-    /// The id of the exercise, the bug or the pair that it comes from, if it is a link to one.
+    /// In a shared link, the id of the exercise, bug or pair that the code comes from.
     pub(super) answers: Option<String>,
     /// Whether the checks include a crash.
     pub has_crash: bool,
@@ -68,9 +68,9 @@ pub struct Document {
     pub(super) is_new: bool,
     /// The stored runs. In the page, these are the ones that are not in the session yet.
     pub(super) runs: Vec<Value>,
-    /// The index of the one to show.
+    /// The index of the run to show.
     pub(super) branch: usize,
-    /// The values that were typed on its processes when it was saved, by their names.
+    /// The values that were typed on its processes when it was saved, by process name.
     pub(super) drafts: Vec<(String, String)>,
     /// The order of Undo and Redo when it was saved.
     pub(super) order: Order,
@@ -82,7 +82,7 @@ pub(super) enum Stored {
         link: String,
         code: Option<Rc<str>>,
     },
-    /// A scenario file, or else code by itself, which gets its usual cluster.
+    /// The text of a scenario file. If it is empty, the code gets its default cluster.
     File(String),
 }
 
@@ -100,7 +100,7 @@ impl Stored {
     }
 }
 
-/// The usual processes, as a file has them.
+/// Returns the default processes, in the JSON of a scenario file.
 pub(super) fn processes(acceptors: Option<usize>, servers: Option<usize>) -> Value {
     if let Some(count) = servers {
         let server = |id: char| json!({"id": id, "roles": ["proposer", "acceptor", "learner"]});
@@ -118,7 +118,8 @@ pub(super) fn processes(acceptors: Option<usize>, servers: Option<usize>) -> Val
     groups.into_iter().flat_map(group).collect()
 }
 
-/// The stored run of a new document. In an embed it is in manual delivery, because the element counts its steps.
+/// Returns the stored run of a new document. In an embed it is in manual delivery, because the embed element counts its
+/// steps.
 pub(super) fn first_run(
     acceptors: Option<usize>,
     script: Option<&Value>,
@@ -136,7 +137,7 @@ pub(super) fn first_run(
     }
 }
 
-/// A list of actions for manual delivery as a scenario file, in which the number of an action is its time.
+/// Converts a list of actions for manual delivery into a scenario file, in which the number of an action is its time.
 fn schedule_file(run: &Value) -> Value {
     let actions = run["script"]
         .as_array()
@@ -168,7 +169,7 @@ fn schedule_file(run: &Value) -> Value {
 }
 
 impl Document {
-    /// A new program.
+    /// Creates a new program from the starter template.
     pub fn blank(is_embedded: bool) -> Self {
         Self::of_code("My program", BLANK, is_embedded)
     }
@@ -231,7 +232,7 @@ impl Document {
         })
     }
 
-    /// The name of its files, without an extension.
+    /// Returns the name for the document's exported files, without an extension.
     pub fn file_stem(&self) -> String {
         let title = self.title.trim_end_matches(".js").to_ascii_lowercase();
         let words = title
@@ -242,7 +243,7 @@ impl Document {
             .unwrap_or("program".into())
     }
 
-    /// The document as JSON.
+    /// Returns the document as JSON.
     pub fn to_json(&self) -> String {
         let kind = KINDS.iter().find(|it| it.0 == self.kind).map(|it| it.1);
         let root = json!({
@@ -253,7 +254,7 @@ impl Document {
         root.to_string()
     }
 
-    /// How a run of the session is stored.
+    /// Returns the stored form of one of the session's runs.
     pub(super) fn stored(&self, run: &Run) -> Value {
         let code = run.cluster().config().program.source();
         match *code == self.source {
@@ -262,7 +263,7 @@ impl Document {
         }
     }
 
-    /// What follows the `#` in a URL that opens the document, unless that would be too long.
+    /// Returns the URL fragment that opens the document, or `None` if it would be too long.
     pub fn to_link(&self) -> Option<String> {
         let bytes = compress_to_vec(
             Self {
@@ -292,7 +293,7 @@ impl Document {
         let Some((version @ ("1" | "2"), rest)) = parts else {
             return Err("it is cut off, or comes from a newer version of the playground".into());
         };
-        // Chat programs let a link swallow the punctuation after it.
+        // Chat programs often include trailing punctuation in a link.
         let rest = rest.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '>']);
         let bytes = BASE64URL_NOPAD.decode(rest.as_bytes()).ok();
         let bytes = bytes.and_then(|it| decompress_to_vec_with_limit(&it, limits::FILE).ok());

@@ -1,4 +1,4 @@
-//! What the code editor's actions do.
+//! The reducer for the code editor's actions, and the queries that the editor draws from.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -22,16 +22,16 @@ use crate::view::address::Wanted;
 pub struct Marks {
     /// The first line of the function that the last step has run.
     pub handler: Option<u32>,
-    /// The `send` of its message, or of the selected one.
+    /// The `send` call that produced the step's message, or the selected message.
     pub cause: Option<u32>,
-    /// Its own calls of `send` and `learn`.
+    /// The step's own calls of `send` and `learn`.
     pub calls: Vec<u32>,
-    /// The line that has thrown or asserted.
+    /// The line that threw an exception or failed an assertion.
     pub failure: Option<u32>,
 }
 
 impl Page {
-    /// The page before it has a document.
+    /// Creates the page, without a document yet.
     pub fn open(wanted: &Wanted, catalog: Catalog, reduced_motion: fn() -> bool) -> Self {
         let mut page = Self::new(wanted, reduced_motion);
         page.unavailable = wanted.awaited.then(Rc::default);
@@ -43,7 +43,7 @@ impl Page {
         page
     }
 
-    /// The document with all of its runs.
+    /// Returns the document with all of its runs.
     pub fn document(&self) -> Document {
         let (mut document, session) = (
             Document::clone(&self.editor.document),
@@ -59,7 +59,7 @@ impl Page {
         document
     }
 
-    /// The values that are typed but not proposed, by the names of their processes.
+    /// Returns the values that are typed but not proposed, by process name.
     pub fn drafts(&self) -> Vec<(String, String)> {
         let typed = self
             .sandbox
@@ -71,7 +71,7 @@ impl Page {
             .collect()
     }
 
-    /// The title of the run's notes, or else that of the document.
+    /// Returns the title of the run's narration, or else that of the document.
     pub fn shared_title(&self) -> String {
         let title = self
             .narration()
@@ -80,7 +80,7 @@ impl Page {
         title.unwrap_or_else(|| self.editor.document.title.clone())
     }
 
-    /// The document with only one run.
+    /// Returns the document with only this run, for sharing.
     pub fn document_with(&self, run: &Run) -> Document {
         let mut document = Document::clone(&self.editor.document);
         let unopened = document.runs.get(document.branch).cloned();
@@ -105,12 +105,12 @@ impl Page {
         document
     }
 
-    /// Whether the run on the stage is one of the code in the editor.
+    /// Returns whether the run on the stage uses the code that is in the editor.
     pub fn is_current(&self) -> bool {
         self.editor.has_run && *self.program().source() == self.editor.document.source
     }
 
-    /// The error to show in the code: from loading it, from the last step, or from the checks.
+    /// Returns the error to show in the code: from loading it, from the last step, or from the checks.
     pub fn problem(&self) -> Option<Problem> {
         let checked = || self.editor.checks.as_ref()?.problem.clone();
         self.editor
@@ -120,7 +120,7 @@ impl Page {
             .or_else(checked)
     }
 
-    /// Why the last step has ended the run, if it has.
+    /// Returns the error with which the last step ended the run, if any.
     pub fn stopped(&self) -> Option<Problem> {
         let session = self.session.borrow();
         let mut events = session
@@ -134,7 +134,7 @@ impl Page {
         })
     }
 
-    /// The lines of the selected message, or else of the last step.
+    /// Returns the lines to highlight: those of the selected message, or else of the last step.
     pub fn marks(&self) -> Marks {
         let session = self.session.borrow();
         let (run, mut marks) = (session.run(), Marks::default());
@@ -172,7 +172,8 @@ impl Page {
     }
 
     pub(in crate::state) fn reduce_code(&mut self, action: CodeAction) {
-        // A counterexample fires no timer beyond its script, so it cannot show such an answer at work.
+        // A counterexample fires no timer beyond its script, so it cannot demonstrate a passing answer that uses
+        // timers.
         let needs_usual_run = matches!(action, CodeAction::Run)
             && self.is_in_hand()
             && self.program().uses_timers()
@@ -183,7 +184,7 @@ impl Page {
             CodeAction::Edited(source, _) if source == editor.document.source => {}
             CodeAction::Edited(source, step) => {
                 editor.order.on_edit(&editor.document.source, &source, step);
-                // Flipping a bug's switch makes no program of the user's.
+                // Toggling a famous bug does not make the program the user's own.
                 let switched = editor
                     .entry()
                     .and_then(|it| it.switched(&editor.document.source));
@@ -281,7 +282,7 @@ impl Page {
         self.start_checks();
     }
 
-    /// Goes to a step, and plays on to it or to a violation if it is not recorded yet.
+    /// Seeks to a step. If it is not recorded yet, plays on until that step or a violation.
     fn seek_step(&mut self, steps: u64) {
         self.seek_with(|run| {
             run.seek_to(Position {

@@ -1,4 +1,4 @@
-//! The shown run as a file or an animation.
+//! Exports a program's shown run as a file or an animation.
 
 use paxos_program::playground::{export, scenario_file};
 use paxos_view::export::{ExportFile, Film, stem};
@@ -7,7 +7,8 @@ use crate::history::Run;
 use crate::state::Page;
 
 impl Page {
-    /// The shown run with the document's title: as far as it is known, or else up to the moment that is shown.
+    /// Returns the shown run with the document's title: as far as it is known if `is_whole`, or else up to the
+    /// displayed moment.
     fn exported_run(&self, is_whole: bool) -> Result<Run, String> {
         if !self.is_current() {
             return Err("fix the error in the code first".into());
@@ -58,7 +59,7 @@ impl Page {
         Ok(file)
     }
 
-    /// The animation of the shown run: all of it, or only up to the moment that is shown.
+    /// Returns the animation of the shown run: all of it, or only up to the displayed moment.
     ///
     /// # Errors
     /// If the code has an error, or the run is empty or too long.

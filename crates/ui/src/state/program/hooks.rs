@@ -1,4 +1,5 @@
-//! What the page does differently for programs than for the built-in protocols.
+//! The methods of `Page` that are specific to users' programs. `built_in` has their counterparts for the built-in
+//! protocols.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -21,17 +22,17 @@ use crate::view::profile::Profile;
 use crate::view::table::Tone;
 
 impl Page {
-    /// The program on the stage. It is the last version of the code that could be loaded.
+    /// Returns the program on the stage, which is the last version of the code that could be loaded.
     pub fn program(&self) -> Rc<Program> {
         program_of(self.session.borrow().run()).clone()
     }
 
-    /// The title of the document.
+    /// Returns the title of the browser tab.
     pub fn title(&self) -> String {
         format!("{} – Paxos Playground", self.editor.document.title)
     }
 
-    /// Whether the page has shown a run, or why there is none.
+    /// Returns whether the page has something to show: a run, or the reason that there is none.
     pub fn is_loaded(&self) -> bool {
         let editor = &self.editor;
         editor.has_run
@@ -40,7 +41,7 @@ impl Page {
             || self.unavailable.is_some()
     }
 
-    /// What the program offers.
+    /// Returns the roles and settings that the page offers for this program.
     pub fn profile(&self) -> &'static Profile {
         match self.program() {
             program if program.takes_requests() => &CLIENTS,
@@ -49,12 +50,12 @@ impl Page {
         }
     }
 
-    /// Whether anything can be proposed. A program may have only timers.
+    /// Returns whether values can be proposed. A program may have only timers.
     pub fn takes_proposals(&self) -> bool {
         self.program().has_entry()
     }
 
-    /// The shown run's narration, without the notes of an example or a counterexample.
+    /// Returns the shown run's narration, without the notes of an example or a counterexample.
     pub fn own_narration(&self) -> Option<Narration> {
         let mut narration = self.narration()?;
         let has_notes = !narration.notes.is_empty();
@@ -63,17 +64,17 @@ impl Page {
         Some(narration).filter(|it| !has_notes || *it != Narration::default())
     }
 
-    /// Whether the shown run is a counterexample that the user has not changed.
+    /// Returns whether the shown run is a counterexample that the user has not changed.
     pub(in crate::state) fn shows_counterexample(&self) -> bool {
         violated_by(&self.scenario()).is_some() && !self.session.borrow().run().is_touched()
     }
 
-    /// Whether the shown run was a counterexample, and no longer is with this code.
+    /// Returns whether the shown run was a counterexample, but has no violation with the current code.
     pub(in crate::state) fn is_fixed(&self) -> bool {
         violated_by(&self.scenario()).is_some() && self.outlook().violation.is_none()
     }
 
-    /// The name of the first property that a run has violated. A program's monitor keeps no time.
+    /// Returns the name of the first property that a run has violated. A program's monitor does not record the time.
     pub fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
         Some((
             run.cluster().observer().violations.first()?.property.name(),
@@ -81,7 +82,7 @@ impl Page {
         ))
     }
 
-    /// The value that is chosen and the one that is learned. For a program, both are the first one that is learned.
+    /// Returns the chosen value and the learned value. For a program, both are the first value that is learned.
     pub fn decided(&self) -> [Option<String>; 2] {
         let session = self.session.borrow();
         let first = session.run().cluster().observer().first.as_ref();
@@ -118,7 +119,7 @@ impl Page {
         differing(runs)
     }
 
-    /// How the shown run stands, as one side of a comparison.
+    /// Returns the current outcome of the shown run, as one side of a comparison.
     pub(in crate::state) fn standing_as(&self, _: &Side) -> Standing {
         let outcome = outcome(self.session.borrow().run().cluster());
         let nothing = match self.program().takes_requests() {
@@ -142,22 +143,22 @@ impl Page {
             }
             OpenAction::Blank => self.open_sandbox(true),
             OpenAction::Log(action) => self.reduce_log(action),
-            // The rest opens built-in protocols, which the other build has.
+            // The other actions open built-in protocols, which this build does not have.
             _ => {}
         }
     }
 
-    /// Whether the shown run is worth keeping.
+    /// Returns whether the shown run must stay in the session when another one is opened.
     pub fn is_own(&self) -> bool {
         self.editor.has_run
     }
 
-    /// The scenario, for a quiz. A program has none.
+    /// Returns the scenario. The quiz code needs this method to compile, although programs have no quiz.
     pub(in crate::state) fn as_scenario(&self) -> Scenario {
         Scenario::clone(&self.scenario())
     }
 
-    /// The run that was checked, while its counterexample is shown.
+    /// Returns `None`, because a program's checks start from its code and not from a run.
     pub fn checked_run(&self) -> Option<RunId> {
         None
     }

@@ -1,4 +1,5 @@
-//! The tasks that open a run, and that carry one over to another version of the code.
+//! Async tasks that open a program's run, and that carry one over to another version of the code. A task suspends
+//! whenever it needs a step that the worker has not computed yet.
 
 use std::rc::Rc;
 use std::task::Poll;
@@ -17,7 +18,7 @@ use crate::simulation::{Command, Millis};
 use crate::state::flood::is_flooded;
 use crate::state::outlook::violation;
 
-/// What replaying a stored run may cost, in events.
+/// The budget for replaying a stored run, in events.
 const WORK: u64 = 200_000;
 
 /// The most steps of a script that are played to explain it.
@@ -25,24 +26,24 @@ const SCRIPT: u64 = 2_000;
 
 /// The result of a task.
 pub(super) enum Loaded {
-    /// A stored run of the document, by its index, and what could not be restored of it.
+    /// A stored run of the document, by its index, with the reason if only the code could be restored.
     Opened(usize, Result<(Run, Option<String>), ProgramError>),
-    /// The shown run with the settled code. It has another id if that needs another cluster.
+    /// The shown run with the settled code. It has another id if the code needs another cluster.
     CarriedOver(Result<Run, ProgramError>),
-    /// A counterexample or the code's usual run, and whether it is to be compared instead of played.
+    /// A counterexample or the code's default run, and whether to compare it instead of playing it.
     Scenario(Result<Run, ProgramError>, bool),
-    /// The shown run with the code that passed, and as it is.
+    /// The shown run twice: with the last code that passed, and with the current code.
     Compared(Result<Box<[Run; 2]>, ProgramError>),
     /// The runs of a pair, the moment to show, and whether to play on from it.
     Paired(Result<Box<[Run; 2]>, ProgramError>, Millis, bool),
 }
 
-/// The program that a run runs.
+/// Returns a run's program.
 pub(super) fn program_of(run: &Run) -> &Rc<Program> {
     &run.cluster().config().program
 }
 
-/// Repeats an operation after each answer until it has all the steps that it needs.
+/// Repeats an operation after each answer from the worker, until it has all the steps that it needs.
 async fn retry<T>(remote: &Remote, mut operation: impl FnMut() -> T) -> T {
     std::future::poll_fn(|_| match operation() {
         _ if remote.is_missing() => Poll::Pending,
@@ -51,7 +52,7 @@ async fn retry<T>(remote: &Remote, mut operation: impl FnMut() -> T) -> T {
     .await
 }
 
-/// Records up to so many more steps of a run, within its scenario's time.
+/// Records up to `steps` more steps of a run, within its scenario's time.
 async fn play_ahead(remote: &Remote, run: &mut Run, steps: u64) {
     run.seek_to(run.end());
     let (last, until) = (run.end().steps + steps, run.scenario().until);
@@ -65,7 +66,7 @@ async fn play_ahead(remote: &Remote, run: &mut Run, steps: u64) {
     .await;
 }
 
-/// Makes the next steps of a run known.
+/// Has the worker compute the next steps of a run, so that they are cached.
 pub(super) async fn play_on(remote: Rc<Remote>, mut run: Run, steps: u64) -> Option<Loaded> {
     play_ahead(&remote, &mut run, steps).await;
     None
@@ -109,7 +110,7 @@ fn invalid(why: impl std::fmt::Display) -> ProgramError {
     ProgramError::new("", None, why)
 }
 
-/// Opens a stored run. If it does not suit the code, the code gets its usual run, and the second result says why.
+/// Opens a stored run. If it does not suit the code, returns the code's default run and the reason.
 pub(super) async fn open(
     remote: &Remote,
     stored: Stored,
@@ -134,7 +135,7 @@ pub(super) async fn open(
     Ok((run, lost))
 }
 
-/// Makes the steps known that lead to the notes.
+/// Has the worker compute the steps that lead to the run's notes.
 async fn find_stops(remote: &Remote, run: &mut Run) {
     let narration = run.narration().cloned();
     retry(remote, || {
@@ -171,7 +172,7 @@ async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run,
         .map_err(invalid)
 }
 
-/// Opens a scenario file with this code in place of its own. Without a scenario, the code gets its usual one.
+/// Opens a scenario file with this code in place of its own. Without a scenario, the code gets its default one.
 pub(super) async fn open_file(
     remote: &Remote,
     text: &str,
@@ -210,7 +211,7 @@ async fn anchor_notes(remote: &Remote, run: &Run) -> Result<Run, ProgramError> {
     Ok(run)
 }
 
-/// The run with notes that explain it, if it is a counterexample.
+/// Adds explanatory notes to the run, if it is a counterexample.
 async fn explained(remote: &Remote, mut run: Run, passed: Option<&Rc<str>>) -> Run {
     if violated_by(run.scenario()).is_none() {
         return run;
@@ -228,7 +229,7 @@ async fn explained(remote: &Remote, mut run: Run, passed: Option<&Rc<str>>) -> R
     run
 }
 
-/// The same script and commands with another version of the code, on every branch.
+/// Replays the run's script and commands, on every branch, with another version of the code.
 async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, ProgramError> {
     let (old, mut scenario) = (program_of(run), Scenario::clone(run.scenario()));
     let new = retry(remote, || {
@@ -285,12 +286,13 @@ fn retain_notes(run: &mut Run, keeps: impl FnMut(&EventNote) -> bool) {
     run.set_narration(Some(narration).filter(|it| *it != Narration::default()));
 }
 
-/// Whether the processes that one program has got are also right for another.
+/// Returns whether two programs can run on the same processes.
 pub(super) fn shares_cluster(old: &Program, new: &Program) -> bool {
     (old.takes_requests(), old.uses_servers()) == (new.takes_requests(), new.uses_servers())
 }
 
-/// A run with another version of the code at this `cursor`, or else that code's usual run if it needs another cluster.
+/// Replays a run up to `cursor` with another version of the code. If that code needs another cluster, returns its
+/// default run instead.
 pub(super) async fn carry_over(
     remote: &Remote,
     mut old: Run,
@@ -335,7 +337,7 @@ async fn drop_outdated_notes(remote: &Remote, mut old: Run, run: &mut Run, catal
     find_stops(remote, run).await;
 }
 
-/// A run with the code that passed and as it is, both played ahead.
+/// Returns a run with the last code that passed and with the current code, both played ahead.
 pub(super) async fn compare(
     remote: &Remote,
     mut run: Run,
@@ -349,7 +351,7 @@ pub(super) async fn compare(
     Ok(Box::new([earlier, run]))
 }
 
-/// One scenario with two programs, both played to its end.
+/// Plays one scenario to its end with each of two programs.
 pub(super) async fn play_both(
     remote: &Remote,
     scenario: &Scenario,

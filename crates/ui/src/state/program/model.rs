@@ -22,15 +22,15 @@ pub struct Editor {
     pub document: Rc<Document>,
     /// The document as it was opened, before it may have become the user's own.
     pub origin: Rc<Document>,
-    /// The document that this one has replaced, with its last changes.
+    /// The previous document, with its last changes.
     pub left: Option<Rc<Document>>,
     /// How many documents have been opened.
     pub opened: u32,
-    /// Whether the user has changed the code or a note since then.
+    /// Whether the user has changed the code or a note since the document was opened.
     pub is_written: bool,
     /// Whether the code has changed since the last pause in typing.
     pub is_typing: bool,
-    /// The code as of that pause.
+    /// The code as of the last pause in typing. Runs and checks use this version.
     pub settled: Rc<str>,
     /// The last code that passed, if the settled code is an edit of it.
     pub before_edit: Option<Rc<str>>,
@@ -38,23 +38,23 @@ pub struct Editor {
     pub is_rewritten: bool,
     /// Why the settled code cannot be loaded.
     pub problem: Option<Problem>,
-    /// The checks of that code, unless the user is typing.
+    /// The checks of the settled code, or `None` while the user is typing.
     pub checks: Option<Rc<Checks>>,
     /// Whether a narrow screen shows the code in place of the stage.
     pub is_shown: bool,
-    /// Whether it goes on doing so when the next counterexample opens, because an exercise's task is beside the code.
+    /// Whether the code stays shown when the next counterexample opens, because an exercise's task is beside the code.
     pub(super) keeps_code_shown: bool,
     /// The latest request to the code editor, with its number.
     pub request: Option<(u32, Request)>,
     /// Whether the session has a run of this document.
     pub has_run: bool,
-    /// Whether its first run is to play.
+    /// Whether the document's first run starts playing by itself.
     pub(super) autoplays: bool,
-    /// Whether the comparison is that of a pair.
+    /// Whether the current comparison shows a pair of programs.
     pub(in crate::state) shows_pair: bool,
     /// The scenario of that pair, while its runs are being computed.
     pub(super) next_pair: Option<Rc<Scenario>>,
-    /// From when on the script of that pair is the user's own, if it is.
+    /// The time from which the user has changed the pair's script, if they have.
     pub departure: Option<u64>,
     /// How many checks have been started.
     pub(super) jobs: u32,
@@ -78,7 +78,7 @@ impl Editor {
         self.is_rewritten = is_rewrite(&self.origin.source, &self.settled);
     }
 
-    /// The exercise that is open.
+    /// Returns the open exercise.
     pub fn exercise(&self) -> Option<&Entry> {
         let Document {
             id, kind, answers, ..
@@ -89,25 +89,25 @@ impl Editor {
         self.catalog.get(id).filter(|it| it.is_exercise())
     }
 
-    /// The entry of the catalog that the code comes from, unless it has been rewritten since.
+    /// Returns the catalog entry that the code comes from, unless the code has been rewritten since.
     pub fn entry(&self) -> Option<&Entry> {
         let id = self.document.answers.as_ref().unwrap_or(&self.origin.id);
         self.exercise()
             .or(self.catalog.get(id).filter(|_| !self.is_rewritten))
     }
 
-    /// Whether the code is that of a famous bug, as it was opened.
+    /// Returns whether the code is that of a famous bug, unedited.
     pub fn has_famous_bug(&self) -> bool {
         self.entry()
             .is_some_and(|it| it.reference.is_some() && *it.source == *self.settled)
     }
 
-    /// That entry, if it is a pair.
+    /// Returns the catalog entry, if it is a pair.
     pub fn pair(&self) -> Option<&Entry> {
         self.entry().filter(|it| it.sides.len() == 2)
     }
 
-    /// The lines that differ from the last code that passed. For deleted lines, that is the line after them.
+    /// Returns the lines that differ from the last code that passed. A deletion counts as the line after it.
     pub fn changed_lines(&self) -> Vec<usize> {
         let hunks = self
             .before_edit

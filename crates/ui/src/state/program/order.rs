@@ -1,4 +1,4 @@
-//! The order in which the user has changed the code and the run.
+//! Records the order in which the user has changed the code and the run, so that one Undo can serve both.
 
 use std::hash::{DefaultHasher, Hasher};
 
@@ -7,14 +7,14 @@ use serde::{Deserialize, Serialize};
 /// The most changes that are saved with a document.
 const SAVED: usize = 200;
 
-/// A short stand-in for a text. Another build may compute another one.
+/// Returns a hash of a text. Another build may compute a different one.
 pub fn fingerprint(text: &str) -> u32 {
     let mut hasher = DefaultHasher::new();
     hasher.write(text.as_bytes());
     hasher.finish() as u32
 }
 
-/// A move through the code editor's history.
+/// An Undo or Redo in the code editor's own history.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[allow(missing_docs)]
 pub enum Rewind {
@@ -47,13 +47,13 @@ pub(super) struct Order {
 }
 
 impl Order {
-    /// Notes a change of the run. Edits can still be redone after it, or else their code would be lost.
+    /// Records a change of the run. Code edits can still be redone after it, or else their code would be lost.
     pub fn push(&mut self, change: Change) {
         self.done.push(change);
         self.undone.retain(Change::is_code);
     }
 
-    /// Notes an edit. `step` says whether it comes from Undo or Redo.
+    /// Records a code edit. `step` says whether it comes from Undo or Redo.
     pub fn on_edit(&mut self, before: &str, after: &str, step: Option<Rewind>) {
         let [before, after] = [before, after].map(|it| Change::Code(fingerprint(it)));
         if step == Some(Rewind::Undo) {
@@ -69,7 +69,8 @@ impl Order {
         }
     }
 
-    /// Agrees with the code editor on whether there are edits. Its history is limited, and ends with its tab.
+    /// Synchronizes with the code editor on whether there are edits to undo or redo. The editor's history is limited,
+    /// and ends with its tab.
     pub fn match_editor(&mut self, can_undo: bool, can_redo: bool) {
         for (changes, has_edits) in [(&mut self.done, can_undo), (&mut self.undone, can_redo)] {
             changes.retain(|it| has_edits || !it.is_code());
@@ -79,7 +80,7 @@ impl Order {
         }
     }
 
-    /// The changes that can still be undone or redone after a reload.
+    /// Returns the changes that can still be undone or redone after a reload.
     pub fn lasting(&self) -> Self {
         let [done, undone] = [&self.done, &self.undone].map(|all| {
             let latest = all[all.len().saturating_sub(SAVED)..].iter().copied();

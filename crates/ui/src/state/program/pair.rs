@@ -1,4 +1,4 @@
-//! Two programs side by side, in one timed script to which the user can add faults.
+//! Pairs: two example programs side by side, playing one timed script to which the user can add faults.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ use crate::state::{Action, Page, TimeAction};
 /// How long both runs go on after a fault, in milliseconds.
 const AFTERMATH: u64 = 4_000;
 
-/// Two programs, each cut into the same number of sections. A section starts at a comment line that both have.
+/// Cuts two programs into the same number of sections. A section starts at a comment line that both have.
 pub fn aligned(sources: [&str; 2]) -> Vec<[Vec<&str>; 2]> {
     let [left, right] = sources.map(|it| Vec::from_iter(it.lines()));
     let (mut sections, mut start) = (Vec::new(), [0, 0]);
@@ -45,7 +45,7 @@ fn story(pair: &Entry) -> Option<Scenario> {
         .cloned()
 }
 
-/// A run's script with the user's commands, except for those that name a message, which another program lacks.
+/// Returns a run's script with the user's commands, except for those that name a message, which another program lacks.
 fn script_of(run: &Run) -> Scenario {
     let mut scenario = Scenario::clone(run.scenario());
     let asked = std::mem::take(&mut scenario.asked)
@@ -64,8 +64,8 @@ fn add(scenario: &mut Scenario, at: Millis, command: Command) {
     scenario.until = scenario.until.max(Millis(at.0 + AFTERMATH));
 }
 
-/// The command for an action after a script. The script decides what a switch does, because a click can come before the
-/// previous one is shown.
+/// Returns the command to append to a script for this action. The script decides which way a toggle goes, because a
+/// click can come before the previous one is shown.
 fn command_for(action: PairAction, scenario: &Scenario) -> Option<Command> {
     let mut latest = scenario.script.iter().rev().map(|it| &it.1);
     Some(match action {
@@ -118,7 +118,7 @@ fn command_for(action: PairAction, scenario: &Scenario) -> Option<Command> {
     })
 }
 
-/// When a scenario stops being the pair's story, if it does.
+/// Returns the time at which a scenario first differs from the pair's original, if it does.
 fn departure(scenario: &Scenario, story: &Scenario) -> Option<u64> {
     if scenario.setup != story.setup {
         return Some(0);
@@ -136,7 +136,7 @@ fn departure(scenario: &Scenario, story: &Scenario) -> Option<u64> {
 }
 
 impl Page {
-    /// The pair that is shown side by side, if one is.
+    /// Returns the pair that is shown side by side, if any.
     pub fn shown_pair(&self) -> Option<&Entry> {
         self.editor
             .pair()
@@ -147,7 +147,8 @@ impl Page {
         self.shown_pair().is_some()
     }
 
-    /// The captions of a side that are still true, by the side's name. They end where the user has changed the story.
+    /// Returns the captions of the side with this name that are still true. They end where the user has changed the
+    /// script.
     pub fn captions_of(&self, name: &str) -> &[Caption] {
         let is_named = |id: &str| {
             self.editor
@@ -162,7 +163,7 @@ impl Page {
         &notes[..notes.partition_point(|it| self.editor.departure.is_none_or(|end| it.at < end))]
     }
 
-    /// When the comparison pauses next, for a caption.
+    /// Returns when the comparison pauses next for a caption.
     pub(in crate::state) fn next_caption(
         &self,
         comparison: &Comparison,
@@ -193,7 +194,7 @@ impl Page {
         };
         let plays = !matches!(action, PairAction::Show | PairAction::Reset);
         if plays {
-            // The user takes over from here. A later entry could undo their fault.
+            // Drop the rest of the script, because a later entry could undo the user's fault.
             let past = scenario.script.partition_point(|it| it.0 <= now);
             scenario.keep_entries(&mut |index, _| index < past);
         }
@@ -220,7 +221,8 @@ impl Page {
         }));
     }
 
-    /// Shows both runs. The editor's own also replaces the one on the stage, so that it can be shared and continued.
+    /// Shows both runs. The run of the editor's program also replaces the one on the stage, so that it can be shared
+    /// and continued.
     pub(super) fn show_pair(&mut self, runs: [Run; 2], at: Millis, plays: bool) {
         let catalog = Rc::clone(&self.editor.catalog);
         let Some(pair) = self.editor.pair() else {

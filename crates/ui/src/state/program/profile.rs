@@ -1,4 +1,4 @@
-//! What the page offers for a program.
+//! The roles, input field and settings that the page offers for each kind of program.
 
 use paxos_program::playground::check_command;
 

@@ -1,4 +1,4 @@
-//! The work that waits for steps from the worker.
+//! The queues of work that waits for the worker to compute a program's steps.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -18,19 +18,19 @@ pub(super) type Task = Pin<Box<dyn Future<Output = Option<Loaded>>>>;
 #[derive(Default)]
 pub(super) struct Runner {
     pub remote: Rc<Remote>,
-    /// Replaces the shown run, or computes steps for the first action.
+    /// A task that replaces the shown run, or computes steps for the first queued action.
     pub urgent: RefCell<Option<Task>>,
     pub actions: RefCell<VecDeque<Action>>,
-    /// Opens another run of the document.
+    /// A task that opens another run of the document.
     pub background: RefCell<Option<Task>>,
     pub forecast: RefCell<Option<Task>>,
-    /// The line, and the position of its last command, that the latest forecast is for.
+    /// The branch, and the position of its last command, that the latest forecast is for.
     pub forecast_of: Cell<Option<(LineId, Option<Position>)>>,
     pub outgoing: Cell<Option<Batch>>,
 }
 
 impl Runner {
-    /// Asks for the step that is missing. Returns `false` if none is.
+    /// Requests the missing step from the worker. Returns `false` if no step is missing.
     pub fn ask(&self) -> bool {
         let Some(request) = self.remote.take_missing() else {
             return false;
@@ -41,7 +41,7 @@ impl Runner {
         true
     }
 
-    /// Lets a task go on. Returns its result, which is ready and empty if there is no task.
+    /// Polls the task in a slot. Returns `Ready(None)` if the slot is empty.
     pub fn poll(&self, slot: &RefCell<Option<Task>>) -> Poll<Option<Option<Loaded>>> {
         let Some(mut task) = slot.take() else {
             return Poll::Ready(None);
@@ -54,7 +54,7 @@ impl Runner {
         result.map(Some)
     }
 
-    /// Gives up all work for the run that is about to be replaced.
+    /// Cancels all work for the run that is about to be replaced.
     pub fn cancel(&self) {
         self.actions.take();
         self.forecast_of.take();

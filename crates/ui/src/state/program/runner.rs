@@ -16,18 +16,18 @@ use crate::state::{Action, Page};
 /// How many steps of a run's future are computed in the background, for the scrubber and for exports.
 const FORECAST: u64 = 400;
 
-/// An action that has played this many new steps gets the next ones from a task.
+/// If an action has played this many new steps before it stalls, a task fetches the next ones in advance.
 const LONG: u64 = 16;
 
 impl Page {
-    /// What an action makes of the page. If it has to wait for the worker, the page stays as it is until then.
+    /// Returns the page after an action. If the action has to wait for the worker, the page stays unchanged until then.
     pub fn reduce(mut self: Rc<Self>, action: Action) -> Rc<Self> {
         let runner = self.editor.runner.clone();
         let is_passive = matches!(
             action,
             Action::View(_) | Action::Dialog(_) | Action::Notice(_)
         );
-        // An action on the run does not wait for the pause in typing, after which the run would be replaced.
+        // Apply pending typing first. Otherwise the run would be replaced just after this action changed it.
         let needs_code = matches!(
             action,
             Action::Code(CodeAction::Run)
@@ -59,7 +59,7 @@ impl Page {
         self
     }
 
-    /// Does the next piece of work that needs no answer.
+    /// Does the next piece of work that does not need the worker. Returns `None` if there is none.
     fn advance(self: Rc<Self>, runner: &Runner) -> Option<Rc<Self>> {
         let finished = |page: Rc<Self>, loaded: Option<Loaded>| match loaded {
             Some(loaded) => page.changed(|page| page.on_loaded(loaded)),
@@ -105,7 +105,7 @@ impl Page {
             }
             action => self.clone().reduce_now(action),
         };
-        // Drawing needs the stops, which may lie ahead.
+        // Drawing needs the moments of the notes, which may lie ahead.
         page.session.borrow().run().stops();
         if !runner.ask() {
             return Some(page.after_action(&action, before));
@@ -128,8 +128,8 @@ impl Page {
         None
     }
 
-    /// A run with chaos, or a long one with timers, has no end. Its forecast would only make the engine replay after
-    /// each fault.
+    /// Starts computing the run's future in the background. A run with chaos, or a long one with timers, has no end and
+    /// is skipped: its forecast would only make the engine replay after each fault.
     fn start_forecast(&self, runner: &Runner) {
         let session = self.session.borrow();
         let run = session.run();
@@ -142,7 +142,7 @@ impl Page {
         }
     }
 
-    /// Starts a new forecast, because the run has another program.
+    /// Discards the forecast, because the run has another program.
     pub(super) fn forget_forecast(&self) {
         self.editor.runner.forecast_of.take();
         self.time.outlook.clear();
@@ -162,13 +162,14 @@ impl Page {
         self.editor.runner.outgoing.take()
     }
 
-    /// Whether an action or the shown run waits for the worker.
+    /// Returns whether an action or the shown run waits for the worker.
     pub fn is_stalled(&self) -> bool {
         let runner = &self.editor.runner;
         runner.urgent.borrow().is_some() || !runner.actions.borrow().is_empty()
     }
 
-    /// Looks ahead without waiting for the worker. Returns the result, and whether it is complete.
+    /// Calls `look` without waiting for the worker. Returns its result, and whether all steps that it needed were
+    /// known.
     pub fn without_waiting<T>(&self, look: impl FnOnce() -> T) -> (T, bool) {
         let remote = &self.editor.runner.remote;
         let was_missing = remote.is_missing();

@@ -19,7 +19,8 @@ use crate::state::history::OPEN;
 use crate::state::{Action, Mode, NoticeAction, Page, StoryAction, Thing, TimeAction};
 
 impl Page {
-    /// Starts the task that brings the session in line with the document, if one is due.
+    /// Starts a task to bring the session up to date with the document, if one is needed. Returns whether it started
+    /// one.
     pub(super) fn start_loading(&self) -> bool {
         let Editor {
             runner,
@@ -99,7 +100,7 @@ impl Page {
         }));
     }
 
-    /// Plays the code's usual run, in timed delivery.
+    /// Plays the code's default run, in timed delivery.
     pub(super) fn load_usual_run(&mut self) {
         let (remote, source) = (
             self.editor.runner.remote.clone(),
@@ -195,7 +196,8 @@ impl Page {
         }
     }
 
-    /// The shown run, with the commands and notes that earlier edits have left out, unless the user has changed it since.
+    /// Returns the shown run with the commands and notes that earlier edits have left out, unless the user has changed
+    /// it since.
     fn intended_run(&self) -> Run {
         let session = self.session.borrow();
         let shown = session.run();
@@ -298,8 +300,8 @@ impl Page {
         }
     }
 
-    /// Shows a counterexample from its start, in place of an earlier one that the user has not changed or annotated.
-    /// The title and the notes that the user gave to that one come along.
+    /// Shows a counterexample from its start. It replaces an earlier one that the user has not changed or annotated,
+    /// and inherits the user's title and notes from an unchanged one.
     fn show_counterexample(&mut self, mut run: Run) {
         let is_unchanged = self.shows_counterexample();
         let has_own_notes = self.own_narration().is_some();

@@ -1,4 +1,5 @@
-//! One order of Undo for the code and the run. The code editor and the page each keep their own history.
+//! One Undo for both the code and the run. The code editor and the page each keep their own history, and this file
+//! decides whose turn it is.
 
 use std::rc::Rc;
 
@@ -7,7 +8,7 @@ use super::order::{Change, Order};
 use crate::state::{Action, HistoryAction, Page};
 
 impl Page {
-    /// Grows with each change of the run or the cluster that can be undone.
+    /// Returns the number of undoable edits and of commands. An action that can be undone changes one of them.
     pub(super) fn undo_depth(&self) -> (usize, usize) {
         (
             self.history.undo_stack.len(),
@@ -15,7 +16,7 @@ impl Page {
         )
     }
 
-    /// Whether this is Undo or Redo, and it is the code's turn.
+    /// Returns whether this is an Undo or Redo that the code editor must handle.
     pub fn is_for_code(&self, action: &HistoryAction) -> bool {
         let (changes, for_run) = match action {
             HistoryAction::Undo => (&self.editor.order.done, self.undoable()),
@@ -37,7 +38,7 @@ impl Page {
             });
     }
 
-    /// Notes what an action has done to the run. `before` is the depth before it.
+    /// Records in the undo order what an action has done to the run. `before` is the earlier `undo_depth`.
     pub(super) fn after_action(
         mut self: Rc<Self>,
         action: &Action,

@@ -1,4 +1,4 @@
-//! The result of the checks in words, and the grade of an exercise.
+//! Puts the result of a program's checks into words, and grades exercises.
 
 use paxos_program::playground::headline;
 use paxos_program::{Program, Property};
@@ -10,14 +10,14 @@ use crate::state::Page;
 
 const ENDS_BADLY: &str = "This run ends in a violation.";
 
-/// What the panel below the code says. In its texts, backticks surround code.
+/// The content of the panel below the code. In its texts, backticks surround code.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Verdict {
     /// `none`, `checking`, `error`, `violated`, `contradicted`, `incomplete`, `holds`, `tested` or `passed`.
     pub kind: &'static str,
     /// The result in a few words.
     pub headline: String,
-    /// What follows it.
+    /// The explanation after the headline.
     pub text: String,
     /// A remark on what was checked.
     pub remark: String,
@@ -25,7 +25,7 @@ pub struct Verdict {
     pub line: Option<u32>,
     /// The stage whose counterexample can be played.
     pub counterexample: Option<usize>,
-    /// Whether that is a second run beside the one that a famous bug comes with.
+    /// Whether that counterexample is in addition to the run that a famous bug comes with.
     pub is_aside: bool,
     /// The id of what follows an exercise, and the label of its button.
     pub next: Option<(String, String)>,
@@ -41,7 +41,7 @@ fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], |it| it)
 }
 
-/// A clause as a sentence. A first word that may be a name in the code keeps its case.
+/// Capitalizes and punctuates a clause. A first word that may be a name in the code keeps its case.
 pub fn sentence(clause: &str) -> String {
     let is_word = clause
         .split([' ', ',', ':'])
@@ -92,7 +92,7 @@ fn label(bounds: &Bounds) -> String {
     }
 }
 
-/// What a stage has covered.
+/// Describes what a stage has covered.
 fn coverage(stage: &Stage) -> String {
     match (stage.checked(), &stage.report) {
         (Some(report), _) if stage.verdict() == Some("holds") => {
@@ -113,7 +113,7 @@ fn coverage(stage: &Stage) -> String {
     }
 }
 
-/// Why not every schedule was searched, if that is so.
+/// Explains why not every schedule was searched, if that is so.
 fn why_only_tested(stages: &[Stage]) -> Option<String> {
     let report = stages
         .iter()
@@ -370,7 +370,7 @@ fn stage_items(checks: &Checks, is_green: bool) -> Vec<(&'static str, String, St
 }
 
 impl Page {
-    /// The stage of the checks that has found a violation, unless the run shows one.
+    /// Returns the stage of the checks that has found a violation, unless the shown run already has one.
     pub fn unshown_counterexample(&self) -> Option<usize> {
         let verdict = self.verdict();
         let is_shown =
@@ -380,7 +380,7 @@ impl Page {
             .filter(|_| verdict.kind == "violated" && !is_shown)
     }
 
-    /// What to say about the code.
+    /// Returns the verdict on the current code.
     pub fn verdict(&self) -> Verdict {
         let (editor, exercise) = (&self.editor, self.editor.exercise());
         if let Some(problem) = editor
