@@ -122,9 +122,9 @@ fn the_page_names_a_protocol_only_to_find_its_profile_or_its_prose() {
     let names = ProtocolName::ALL.map(|it| format!("ProtocolName::{it:?}"));
     let files = files_with(&names.each_ref().map(String::as_str));
     let expected = [
-        "src/app/own_log/card.rs",
-        "src/app/shell/first_screen.rs",
+        "src/app/shell/front_page.rs",
         "src/app/shell/protocol_help.rs",
+        "src/app/trace_check/card.rs",
         "src/view/protocols/registry.rs",
     ];
     assert_eq!(Vec::from_iter(files), expected);

@@ -55,7 +55,7 @@ const PAGE: [&str; 22] = [
     "timeline",
     "panels",
     "check",
-    "own_log",
+    "trace_check",
     "notices",
     "lessons",
     "narrate",

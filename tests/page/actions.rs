@@ -8,9 +8,9 @@ use paxos_playground::scenario::{BUILT_IN, Place};
 use paxos_playground::simulation::{Command, Link, MessageId, Millis, Roles, Selector};
 use paxos_playground::view::acts::HeldBack;
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, Dialog, DialogAction, GoalAction, HandAction,
-    HistoryAction, OpenAction, Screen, ScreenAction, StoryAction, TeachAction, Thing, TimeAction,
-    Tool, ViewAction, line_of,
+    Action, ChallengeAction, ClusterAction, CompareAction, DeliveryAction, Dialog, DialogAction,
+    HistoryAction, LessonAction, OpenAction, Screen, ScreenAction, StageItem, TeachAction,
+    TimeAction, Tool, ViewAction, shown_branch,
 };
 
 use crate::dice::Dice;
@@ -25,13 +25,13 @@ pub fn pick<T>(dice: &mut Dice, options: impl IntoIterator<Item = T>) -> T {
 pub fn any(dice: &mut Dice, user: &User, edits: bool) -> Action {
     match dice.below(if edits { 20 } else { 10 }) {
         0..=2 => Action::Time(time(dice, user)),
-        3..=6 => Action::Story(story(dice)),
+        3..=6 => Action::Lesson(story(dice)),
         7 => Action::Teach(teach(dice)),
         8 => Action::View(view(dice, user)),
         9 => navigation(dice, user),
         10..=13 => Action::Cluster(ClusterAction::Do(command(dice, user))),
         14..=16 => Action::Cluster(edit(dice, user)),
-        17 => Action::Hand(manual_delivery(dice, user)),
+        17 => Action::Delivery(manual_delivery(dice, user)),
         _ => Action::History(history(dice, user)),
     }
 }
@@ -70,8 +70,8 @@ fn time(dice: &mut Dice, user: &User) -> TimeAction {
     )
 }
 
-fn story(dice: &mut Dice) -> StoryAction {
-    use StoryAction::*;
+fn story(dice: &mut Dice) -> LessonAction {
+    use LessonAction::*;
     let note = dice.below(9) as usize;
     pick(
         dice,
@@ -85,7 +85,7 @@ fn teach(dice: &mut Dice) -> TeachAction {
     pick(
         dice,
         [
-            AskFirst(on),
+            SetQuiz(on),
             Present(on),
             Answer(Some(answer)),
             Blank,
@@ -97,20 +97,20 @@ fn teach(dice: &mut Dice) -> TeachAction {
 fn view(dice: &mut Dice, user: &User) -> ViewAction {
     use ViewAction::*;
     let (one, other) = (process(dice, user), process(dice, user));
-    let things = [
-        Thing::Process(one),
-        Thing::Link(one, other),
-        Thing::Message(message(dice, user)),
+    let items = [
+        StageItem::Process(one),
+        StageItem::Link(one, other),
+        StageItem::Message(message(dice, user)),
     ];
-    let thing = pick(dice, things);
+    let item = pick(dice, items);
     let (text, tool) = (
         pick(dice, ["", "set x 1", "cats"]),
-        pick(dice, [Tool::Hand, Tool::Partition]),
+        pick(dice, [Tool::Drag, Tool::Partition]),
     );
     pick(
         dice,
         [
-            Select(Some(thing)),
+            Select(Some(item)),
             Select(None),
             SeeAs(Some(one)),
             Draft(one, text.into()),
@@ -128,13 +128,13 @@ fn navigation(dice: &mut Dice, user: &User) -> Action {
         ))),
         15 => Action::Cluster(ClusterAction::SetChaos(dice.below(2) == 0)),
         12 => Action::Open(pick(dice, [OpenAction::Sandbox, OpenAction::Blank])),
-        13 => Action::Compare(CompareAction::Telling),
+        13 => Action::Compare(CompareAction::Automatic),
         0 => Action::Open(OpenAction::Next(pick(dice, BUILT_IN).0)),
         1 => Action::Open(OpenAction::Link(session.run().to_link())),
-        2 => Action::Goal(GoalAction::Pursue(Some(pick(dice, &GOALS)))),
+        2 => Action::Challenge(ChallengeAction::Start(Some(pick(dice, &GOALS)))),
         3 => Action::Compare(CompareAction::Rule(pick(dice, Mutation::ALL).into())),
-        4 => Action::Compare(CompareAction::Lines(
-            [session.run(), pick(dice, session.runs())].map(line_of),
+        4 => Action::Compare(CompareAction::Branches(
+            [session.run(), pick(dice, session.runs())].map(shown_branch),
         )),
         5 => Action::Compare(CompareAction::Swap),
         6 => Action::Compare(CompareAction::Keep(dice.below(2) as usize)),
@@ -266,8 +266,8 @@ fn edit(dice: &mut Dice, user: &User) -> ClusterAction {
     }
 }
 
-fn manual_delivery(dice: &mut Dice, user: &User) -> HandAction {
-    use HandAction::*;
+fn manual_delivery(dice: &mut Dice, user: &User) -> DeliveryAction {
+    use DeliveryAction::*;
     let held = HeldBack {
         from: process(dice, user),
         kind: None,
@@ -275,7 +275,7 @@ fn manual_delivery(dice: &mut Dice, user: &User) -> HandAction {
     };
     pick(
         dice,
-        [Take, Take, GiveBack, HoldOnly(Some(held)), HoldOnly(None)],
+        [Manual, Manual, Timed, HoldOnly(Some(held)), HoldOnly(None)],
     )
 }
 

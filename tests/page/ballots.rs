@@ -40,7 +40,7 @@ fn a_lesson_or_an_embed_with_two_ballots_has_the_table_from_its_start() {
 }
 
 #[test]
-fn a_request_holds_until_another_scenario_opens() {
+fn the_users_choice_lasts_until_another_scenario_opens() {
     let mut user = User::open("scenario=hello");
     for is_shown in [true, false] {
         user.act(Action::View(ViewAction::ShowBallots(is_shown)));

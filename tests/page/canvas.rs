@@ -6,7 +6,7 @@ use paxos_playground::simulation::{Command, Millis, Names, Roles};
 use paxos_playground::view::arrange::arranged;
 use paxos_playground::view::narration::narrate;
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, Mode, OpenAction, Thing, TimeAction, Tool, ViewAction,
+    Action, ClusterAction, CompareAction, Mode, OpenAction, StageItem, TimeAction, Tool, ViewAction,
 };
 
 use crate::user::User;
@@ -54,7 +54,7 @@ fn follow_advice(user: &mut User) -> String {
 #[test]
 fn play_starts_all_typed_values_together() {
     let mut user = prepared();
-    assert!(!user.page.has_story());
+    assert!(!user.page.shows_notes());
     assert_eq!(
         user.page.advice().why,
         "Press Play to propose the values together."
@@ -86,7 +86,7 @@ fn a_value_that_cannot_be_proposed_stays_in_its_field() {
     let mut user = prepared();
     user.crash("P");
     user.edit(ClusterAction::ProposeDraft(user.id("P")));
-    assert!(user.is_told("P cannot propose"));
+    assert!(user.has_notice("P cannot propose"));
     user.rename("P", "Pat");
     assert_eq!(user.page.draft(user.id("Pat")), "cats");
 }
@@ -106,7 +106,7 @@ fn enter_starts_all_typed_values_and_a_larger_cluster_keeps_them() {
             ["P", "Q"].map(|name| user.page.draft(user.id(name))),
             ["cats", "dogs"]
         );
-        assert!(!user.is_told("script"));
+        assert!(!user.has_notice("script"));
         user.undo();
         assert_eq!(user.page.prepared(), []);
         user.redo();
@@ -118,7 +118,7 @@ fn enter_starts_all_typed_values_and_a_larger_cluster_keeps_them() {
 fn removing_a_process_clears_the_side_picked_for_a_partition() {
     let mut user = prepared();
     user.act(Action::View(ViewAction::SetTool(Tool::Partition)));
-    let side = Thing::Process(user.id("C"));
+    let side = StageItem::Process(user.id("C"));
     user.act(Action::View(ViewAction::Select(Some(side))));
     assert_eq!(user.page.stage.picked, [user.id("C")]);
     user.edit(ClusterAction::Remove(user.id("A")));
@@ -126,7 +126,7 @@ fn removing_a_process_clears_the_side_picked_for_a_partition() {
 }
 
 #[test]
-fn values_that_begin_alike_are_told_apart_on_small_cards() {
+fn values_with_a_common_prefix_are_shortened_differently() {
     let mut user = prepared();
     for (name, value) in [("P", "deploy build 41"), ("Q", "deploy build 42")] {
         user.act(Action::View(ViewAction::Draft(user.id(name), value.into())));
@@ -252,7 +252,7 @@ fn dropping_or_removing_a_node_moves_no_other() {
 #[test]
 fn playback_waits_while_a_card_is_open() {
     let mut user = prepared();
-    let select = Action::View(ViewAction::Select(Some(Thing::Process(user.id("A")))));
+    let select = Action::View(ViewAction::Select(Some(StageItem::Process(user.id("A")))));
     user.act(Action::Time(TimeAction::Play));
     user.act(select.clone());
     assert_eq!(user.page.time.mode, Mode::Paused);
@@ -269,7 +269,7 @@ fn playback_waits_while_a_card_is_open() {
 }
 
 #[test]
-fn a_changed_lesson_tells_what_followed() {
+fn a_changed_lesson_describes_the_effects_of_the_change() {
     let mut user = User::open("scenario=hello");
     user.step();
     user.crash("A");
@@ -286,7 +286,7 @@ fn a_changed_lesson_tells_what_followed() {
 }
 
 #[test]
-fn autoplay_performs_the_notes() {
+fn autoplay_shows_each_note_in_turn() {
     let mut user = User::open("scenario=hello&autoplay");
     for note in 0..7 {
         user.wait_until("the next note is shown", |user| user.note() == Some(note));
@@ -296,12 +296,17 @@ fn autoplay_performs_the_notes() {
 #[test]
 fn compare_opens_on_runs_that_differ() {
     for id in ["hello", "late-proposer", "minority-down", "duel"] {
-        for action in [CompareAction::AnyRule, CompareAction::Telling] {
+        for action in [CompareAction::AnyRule, CompareAction::Automatic] {
             let mut user = User::open(&format!("scenario={id}"));
             user.play();
             user.act(Action::Compare(action));
             assert!(
-                user.page.beside().unwrap().comparison.parting.is_some(),
+                user.page
+                    .side_by_side()
+                    .unwrap()
+                    .comparison
+                    .parting
+                    .is_some(),
                 "{id}"
             );
             user.act(Action::Compare(CompareAction::Close));
@@ -344,7 +349,7 @@ fn undone_proposals_return_to_their_fields() {
 }
 
 #[test]
-fn a_counterexample_leads_back_and_its_processes_stand_apart() {
+fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() {
     use paxos_playground::checker::{Limits, Verdict, check};
     use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
@@ -427,5 +432,5 @@ fn a_notice_names_a_rule_by_its_label() {
     user.play();
     let rule = paxos_playground::protocol::Mutation::OwnValueAlways.into();
     user.edit(ClusterAction::SetMutation(rule, true));
-    assert!(user.is_told("“Proposers insist on their own value” is on."));
+    assert!(user.has_notice("“Proposers insist on their own value” is on."));
 }

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use paxos_playground::view::frame::Frame;
-use paxos_ui::state::{Action, Page, Thing, ViewAction, front_frame};
+use paxos_ui::state::{Action, Page, StageItem, ViewAction, front_frame};
 
 use crate::user::User;
 
 fn click(user: &mut User, name: &str) {
-    user.act(Action::View(ViewAction::Select(Some(Thing::Process(
+    user.act(Action::View(ViewAction::Select(Some(StageItem::Process(
         user.id(name),
     )))));
 }

@@ -20,7 +20,7 @@ fn play_for(user: &mut User, millis: u64) {
 }
 
 fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
-    let (result, run) = (user.page.watch().expect(context), user.run());
+    let (result, run) = (user.page.experiment_caption().expect(context), user.run());
     let name = |id| run.scenario().setup.spec(id).shown();
     let leader = leader(run.cluster()).map(name).unwrap_or_default();
     let expected = match experiment {
@@ -40,7 +40,7 @@ fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
 fn try_out(user: &mut User, experiment: Experiment, context: &str) {
     user.edit(ClusterAction::Experiment(experiment));
     let context = format!("{experiment:?} {context}: {:?}", user.page.feedback.notices);
-    let watch = user.page.watch().expect(&context).to_owned();
+    let watch = user.page.experiment_caption().expect(&context).to_owned();
     assert_eq!(user.page.time.mode, Mode::Playing, "{context}");
     let before = user.events().len();
     user.wait(10_000);
@@ -107,7 +107,7 @@ fn fast_clicks_leave_a_working_cluster() {
     for (experiment, _) in Experiment::ALL.iter().cycle().take(14) {
         user.edit(ClusterAction::Experiment(*experiment));
         assert!(
-            user.page.watch().is_some(),
+            user.page.experiment_caption().is_some(),
             "{experiment:?}: {:?}",
             user.page.feedback.notices
         );
@@ -120,7 +120,10 @@ fn undo_takes_back_a_whole_experiment() {
     user.edit(ClusterAction::Experiment(Experiment::LeaveGap));
     user.undo();
     assert_eq!(
-        (user.run().commands().count(), user.page.watch()),
+        (
+            user.run().commands().count(),
+            user.page.experiment_caption()
+        ),
         (0, None)
     );
 }
@@ -161,7 +164,7 @@ fn an_experiment_without_a_result_says_so() {
     assert_eq!(user.page.time.mode, Mode::Paused);
     assert!(
         user.page
-            .watch()
+            .experiment_caption()
             .unwrap()
             .ends_with("no new leader had been elected.")
     );

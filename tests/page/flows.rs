@@ -3,7 +3,7 @@
 use paxos_scenario::scenario::Place;
 use paxos_sim::simulation::{Command, Fact, Millis, Roles, Selector};
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, HandAction, NarrateAction, StoryAction, TeachAction,
+    Action, ClusterAction, CompareAction, DeliveryAction, LessonAction, NarrateAction, TeachAction,
     TimeAction, ViewAction,
 };
 
@@ -123,7 +123,7 @@ fn held_messages_wait_and_a_delayed_one_arrives_later() {
 #[test]
 fn in_manual_delivery_only_what_the_user_delivers_arrives() {
     let mut user = five_acceptors();
-    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Delivery(DeliveryAction::Manual));
     user.propose("P", "tea");
     user.wait(5_000);
     assert_eq!(user.run().cluster().count_under_way(), 5);
@@ -146,8 +146,15 @@ fn a_fault_in_the_past_can_be_compared_undone_and_redone() {
     user.crash("A");
     user.act(Action::Time(TimeAction::Pause));
     assert_eq!(user.run().branches().len(), 2);
-    user.act(Action::Compare(CompareAction::Telling));
-    assert!(user.page.beside().unwrap().comparison.parting.is_some());
+    user.act(Action::Compare(CompareAction::Automatic));
+    assert!(
+        user.page
+            .side_by_side()
+            .unwrap()
+            .comparison
+            .parting
+            .is_some()
+    );
     user.act(Action::Compare(CompareAction::Close));
     user.undo();
     assert!(is_up(&user, "A"));
@@ -214,10 +221,10 @@ fn a_presentation_stops_at_the_authors_note() {
     ] {
         user.act(Action::Narrate(action));
     }
-    user.act(Action::Teach(TeachAction::AskFirst(false)));
+    user.act(Action::Teach(TeachAction::SetQuiz(false)));
     user.act(Action::Teach(TeachAction::Present(true)));
     user.act(Action::Time(TimeAction::Seek(Millis(0))));
-    user.act(Action::Story(StoryAction::Next));
+    user.act(Action::Lesson(LessonAction::Next));
     user.settle();
     assert_eq!((user.note(), user.run().cursor().steps), (Some(0), moment));
 }
@@ -225,7 +232,7 @@ fn a_presentation_stops_at_the_authors_note() {
 #[test]
 fn a_typed_value_is_among_the_next_actions() {
     let mut user = five_acceptors();
-    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Delivery(DeliveryAction::Manual));
     user.act(Action::View(ViewAction::Draft(user.id("P"), "tea".into())));
     let first = user.page.next_actions().remove(0);
     assert_eq!(first.says.to_string(), "P will propose “tea”");
@@ -238,13 +245,13 @@ fn a_typed_value_is_among_the_next_actions() {
 fn leaving_manual_delivery_says_that_faults_are_left_out() {
     for has_fault in [false, true] {
         let mut user = five_acceptors();
-        user.act(Action::Hand(HandAction::Take));
+        user.act(Action::Delivery(DeliveryAction::Manual));
         user.propose("P", "tea");
         if has_fault {
             user.crash("A");
         }
-        user.act(Action::Hand(HandAction::GiveBack));
-        assert_eq!(user.is_told("without your faults"), has_fault);
+        user.act(Action::Delivery(DeliveryAction::Timed));
+        assert_eq!(user.has_notice("without your faults"), has_fault);
         user.undo();
         assert_eq!(is_up(&user, "A"), !has_fault);
     }

@@ -3,23 +3,23 @@
 use paxos_playground::scenario::{BUILT_IN, COURSE};
 use paxos_playground::simulation::Millis;
 use paxos_ui::state::{
-    Action, Onward, OpenAction, Progress, Screen, ScreenAction, StoryAction, TeachAction,
-    TimeAction,
+    Action, CoursePosition, LessonAction, OpenAction, QuestionPhase, Screen, ScreenAction,
+    TeachAction, TimeAction,
 };
 
 use crate::user::User;
 
 fn open_question(user: &User) -> Option<String> {
     let asked = user.page.teaching.asked.as_ref()?;
-    (asked.progress == Progress::Open).then(|| asked.question.asks.clone())
+    (asked.phase == QuestionPhase::Open).then(|| asked.question.asks.clone())
 }
 
 #[test]
-fn a_clicker_leads_through_all_lessons_at_any_rhythm() {
+fn the_next_key_visits_all_lessons_at_any_pace() {
     for pause in (0..=2000).step_by(100) {
         let mut user = User::open("present&scenario=one-boss");
         let mut visited = Vec::new();
-        while let Some(action) = user.page.clicker_key("ArrowRight") {
+        while let Some(action) = user.page.presentation_key("ArrowRight") {
             visited.push(user.run().scenario().id.clone());
             assert!(
                 visited.len() < 400,
@@ -39,7 +39,7 @@ fn a_clicker_leads_through_all_lessons_at_any_rhythm() {
 }
 
 #[test]
-fn a_presenter_sees_every_note_in_order_and_the_same_questions_at_any_rhythm() {
+fn a_presenter_sees_every_note_in_order_and_the_same_questions_at_any_pace() {
     for (id, _) in BUILT_IN
         .iter()
         .filter(|(id, _)| *id != paxos_playground::scenario::LIVE)
@@ -49,7 +49,7 @@ fn a_presenter_sees_every_note_in_order_and_the_same_questions_at_any_rhythm() {
             let count = user.run().beats().len();
             let (mut notes, mut questions) = (Vec::from_iter(user.note()), Vec::new());
             for _ in 0..100 {
-                user.act(Action::Story(StoryAction::Next));
+                user.act(Action::Lesson(LessonAction::Next));
                 user.wait(pause);
                 notes.extend(user.note());
                 questions.extend(open_question(&user));
@@ -69,7 +69,7 @@ fn a_presenter_sees_every_note_in_order_and_the_same_questions_at_any_rhythm() {
 fn a_question_waits_until_quiz_mode_is_switched_off() {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::BuiltIn("late-proposer")));
-    user.act(Action::Teach(TeachAction::AskFirst(true)));
+    user.act(Action::Teach(TeachAction::SetQuiz(true)));
     user.act(Action::Time(TimeAction::Play));
     user.wait(600_000);
     assert!(
@@ -77,7 +77,7 @@ fn a_question_waits_until_quiz_mode_is_switched_off() {
             .unwrap()
             .contains("Whose promise will decide what Q proposes?")
     );
-    user.act(Action::Teach(TeachAction::AskFirst(false)));
+    user.act(Action::Teach(TeachAction::SetQuiz(false)));
     assert_eq!(open_question(&user), None);
 }
 
@@ -91,9 +91,9 @@ fn quiz_mode_at_the_end_of_a_lesson_starts_it_again() {
             let Some(first) = open_question(&user) else {
                 continue;
             };
-            user.act(Action::Teach(TeachAction::AskFirst(false)));
+            user.act(Action::Teach(TeachAction::SetQuiz(false)));
             let last = user.run().beats().len() - 1;
-            user.act(Action::Story(StoryAction::GoTo(last)));
+            user.act(Action::Lesson(LessonAction::GoTo(last)));
             user.settle();
             if experiments {
                 let names = user.processes();
@@ -101,7 +101,7 @@ fn quiz_mode_at_the_end_of_a_lesson_starts_it_again() {
                     |name: &&String| user.run().cluster().process(user.id(name)).unwrap().up;
                 user.crash(&names.iter().find(is_up).unwrap().clone());
             }
-            user.act(Action::Teach(TeachAction::AskFirst(true)));
+            user.act(Action::Teach(TeachAction::SetQuiz(true)));
             assert_eq!(user.note(), Some(0), "{}", lesson.id);
             user.settle();
             assert_eq!(open_question(&user), Some(first), "{}", lesson.id);
@@ -116,7 +116,7 @@ fn next_plays_through_a_change_that_the_user_rewound_past() {
         user.act(Action::Time(TimeAction::RunTo(Millis(5))));
         user.crash("A");
         user.act(Action::Time(TimeAction::Seek(Millis(0))));
-        user.act(Action::Story(StoryAction::Next));
+        user.act(Action::Lesson(LessonAction::Next));
         user.settle();
         assert!(user.sees("A crashes") && user.learned().is_some());
     }
@@ -127,23 +127,28 @@ fn a_repeated_answer_does_not_open_another_lesson() {
     let mut user = User::open("present&scenario=late-proposer");
     user.play();
     assert!(open_question(&user).is_some());
-    user.act(user.page.clicker_key("1").unwrap());
-    assert!(user.page.clicker_key("1").is_none());
+    user.act(user.page.presentation_key("1").unwrap());
+    assert!(user.page.presentation_key("1").is_none());
     user.wait(2000);
-    assert!(user.page.clicker_key("1").is_none());
+    assert!(user.page.presentation_key("1").is_none());
 }
 
 #[test]
 fn a_lesson_and_its_challenge_lead_to_the_same_next_lesson() {
     let ends = COURSE
         .iter()
-        .map(|lesson| Onward::after(lesson.id).unwrap());
+        .map(|lesson| CoursePosition::after(lesson.id).unwrap());
     let practiced: Vec<_> = ends
         .filter_map(|end| Some((end, end.challenge()?)))
         .collect();
     assert_eq!(practiced.len(), 8);
-    for (end, goal) in practiced {
-        assert_eq!(Onward::after_challenge(goal).unwrap().place(), end.place());
+    for (end, challenge) in practiced {
+        assert_eq!(
+            CoursePosition::after_challenge(challenge)
+                .unwrap()
+                .next_label(),
+            end.next_label()
+        );
     }
 }
 
@@ -152,7 +157,7 @@ fn a_lesson_always_has_a_caption_and_no_note_outlasts_a_choice() {
     for lesson in COURSE {
         let mut user = User::open("");
         user.act(Action::Open(OpenAction::BuiltIn(lesson.id)));
-        user.act(Action::Story(StoryAction::Begin));
+        user.act(Action::Lesson(LessonAction::Begin));
         let mut notes = Vec::new();
         while user.page.time.mode.is_playing() {
             let (note, commentary) = (

@@ -6,8 +6,8 @@ use paxos_playground::protocol::Mutation;
 use paxos_playground::protocol::ProtocolName;
 use paxos_playground::simulation::{Command, Names, Roles};
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, HandAction, Mode, OpenAction, Screen, Thing, TimeAction,
-    ViewAction,
+    Action, ClusterAction, CompareAction, DeliveryAction, Mode, OpenAction, Screen, StageItem,
+    TimeAction, ViewAction,
 };
 
 use crate::user::User;
@@ -92,21 +92,28 @@ fn chaos_stops_at_a_violation_and_is_refused_where_it_cannot_work() {
     ));
     user.edit(ClusterAction::SetChaos(true));
     user.wait_until("it pauses", |user| user.page.time.mode == Mode::Paused);
-    assert!(user.is_told("Chaos stopped: ") && !user.page.has_chaos(&user.run()));
+    assert!(user.has_notice("Chaos stopped: ") && !user.page.has_chaos(&user.run()));
     user.edit(ClusterAction::SetChaos(true));
-    assert!(user.is_told("already violated"));
+    assert!(user.has_notice("already violated"));
     user.act(Action::Open(OpenAction::Blank));
     user.edit(ClusterAction::SetChaos(true));
-    assert!(user.is_told("nothing to break") && user.page.time.mode == Mode::Paused);
+    assert!(user.has_notice("nothing to break") && user.page.time.mode == Mode::Paused);
     let mut user = live();
-    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Delivery(DeliveryAction::Manual));
     user.edit(ClusterAction::SetChaos(true));
-    assert!(user.is_told("manual delivery") && !user.page.has_chaos(&user.run()));
+    assert!(user.has_notice("manual delivery") && !user.page.has_chaos(&user.run()));
 }
 
 #[test]
 fn a_log_is_compared_with_one_of_its_own_rules() {
-    let rule = |user: &User| user.page.beside().unwrap().comparison.any_rule.unwrap();
+    let rule = |user: &User| {
+        user.page
+            .side_by_side()
+            .unwrap()
+            .comparison
+            .any_rule
+            .unwrap()
+    };
     for name in ["own-value-always", "gap-left-open"] {
         let user = User::open(&format!("scenario=log-gap&compare={name}"));
         assert_eq!((rule(&user).name(), rule(&user).single()), (name, None));
@@ -133,7 +140,7 @@ fn without_a_window_adding_a_server_starts_a_new_run_that_keeps_playing() {
     user.edit(ClusterAction::SetExtensions(Default::default()));
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());
     user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
-    assert!(user.is_told("Membership changes are off"));
+    assert!(user.has_notice("Membership changes are off"));
     assert_eq!((user.page.time.mode, user.runs()), (Mode::Playing, 2));
 }
 
@@ -150,7 +157,7 @@ fn switching_back_returns_to_the_run_that_was_left() {
 }
 
 #[test]
-fn the_quiz_asks_about_the_live_cluster_and_says_when_it_ends() {
+fn a_command_ends_the_live_clusters_quiz_with_a_notice() {
     let mut user = User::open("scenario=live-cluster&predict&speed=16");
     user.wait_until("a question is asked", |user| {
         user.page.teaching.asked.is_some()
@@ -158,7 +165,7 @@ fn the_quiz_asks_about_the_live_cluster_and_says_when_it_ends() {
     user.edit(ClusterAction::Do(Command::Timeout {
         process: ProcessId(1),
     }));
-    assert!(user.is_told("only the unchanged run"));
+    assert!(user.has_notice("only the unchanged run"));
 }
 
 #[test]
@@ -169,7 +176,7 @@ fn playing_a_comparison_from_its_end_rewinds_both_runs() {
     ] {
         let mut user = User::open(&format!("scenario={query}"));
         let times = |user: &User| {
-            let pages = user.page.beside().unwrap().pages.each_ref();
+            let pages = user.page.side_by_side().unwrap().pages.each_ref();
             pages.map(|page| page.session.borrow().run().cluster().now().0)
         };
         assert!(!times(&user).contains(&0));
@@ -182,7 +189,7 @@ fn playing_a_comparison_from_its_end_rewinds_both_runs() {
 fn playback_resumes_after_a_server_is_replaced() {
     let mut user = live();
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());
-    user.act(Action::View(ViewAction::Select(Some(Thing::Process(
+    user.act(Action::View(ViewAction::Select(Some(StageItem::Process(
         ProcessId(0),
     )))));
     assert_eq!(user.page.time.mode, Mode::Paused);
@@ -272,7 +279,7 @@ fn switching_protocols_says_where_an_edited_cluster_went() {
     let mut user = User::open("");
     user.add(Roles::ACCEPTOR);
     user.act(Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos)));
-    assert!(user.is_told("Run 1 is saved"));
+    assert!(user.has_notice("Run 1 is saved"));
 }
 
 #[test]

@@ -4,7 +4,7 @@ use paxos_playground::export::{Format, export, figure};
 use paxos_playground::history::{Run, Session};
 use paxos_playground::scenario::{Subject, limits};
 use paxos_playground::simulation::Millis;
-use paxos_ui::state::{Action, NarrateAction, OpenAction, StoryAction, TeachAction, TimeAction};
+use paxos_ui::state::{Action, LessonAction, NarrateAction, OpenAction, TeachAction, TimeAction};
 
 use crate::user::User;
 
@@ -30,9 +30,9 @@ fn add(user: &mut User, text: &str) {
 }
 
 fn captions(run: &Run) -> Vec<String> {
-    let beats = run.beats().iter();
-    beats
-        .map(|beat| run.stops().captions[beat.note][1].clone())
+    let timed_notes = run.beats().iter();
+    timed_notes
+        .map(|timed_note| run.stops().captions[timed_note.note][1].clone())
         .collect()
 }
 
@@ -134,7 +134,11 @@ fn a_note_follows_its_event_through_a_rename_and_another_cluster() {
     user.add(paxos_playground::simulation::Roles::ACCEPTOR);
     user.play();
     let run = user.run();
-    let choice = run.beats().iter().find(|beat| beat.note == 0).unwrap();
+    let choice = run
+        .beats()
+        .iter()
+        .find(|timed_note| timed_note.note == 0)
+        .unwrap();
     assert!(choice.steps > before, "a larger quorum takes more steps");
 }
 
@@ -172,7 +176,8 @@ fn opening_something_else_keeps_the_notes() {
 fn the_notes_of_every_lesson_become_editable() {
     for (id, _) in paxos_playground::scenario::BUILT_IN {
         let mut user = User::open(&format!("scenario={id}"));
-        let steps = |run: &Run| Vec::from_iter(run.beats().iter().map(|beat| beat.steps));
+        let steps =
+            |run: &Run| Vec::from_iter(run.beats().iter().map(|timed_note| timed_note.steps));
         let mut before = (captions(&user.run()), steps(&user.run()));
         if user.run().ends_with_suggestion() {
             before.0.pop();
@@ -186,10 +191,10 @@ fn the_notes_of_every_lesson_become_editable() {
 }
 
 fn present(user: &mut User) -> Vec<String> {
-    user.act(Action::Teach(TeachAction::AskFirst(false)));
+    user.act(Action::Teach(TeachAction::SetQuiz(false)));
     user.act(Action::Teach(TeachAction::Present(true)));
     let mut read = Vec::new();
-    while let Some(action) = user.page.clicker_key("PageDown") {
+    while let Some(action) = user.page.presentation_key("PageDown") {
         user.act(action);
         user.settle();
         let run = user.run();
@@ -199,7 +204,7 @@ fn present(user: &mut User) -> Vec<String> {
 }
 
 #[test]
-fn a_clicker_advances_the_users_own_run() {
+fn the_next_key_presents_the_users_own_run() {
     assert_eq!(present(&mut narrated_run()), NOTES);
     let mut user = own_run();
     let read = present(&mut user).join(" ");
@@ -212,7 +217,7 @@ fn a_clicker_advances_the_users_own_run() {
 }
 
 #[test]
-fn a_quiz_asks_about_the_users_own_run() {
+fn a_quiz_has_questions_about_the_users_own_run() {
     let mut user = User::open("scenario=late-proposer");
     seek(&mut user, 400);
     user.crash("L");
@@ -221,7 +226,7 @@ fn a_quiz_asks_about_the_users_own_run() {
     while user.page.teaching.asked.is_none() {
         user.act(
             user.page
-                .clicker_key("PageDown")
+                .presentation_key("PageDown")
                 .expect("a question comes before the end"),
         );
         user.settle();
@@ -241,7 +246,7 @@ fn an_embed_plays_the_trimmed_run_and_replays_it() {
     for _ in 0..2 {
         assert_eq!(Some(reader.run().cursor()), start);
         assert_eq!(captions(&reader.run()), NOTES);
-        reader.act(Action::Story(StoryAction::Begin));
+        reader.act(Action::Lesson(LessonAction::Begin));
         reader.settle();
         assert_eq!(Some(reader.run().cursor()), end);
         reader.act(Action::Time(TimeAction::Restart));

@@ -3,7 +3,7 @@
 use paxos_playground::protocol::AnyMutation;
 use paxos_playground::question::Question;
 use paxos_playground::simulation::{Millis, Roles};
-use paxos_ui::state::{Action, ClusterAction, HandAction, OpenAction, TimeAction, ViewAction};
+use paxos_ui::state::{Action, ClusterAction, DeliveryAction, OpenAction, TimeAction, ViewAction};
 
 use crate::user::User;
 
@@ -90,9 +90,9 @@ fn a_new_run_has_a_proposer_that_was_added_late_from_its_start() {
 fn a_rule_change_in_manual_delivery_keeps_both_proposers() {
     let mut user = built();
     user.play();
-    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Delivery(DeliveryAction::Manual));
     break_rule(&mut user);
     assert_checks_both_values(&user, (0, 0));
-    user.act(Action::Hand(HandAction::GiveBack));
+    user.act(Action::Delivery(DeliveryAction::Timed));
     assert_checks_both_values(&user, (0, 1));
 }

@@ -1,7 +1,7 @@
 //! Tests playing, stepping and seeking.
 
 use paxos_playground::simulation::Millis;
-use paxos_ui::state::{Action, Clock, HandAction, Mode, TimeAction};
+use paxos_ui::state::{Action, Clock, DeliveryAction, Mode, TimeAction};
 
 use crate::user::User;
 
@@ -110,9 +110,9 @@ fn scenarios_can_be_rewound() {
 fn leaving_manual_delivery_restarts_the_run_with_animation() {
     let mut user = User::open("");
     (0..4).for_each(|_| user.step());
-    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Delivery(DeliveryAction::Manual));
     user.act(Action::Time(TimeAction::Play));
     user.wait_until("a value is learned", |user| user.learned().is_some());
-    user.act(Action::Hand(HandAction::GiveBack));
+    user.act(Action::Delivery(DeliveryAction::Timed));
     assert_eq!((user.time(), user.page.clock()), (0, Clock::Frames));
 }

@@ -12,8 +12,9 @@ use paxos_playground::scenario::{BUILT_IN, Scenario};
 use paxos_playground::simulation::{Command, Millis, Setup};
 use paxos_playground::view::arrange::arranged;
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, DialogAction, HandAction, Mode, NoticeAction, OpenAction,
-    Page, Progress, Screen, ScreenAction, StoryAction, TeachAction, Thing, TimeAction, ViewAction,
+    Action, ClusterAction, CompareAction, DeliveryAction, DialogAction, LessonAction, Mode,
+    NoticeAction, OpenAction, Page, QuestionPhase, Screen, ScreenAction, StageItem, TeachAction,
+    TimeAction, ViewAction,
 };
 
 use crate::actions::{any, pick};
@@ -28,7 +29,7 @@ const MODES: [(&str, Option<Action>); 8] = [
         "",
         Some(Action::Screen(ScreenAction::Enter(Screen::Lesson))),
     ),
-    ("", Some(Action::Hand(HandAction::Take))),
+    ("", Some(Action::Delivery(DeliveryAction::Manual))),
     ("", Some(Action::Compare(CompareAction::AnyRule))),
     ("predict", None),
     ("present", None),
@@ -53,19 +54,19 @@ fn no_sequence_panics_gets_stuck_or_defeats_undo() {
 }
 
 #[test]
-fn rewinding_to_a_note_a_rounding_error_ago_ends() {
+fn rewinding_by_only_a_rounding_error_terminates() {
     let mut user = User::open("scenario=late-proposer");
-    user.act(Action::Story(StoryAction::GoTo(2)));
+    user.act(Action::Lesson(LessonAction::GoTo(2)));
     user.settle();
     let note = user.page.shown_instant();
-    user.act(Action::Story(StoryAction::Next));
+    user.act(Action::Lesson(LessonAction::Next));
     // The shortest frame that moves the clock at all.
     let mut frame = f64::EPSILON;
     while user.page.shown_instant() == note {
         user.page.tick(Some(frame));
         frame *= 2.0;
     }
-    user.act(Action::Story(StoryAction::Back));
+    user.act(Action::Lesson(LessonAction::Back));
     user.settle();
     assert_eq!((user.note(), user.page.shown_instant()), (Some(2), note));
 }
@@ -73,28 +74,28 @@ fn rewinding_to_a_note_a_rounding_error_ago_ends() {
 #[test]
 fn leaving_manual_delivery_before_a_server_joins_keeps_the_session_readable() {
     let mut user = User::open("scenario=log-replace");
-    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Delivery(DeliveryAction::Manual));
     user.act(Action::Cluster(ClusterAction::Do(Command::Cancel {
         entry: Some(2),
     })));
-    user.act(Action::Hand(HandAction::GiveBack));
-    assert_saved_whole(&user);
+    user.act(Action::Delivery(DeliveryAction::Timed));
+    assert_session_round_trips(&user);
 }
 
 #[test]
 fn a_front_page_click_on_a_missing_process_keeps_the_session_readable() {
     let mut user = User::open("");
     user.page = Rc::new(Page::demo(&[], || false));
-    let missing = Thing::Process(ProcessId(9));
+    let missing = StageItem::Process(ProcessId(9));
     user.act(Action::View(ViewAction::Select(Some(missing))));
     assert_eq!(user.run().commands().count(), 0);
-    assert_saved_whole(&user);
+    assert_session_round_trips(&user);
 }
 
 #[test]
 fn playback_in_manual_delivery_stops_at_the_answer_to_a_question() {
     let mut user = User::open("scenario=hello");
-    user.act(Action::Hand(HandAction::Take));
+    user.act(Action::Delivery(DeliveryAction::Manual));
     user.play();
     user.act(Action::Time(TimeAction::Seek(Millis(0))));
     user.act(Action::Teach(TeachAction::Present(true)));
@@ -106,16 +107,19 @@ fn playback_in_manual_delivery_stops_at_the_answer_to_a_question() {
             .asked
             .clone()
             .expect("a question is asked");
-        (asked.progress, user.run().cursor().steps, asked.question)
+        (asked.phase, user.run().cursor().steps, asked.question)
     };
     let (progress, steps, question) = stop(&user);
-    assert_eq!((progress, steps), (Progress::Open, question.steps));
+    assert_eq!((progress, steps), (QuestionPhase::Open, question.steps));
     user.act(Action::Teach(TeachAction::Answer(None)));
     user.wait_until("the answer shows", |user| {
         user.page.time.mode != Mode::Playing
     });
     let (progress, steps, _) = stop(&user);
-    assert_eq!((progress, steps), (Progress::Decided, question.decided));
+    assert_eq!(
+        (progress, steps),
+        (QuestionPhase::Decided, question.decided)
+    );
 }
 
 fn explore(seed: u64) {
@@ -149,8 +153,8 @@ fn explore(seed: u64) {
             assert_clock_advances(&mut user);
         }
     }
-    assert_saved_whole(&user);
-    assert_way_forward(&mut user, &mut dice);
+    assert_session_round_trips(&user);
+    assert_can_continue(&mut user, &mut dice);
 }
 
 fn start(case: usize, dice: &mut Dice) -> User {
@@ -181,7 +185,7 @@ fn is_edit(action: &Action) -> bool {
     !matches!(action, Action::Cluster(ClusterAction::SetChaos(_)))
         && matches!(
             action,
-            Action::Cluster(_) | Action::Hand(HandAction::Take | HandAction::GiveBack)
+            Action::Cluster(_) | Action::Delivery(DeliveryAction::Manual | DeliveryAction::Timed)
         )
 }
 
@@ -240,8 +244,8 @@ fn assert_undoable(user: &mut User, action: Action) {
 fn assert_clock_advances(user: &mut User) {
     let progress = |user: &User| {
         let page = &user.page;
-        let question = page.teaching.asked.as_ref().map(|asked| asked.progress);
-        let compared = page.beside().map(|beside| beside.next);
+        let question = page.teaching.asked.as_ref().map(|asked| asked.phase);
+        let compared = page.side_by_side().map(|side_by_side| side_by_side.next);
         (
             user.run().cursor().steps,
             page.notes.shown,
@@ -266,7 +270,7 @@ fn assert_checkable(user: &User) {
     let _ = Question::default().pose(Some(&scenario));
 }
 
-fn assert_saved_whole(user: &User) {
+fn assert_session_round_trips(user: &User) {
     let saved = user.page.session.borrow().save();
     let restored = Session::restore(&saved).expect("the saved session opens");
     assert_eq!(restored.runs().len(), user.runs());
@@ -284,7 +288,7 @@ fn assert_saved_whole(user: &User) {
 }
 
 /// Asserts that Next reaches the end of the lesson, and that Play continues from there unless nothing is left.
-fn assert_way_forward(user: &mut User, dice: &mut Dice) {
+fn assert_can_continue(user: &mut User, dice: &mut Dice) {
     if let Some(dialog) = user.page.dialog {
         user.act(Action::Dialog(DialogAction::Close(dialog)));
     }
@@ -292,7 +296,7 @@ fn assert_way_forward(user: &mut User, dice: &mut Dice) {
     assert_clock_advances(user);
     let mut presses = 0;
     while user.page.teaching.asked.is_some() || user.page.note_after(&user.run()).is_some() {
-        user.act(Action::Story(StoryAction::Next));
+        user.act(Action::Lesson(LessonAction::Next));
         user.wait(pick(dice, PAUSES));
         presses += 1;
         assert!(presses < 100, "Next does not reach the end of the lesson");

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use paxos_playground::history::Session;
 use paxos_playground::view::address::{self, Wanted};
 use paxos_ui::state::{
-    Action, Brought, HistoryAction, NarrateAction, Offer, OpenAction, Page, Screen, Stop,
+    Action, HistoryAction, HistoryEntry, NarrateAction, Offer, OpenAction, Page, Screen, UserInput,
 };
 
 use crate::user::User;
@@ -16,13 +16,13 @@ fn reload(user: &mut User, wanted: &Wanted) {
             .has_left_url(&wanted.scenario.id, wanted.link.is_some())
     );
     let session = Session::restore(&user.page.session.borrow().save()).unwrap();
-    let stop = Stop {
+    let entry = HistoryEntry {
         screen: user.page.screen,
         run: user.run().id(),
         scenario: user.page.scenario().id.clone(),
-        goal: String::new(),
+        challenge: String::new(),
     };
-    user.page = Rc::new(Page::reloaded(wanted, session, Some(&stop), || false));
+    user.page = Rc::new(Page::reloaded(wanted, session, Some(&entry), || false));
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn the_next_lesson_survives_a_reload() {
             (&*user.page.scenario().id, user.page.screen),
             ("duel", Screen::Lesson)
         );
-        assert!(user.page.goal.is_none());
+        assert!(user.page.challenge.is_none());
     }
     assert!(
         !User::open("scenario=hello")
@@ -67,7 +67,7 @@ fn the_next_lesson_survives_a_reload() {
 fn a_file_that_goes_to_the_code_editor_leaves_no_session_to_save() {
     let mut user = User::open("");
     let (edits, program) = (user.page.edits, "function propose() {}".into());
-    user.act(Action::Open(OpenAction::Unread(Brought::Text(program))));
+    user.act(Action::Open(OpenAction::Import(UserInput::Text(program))));
     assert_eq!(user.page.edits, edits);
 }
 

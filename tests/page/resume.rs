@@ -3,8 +3,8 @@
 use paxos_playground::scenario::{COURSE, built_in};
 use paxos_playground::simulation::Millis;
 use paxos_ui::state::{
-    Action, ClusterAction, HandAction, HistoryAction, OpenAction, Screen, ScreenAction,
-    StoryAction, TimeAction,
+    Action, ClusterAction, DeliveryAction, HistoryAction, LessonAction, OpenAction, Screen,
+    ScreenAction, TimeAction,
 };
 
 use crate::actions;
@@ -15,7 +15,7 @@ use crate::user::User;
 fn at_step(id: &'static str, step: usize) -> User {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::BuiltIn(id)));
-    user.act(Action::Story(StoryAction::GoTo(step)));
+    user.act(Action::Lesson(LessonAction::GoTo(step)));
     user.settle();
     assert_eq!(user.note(), Some(step));
     user
@@ -30,7 +30,7 @@ fn experiment(dice: &mut Dice, user: &User) -> Action {
         }
         action => matches!(
             action,
-            Action::Cluster(_) | Action::Hand(_) | Action::Time(_) | Action::View(_)
+            Action::Cluster(_) | Action::Delivery(_) | Action::Time(_) | Action::View(_)
         ),
     };
     actions.find(stays).unwrap()
@@ -51,16 +51,15 @@ fn one_click_resumes_every_step_of_every_lesson() {
             }
             while !user.page.is_experiment() {
                 let action = experiment(&mut dice, &user);
-                if matches!(action, Action::Cluster(_) | Action::Hand(HandAction::Take))
-                    && !matches!(
-                        action,
-                        Action::Cluster(
-                            ClusterAction::Move(..)
-                                | ClusterAction::Tidy
-                                | ClusterAction::SetChaos(_)
-                        )
+                if matches!(
+                    action,
+                    Action::Cluster(_) | Action::Delivery(DeliveryAction::Manual)
+                ) && !matches!(
+                    action,
+                    Action::Cluster(
+                        ClusterAction::Move(..) | ClusterAction::Tidy | ClusterAction::SetChaos(_)
                     )
-                {
+                ) {
                     user.act(action);
                 }
             }
@@ -74,7 +73,7 @@ fn one_click_resumes_every_step_of_every_lesson() {
                 continue;
             }
             experiments += 1;
-            user.act(Action::Story(StoryAction::Resume));
+            user.act(Action::Lesson(LessonAction::Resume));
             assert!(!user.page.is_experiment(), "{context}");
             assert_eq!(user.run().scenario().setup, original.setup, "{context}");
             if seed % 4 == 0 {
@@ -85,7 +84,7 @@ fn one_click_resumes_every_step_of_every_lesson() {
                 );
             }
             for _ in 0..steps {
-                user.act(Action::Story(StoryAction::Next));
+                user.act(Action::Lesson(LessonAction::Next));
                 user.settle();
             }
             assert_eq!(user.note(), Some(steps - 1), "{context}");
@@ -99,7 +98,7 @@ fn a_discarded_crash_is_not_replayed_and_undo_brings_it_back() {
     let mut user = at_step("hello", 2);
     user.crash("A");
     user.play();
-    user.act(Action::Story(StoryAction::Resume));
+    user.act(Action::Lesson(LessonAction::Resume));
     assert_eq!(user.note(), Some(2));
     user.act(Action::Time(TimeAction::RunTo(Millis(1_000))));
     assert!(!user.sees("A crashes") && user.learned().is_some());
@@ -120,20 +119,20 @@ fn another_lesson_is_not_an_experiment() {
 }
 
 #[test]
-fn a_suggestion_stays_while_it_is_followed_and_leads_back_to_the_end() {
+fn a_suggestion_stays_during_the_experiment_and_resume_returns_to_the_last_note() {
     let mut user = at_step("hello", 6);
-    user.act(Action::Story(StoryAction::GoTo(1)));
+    user.act(Action::Lesson(LessonAction::GoTo(1)));
     user.settle();
     user.crash("A");
     assert!(user.page.suggestion().unwrap().contains("click A"));
-    user.act(Action::Story(StoryAction::Resume));
+    user.act(Action::Lesson(LessonAction::Resume));
     assert_eq!(user.note(), Some(6));
     user.act(Action::Open(OpenAction::BuiltIn("duel")));
     assert_eq!(user.page.suggestion(), None);
 }
 
 #[test]
-fn undo_of_a_link_restores_typed_values_and_the_way_back() {
+fn undo_of_a_link_restores_typed_values_and_the_lesson_bookmark() {
     let link = at_step("hello", 2).run().to_link();
     let mut user = User::open("scenario=duel");
     user.add(paxos_playground::simulation::Roles::ACCEPTOR);
@@ -147,14 +146,16 @@ fn undo_of_a_link_restores_typed_values_and_the_way_back() {
 fn the_browsers_back_button_leaves_a_challenge() {
     let mut user = at_step("hello", 6);
     let (screen, run) = (user.page.screen, user.run().id());
-    let stop = paxos_ui::state::Stop {
+    let entry = paxos_ui::state::HistoryEntry {
         screen,
         run,
         scenario: "hello".into(),
-        goal: String::new(),
+        challenge: String::new(),
     };
-    let goal = paxos_playground::goals::GOALS.first();
-    user.act(Action::Goal(paxos_ui::state::GoalAction::Pursue(goal)));
-    user.act(Action::Screen(ScreenAction::Return(stop)));
-    assert!(user.page.goal.is_none() && user.page.has_story());
+    let challenge = paxos_playground::goals::GOALS.first();
+    user.act(Action::Challenge(paxos_ui::state::ChallengeAction::Start(
+        challenge,
+    )));
+    user.act(Action::Screen(ScreenAction::Return(entry)));
+    assert!(user.page.challenge.is_none() && user.page.shows_notes());
 }

@@ -41,7 +41,7 @@ fn script_entries_are_numbered_from_zero_in_every_scenario() {
 }
 
 #[test]
-fn a_link_keeps_the_script_entry_that_was_removed() {
+fn a_link_records_which_script_entry_was_removed() {
     let mut user = User::open("scenario=log-election");
     user.step();
     let entry = user.run().cluster().planned().last().unwrap().1;
@@ -108,7 +108,7 @@ fn the_previous_run_can_be_shown_again() {
 }
 
 #[test]
-fn an_edited_cluster_is_kept_when_another_scenario_opens() {
+fn an_edited_cluster_stays_in_the_session_when_another_scenario_opens() {
     let mut user = User::open("");
     user.add(Roles::ACCEPTOR);
     assert_eq!(user.run().scenario().title, "Hello, changed");
@@ -177,7 +177,9 @@ fn a_replay_names_what_it_could_not_repeat() {
     assert_eq!(user.runs(), 2);
     user.replay();
     assert!(
-        user.is_told("1 of 2 actions could not be replayed: crash C (there is no such process).")
+        user.has_notice(
+            "1 of 2 actions could not be replayed: crash C (there is no such process)."
+        )
     );
     assert!(user.sees("P starts ballot"));
 }

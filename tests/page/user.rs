@@ -208,7 +208,7 @@ impl User {
         self.events().iter().any(|row| row.contains(words))
     }
 
-    pub fn is_told(&self, words: &str) -> bool {
+    pub fn has_notice(&self, words: &str) -> bool {
         self.page
             .feedback
             .notices

@@ -61,7 +61,7 @@ fn the_suggested_edit_is_traced_to_the_promise_that_is_not_raised() {
 fn compare_shows_the_code_that_passed_beside_the_edit() {
     let mut user = suggested_bug();
     user.act(Action::Compare(CompareAction::AnyRule));
-    let comparison = user.page.beside().unwrap().comparison.clone();
+    let comparison = user.page.side_by_side().unwrap().comparison.clone();
     assert_eq!(
         comparison
             .sides
@@ -146,7 +146,7 @@ fn a_program_with_promises_and_timers_has_a_counterexample_that_plays() {
 }
 
 #[test]
-fn nothing_is_green_while_the_stage_violates_a_property() {
+fn no_check_is_shown_as_passed_while_the_run_violates_a_property() {
     let mut user = paxos();
     user.finish();
     ["A", "B", "C"]
@@ -308,7 +308,7 @@ fn a_link_to_an_answer_keeps_its_exercise_and_replaces_no_saved_answer() {
 }
 
 #[test]
-fn a_stall_ends_in_red_until_the_code_changes() {
+fn a_stall_is_shown_as_a_violation_until_the_code_changes() {
     for (old, new, words) in [
         ("n >= promised", "n > promised", "Termination is violated"),
         (
@@ -326,10 +326,10 @@ fn a_stall_ends_in_red_until_the_code_changes() {
         assert!(film.still(film.duration()).contains(words));
         let (broken, captions) = (user.source(), user.captions());
         user.retype(&broken, &original);
-        assert_eq!(user.page.outlook().violation, None);
+        assert_eq!(user.page.forecast().violation, None);
         assert_eq!(user.captions(), [""; 0]);
         user.retype(&original, &broken);
-        assert!(user.page.outlook().violation.is_some());
+        assert!(user.page.forecast().violation.is_some());
         assert_eq!(user.captions(), captions);
     }
 }
@@ -340,7 +340,7 @@ fn compare_opens_a_counterexample_that_is_not_shown_yet() {
     user.retype("promised = n;\n    accepted", "accepted");
     user.check();
     user.act(Action::Compare(CompareAction::AnyRule));
-    let comparison = &user.page.beside().unwrap().comparison;
+    let comparison = &user.page.side_by_side().unwrap().comparison;
     assert!(comparison.sides[1].standing(usize::MAX).wrong);
 }
 
@@ -350,7 +350,7 @@ fn compare_names_the_messages_if_only_they_differ() {
     user.retype("highest.value :", "highest.n :");
     user.open_counterexample();
     user.act(Action::Compare(CompareAction::AnyRule));
-    let comparison = user.page.beside().unwrap().comparison.clone();
+    let comparison = user.page.side_by_side().unwrap().comparison.clone();
     let [before, after] = comparison.parting.clone().unwrap().says.map(Option::unwrap);
     assert!(
         before.contains("Accept(3, \"x\")") && after.contains("Accept(3, 2)"),

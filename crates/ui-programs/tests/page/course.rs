@@ -26,7 +26,7 @@ fn an_exercise_starts_from_the_users_answer_and_plays_the_run_that_breaks_it() {
 }
 
 #[test]
-fn an_answer_that_fails_is_not_carried_and_one_that_is_begun_is_kept() {
+fn a_failing_answer_is_not_carried_over_and_a_started_one_is_restored() {
     let mut first = example("one-acceptor");
     first.retype("vote = value;", "vote = value; // Wrong.");
     first.check();
@@ -73,7 +73,7 @@ fn a_slow_log_is_not_said_to_be_stuck() {
 }
 
 #[test]
-fn the_puzzles_are_no_part_of_the_course() {
+fn the_puzzles_are_not_part_of_the_course() {
     let catalog = catalog();
     assert_eq!(
         Vec::from_iter(catalog.puzzles.iter().map(|it| &*it.id)),
@@ -147,7 +147,7 @@ fn run_shows_an_answer_with_timers_at_work_once_it_has_passed() {
     let solution = catalog().get("retry").unwrap().solution.clone();
     user.code(CodeAction::Edited(solution.into(), None));
     user.code(CodeAction::Settle);
-    assert!(user.check().0 == "passed" && user.page.is_in_hand());
+    assert!(user.check().0 == "passed" && user.page.is_manual());
     user.code(CodeAction::Run);
     user.wait_until("a value is learned", |it| it.learned().is_some());
 }

@@ -40,7 +40,7 @@ fn assert_document(user: &mut User, expected: &Value) {
 }
 
 #[test]
-fn released_links_open_whole() {
+fn released_links_open_without_loss() {
     let cases: Vec<Value> = serde_json::from_str(LINKS).unwrap();
     let cases = Vec::from_iter(cases.iter().filter(|case| case["editor"].is_object()));
     assert_eq!(cases.len(), 4);
@@ -52,7 +52,7 @@ fn released_links_open_whole() {
 }
 
 #[test]
-fn released_storage_opens_whole_and_is_saved_whole() {
+fn released_storage_is_opened_and_saved_without_loss() {
     let case = serde_json::from_str::<Value>(STORAGE).unwrap()[0].take();
     let open = |query: &Value| {
         let id = query.as_str().unwrap().trim_start_matches("?code=");
@@ -144,7 +144,7 @@ fn a_figure_keeps_notes_and_code_as_text() {
 }
 
 #[test]
-fn programs_are_told_from_scenarios_and_traces() {
+fn programs_are_distinguished_from_scenarios_and_traces() {
     for (name, text, expected) in [
         ("MINE.MJS", "", true),
         ("mine.js", "let note = \"processes\";", true),

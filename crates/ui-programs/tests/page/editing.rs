@@ -3,7 +3,7 @@
 use paxos_sim::simulation::{Command, Millis, Roles};
 use paxos_ui::state::program::{CodeAction, Document, Request, Rewind};
 use paxos_ui::state::{
-    Action, ClusterAction, HandAction, NarrateAction, Thing, TimeAction, ViewAction,
+    Action, ClusterAction, DeliveryAction, NarrateAction, StageItem, TimeAction, ViewAction,
 };
 
 use crate::protocol::{catalog, example, paxos, with_code, with_document};
@@ -19,7 +19,7 @@ fn each_example_plays_its_whole_script_with_its_notes() {
         let mut user = example(&entry.id);
         // The examples with timers are not narrated.
         if user.page.program().uses_timers() {
-            assert!(!user.page.is_in_hand() && user.page.problem().is_none());
+            assert!(!user.page.is_manual() && user.page.problem().is_none());
             continue;
         }
         assert!(
@@ -259,7 +259,7 @@ fn undo_keeps_its_order_after_a_reload() {
 }
 
 #[test]
-fn an_unfinished_edit_costs_no_part_of_the_script() {
+fn an_unfinished_edit_loses_no_part_of_the_script() {
     let mut user = paxos();
     user.finish();
     let (events, source) = (user.events(), user.source());
@@ -341,7 +341,7 @@ fn only_the_users_own_notes_follow_to_another_cluster() {
     user.undo();
     assert_eq!(user.captions(), captions);
     user.act(Action::Narrate(NarrateAction::SetText(0, "Mine.".into())));
-    user.act(Action::Hand(HandAction::GiveBack));
+    user.act(Action::Delivery(DeliveryAction::Timed));
     let notes = user.page.narration().unwrap().notes;
     assert_eq!(Vec::from_iter(notes.iter().map(|it| &it.text)), ["Mine."]);
 }
@@ -408,7 +408,7 @@ fn a_document_that_is_left_has_its_last_edit_and_its_faults() {
 #[test]
 fn an_open_card_stays_open_through_an_edit() {
     let mut user = paxos();
-    let card = Some(Thing::Process(user.id("A")));
+    let card = Some(StageItem::Process(user.id("A")));
     user.act(Action::View(ViewAction::Select(card)));
     user.retype("let round", "let mine; let round");
     assert_eq!(user.page.stage.selected, card);
@@ -429,5 +429,5 @@ fn typed_values_survive_a_reload() {
 #[test]
 fn the_slider_covers_a_finite_run_with_timers() {
     let user = with_code("function propose(value) { setTimeout(() => learn(1), 700); }");
-    assert_eq!(user.page.outlook().end, Millis(1_100));
+    assert_eq!(user.page.forecast().end, Millis(1_100));
 }

@@ -83,12 +83,12 @@ fn chaos_does_not_break_raft() {
 }
 
 #[test]
-fn a_register_has_no_table() {
+fn a_program_without_a_log_has_no_table() {
     assert!(!Active::has_table(example("caspaxos").run().cluster()));
 }
 
 #[test]
-fn a_bad_status_costs_only_the_picture() {
+fn a_faulty_status_function_does_not_affect_the_run() {
     let mut user = example("raft");
     run_to(&mut user, 1_500);
     let (events, mut last) = (user.events(), STATUS);
@@ -173,7 +173,7 @@ fn a_log_that_never_elects_or_never_answers_does_not_pass() {
 }
 
 #[test]
-fn the_tests_go_on_in_the_background_and_then_rest() {
+fn random_runs_continue_in_the_background_and_then_stop() {
     let mut user = example("raft");
     let original = user.page.editor.document.passed.clone();
     user.retype("isFree && isUpToDate", "isFree");
@@ -206,13 +206,13 @@ fn the_tests_go_on_in_the_background_and_then_rest() {
 }
 
 #[test]
-fn each_famous_bug_plays_its_story_and_its_switch_mends_it() {
+fn each_famous_bug_shows_its_violation_and_its_switch_fixes_it() {
     let catalog = catalog();
     assert!(catalog.bugs.len() >= 6);
     for bug in &catalog.bugs {
         let mut user = example(&bug.id);
-        let story = user.captions();
-        assert!((6..=11).contains(&story.len()), "{story:?}");
+        let captions = user.captions();
+        assert!((6..=11).contains(&captions.len()), "{captions:?}");
         assert_eq!(user.page.editor.changed_lines().len(), 1, "{}", bug.id);
         user.finish();
         assert!(user.violation().is_some(), "{}", bug.id);
@@ -224,7 +224,7 @@ fn each_famous_bug_plays_its_story_and_its_switch_mends_it() {
             user.finish();
             assert_eq!(user.violation().is_some(), !has_bug, "{}", bug.id);
         }
-        assert_eq!(user.captions(), story, "{}", bug.id);
+        assert_eq!(user.captions(), captions, "{}", bug.id);
         assert!(!user.page.editor.is_written);
     }
 }
@@ -269,7 +269,7 @@ fn a_counterexample_names_its_leaders_and_its_first_commit() {
 }
 
 fn instant(user: &User) -> u64 {
-    user.page.beside().unwrap().instant.get() as u64
+    user.page.side_by_side().unwrap().instant.get() as u64
 }
 
 #[test]
@@ -284,7 +284,7 @@ fn the_pair_pauses_at_each_caption_and_takes_the_users_faults() {
     let process = user.id("D");
     user.code(CodeAction::Pair(PairAction::Crash(process)));
     let has_crashed = |user: &User| {
-        let sides = &user.page.beside().unwrap().comparison.sides;
+        let sides = &user.page.side_by_side().unwrap().comparison.sides;
         sides
             .each_ref()
             .map(|it| !it.run.cluster().process(process).unwrap().up)
@@ -308,7 +308,7 @@ fn the_pair_pauses_at_each_caption_and_takes_the_users_faults() {
     user.code(CodeAction::Pair(PairAction::Show));
     let names = user
         .page
-        .beside()
+        .side_by_side()
         .unwrap()
         .comparison
         .sides
@@ -356,7 +356,7 @@ fn a_status_with_parameters_or_a_promise_does_not_disturb_the_run() {
 }
 
 #[test]
-fn quick_faults_in_the_pair_all_count_and_the_story_does_not_undo_them() {
+fn quick_faults_in_the_pair_all_apply_and_its_script_does_not_undo_them() {
     let mut user = example("paxos-and-raft");
     user.play();
     let [a, b, c] = ["A", "B", "C"].map(|it| user.id(it));
@@ -373,7 +373,7 @@ fn quick_faults_in_the_pair_all_count_and_the_story_does_not_undo_them() {
             .reduce(Action::Code(CodeAction::Pair(action)));
     }
     user.code(CodeAction::Show(true));
-    for side in &user.page.beside().unwrap().comparison.sides {
+    for side in &user.page.side_by_side().unwrap().comparison.sides {
         let cluster = side.run.cluster();
         assert_eq!(
             Vec::from_iter(cluster.processes().filter(|it| !it.1.up).map(|it| it.0)),
@@ -384,7 +384,7 @@ fn quick_faults_in_the_pair_all_count_and_the_story_does_not_undo_them() {
 }
 
 #[test]
-fn a_placeholder_is_no_slot_and_a_status_with_a_side_effect_is_reported() {
+fn a_placeholder_is_not_a_slot_and_a_status_with_a_side_effect_is_reported() {
     let mut user = example("raft");
     run_to(&mut user, 1_500);
     let table = rows(&user);

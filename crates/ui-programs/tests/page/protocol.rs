@@ -183,7 +183,7 @@ impl User {
     /// Goes to the end of the run.
     pub fn finish(&mut self) {
         self.act(Action::Time(TimeAction::RunTo(Millis(
-            self.page.outlook().end.0 + 1,
+            self.page.forecast().end.0 + 1,
         ))));
     }
 

@@ -3,9 +3,9 @@
 //! The search runs in a worker, so that the page stays responsive. Stopping it terminates the worker at once.
 
 mod about;
-mod ask;
 mod choices;
-mod ending;
+mod outcome;
+mod questions;
 mod worker;
 
 use std::rc::Rc;
@@ -16,14 +16,14 @@ use yew::prelude::*;
 use crate::question::{Extension, outline};
 
 use super::state::{
-    Action, Dispatch, GoalAction, OpenAction, Page, Screen, ScreenAction, ViewAction,
+    Action, ChallengeAction, Dispatch, OpenAction, Page, Screen, ScreenAction, ViewAction,
 };
 use crate::app::browser::dom::{find, reveal};
 use crate::app::browser::layout_effect::use_layout_effect;
 use about::{about, about_extension};
-use ask::questions;
 use choices::choices;
-use ending::{Covered, Ending, progress, result};
+use outcome::{Outcome, Statistics, progress, result};
+use questions::questions;
 use worker::{Bounds, Running, Status, start};
 
 /// The props of [`Check`].
@@ -42,9 +42,9 @@ pub struct CheckProps {
 pub fn Check(props: &CheckProps) -> Html {
     let CheckProps { page, dispatch, .. } = props;
     let bounds = use_state_eq(Bounds::default);
-    let (course, begin, stop) = use_search(page, dispatch);
+    let (search, begin, stop) = use_search(page, dispatch);
     let title = use_node_ref();
-    let says = use_verdict_in_view(&course);
+    let says = use_verdict_in_view(&search);
     use_focus(&title, page, dispatch);
     {
         let (begin, bounds) = (begin.clone(), (*bounds).clone());
@@ -73,14 +73,14 @@ pub fn Check(props: &CheckProps) -> Html {
     let onclose = props.onclose.reform(|_: MouseEvent| ());
     let scenario = page.as_played();
     let (outline, extension) = (outline(&scenario), Extension::of_scenario(&scenario));
-    let state = match &*course {
+    let state = match &*search {
         // A failure is shown below as an alert, and would otherwise be announced twice.
         Status::Idle | Status::Failed(_) => Html::default(),
-        Status::Running(covered) => progress(covered),
-        Status::Ended(ending) => result(ending, page, &play(dispatch, &props.onclose), &wider),
+        Status::Running(statistics) => progress(statistics),
+        Status::Ended(outcome) => result(outcome, page, &play(dispatch, &props.onclose), &wider),
     };
-    let status = match &*course {
-        Status::Ended(ending) if ending.contradiction(page).is_some() => "vacuous".into(),
+    let status = match &*search {
+        Status::Ended(outcome) if outcome.contradiction(page).is_some() => "vacuous".into(),
         other => other.name(),
     };
     html! {
@@ -89,13 +89,13 @@ pub fn Check(props: &CheckProps) -> Html {
                 <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
                 <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>
             </header>
-            if matches!(*course, Status::Running(_)) {
+            if matches!(*search, Status::Running(_)) {
                 <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
             } else {
                 <button type="button" class="primary" {onclick}>{ "Check" }</button>
             }
             <div role="status" ref={says}>{ state }</div>
-            if let Status::Failed(why) = &*course {
+            if let Status::Failed(why) = &*search {
                 <p class="verdict bad" role="alert">{ why }</p>
             }
             <p class="soft about">{ extension.map_or_else(|| about(&scenario, &outline, &bounds), about_extension) }</p>
@@ -133,10 +133,10 @@ fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
 
 /// Returns a reference for the result's element, and scrolls that into view when a search ends.
 #[hook]
-fn use_verdict_in_view(course: &Status) -> NodeRef {
+fn use_verdict_in_view(search: &Status) -> NodeRef {
     let says = use_node_ref();
     let verdict = says.clone();
-    use_effect_with(course.name(), move |name| {
+    use_effect_with(search.name(), move |name| {
         if let Some(verdict) = verdict.cast::<web_sys::Element>()
             && !matches!(name.as_str(), "idle" | "running")
         {
@@ -181,32 +181,32 @@ fn use_search(
     Callback<Bounds>,
     Callback<MouseEvent>,
 ) {
-    let course = use_state_eq(|| Status::Idle);
+    let search = use_state_eq(|| Status::Idle);
     let running = use_mut_ref(|| None::<Running>);
     {
         // Clear a counterexample when the user navigates to an unrelated cluster.
-        let course = course.clone();
+        let search = search.clone();
         use_effect_with(page.checks.visits, move |_| {
-            if matches!(&*course, Status::Ended(ending) if ending.has_counterexample()) {
-                course.set(Status::Idle);
+            if matches!(&*search, Status::Ended(outcome) if outcome.has_counterexample()) {
+                search.set(Status::Idle);
             }
         });
     }
-    let tell = {
+    let report = {
         // A weak reference, so that the worker does not keep itself alive after the panel closes.
-        let (course, running) = (course.setter(), Rc::downgrade(&running));
+        let (search, running) = (search.setter(), Rc::downgrade(&running));
         let dispatch = dispatch.clone();
         Callback::from(move |now: Status| {
-            if let Status::Ended(ending) = &now
-                && let Some(says) = ending.proof()
+            if let Status::Ended(outcome) = &now
+                && let Some(says) = outcome.proof()
             {
-                dispatch.dispatch(Action::Goal(GoalAction::Proved(
-                    ending.setup.clone().into(),
+                dispatch.dispatch(Action::Challenge(ChallengeAction::Proved(
+                    outcome.setup.clone().into(),
                     says,
                 )));
             }
             let ended = !matches!(now, Status::Running(_));
-            course.set(now);
+            search.set(now);
             if ended && let Some(running) = running.upgrade() {
                 // Defer the drop, because the worker owns the closure that is running now.
                 gloo_timers::callback::Timeout::new(0, move || {
@@ -217,28 +217,28 @@ fn use_search(
         })
     };
     let begin = {
-        let (page, course, running) = (page.clone(), course.setter(), running.clone());
+        let (page, search, running) = (page.clone(), search.setter(), running.clone());
         Callback::from(move |bounds: Bounds| {
-            course.set(Status::Running(Covered::default()));
-            match start(&page.as_played(), &bounds, tell.clone()) {
+            search.set(Status::Running(Statistics::default()));
+            match start(&page.as_played(), &bounds, report.clone()) {
                 Ok(worker) => {
                     // This terminates any search that is still running.
                     running.replace(Some(worker));
                 }
-                Err(_) => course.set(Status::Failed(
+                Err(_) => search.set(Status::Failed(
                     "This browser does not support workers.".into(),
                 )),
             }
         })
     };
     let stop = {
-        let course = course.clone();
+        let search = search.clone();
         Callback::from(move |_: MouseEvent| {
             let stopped = running.replace(None).map(|running| running.setup.clone());
-            if let (Status::Running(covered), Some(setup)) = (&*course, stopped) {
-                course.set(Status::Ended(Rc::new(Ending::stopped(*covered, setup))));
+            if let (Status::Running(statistics), Some(setup)) = (&*search, stopped) {
+                search.set(Status::Ended(Rc::new(Outcome::stopped(*statistics, setup))));
             }
         })
     };
-    (course, begin, stop)
+    (search, begin, stop)
 }

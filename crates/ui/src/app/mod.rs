@@ -9,7 +9,7 @@
 //!
 //! Markup without its own state is a plain function, because a Yew component adds about 1 KB to the download. Lists
 //! that can be long keep their DOM nodes (`keyed`) and skip unchanged drawings (`drawing`). When an action removes the
-//! focused element, `focus` says where the focus goes, and `kept_focus` covers all other cases.
+//! focused element, `focus` says where the focus goes, and `focus_recovery` covers all other cases.
 //!
 //! The model checker and the trace validator run in a worker, `www/checker.js`, which loads the JavaScript module.
 //! Rarely used dialogs (`www/export.js`, `www/author.js`) are plain JavaScript and load on demand. `www/rescue.js`
@@ -37,8 +37,6 @@ mod log_table;
 mod look;
 mod narrate;
 mod notices;
-#[cfg(not(feature = "programs"))]
-mod own_log;
 mod panels;
 mod playback;
 mod present;
@@ -51,6 +49,8 @@ mod stage;
 mod state;
 mod timeline;
 mod toolbar;
+#[cfg(not(feature = "programs"))]
+mod trace_check;
 mod widgets;
 #[cfg(not(feature = "programs"))]
 use built_in as specific;

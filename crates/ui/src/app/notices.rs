@@ -19,11 +19,11 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
             focus_stage();
             send.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
         });
-        let role = notice.wrong.then_some("alert");
+        let role = notice.is_error.then_some("alert");
         // A notice with a button stays until the user has decided.
-        let fades = !notice.wrong && notice.offers == Offer::Nothing;
+        let fades = !notice.is_error && notice.offers == Offer::Nothing;
         html! {
-            <div key={id} class={classes!("notice", notice.wrong.then_some("wrong"), fades.then_some("fades"))} {role}>
+            <div key={id} class={classes!("notice", notice.is_error.then_some("wrong"), fades.then_some("fades"))} {role}>
                 <p>{ &*notice.text }</p>
                 { offer(notice, dispatch) }
                 <button type="button" class="icon" aria-label="Dismiss" {onclick}>{ "×" }</button>
@@ -38,9 +38,9 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
                 // with its text.
                 <div aria-live="polite">
                     { reading(page, dispatch) }
-                    { for page.feedback.notices.iter().filter(|it| !it.wrong).map(notice) }
+                    { for page.feedback.notices.iter().filter(|it| !it.is_error).map(notice) }
                 </div>
-                { for page.feedback.notices.iter().filter(|it| it.wrong).map(notice) }
+                { for page.feedback.notices.iter().filter(|it| it.is_error).map(notice) }
             </div>
         </>
     }
@@ -49,7 +49,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
 fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
     match notice.offers {
         Offer::Nothing => Html::default(),
-        Offer::Afresh => does(
+        Offer::StartFresh => does(
             dispatch,
             "Start fresh",
             Action::Open(OpenAction::BuiltIn(FIRST)),

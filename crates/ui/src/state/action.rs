@@ -13,7 +13,10 @@ use crate::view::acts::HeldBack;
 use crate::view::frame::View;
 use crate::view::profile::Timing;
 
-use super::{Dialog, Experiment, LineRef, LogAction, Screen, Stop, Tab, TeachAction, Thing, Tool};
+use super::{
+    BranchRef, Dialog, Experiment, HistoryEntry, Screen, StageItem, Tab, TeachAction, Tool,
+    TraceAction,
+};
 
 /// An input to the reducer: a user's gesture, a tick of the clock, or a request from the host page of an embed.
 #[derive(Clone, Debug)]
@@ -27,19 +30,19 @@ pub enum Action {
     /// Changes the cluster, or gives it a command.
     Cluster(ClusterAction),
     /// Controls manual delivery.
-    Hand(HandAction),
+    Delivery(DeliveryAction),
     /// Controls the comparison of two runs.
     Compare(CompareAction),
     /// Opens a scenario, a link or a file.
     Open(OpenAction),
     /// Moves between the notes of a lesson or narration.
-    Story(StoryAction),
+    Lesson(LessonAction),
     /// Edits the run's notes.
     Narrate(NarrateAction),
     /// Controls quiz mode and presentation mode.
     Teach(TeachAction),
     /// Starts, ends or completes a challenge.
-    Goal(GoalAction),
+    Challenge(ChallengeAction),
     /// Changes what is displayed, without changing the session.
     View(ViewAction),
     /// Opens or closes a dialog.
@@ -57,7 +60,7 @@ pub enum ScreenAction {
     /// Shows this screen.
     Enter(Screen),
     /// Returns to an entry of the browser's history, after Back or Forward.
-    Return(Stop),
+    Return(HistoryEntry),
 }
 
 /// An action that controls playback.
@@ -150,11 +153,11 @@ pub enum ClusterAction {
 
 /// An action on manual delivery, in which the user decides which message arrives next.
 #[derive(Clone, Copy, Debug)]
-pub enum HandAction {
+pub enum DeliveryAction {
     /// Switches to manual delivery, keeping everything that has happened so far.
-    Take,
+    Manual,
     /// Switches back to timed delivery, in a run that starts from the beginning.
-    GiveBack,
+    Timed,
     /// Plays on, delivering all messages except these. `None` lifts the restriction and pauses.
     HoldOnly(Option<HeldBack>),
 }
@@ -167,9 +170,9 @@ pub enum CompareAction {
     /// Compares the run with and without the rule that changes it most.
     AnyRule,
     /// Compares two branches of the session, the first on the left.
-    Lines([LineRef; 2]),
+    Branches([BranchRef; 2]),
     /// Compares the run with a branch or run that differs from it. If there is none, acts like `AnyRule`.
-    Telling,
+    Automatic,
     /// Swaps the sides.
     Swap,
     /// Leaves Compare and continues with one side's run, from the displayed moment. Side 0 is the left one.
@@ -204,13 +207,13 @@ pub enum OpenAction {
     /// An error in place of the stage, because the host page sent no valid scenario.
     Nothing(String),
     /// Files or text from the user, which still have to be read.
-    Unread(Brought),
+    Import(UserInput),
     /// A trace of the user's own Paxos implementation.
-    Log(LogAction),
+    Trace(TraceAction),
     /// The contents of scenario files or session files.
     Files {
         /// The name of each file, with its text or the reason that it could not be read.
-        files: Vec<(String, Result<String, Unread>)>,
+        files: Vec<(String, Result<String, ReadError>)>,
         /// The number of further files that were skipped.
         left: u32,
     },
@@ -218,7 +221,7 @@ pub enum OpenAction {
 
 /// Input that the user has dropped, chosen or pasted.
 #[derive(Clone, Debug)]
-pub enum Brought {
+pub enum UserInput {
     /// Dropped or chosen files.
     #[cfg(target_arch = "wasm32")]
     Files(web_sys::FileList),
@@ -228,7 +231,7 @@ pub enum Brought {
 
 /// Why a file was not read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unread {
+pub enum ReadError {
     /// The file exceeds the size limit.
     TooLarge,
     /// The browser failed to read the file.
@@ -237,7 +240,7 @@ pub enum Unread {
 
 /// An action that moves between the notes of a lesson or narration.
 #[derive(Clone, Debug)]
-pub enum StoryAction {
+pub enum LessonAction {
     /// Plays to the next note, if there is one. Jumps there if playback is already heading for it.
     Next,
     /// Rewinds to the previous note, or from the first note to the start.
@@ -247,7 +250,7 @@ pub enum StoryAction {
     /// Waits while the current note is read, and then plays from note to note.
     Begin,
     /// Sent by the clock when the reading time of the shown note is over.
-    GoOn,
+    FinishReading,
     /// Discards the user's experiment, and shows the original lesson where it was left.
     Resume,
 }
@@ -283,9 +286,9 @@ pub enum NarrateAction {
 
 /// An action on challenges.
 #[derive(Clone, Debug)]
-pub enum GoalAction {
+pub enum ChallengeAction {
     /// Starts this challenge, or with `None` leaves the current one.
-    Pursue(Option<&'static Goal>),
+    Start(Option<&'static Goal>),
     /// Reports that the model checker found no violation in this cluster, with a sentence that says so.
     Proved(Box<Setup>, String),
 }
@@ -295,7 +298,7 @@ pub enum GoalAction {
 pub enum ViewAction {
     /// Opens the card of an item, or with `None` closes the card. With the partition tool, adds a process to one side
     /// or removes it again.
-    Select(Option<Thing>),
+    Select(Option<StageItem>),
     /// Selects the pointer tool.
     SetTool(Tool),
     /// Opens a tab of the details panel.
@@ -329,7 +332,7 @@ pub enum NoticeAction {
     /// Shows an error notice.
     Warn(String),
     /// Reports that another tab's saved session was moved to the recovered sessions, to make room for this tab's.
-    SessionPutAside,
+    OtherSessionMoved,
     /// Explains why something is not possible now.
     Explain(&'static str),
     /// Tells screen readers about a change outside the session.
@@ -343,12 +346,12 @@ impl Action {
     pub(super) fn is_by_clock(&self) -> bool {
         matches!(
             self,
-            Self::Time(TimeAction::Due) | Self::Story(StoryAction::GoOn)
+            Self::Time(TimeAction::Due) | Self::Lesson(LessonAction::FinishReading)
         )
     }
 
     /// Returns whether the current notices stay open, because the user has not moved on to something else.
-    pub(super) fn leaves_notices(&self) -> bool {
+    pub(super) fn keeps_notices(&self) -> bool {
         self.is_by_clock()
             || matches!(
                 self,
@@ -358,9 +361,9 @@ impl Action {
     }
 
     /// Returns whether the note that the user went to stays shown.
-    pub(super) fn leaves_note(&self) -> bool {
+    pub(super) fn keeps_shown_note(&self) -> bool {
         // This includes the clock's actions, because one of them may be the action that reaches the note.
-        self.leaves_notices()
+        self.keeps_notices()
             || matches!(
                 self,
                 Self::View(
@@ -370,7 +373,7 @@ impl Action {
                         | ViewAction::ShowDiagram(_)
                         | ViewAction::ShowBallots(_)
                 ) | Self::Notice(NoticeAction::Announce(_))
-                    | Self::Story(_)
+                    | Self::Lesson(_)
                     | Self::Teach(_)
             )
     }
@@ -386,7 +389,7 @@ impl Action {
     }
 
     /// Returns whether playback keeps heading for the next note, because the action affects neither time nor the run.
-    pub(super) fn leaves_time(&self) -> bool {
+    pub(super) fn keeps_next_stop(&self) -> bool {
         matches!(
             self,
             Self::Time(TimeAction::Due | TimeAction::SetSpeed(_))
@@ -394,7 +397,7 @@ impl Action {
                 | Self::Dialog(_)
                 | Self::Notice(_)
                 | Self::Teach(
-                    TeachAction::AskFirst(_)
+                    TeachAction::SetQuiz(_)
                         | TeachAction::Answer(_)
                         | TeachAction::Present(_)
                         | TeachAction::Blank
@@ -405,7 +408,7 @@ impl Action {
 
     /// Returns whether the action continues building the cluster, so that an offer to replay earlier commands stays
     /// open.
-    pub(super) fn goes_on_building(&self) -> bool {
+    pub(super) fn continues_building(&self) -> bool {
         matches!(
             self,
             Self::Cluster(
@@ -424,7 +427,7 @@ impl Action {
     pub(super) fn opens_file(&self) -> bool {
         matches!(
             self,
-            Self::Open(OpenAction::Unread(_) | OpenAction::Files { .. })
+            Self::Open(OpenAction::Import(_) | OpenAction::Files { .. })
         )
     }
 

@@ -9,7 +9,7 @@ use super::{Mode, Page};
 use crate::view::events::{has_row, sentence};
 
 /// The maximum number of sentences in one announcement.
-const SAID: usize = 3;
+const MAX_SENTENCES: usize = 3;
 
 /// Identifies the shown run, branch and position, to detect what an action has changed.
 #[derive(Clone, Copy, PartialEq)]
@@ -50,7 +50,7 @@ impl Page {
             .notes
             .left_at
             .take_if(|_| arrived)
-            .filter(|_| !self.notes.performs);
+            .filter(|_| !self.notes.auto_advances);
         let before = match left {
             Some(events) => Moment { events, ..before },
             None => before,
@@ -82,8 +82,8 @@ impl Page {
                 .iter()
                 .rev()
                 .filter(|event| says(event));
-            let told: Vec<&Event> = latest.take(if on { SAID } else { 1 }).collect();
-            let sentences = told.iter().rev().map(|event| {
+            let announced: Vec<&Event> = latest.take(if on { MAX_SENTENCES } else { 1 }).collect();
+            let sentences = announced.iter().rev().map(|event| {
                 format!(
                     "{}. ",
                     sentence(&names, run, event)

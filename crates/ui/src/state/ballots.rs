@@ -36,6 +36,6 @@ impl Page {
         let is_due = |event: usize| {
             event < run.recorded().len() || !self.is_sandbox() || self.embed.is_some()
         };
-        acceptors.count() <= MOST_ROWS && self.outlook().needs_table.is_some_and(is_due)
+        acceptors.count() <= MOST_ROWS && self.forecast().needs_table.is_some_and(is_due)
     }
 }

@@ -131,9 +131,9 @@ impl Page {
                 self.narrate_itself();
             }
             let session = self.session.borrow();
-            let is_kept = self.embed.is_some_and(|it| it != Controls::Full);
+            let is_restorable = self.embed.is_some_and(|it| it != Controls::Full);
             self.authored =
-                (is_kept && session.run().is_touched()).then(|| session.run().clone().into());
+                (is_restorable && session.run().is_touched()).then(|| session.run().clone().into());
             return;
         }
         // The author's commands become part of the scenario, so that Replay repeats them.
@@ -181,9 +181,9 @@ impl Page {
         let returns =
             left.is_some_and(|(run, _)| self.switch_run(OPEN, |session| session.show(run)));
         if returns {
-            self.goal = None;
+            self.challenge = None;
             if self.scenario().setup.workload.is_some() {
-                self.perform();
+                self.play_with_notes();
             }
         }
         returns

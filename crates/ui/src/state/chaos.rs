@@ -52,7 +52,7 @@ impl Page {
     pub(super) fn set_chaos(&mut self, on: bool) {
         // A program's example may be in manual delivery without the user having chosen that.
         if on && crate::PROGRAMS {
-            self.reduce_hand(super::HandAction::GiveBack);
+            self.reduce_delivery(super::DeliveryAction::Timed);
         }
         let (id, is_violated, is_empty) = {
             let session = self.session.borrow();
@@ -65,7 +65,7 @@ impl Page {
         };
         let why = match () {
             () if !on => return self.sandbox.chaos = None,
-            () if self.is_in_hand() => "in manual delivery you inject every fault yourself",
+            () if self.is_manual() => "in manual delivery you inject every fault yourself",
             () if is_empty => "there is nothing to break yet; add an acceptor or a server first",
             () if is_violated => "an invariant is already violated; rewind or restart first",
             () => {

@@ -33,7 +33,7 @@ impl Mode {
 
 /// An item on the stage that can be selected to open its card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Thing {
+pub enum StageItem {
     /// A process.
     Process(ProcessId),
     /// A message in flight or held.
@@ -47,13 +47,13 @@ pub enum Thing {
 pub enum Tool {
     /// Drags processes, and pans the stage.
     #[default]
-    Hand,
+    Drag,
     /// Draws a line that partitions the network.
     Partition,
 }
 
 /// Identifies a branch within the session.
-pub type LineRef = (RunId, BranchId);
+pub type BranchRef = (RunId, BranchId);
 
 /// A modal dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,13 +64,13 @@ pub enum Dialog {
     /// The list of scenarios, which also opens files.
     Scenarios,
     /// The list of challenges.
-    Goals,
+    Challenges,
     /// Shares the shown run as a link or a file.
     Share,
     /// Gives the HTML that embeds the shown run in another page.
     Embed,
     /// Takes a trace of the user's own Paxos implementation.
-    Log,
+    Trace,
     /// Explains the picture and the keyboard shortcuts.
     Help,
 }
@@ -123,7 +123,7 @@ impl Screen {
 
 /// An entry of the browser's history.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Stop {
+pub struct HistoryEntry {
     /// The screen that was shown.
     pub screen: Screen,
     /// The run that was shown.
@@ -131,7 +131,7 @@ pub struct Stop {
     /// The id of the run's scenario, to reopen it if the run is gone.
     pub scenario: String,
     /// The id of the active challenge, or an empty string.
-    pub goal: String,
+    pub challenge: String,
 }
 
 /// An experiment on a live cluster.

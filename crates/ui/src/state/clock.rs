@@ -2,7 +2,7 @@
 
 use crate::view::flights::CROWD;
 
-use super::{Action, Beside, Mode, Page, StoryAction, TimeAction};
+use super::{Action, LessonAction, Mode, Page, SideBySide, TimeAction};
 
 /// How long a single step is animated, in real milliseconds.
 const STEP_TIME: f64 = 320.0;
@@ -30,7 +30,8 @@ impl Page {
     /// Returns the clock that the page needs now.
     pub fn clock(&self) -> Clock {
         // With manual delivery no time passes between events, so there is nothing to animate.
-        let jumps = || (self.time.reduced_motion)() || self.beside().is_none() && self.is_in_hand();
+        let jumps =
+            || (self.time.reduced_motion)() || self.side_by_side().is_none() && self.is_manual();
         match self.clock_mode() {
             Mode::Paused => Clock::Stopped,
             Mode::Reading => Clock::Timer(self.reading_time().unwrap_or_default()),
@@ -42,8 +43,8 @@ impl Page {
 
     /// Returns the displayed virtual time, in milliseconds.
     pub fn shown_instant(&self) -> f64 {
-        self.beside()
-            .map_or(&self.time.instant, |beside| &beside.instant)
+        self.side_by_side()
+            .map_or(&self.time.instant, |side_by_side| &side_by_side.instant)
             .get()
     }
 
@@ -51,29 +52,30 @@ impl Page {
     ///
     /// `frame` is the real milliseconds since the previous frame, or `None` for the tick of a timer.
     pub fn tick(&self, frame: Option<f64>) -> Option<Action> {
-        match (self.beside(), frame) {
+        match (self.side_by_side(), frame) {
             _ if self.is_stalled() => None,
-            (Some(beside), _) => self.tick_beside(beside, frame),
+            (Some(side_by_side), _) => self.tick_comparison(side_by_side, frame),
             (None, Some(passed)) => self.glide(passed),
             (None, None) => Some(self.jump()),
         }
     }
 
-    fn tick_beside(&self, beside: &Beside, frame: Option<f64>) -> Option<Action> {
-        let next = beside.next.min(beside.comparison.end.0 as f64);
-        let glide = |passed| beside.instant.get() + passed * beside.pace * self.time.speed;
-        beside.instant.set(frame.map_or(next, glide));
-        (beside.instant.get() >= next).then_some(DUE)
+    fn tick_comparison(&self, side_by_side: &SideBySide, frame: Option<f64>) -> Option<Action> {
+        let next = side_by_side.next.min(side_by_side.comparison.end.0 as f64);
+        let glide =
+            |passed| side_by_side.instant.get() + passed * side_by_side.pace * self.time.speed;
+        side_by_side.instant.set(frame.map_or(next, glide));
+        (side_by_side.instant.get() >= next).then_some(DUE)
     }
 
     fn jump(&self) -> Action {
         match self.time.mode {
-            Mode::Reading => Action::Story(StoryAction::GoOn),
+            Mode::Reading => Action::Lesson(LessonAction::FinishReading),
             Mode::Stepping => FINISH_STEP,
             _ => {
                 let session = self.session.borrow();
                 let run = session.run();
-                if let Some(due) = self.next_due(run).filter(|_| !self.is_in_hand()) {
+                if let Some(due) = self.next_due(run).filter(|_| !self.is_manual()) {
                     // An experiment has too many events to show each one.
                     let leap = self
                         .sandbox

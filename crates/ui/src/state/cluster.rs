@@ -17,7 +17,7 @@ pub(super) fn crash(process: ProcessId) -> Command {
 impl Page {
     pub(super) fn reduce_cluster(&mut self, action: ClusterAction) {
         match action {
-            ClusterAction::Do(command @ Command::Propose { .. }) if self.is_in_hand() => {
+            ClusterAction::Do(command @ Command::Propose { .. }) if self.is_manual() => {
                 self.do_command(command);
                 self.drop_proposed_drafts();
             }
@@ -81,22 +81,27 @@ impl Page {
         if self.has_card() {
             self.stage.selected = None;
         }
-        self.stage.tool = Tool::Hand;
+        self.stage.tool = Tool::Drag;
         self.stage.picked.clear();
         // Before anything has happened, a proposal or a cancellation edits the scenario's script instead.
-        let hand = self.is_in_hand();
-        if !hand && self.propose_first(&command) || self.cancel_first(&command) || self.is_full() {
+        let is_manual = self.is_manual();
+        if !is_manual && self.propose_first(&command)
+            || self.cancel_first(&command)
+            || self.is_full()
+        {
             return;
         }
         let was_at_rest = self.is_at_rest();
         let before = self.has_messages_in_flight();
         self.run_to_command().apply(command);
         // In manual delivery, the user's action stops automatic playback.
-        if hand {
+        if is_manual {
             self.pause();
         }
         // Start playback only if the cluster was idle, so that a user who is single-stepping is not interrupted.
-        if !before && self.has_messages_in_flight() || was_at_rest && !hand && !self.is_at_rest() {
+        if !before && self.has_messages_in_flight()
+            || was_at_rest && !is_manual && !self.is_at_rest()
+        {
             self.time.mode = Mode::Playing;
         }
     }

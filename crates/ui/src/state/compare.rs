@@ -15,13 +15,14 @@ use crate::view::title::of_branch;
 
 use super::edition::has_tools;
 use super::{
-    Action, Beside, CompareAction, Dialog, DialogAction, LineRef, Mode, Page, Screen, TimeAction,
+    Action, BranchRef, CompareAction, Dialog, DialogAction, Mode, Page, Screen, SideBySide,
+    TimeAction,
 };
 
 /// The number of other branches and runs that are tried in search of one that differs.
 const CANDIDATES: usize = 4;
 
-impl Beside {
+impl SideBySide {
     /// Returns the outcome of each side at the displayed time.
     pub fn standings(&self) -> [Standing; 2] {
         [0, 1].map(|side| self.pages[side].standing_as(&self.comparison.sides[side]))
@@ -29,12 +30,12 @@ impl Beside {
 }
 
 /// Returns the reference to a run's shown branch.
-pub fn line_of(run: &Run) -> LineRef {
+pub fn shown_branch(run: &Run) -> BranchRef {
     (run.id(), run.branch().id())
 }
 
 /// Returns a branch's name, with the run's number only if the session has several runs.
-pub fn line_name(session: &Session, run: &Run, branch: &Branch) -> String {
+pub fn branch_name(session: &Session, run: &Run, branch: &Branch) -> String {
     let number = session
         .number_of(run.id())
         .filter(|_| session.runs().len() > 1);
@@ -46,10 +47,10 @@ pub fn line_name(session: &Session, run: &Run, branch: &Branch) -> String {
 }
 
 /// Returns a branch of the session as one side of a comparison, if the branch still exists.
-fn side(session: &Session, (run, branch): LineRef) -> Option<Side> {
+fn side(session: &Session, (run, branch): BranchRef) -> Option<Side> {
     let mut run = session.get(run)?.clone();
     run.switch(branch).ok()?;
-    let name = line_name(session, &run, run.branch());
+    let name = branch_name(session, &run, run.branch());
     let title = match session.runs().len() {
         1 => String::new(),
         _ => run.scenario().title.clone(),
@@ -66,7 +67,7 @@ fn next_recorded(run: &Run) -> Option<Millis> {
 impl Page {
     /// Returns the comparison, if the Compare screen is shown.
     #[inline(always)]
-    pub fn beside(&self) -> Option<&Rc<Beside>> {
+    pub fn side_by_side(&self) -> Option<&Rc<SideBySide>> {
         match has_tools() && self.screen == Screen::Compare {
             true => self.comparing.shown.as_ref(),
             false => None,
@@ -74,11 +75,11 @@ impl Page {
     }
 
     /// Returns the page after an action on the Compare screen.
-    pub(super) fn reduce_beside(self: Rc<Self>, action: Action) -> Rc<Self> {
+    pub(super) fn reduce_while_comparing(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Page::clone(&self);
         page.revision += 1;
         match action {
-            Action::Time(action) => page.reduce_time_beside(action),
+            Action::Time(action) => page.reduce_comparison_time(action),
             Action::Compare(action) => page.reduce_compare(action),
             Action::Notice(action) => page.reduce_notice(action),
             // Other dialogs are not shown on this screen, and would block playback.
@@ -89,7 +90,7 @@ impl Page {
                 page.reduce_dialog(action);
             }
             // Navigating elsewhere ends the comparison.
-            Action::Screen(_) | Action::Open(_) | Action::Goal(_) => {
+            Action::Screen(_) | Action::Open(_) | Action::Challenge(_) => {
                 page.leave_comparison();
                 return Rc::new(page).apply(action);
             }
@@ -103,12 +104,12 @@ impl Page {
         match action {
             CompareAction::Rule(rule) => self.compare_rule(rule),
             CompareAction::AnyRule => self.compare_any_rule(),
-            CompareAction::Lines(lines) => self.compare_lines(lines),
-            CompareAction::Telling => self.compare_telling(),
+            CompareAction::Branches(branches) => self.compare_branches(branches),
+            CompareAction::Automatic => self.compare_automatically(),
             CompareAction::Swap => {
-                if let Some(beside) = self.comparing.shown.clone() {
-                    let swapped = Comparison::clone(&beside.comparison).swapped();
-                    self.put_beside(swapped, Some(beside.instant.get()));
+                if let Some(side_by_side) = self.comparing.shown.clone() {
+                    let swapped = Comparison::clone(&side_by_side.comparison).swapped();
+                    self.show_comparison(swapped, Some(side_by_side.instant.get()));
                 }
             }
             CompareAction::Keep(side) => self.keep_side(side),
@@ -117,11 +118,11 @@ impl Page {
     }
 
     /// Compares the shown run with a branch or run that differs from it, or else with and without a rule.
-    fn compare_telling(&mut self) {
+    fn compare_automatically(&mut self) {
         let differing = {
             let session = self.session.borrow();
             let run = session.run();
-            let shown = line_of(run);
+            let shown = shown_branch(run);
             let branches = run.branches().iter().rev().map(|branch| branch.id());
             let branches = run
                 .branch()
@@ -137,7 +138,7 @@ impl Page {
             let runs = runs
                 .filter(|other| other.scenario().setup.protocol == run.scenario().setup.protocol);
             let others = branches
-                .chain(runs.map(line_of))
+                .chain(runs.map(shown_branch))
                 .filter(|other| *other != shown);
             let compare = |other| {
                 Some(Comparison::new([
@@ -151,24 +152,24 @@ impl Page {
                 .find(|both| both.parting.is_some())
         };
         match differing {
-            Some(comparison) => self.put_beside(comparison, None),
+            Some(comparison) => self.show_comparison(comparison, None),
             None => self.compare_any_rule(),
         }
     }
 
-    pub(super) fn compare_lines(&mut self, lines: [LineRef; 2]) {
+    pub(super) fn compare_branches(&mut self, branches: [BranchRef; 2]) {
         let sides = {
             let session = self.session.borrow();
-            lines.map(|line| side(&session, line))
+            branches.map(|branch| side(&session, branch))
         };
         // Either branch may have been deleted in the meantime.
         if let [Some(one), Some(other)] = sides {
-            self.put_beside(Comparison::new([one, other]), None);
+            self.show_comparison(Comparison::new([one, other]), None);
         }
     }
 
     /// Shows a comparison at the time `at`, or else at its end, where both outcomes are visible.
-    pub(super) fn put_beside(&mut self, comparison: Comparison, at: Option<f64>) {
+    pub(super) fn show_comparison(&mut self, comparison: Comparison, at: Option<f64>) {
         let end = comparison.end.0 as f64;
         let from = match &self.comparing.shown {
             Some(before) if self.screen == Screen::Compare => before.from,
@@ -183,7 +184,7 @@ impl Page {
             .sides
             .each_ref()
             .map(|side| self.side_page(side.run.clone(), &instant));
-        self.comparing.shown = Some(Rc::new(Beside {
+        self.comparing.shown = Some(Rc::new(SideBySide {
             comparison: Rc::new(comparison),
             pages,
             instant,
@@ -201,7 +202,7 @@ impl Page {
             session: Rc::new(RefCell::new(Session::from_run(run))),
             // An embed without controls shows neither planned commands nor notes.
             embed: Some(Controls::None),
-            goal: None,
+            challenge: None,
             ..self.clone()
         };
         page.time.instant = instant.clone();
@@ -265,7 +266,7 @@ impl Page {
         let pause = self
             .next_caption(&before.comparison, now)
             .map(|it| it.0 as f64);
-        self.comparing.shown = Some(Rc::new(Beside {
+        self.comparing.shown = Some(Rc::new(SideBySide {
             comparison: before.comparison.clone(),
             instant: before.instant.clone(),
             pages,
@@ -282,16 +283,19 @@ impl Page {
 
     /// Starts playback of the comparison.
     #[cfg(not(feature = "programs"))]
-    pub(super) fn play_beside(&mut self) {
-        self.reduce_time_beside(TimeAction::Play);
+    pub(super) fn play_comparison(&mut self) {
+        self.reduce_comparison_time(TimeAction::Play);
     }
 
-    fn reduce_time_beside(&mut self, action: TimeAction) {
-        let Some(beside) = self.comparing.shown.clone() else {
+    fn reduce_comparison_time(&mut self, action: TimeAction) {
+        let Some(side_by_side) = self.comparing.shown.clone() else {
             return;
         };
-        let (now, end) = (beside.instant.get(), beside.comparison.end.0 as f64);
-        let go = |time: f64| beside.instant.set(within(time, 0.0, end));
+        let (now, end) = (
+            side_by_side.instant.get(),
+            side_by_side.comparison.end.0 as f64,
+        );
+        let go = |time: f64| side_by_side.instant.set(within(time, 0.0, end));
         let mut mode = Mode::Paused;
         match action {
             TimeAction::Play | TimeAction::PlayThrough => {
@@ -302,7 +306,7 @@ impl Page {
                 mode = Mode::Playing;
             }
             TimeAction::Due => {
-                let stop = beside.pause.unwrap_or(end);
+                let stop = side_by_side.pause.unwrap_or(end);
                 if now < stop && self.time.mode == Mode::Playing {
                     mode = Mode::Playing;
                 }
@@ -313,22 +317,23 @@ impl Page {
                 mode = self.time.mode;
             }
             TimeAction::Pause => {}
-            TimeAction::Step | TimeAction::FinishStep => go(beside.next),
-            TimeAction::StepBack => {
-                go(beside.comparison.moment_before(Millis(now.ceil() as u64)).0 as f64)
-            }
+            TimeAction::Step | TimeAction::FinishStep => go(side_by_side.next),
+            TimeAction::StepBack => go(side_by_side
+                .comparison
+                .moment_before(Millis(now.ceil() as u64))
+                .0 as f64),
             TimeAction::Restart => go(0.0),
             TimeAction::Seek(time) | TimeAction::RunTo(time) => go(time.0 as f64),
             TimeAction::SeekEvent(_) => go(end),
         }
         self.time.mode = mode;
         self.follow_instant();
-        self.say_how_they_stand();
+        self.announce_outcomes();
     }
 
     /// Announces both outcomes to screen readers while playback is paused.
-    fn say_how_they_stand(&mut self) {
-        let Some(beside) = self
+    fn announce_outcomes(&mut self) {
+        let Some(side_by_side) = self
             .comparing
             .shown
             .as_ref()
@@ -336,32 +341,36 @@ impl Page {
         else {
             return;
         };
-        let sides = beside.comparison.sides.iter().zip(beside.standings());
+        let sides = side_by_side
+            .comparison
+            .sides
+            .iter()
+            .zip(side_by_side.standings());
         let says = sides.map(|(side, standing)| format!(" {}: {}", side.name, standing.says));
-        let time = Millis(beside.instant.get() as u64);
-        let time = beside.comparison.moment(time);
+        let time = Millis(side_by_side.instant.get() as u64);
+        let time = side_by_side.comparison.moment(time);
         self.feedback.live_region = format!("{time}.{}", says.collect::<String>()).into();
     }
 
     /// Leaves Compare and shows one side's run at the same moment. The run is added to the session if it is not there
     /// yet.
     fn keep_side(&mut self, side: usize) {
-        let Some(beside) = self.comparing.shown.clone() else {
+        let Some(side_by_side) = self.comparing.shown.clone() else {
             return;
         };
-        let Some(kept) = beside.comparison.sides.get(side) else {
+        let Some(chosen) = side_by_side.comparison.sides.get(side) else {
             return;
         };
-        let now = Millis(beside.instant.get() as u64);
+        let now = Millis(side_by_side.instant.get() as u64);
         self.leave_comparison();
         self.screen = Screen::Build;
         self.switch_run(super::history::OPEN, |session| {
-            match session.show(kept.run.id()) {
+            match session.show(chosen.run.id()) {
                 true => {
                     // The branch may have been deleted since the comparison began.
-                    let _ = session.run_mut().switch(kept.run.branch().id());
+                    let _ = session.run_mut().switch(chosen.run.branch().id());
                 }
-                false => session.add(kept.run.clone()),
+                false => session.add(chosen.run.clone()),
             }
             let run = session.run_mut();
             match run.end().time < now {
@@ -374,11 +383,11 @@ impl Page {
 
     /// Returns to the screen from which Compare was opened.
     pub(super) fn leave_comparison(&mut self) {
-        let Some(beside) = self.comparing.shown.clone() else {
+        let Some(side_by_side) = self.comparing.shown.clone() else {
             return;
         };
         self.time.mode = Mode::Paused;
-        self.screen = beside.from;
+        self.screen = side_by_side.from;
         #[cfg(feature = "programs")]
         {
             self.editor.shows_pair = false;

@@ -5,36 +5,36 @@ use crate::history::Run;
 use crate::protocol::AnyMutation;
 use crate::scenario::built_in;
 
-use super::{Page, line_of};
+use super::{Page, shown_branch};
 
 impl Page {
     /// Compares the run with and without the rule that changes it most. If no rule changes it, compares a lesson
     /// instead.
     pub(super) fn compare_any_rule(&mut self) {
-        let telling = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
-        let own = telling(self.session.borrow().run());
+        let compare = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
+        let own = compare(self.session.borrow().run());
         match own {
             Ok(same) if same.parting.is_none() => {
                 let example = built_in(self.profile().example)
                     .and_then(|scenario| Run::new(scenario.into()).ok());
                 let Some(example) = example else { return };
-                if let Ok(comparison) = telling(&example) {
+                if let Ok(comparison) = compare(&example) {
                     let text = format!(
                         "No broken rule changes your run, so this compares the lesson “{}”.",
                         example.scenario().title
                     );
-                    self.put_beside(comparison, None);
+                    self.show_comparison(comparison, None);
                     self.notify(text, false);
                 }
             }
-            Ok(comparison) => self.put_beside(comparison, None),
+            Ok(comparison) => self.show_comparison(comparison, None),
             Err(error) => self.notify(format!("Cannot compare: {error}."), true),
         }
     }
 
     /// Returns the example's run while it is compared in place of the user's.
     pub fn compared_example(&self) -> Option<&Run> {
-        let comparison = &self.beside()?.comparison;
+        let comparison = &self.side_by_side()?.comparison;
         let is_example = |run: &&Run| {
             run.scenario().id == self.profile().example && run.scenario().setup.rules().is_empty()
         };
@@ -58,9 +58,9 @@ impl Page {
         match compared {
             Ok(comparison) => {
                 if self.embed.is_some() {
-                    self.take_in(&comparison);
+                    self.adopt_played_run(&comparison);
                 }
-                self.put_beside(comparison, None);
+                self.show_comparison(comparison, None);
             }
             Err(error) => self.notify(format!("Cannot compare: {error}."), true),
         }
@@ -68,7 +68,7 @@ impl Page {
 
     /// Replaces an embed's run with its fully played copy from the comparison. The embed reports that run's events to
     /// the host page, so they must be recorded to the end.
-    fn take_in(&mut self, comparison: &Comparison) {
+    fn adopt_played_run(&mut self, comparison: &Comparison) {
         let mut session = self.session.borrow_mut();
         let own = session.run().id();
         if let Some(side) = comparison.sides.iter().find(|side| side.run.id() == own) {
@@ -88,14 +88,14 @@ impl Page {
         if !self.open_link(one) {
             return false;
         }
-        let lines = {
+        let branches = {
             let mut session = self.session.borrow_mut();
-            let own = line_of(session.run());
+            let own = shown_branch(session.run());
             // Links to two branches of one run differ only in which branch is shown.
             let is_branch = session.run().is_same_choice(&other);
             let its = match is_branch {
                 true => (own.0, other.branch().id()),
-                false => line_of(&other),
+                false => shown_branch(&other),
             };
             if !is_branch {
                 session.add(other);
@@ -103,7 +103,7 @@ impl Page {
             }
             [own, its]
         };
-        self.compare_lines(lines);
+        self.compare_branches(branches);
         true
     }
 

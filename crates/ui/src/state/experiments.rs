@@ -11,13 +11,13 @@ use crate::simulation::{Cluster, Command, Fact, Millis, Names, Selector};
 use crate::view::log_status::leader;
 use crate::view::server::{Role, Status};
 
-use super::begin::Change;
 use super::cluster::crash;
-use super::watch::{Plan, Watch};
+use super::experiment_forecast::{ExperimentForecast, Plan};
+use super::new_run::Change;
 use super::{Experiment, Mode, NoticeAction, Page};
 
 /// The most steps that an experiment waits for the cluster to get ready.
-const PATIENCE: usize = 3_000;
+const MAX_WAIT_STEPS: usize = 3_000;
 /// The duration of the lease that the stale read switches on, in heartbeat intervals.
 const LEASE_HEARTBEATS: u32 = 4;
 /// The speed of the old leader's clock, in percent.
@@ -79,7 +79,7 @@ fn has_just_executed(run: &Run, server: ProcessId, slot: u32) -> bool {
 /// Plays a copy of the run until `attempt` succeeds on it with an unrivaled leader. Failed attempts leave no trace.
 fn when_ready<T>(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<T>) -> Option<T> {
     let mut waiting = run.clone();
-    for _ in 0..PATIENCE {
+    for _ in 0..MAX_WAIT_STEPS {
         if let Some(leader) = sole_leader(waiting.cluster()) {
             let mut tried = waiting.clone();
             if let Some(result) = attempt(&mut tried, leader) {
@@ -253,14 +253,14 @@ impl Page {
     /// Returns whether the cluster on the stage offers experiments.
     pub fn offers_experiments(&self) -> bool {
         let is_live = self.scenario().setup.heartbeat.is_some();
-        let is_free = self.embed.is_none() && self.goal.is_none() && self.lesson().is_none();
-        self.is_sandbox() && is_live && is_free && !self.is_in_hand()
+        let is_free = self.embed.is_none() && self.challenge.is_none() && self.lesson().is_none();
+        self.is_sandbox() && is_live && is_free && !self.is_manual()
     }
 
     /// Returns the caption of the latest experiment: first what to watch for, then what happened.
-    pub fn watch(&self) -> Option<&str> {
+    pub fn experiment_caption(&self) -> Option<&str> {
         self.sandbox
-            .watch
+            .experiment
             .as_ref()?
             .text(self.session.borrow().run())
     }
@@ -287,7 +287,7 @@ impl Page {
         {
             let session = self.session.borrow();
             let run = session.run();
-            self.sandbox.watch = Some(Rc::new(Watch::new(run, plan)));
+            self.sandbox.experiment = Some(Rc::new(ExperimentForecast::new(run, plan)));
             // Undo takes back all of its commands at once.
             if let Some((first, _)) = run.commands().nth(before) {
                 self.history
@@ -344,7 +344,7 @@ impl Page {
 
     /// Sets up the stale read. Leases are fixed within a run, so this starts a new one.
     fn stage_stale_read(&mut self) -> Outcome {
-        let mut scenario = self.own();
+        let mut scenario = self.own_cluster_scenario();
         let heartbeat = scenario.setup.heartbeat.ok_or(NO_LEADER)?.0 as u32;
         let duration = heartbeat.saturating_mul(LEASE_HEARTBEATS);
         let mut extensions = scenario.setup.extensions;
@@ -364,7 +364,7 @@ impl Page {
         let why = "The stale read needs a lease and a script.".into();
         self.begin(
             scenario,
-            Some(Change::terms(why, "They are fixed within a run")),
+            Some(Change::of_rules(why, "They are fixed within a run")),
         );
         self.feedback.notices.clear();
         self.session.borrow_mut().run_mut().run_until(start);

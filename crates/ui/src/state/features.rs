@@ -12,10 +12,10 @@ use crate::view::acts::HeldBack;
 use crate::view::frame::View;
 
 use super::bookmark::Bookmark;
-use super::outlook::OutlookCache;
+use super::experiment_forecast::ExperimentForecast;
+use super::forecast::ForecastCache;
 use super::undo_step::UndoStep;
-use super::watch::Watch;
-use super::{Brought, Mode, Notice, OwnLog, Tab, Thing, Tool};
+use super::{Mode, Notice, StageItem, Tab, Tool, TraceState, UserInput};
 
 /// Values that are typed but not proposed yet, by process name.
 pub(super) type Drafts = Vec<(Arc<str>, String)>;
@@ -42,7 +42,7 @@ pub struct Time {
     pub(super) resumes: bool,
     /// Whether playback may continue beyond the end of the scenario.
     pub(super) past_end: bool,
-    pub(super) outlook: Rc<OutlookCache>,
+    pub(super) forecast: Rc<ForecastCache>,
 }
 
 impl Time {
@@ -58,7 +58,7 @@ impl Time {
             reduced_motion,
             resumes: false,
             past_end: false,
-            outlook: Rc::default(),
+            forecast: Rc::default(),
         }
     }
 }
@@ -67,7 +67,7 @@ impl Time {
 #[derive(Clone, Default)]
 pub struct StageState {
     /// The item whose card is open.
-    pub selected: Option<Thing>,
+    pub selected: Option<StageItem>,
     /// The process whose knowledge the stage shows, and its run. `None` shows everything.
     pub(super) seen_as: Option<(RunId, ProcessId)>,
     /// The messages that playback holds back in manual delivery.
@@ -103,7 +103,7 @@ pub struct SandboxState {
     /// The drafts that each other run had when the user left it.
     pub(super) left_drafts: Vec<(RunId, Drafts)>,
     /// The latest experiment on a live cluster.
-    pub(super) watch: Option<Rc<Watch>>,
+    pub(super) experiment: Option<Rc<ExperimentForecast>>,
     /// The run in which chaos is on.
     pub(super) chaos: Option<RunId>,
     /// The run that was last left with the protocol switch, and the label of its sandbox.
@@ -114,7 +114,7 @@ pub struct SandboxState {
 impl SandboxState {
     /// Returns the step at which the running experiment pauses, and the slowest pace that gets there in time.
     pub(super) fn experiment_ahead(&self, run: &Run) -> Option<(u64, f64)> {
-        self.watch.as_ref()?.ahead(run)
+        self.experiment.as_ref()?.ahead(run)
     }
 }
 
@@ -132,7 +132,7 @@ pub struct Notes {
     /// The note to which playback is heading, forward or backward.
     pub next_stop: Option<usize>,
     /// Whether playback continues by itself once that note is read.
-    pub performs: bool,
+    pub auto_advances: bool,
     /// The number of events when playback started toward that note.
     pub(super) left_at: Option<usize>,
     /// The reading time of the shown note, in milliseconds; 0 if playback ends there.
@@ -143,7 +143,7 @@ pub struct Notes {
 #[derive(Clone, Default)]
 pub struct Checks {
     /// The run that shows a livelock, with the start and end of its last cycle.
-    pub round: Option<(RunId, (Millis, Millis))>,
+    pub cycle: Option<(RunId, (Millis, Millis))>,
     /// The counterexample that was opened last, and the run that was checked.
     #[cfg(not(feature = "programs"))]
     pub(super) checked: Option<(RunId, RunId)>,
@@ -170,9 +170,9 @@ pub struct EditHistory {
 #[derive(Clone, Default)]
 pub struct Imports {
     /// Input that is waiting to be read.
-    pub unread: Rc<Cell<Option<Brought>>>,
+    pub unread: Rc<Cell<Option<UserInput>>>,
     /// The imported trace and its validation result.
-    pub trace: Option<OwnLog>,
+    pub trace: Option<TraceState>,
     /// Why the last trace could not be read.
     pub trace_error: Option<Rc<str>>,
 }

@@ -10,15 +10,15 @@ use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
 use crate::view::seats::waiting;
 
-use super::begin::Change;
-use super::{Mode, NoticeAction, Offer, Page, Thing, Tool};
+use super::new_run::Change;
+use super::{Mode, NoticeAction, Offer, Page, StageItem, Tool};
 
 /// The most commands that a notice lists as impossible to replay.
-const SAID: usize = 3;
+const MAX_LISTED: usize = 3;
 
 impl Page {
     /// Returns the current cluster as a scenario without a script, to start the user's own run from.
-    pub(super) fn own(&self) -> Scenario {
+    pub(super) fn own_cluster_scenario(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
         // Default places depend on the set of processes, so they would shift with the next change.
         scenario.places = self.places();
@@ -75,17 +75,17 @@ impl Page {
         let offers = self.feedback.notices.iter().map(|notice| notice.offers);
         let is_replay = |offer: &Offer| matches!(offer, Offer::Replay(_));
         let offered = offers.rev().find(is_replay);
-        let kept = self.begin(scenario, Some(Change::own(why, because)));
+        let is_saved = self.begin(scenario, Some(Change::of_processes(why, because)));
         match offered {
             // Nothing has happened since the last offer, so repeat it.
-            Some(offer) if !kept => {
+            Some(offer) if !is_saved => {
                 let text = "You can replay your actions from the previous run here.";
                 self.notify(text.into(), false);
                 self.offer(offer);
             }
-            _ if kept && done => self.offer(Offer::Replay(old)),
+            _ if is_saved && done => self.offer(Offer::Replay(old)),
             // If the old run stays in the session, its script is not lost.
-            _ if !kept && planned => {
+            _ if !is_saved && planned => {
                 let text = "This is your own cluster now, so the rest of the script was removed. Undo brings it back.";
                 self.notify(text.into(), false);
             }
@@ -99,7 +99,7 @@ impl Page {
     }
 
     fn add_or_swap(&mut self, roles: Roles, place: Option<Place>, replaces: Option<ProcessId>) {
-        (self.stage.selected, self.stage.tool) = (None, Tool::Hand);
+        (self.stage.selected, self.stage.tool) = (None, Tool::Drag);
         self.stage.picked.clear();
         let (is_tidy, free) = {
             let session = self.session.borrow();
@@ -122,7 +122,7 @@ impl Page {
         // A new client needs a command next, unless it sends its own.
         let ids = self.process_ids();
         if roles.client && ids.len() > before && self.scenario().setup.workload.is_none() {
-            self.stage.selected = ids.last().copied().map(Thing::Process);
+            self.stage.selected = ids.last().copied().map(StageItem::Process);
         }
     }
 
@@ -155,7 +155,7 @@ impl Page {
         } else {
             self.why_fixed()
         };
-        let mut scenario = self.own();
+        let mut scenario = self.own_cluster_scenario();
         let id = scenario.add(roles, place);
         let name = scenario.setup.spec(id).name.clone();
         self.begin_own(scenario, format!("{name} joins."), because);
@@ -210,7 +210,7 @@ impl Page {
         drop(run);
         if let Err(error) = joined {
             self.notify(format!("Cannot do that: {error}."), true);
-        } else if roles.acceptor && was_at_rest && !self.is_in_hand() {
+        } else if roles.acceptor && was_at_rest && !self.is_manual() {
             self.time.mode = Mode::Playing;
         }
     }
@@ -221,7 +221,7 @@ impl Page {
         if self.changes_through_log() && self.scenario().setup.spec(id).roles.acceptor {
             return self.do_command(Command::change_server(None, Some(id)));
         }
-        let mut scenario = self.own();
+        let mut scenario = self.own_cluster_scenario();
         // Look the id up again: processes that never joined are gone from this scenario, so later ids have shifted.
         let Some(id) = scenario.setup.id_of(&name) else {
             return;
@@ -246,7 +246,7 @@ impl Page {
     /// Changes the roles of a process, in a new run.
     pub(super) fn set_roles(&mut self, id: ProcessId, roles: Roles) {
         let Some(name) = self.name_of(id) else { return };
-        let mut scenario = self.own();
+        let mut scenario = self.own_cluster_scenario();
         let Some(id) = scenario.setup.id_of(&name) else {
             return;
         };
@@ -256,7 +256,7 @@ impl Page {
         };
         scenario.set_roles(id, roles);
         self.begin_own(scenario, format!("{name} changes roles."), because);
-        self.stage.selected = Some(Thing::Process(id));
+        self.stage.selected = Some(StageItem::Process(id));
     }
 
     /// Renames a process in a new run, because a program can read the names of its processes.
@@ -264,7 +264,7 @@ impl Page {
         let Some(old) = self.name_of(id).filter(|old| old != name) else {
             return;
         };
-        let mut scenario = self.own();
+        let mut scenario = self.own_cluster_scenario();
         match scenario.rename(id, name) {
             Ok(()) => self.begin_own(scenario, format!("{old} is renamed."), self.why_fixed()),
             Err(error) => self.notify(format!("Invalid name: {error}."), true),
@@ -294,7 +294,7 @@ impl Page {
                 count => format!("{count} of {all} actions could not be replayed"),
             };
             for (index, (given, why)) in undone.iter().enumerate() {
-                if index == SAID {
+                if index == MAX_LISTED {
                     said += "; and more";
                     break;
                 }

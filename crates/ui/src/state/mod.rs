@@ -5,7 +5,7 @@
 //!
 //! `features` groups the fields of a `Page`. Every change increments `Page::revision`, which is all that components
 //! compare. Playback pauses behind a dialog, so a shared link holds the moment that the user saw. In a lesson, playback
-//! stops at each note (`story`), and in quiz mode before each question (`asking`). Compare (`compare`) makes a `Page`
+//! stops at each note (`lesson`), and in quiz mode before each question (`quiz`). Compare (`compare`) makes a `Page`
 //! for each side, and allows only actions that do not change a cluster. What differs between the two builds is in
 //! `built_in` and `program`, which implement the same methods.
 //!
@@ -20,74 +20,76 @@
 //! - An *embed* is this page inside a frame of another site, the *host page*.
 
 mod action;
+mod advice;
 mod announce;
-mod asking;
 mod ballots;
-mod begin;
 mod bookmark;
 #[cfg(not(feature = "programs"))]
 mod built_in;
-mod by_hand;
+mod capacity;
 mod chaos;
 mod choices;
-mod clicker;
 mod clock;
 mod cluster;
 mod compare;
 #[cfg(not(feature = "programs"))]
 mod compare_rules;
+mod course;
 mod demo;
 mod edition;
+#[cfg_attr(
+    feature = "programs",
+    allow(dead_code, reason = "programs have no experiments")
+)]
+mod experiment_forecast;
 #[cfg(not(feature = "programs"))]
 mod experiments;
 mod features;
-mod flood;
-mod full;
+mod forecast;
 mod history;
-mod judged;
+mod lesson;
+mod manual_delivery;
 mod members;
+mod message_limit;
 mod narrating;
-mod next_move;
+mod new_run;
 mod notices;
-mod onward;
 #[cfg(not(feature = "programs"))]
 mod open;
-mod outlook;
-mod own_log;
 mod page;
+mod presentation_keys;
 mod presenting;
 #[cfg(feature = "programs")]
 pub mod program;
+mod quiz;
 mod reduce;
 mod resume;
 mod sandbox;
 mod screen;
 mod stale_card;
-mod story;
 mod teaching;
 mod time;
+mod trace;
+mod trace_import;
 mod undo_step;
-#[cfg_attr(
-    feature = "programs",
-    allow(dead_code, reason = "programs have no experiments")
-)]
-mod watch;
 
 pub use crate::view::profile::Timing;
 pub use action::{
-    Action, Brought, ClusterAction, CompareAction, DialogAction, GoalAction, HandAction,
-    HistoryAction, NarrateAction, NoticeAction, OpenAction, ScreenAction, StoryAction, TimeAction,
-    Unread, ViewAction,
+    Action, ChallengeAction, ClusterAction, CompareAction, DeliveryAction, DialogAction,
+    HistoryAction, LessonAction, NarrateAction, NoticeAction, OpenAction, ReadError, ScreenAction,
+    TimeAction, UserInput, ViewAction,
 };
-pub use choices::{Dialog, Experiment, LineRef, Mode, Screen, Stop, Tab, Thing, Tool};
+pub use advice::Advice;
+pub use choices::{
+    BranchRef, Dialog, Experiment, HistoryEntry, Mode, Screen, StageItem, Tab, Tool,
+};
 pub use clock::Clock;
-pub use compare::{line_name, line_of};
+pub use compare::{branch_name, shown_branch};
+pub use course::CoursePosition;
 pub use demo::front_frame;
 pub use edition::{enable_tools, has_tools};
-pub use judged::{Judged, LogAction, OwnLog};
-pub use next_move::Advice;
+pub use forecast::{Forecast, Mark, violation};
 pub use notices::{Notice, Offer};
-pub use onward::Onward;
-pub use outlook::{Mark, Outlook, violation};
-pub use page::{Beside, Page, Playback};
-pub use teaching::{Asked, Progress, TeachAction, Teaching};
+pub use page::{Page, Playback, SideBySide};
+pub use teaching::{AskedQuestion, QuestionPhase, TeachAction, Teaching};
+pub use trace::{TraceAction, TraceState, Validation};

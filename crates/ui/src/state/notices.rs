@@ -15,7 +15,7 @@ pub struct Notice {
     /// The message.
     pub text: Rc<str>,
     /// Whether the notice reports an error.
-    pub wrong: bool,
+    pub is_error: bool,
     /// The notice's button.
     pub offers: Offer,
 }
@@ -26,7 +26,7 @@ pub enum Offer {
     /// No button.
     Nothing,
     /// Starts over with the first scenario.
-    Afresh,
+    StartFresh,
     /// Downloads the saved session that could not be read.
     SaveUnreadable,
     /// Opens the session that another tab had saved.

@@ -12,7 +12,9 @@ use crate::view::frame::View;
 use super::edition::has_tools;
 use super::history::OPEN;
 use super::notices::NOTICES;
-use super::{GoalAction, Mode, Offer, OpenAction, Page, Screen, Stop, StoryAction, Unread};
+use super::{
+    ChallengeAction, HistoryEntry, LessonAction, Mode, Offer, OpenAction, Page, ReadError, Screen,
+};
 
 impl Page {
     /// Creates the page that a URL asks for. `saved` is the saved session, if there is one, or the reason that it
@@ -32,11 +34,11 @@ impl Page {
             page.reopen(saved);
         }
         // With a link, the link's run is the attempt at the challenge, so no other run is started.
-        if let Some(goal) = wanted.goal
+        if let Some(challenge) = wanted.goal
             && has_tools()
             && wanted.link.is_none()
         {
-            page.reduce_goal(GoalAction::Pursue(Some(goal)));
+            page.reduce_challenge(ChallengeAction::Start(Some(challenge)));
             page.screen = Screen::Build;
         }
         if wanted.framed {
@@ -46,7 +48,7 @@ impl Page {
         let opened = wanted.link.as_ref().map(|link| {
             // Opening the link clears the notices, so save the errors about the rest of the URL.
             let mut wrong = page.feedback.notices.clone();
-            wrong.retain(|notice| notice.wrong);
+            wrong.retain(|notice| notice.is_error);
             let opened = page.open_link(link);
             if opened {
                 // The link's run is an attempt at the challenge.
@@ -54,7 +56,9 @@ impl Page {
                     page.screen = Screen::Build;
                 }
                 if has_tools() {
-                    page.goal = wanted.goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
+                    page.challenge = wanted
+                        .goal
+                        .map(|challenge| Rc::new(StartedGoal::begin(challenge).0));
                 }
                 page.feedback.notices.splice(..0, wrong);
             }
@@ -67,7 +71,7 @@ impl Page {
         {
             page.compare_rule(rule);
         }
-        if page.beside().is_none() && opened.is_none() {
+        if page.side_by_side().is_none() && opened.is_none() {
             page.narrate_embed();
         }
         if page.teaching.presents && has_tools() {
@@ -76,11 +80,11 @@ impl Page {
         // Do not autoplay if opening failed.
         if wanted.autoplay && opened != Some(false) && page.unavailable.is_none() {
             // A shared link plays on from its own moment.
-            match page.tells() || page.has_story() && wanted.link.is_none() {
-                _ if page.beside().is_some() => page.play_beside(),
-                true => page.reduce_story(StoryAction::Begin, None),
-                false if page.has_story() => page.time.mode = Mode::Playing,
-                false => page.perform(),
+            match page.follows_notes() || page.shows_notes() && wanted.link.is_none() {
+                _ if page.side_by_side().is_some() => page.play_comparison(),
+                true => page.reduce_lesson(LessonAction::Begin, None),
+                false if page.shows_notes() => page.time.mode = Mode::Playing,
+                false => page.play_with_notes(),
             }
         }
         page.find_lesson();
@@ -94,10 +98,10 @@ impl Page {
     pub fn reloaded(
         wanted: &Wanted,
         session: Session,
-        stop: Option<&Stop>,
+        entry: Option<&HistoryEntry>,
         reduced_motion: fn() -> bool,
     ) -> Self {
-        let was_comparing = stop.is_none_or(|stop| stop.screen == Screen::Compare);
+        let was_comparing = entry.is_none_or(|entry| entry.screen == Screen::Compare);
         let wanted = Wanted {
             link: None,
             goal: None,
@@ -106,23 +110,32 @@ impl Page {
             ..wanted.clone()
         };
         let mut page = Self::open(&wanted, Some(Ok(session)), reduced_motion);
-        stop.into_iter().for_each(|stop| page.restore_stop(stop));
+        entry
+            .into_iter()
+            .for_each(|entry| page.restore_history_entry(entry));
         page
     }
 
     /// Returns to the screen and the challenge of an entry in the browser's history.
-    pub fn restore_stop(&mut self, stop: &Stop) {
-        if stop.screen != Screen::Compare {
-            self.screen = stop.screen;
+    pub fn restore_history_entry(&mut self, entry: &HistoryEntry) {
+        if entry.screen != Screen::Compare {
+            self.screen = entry.screen;
         }
-        self.restore_goal(stop);
+        self.restore_challenge(entry);
     }
 
     /// Resumes the challenge of a history entry. Its run is already in the session, so no new one is started.
-    pub(super) fn restore_goal(&mut self, stop: &Stop) {
-        if self.goal.as_ref().map_or("", |started| started.goal.id) != stop.goal {
-            let goal = GOALS.iter().find(|goal| goal.id == stop.goal);
-            self.goal = goal.map(|goal| Rc::new(StartedGoal::begin(goal).0));
+    pub(super) fn restore_challenge(&mut self, entry: &HistoryEntry) {
+        if self
+            .challenge
+            .as_ref()
+            .map_or("", |started| started.goal.id)
+            != entry.challenge
+        {
+            let challenge = GOALS
+                .iter()
+                .find(|challenge| challenge.id == entry.challenge);
+            self.challenge = challenge.map(|challenge| Rc::new(StartedGoal::begin(challenge).0));
         }
     }
 
@@ -130,7 +143,7 @@ impl Page {
     pub fn has_left_url(&self, scenario: &str, has_link: bool) -> bool {
         match has_link {
             // Only its link can restore a comparison.
-            true => self.beside().is_none(),
+            true => self.side_by_side().is_none(),
             false => {
                 self.session.borrow().runs().len() > 1 + self.history.included_runs
                     || self.is_own()
@@ -146,7 +159,7 @@ impl Page {
                 self.session = Rc::new(RefCell::new(session));
                 self.on_run_switched();
                 self.notify("Restored your last session.".into(), false);
-                self.offer(Offer::Afresh);
+                self.offer(Offer::StartFresh);
             }
             Err(why) => {
                 self.notify(why, true);
@@ -169,7 +182,9 @@ impl Page {
             saved.show(session.run().id());
             *session = saved;
         }
-        if let Some(run) = noted.filter(|_| self.goal.is_none() && self.beside().is_none()) {
+        if let Some(run) =
+            noted.filter(|_| self.challenge.is_none() && self.side_by_side().is_none())
+        {
             self.notify("You have saved notes on this scenario.".into(), false);
             self.offer(Offer::Notes(run));
         }
@@ -189,7 +204,7 @@ impl Page {
                 if has_tools() {
                     self.compare_as_asked();
                 }
-                if self.beside().is_none() {
+                if self.side_by_side().is_none() {
                     self.narrate_embed();
                 }
             }
@@ -200,34 +215,34 @@ impl Page {
             _ if !has_tools() => {}
             OpenAction::BuiltIn(id) => {
                 self.dialog = None;
-                self.goal = None;
+                self.challenge = None;
                 if let Some(scenario) = built_in(id) {
                     self.stage.selected = None;
                     let own = self.is_own();
                     self.begin_and_keep(scenario, None, own);
                     if id == LIVE {
-                        self.perform();
+                        self.play_with_notes();
                     }
                 }
             }
             OpenAction::Starter(protocol) => self.switch_protocol(protocol),
-            OpenAction::Sandbox if !self.has_story() => {}
+            OpenAction::Sandbox if !self.shows_notes() => {}
             OpenAction::Sandbox => self.open_sandbox(false),
             OpenAction::Blank => self.open_sandbox(true),
             OpenAction::Next(id) => {
                 self.reduce_open(OpenAction::BuiltIn(id));
                 // In presentation mode, the speaker starts the lesson.
                 if !self.teaching.presents {
-                    self.reduce_story(StoryAction::Begin, None);
+                    self.reduce_lesson(LessonAction::Begin, None);
                 }
             }
             OpenAction::Own(scenario, narration) => {
                 self.dialog = None;
-                self.goal = None;
+                self.challenge = None;
                 self.stage.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
                 self.set_narration(narration.map(|it| *it));
-                self.say_what_is_left_out();
+                self.report_omitted_notes();
             }
             OpenAction::Counterexample(scenario) => {
                 let old = self.session.borrow().number();
@@ -237,29 +252,29 @@ impl Page {
                 self.checks.checked = Some((self.session.borrow().run().id(), checked));
                 let text = format!("This is the shortest run that gets there. Run {old} is saved.");
                 self.notify(text, false);
-                self.reduce_story(StoryAction::Begin, None);
+                self.reduce_lesson(LessonAction::Begin, None);
             }
-            OpenAction::Loop(scenario, round) => {
+            OpenAction::Loop(scenario, cycle) => {
                 self.stage.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
                 let run = self.session.borrow().run().id();
-                self.checks.round = Some((run, round));
+                self.checks.cycle = Some((run, cycle));
                 self.time.mode = Mode::Playing;
             }
-            OpenAction::Unread(brought) => {
+            OpenAction::Import(input) => {
                 self.dialog = None;
-                self.imports.unread.set(Some(brought));
+                self.imports.unread.set(Some(input));
             }
-            OpenAction::Log(action) => self.reduce_log(action),
+            OpenAction::Trace(action) => self.reduce_trace(action),
             OpenAction::Files { files, left } => self.open_files(files, left),
         }
     }
 
     /// Tells the author of a scenario which of its notes will never be shown, and why.
-    fn say_what_is_left_out(&mut self) {
-        let story = self.session.borrow().run().story().clone();
+    fn report_omitted_notes(&mut self) {
+        let run_notes = self.session.borrow().run().story().clone();
         // Leave room for one more notice about the opening.
-        let sentences = story.left_out.iter().take(NOTICES - 1);
+        let sentences = run_notes.left_out.iter().take(NOTICES - 1);
         for left_out in sentences {
             self.notify(format!("{left_out}."), true);
         }
@@ -300,7 +315,7 @@ impl Page {
             }
         };
         // The link's run replaces a run in which nothing has happened.
-        let kept = self.is_own() || !self.session.borrow().run().is_fresh();
+        let is_saved = self.is_own() || !self.session.borrow().run().is_fresh();
         let old = self.session.borrow().number();
         let mut replaced = None;
         self.switch_run(OPEN, |session| {
@@ -310,7 +325,7 @@ impl Page {
                 Some(same) => {
                     session.show(same);
                 }
-                None if kept => session.add(run.clone()),
+                None if is_saved => session.add(run.clone()),
                 None => {}
             }
             // Overwrite an existing run too, because the link may show another moment of it.
@@ -322,9 +337,9 @@ impl Page {
         }
         let new = self.session.borrow().number();
         // The challenge stays active if the link is another attempt at it.
-        let goal = self.goal.take();
-        self.goal = goal.filter(|goal| {
-            goal.is_attempted(
+        let challenge = self.challenge.take();
+        self.challenge = challenge.filter(|challenge| {
+            challenge.is_attempted(
                 self.session.borrow().run().cluster(),
                 &self.scenario().setup,
             )
@@ -346,14 +361,18 @@ impl Page {
     }
 
     /// Opens every valid file, and reports those that are invalid or were skipped.
-    pub(super) fn open_files(&mut self, files: Vec<(String, Result<String, Unread>)>, left: u32) {
+    pub(super) fn open_files(
+        &mut self,
+        files: Vec<(String, Result<String, ReadError>)>,
+        left: u32,
+    ) {
         let count = files.len();
         let mut wrong = Vec::new();
         for (name, text) in files {
             let opened = match text {
                 Ok(text) => self.open_text(&text),
-                Err(Unread::Refused) => Err("it cannot be read".into()),
-                Err(Unread::TooLarge) => {
+                Err(ReadError::Refused) => Err("it cannot be read".into()),
+                Err(ReadError::TooLarge) => {
                     let most = limits::KEPT / 1_000_000;
                     Err(format!("it is larger than {most} MB"))
                 }
@@ -393,11 +412,11 @@ impl Page {
         let scenario = match Scenario::parse(text) {
             Ok(scenario) => {
                 let narration = Narration::parse(text).map_err(|error| error.to_string())?;
-                self.goal = None;
+                self.challenge = None;
                 self.stage.selected = None;
                 self.begin_and_keep(scenario, None, true);
                 self.set_narration(narration);
-                self.say_what_is_left_out();
+                self.report_omitted_notes();
                 return Ok(());
             }
             Err(error) => error,

@@ -17,7 +17,7 @@ use crate::view::pace::pace;
 use super::features::{
     Checks, EditHistory, Feedback, Imports, Notes, Panels, SandboxState, StageState, Time,
 };
-use super::outlook::Outlook;
+use super::forecast::Forecast;
 use super::{Dialog, DialogAction, Mode, Screen, Teaching};
 
 /// Everything that the page shows.
@@ -41,7 +41,7 @@ pub struct Page {
     /// The state of quiz mode and presentation mode.
     pub teaching: Teaching,
     /// The active challenge.
-    pub goal: Option<Rc<StartedGoal>>,
+    pub challenge: Option<Rc<StartedGoal>>,
     /// The controls to show, if this page is an embed.
     pub embed: Option<Controls>,
     /// The run that an embed has opened, if it has commands of its author.
@@ -77,7 +77,7 @@ pub struct Page {
 #[derive(Clone, Default)]
 pub struct Comparing {
     /// The latest comparison. It stays after Compare is closed, so that the browser's history can return to it.
-    pub(super) shown: Option<Rc<Beside>>,
+    pub(super) shown: Option<Rc<SideBySide>>,
     /// On the page of one side: the items that differ from the other side.
     pub(super) differing: Option<Rc<[About]>>,
     /// The rule that an embed's URL asks to compare. It applies to each scenario that the embed is sent.
@@ -86,7 +86,7 @@ pub struct Comparing {
 }
 
 /// A comparison as the page shows it: two runs side by side, at one time.
-pub struct Beside {
+pub struct SideBySide {
     /// The two runs, and where they diverge.
     pub comparison: Rc<Comparison>,
     /// A page for each side, with its own session.
@@ -116,7 +116,7 @@ pub struct Playback {
     /// Whether the future must be hidden, because a quiz question is about it.
     pub hides_future: bool,
     /// The start and end of the cycle, if the shown run is a livelock.
-    pub round: Option<(Millis, Millis)>,
+    pub cycle: Option<(Millis, Millis)>,
     edits: u32,
 }
 
@@ -152,11 +152,11 @@ impl Page {
                 ..Comparing::default()
             },
             teaching: Teaching {
-                asks: wanted.asks,
+                quiz_choice: wanted.asks,
                 presents: wanted.presents && wanted.embed.is_none(),
                 ..Teaching::default()
             },
-            goal: None,
+            challenge: None,
             stage: StageState::default(),
             panels: Panels::default(),
             sandbox: SandboxState::default(),
@@ -185,8 +185,11 @@ impl Page {
         let next = match self.time.mode {
             // Rewinding has set its own pace.
             Mode::Rewinding => {
-                let stop = self.notes.next_stop.and_then(|beat| run.beats().get(beat));
-                stop.map(|beat| beat.time)
+                let stop = self
+                    .notes
+                    .next_stop
+                    .and_then(|index| run.beats().get(index));
+                stop.map(|timed_note| timed_note.time)
             }
             _ => {
                 // With nothing in flight, the next fault comes within a second.
@@ -242,15 +245,15 @@ impl Page {
             instant: self.time.instant.clone(),
             mode: self.time.mode,
             hides_future: self.teaching.hides_future(),
-            round: self.shown_round(),
+            cycle: self.shown_cycle(),
             edits: self.edits,
         }
     }
 
     /// Returns the start and end of the cycle, if the shown run is a livelock.
-    pub fn shown_round(&self) -> Option<(Millis, Millis)> {
-        let (run, round) = self.checks.round?;
-        (self.session.borrow().run().id() == run).then_some(round)
+    pub fn shown_cycle(&self) -> Option<(Millis, Millis)> {
+        let (run, cycle) = self.checks.cycle?;
+        (self.session.borrow().run().id() == run).then_some(cycle)
     }
 
     /// Returns whether the space-time diagram is open on this screen.
@@ -262,9 +265,9 @@ impl Page {
     }
 
     /// Returns the forecast of the whole shown branch, for the scrubber.
-    pub fn outlook(&self) -> Rc<Outlook> {
-        let outlook = || self.time.outlook.of(self.session.borrow().run());
-        self.without_waiting(outlook).0
+    pub fn forecast(&self) -> Rc<Forecast> {
+        let forecast = || self.time.forecast.of(self.session.borrow().run());
+        self.without_waiting(forecast).0
     }
 
     /// Returns the process whose knowledge the stage shows of this run, or `None` if it shows everything.

@@ -2,7 +2,7 @@
 
 use crate::scenario::{Narration, built_in};
 
-use super::full::{is_full, room};
+use super::capacity::{is_full, room};
 use super::{Page, Screen};
 
 impl Page {
@@ -25,7 +25,7 @@ impl Page {
         if presents && (self.screen == Screen::Front || !is_own && built_in(&id).is_some()) {
             self.screen = Screen::Lesson;
         }
-        if !self.teaching.asks() {
+        if !self.teaching.is_quiz_on() {
             self.teaching.asked = None;
         }
     }

@@ -9,15 +9,15 @@ use crate::view::address::Controls;
 use super::edition::has_tools;
 use super::notices::NOTICES;
 use super::{
-    Action, ClusterAction, GoalAction, Mode, Notice, NoticeAction, Offer, OpenAction, Page, Screen,
-    StoryAction, Thing, TimeAction, Tool, ViewAction,
+    Action, ChallengeAction, ClusterAction, LessonAction, Mode, Notice, NoticeAction, Offer,
+    OpenAction, Page, Screen, StageItem, TimeAction, Tool, ViewAction,
 };
 
 impl Page {
     /// Returns the page after an action, assuming that every step that it needs can be computed at once.
     pub(super) fn reduce_now(self: Rc<Self>, action: Action) -> Rc<Self> {
         match action {
-            action if self.beside().is_some() => self.reduce_beside(action),
+            action if self.side_by_side().is_some() => self.reduce_while_comparing(action),
             // A dialog changes nothing in the session, so it needs none of the bookkeeping.
             Action::Dialog(action) if has_tools() => self.with_dialog(action),
             action if self.allows(&action) => self.apply(action),
@@ -32,7 +32,7 @@ impl Page {
         // for the code editor.
         let is_passive = matches!(
             action,
-            Action::View(_) | Action::Open(OpenAction::Unread(_))
+            Action::View(_) | Action::Open(OpenAction::Import(_))
         );
         if !page.time.mode.is_still() || !is_passive || page.is_demo() {
             page.edits += 1;
@@ -46,7 +46,7 @@ impl Page {
         let subject = page.subject();
         page.prepare(&action);
         let had_notes =
-            matches!(action, Action::Cluster(_)) && page.is_sandbox() && page.has_story();
+            matches!(action, Action::Cluster(_)) && page.is_sandbox() && page.shows_notes();
         // Catching up may reach the note that Next was to hurry to. It has not been seen yet.
         let arrived = self.time.mode == Mode::Playing && page.time.mode.is_still();
         let had_quiz = page.has_open_quiz();
@@ -55,7 +55,7 @@ impl Page {
         page.update_bookmark();
         let departure = action.departure();
         let run = page.session.borrow().run().id();
-        if !(arrived && matches!(action, Action::Story(StoryAction::Next))) {
+        if !(arrived && matches!(action, Action::Lesson(LessonAction::Next))) {
             page.reduce_with(action);
         }
         if page.session.borrow().run().id() != run {
@@ -71,10 +71,10 @@ impl Page {
         }
         // The event list replaces notes that an edit has made obsolete, so that the stage keeps its size. Beside a
         // program's code, the list would halve the stage.
-        page.panels.details |= had_notes && !page.has_story() && !crate::PROGRAMS;
+        page.panels.details |= had_notes && !page.shows_notes() && !crate::PROGRAMS;
         // The action may have removed the subject of the open card.
         page.close_stale_card(subject);
-        if page.stage.selected.is_none() && page.stage.tool == Tool::Hand {
+        if page.stage.selected.is_none() && page.stage.tool == Tool::Drag {
             page.resume();
         }
         page.announce(before, by_clock);
@@ -85,14 +85,14 @@ impl Page {
 
     /// Clears the notices, the shown note and the pending resume that this action makes obsolete.
     fn prepare(&mut self, action: &Action) {
-        if !action.leaves_notices() {
-            let building = action.goes_on_building();
+        if !action.keeps_notices() {
+            let building = action.continues_building();
             // Errors stay. While the user builds a cluster, so does the offer to replay earlier commands.
             self.feedback.notices.retain(|notice| {
-                notice.wrong || building && matches!(notice.offers, Offer::Replay(_))
+                notice.is_error || building && matches!(notice.offers, Offer::Replay(_))
             });
         }
-        if !action.leaves_note() {
+        if !action.keeps_shown_note() {
             self.notes.shown = None;
         }
         // A user who takes control of playback, or goes elsewhere, does not expect playback to resume.
@@ -110,21 +110,21 @@ impl Page {
     }
 
     fn reduce_with(&mut self, action: Action) {
-        // Any action on time or on the run cancels playback toward a note. `reduce_story` needs to know which note that
+        // Any action on time or on the run cancels playback toward a note. `reduce_lesson` needs to know which note that
         // was.
-        let next_stop = match action.leaves_time() {
+        let next_stop = match action.keeps_next_stop() {
             true => None,
             false => self.notes.next_stop.take(),
         };
         self.screen = self.screen_for(&action);
-        if self.reduce_asked(&action) {
+        if self.reduce_during_question(&action) {
             return;
         }
         match action {
             Action::Screen(_)
             | Action::History(_)
             | Action::Compare(_)
-            | Action::Goal(_)
+            | Action::Challenge(_)
             | Action::Narrate(_)
             | Action::Dialog(_)
                 if !has_tools() => {}
@@ -132,13 +132,13 @@ impl Page {
             Action::Time(action) => self.reduce_time(action),
             Action::History(action) => self.reduce_history(action),
             Action::Cluster(action) => self.reduce_cluster(action),
-            Action::Hand(action) => self.reduce_hand(action),
+            Action::Delivery(action) => self.reduce_delivery(action),
             Action::Compare(action) => self.reduce_compare(action),
             Action::Open(action) => self.reduce_open(action),
-            Action::Story(action) => self.reduce_story(action, next_stop),
+            Action::Lesson(action) => self.reduce_lesson(action, next_stop),
             Action::Narrate(action) => self.reduce_narrate(action),
             Action::Teach(action) => self.reduce_teach(action),
-            Action::Goal(action) => self.reduce_goal(action),
+            Action::Challenge(action) => self.reduce_challenge(action),
             Action::View(action) => self.reduce_view(action),
             Action::Dialog(action) => self.reduce_dialog(action),
             Action::Notice(action) => self.reduce_notice(action),
@@ -147,20 +147,20 @@ impl Page {
         }
     }
 
-    pub(super) fn reduce_goal(&mut self, action: GoalAction) {
+    pub(super) fn reduce_challenge(&mut self, action: ChallengeAction) {
         match action {
-            GoalAction::Pursue(goal) => {
+            ChallengeAction::Start(challenge) => {
                 self.dialog = None;
-                self.goal = goal.map(|goal| {
-                    let (started, scenario) = StartedGoal::begin(goal);
+                self.challenge = challenge.map(|challenge| {
+                    let (started, scenario) = StartedGoal::begin(challenge);
                     self.stage.selected = None;
                     self.begin_and_keep(scenario, None, true);
                     Rc::new(started)
                 });
             }
-            GoalAction::Proved(setup, says) => {
-                if let Some(goal) = &mut self.goal {
-                    Rc::make_mut(goal).prove(&setup, says);
+            ChallengeAction::Proved(setup, says) => {
+                if let Some(challenge) = &mut self.challenge {
+                    Rc::make_mut(challenge).prove(&setup, says);
                 }
             }
         }
@@ -168,22 +168,24 @@ impl Page {
 
     fn reduce_view(&mut self, action: ViewAction) {
         match action {
-            ViewAction::Select(Some(Thing::Process(id))) if self.is_demo() => {
+            ViewAction::Select(Some(StageItem::Process(id))) if self.is_demo() => {
                 self.toggle_process(id)
             }
             ViewAction::Select(_) if self.is_demo() => {}
-            ViewAction::Select(Some(Thing::Process(id))) if self.stage.tool == Tool::Partition => {
+            ViewAction::Select(Some(StageItem::Process(id)))
+                if self.stage.tool == Tool::Partition =>
+            {
                 self.pick(id)
             }
-            ViewAction::Select(thing) => {
-                match thing {
+            ViewAction::Select(item) => {
+                match item {
                     Some(_) if self.time.mode == Mode::Reading => self.time.mode = Mode::Paused,
                     // The message would arrive before the user had chosen what to do with it.
-                    Some(Thing::Message(_)) => self.hold_playback(),
+                    Some(StageItem::Message(_)) => self.hold_playback(),
                     Some(_) if self.is_sandbox() => self.hold_playback(),
                     _ => {}
                 }
-                self.stage.selected = thing;
+                self.stage.selected = item;
             }
             ViewAction::SetTool(tool) => {
                 if tool == Tool::Partition {
@@ -224,7 +226,7 @@ impl Page {
     fn hold_playback(&mut self) {
         if self.time.mode == Mode::Playing {
             self.time.resumes =
-                self.is_sandbox() && self.notes.next_stop.take().is_none() && !self.is_in_hand();
+                self.is_sandbox() && self.notes.next_stop.take().is_none() && !self.is_manual();
             self.pause();
         }
     }
@@ -254,7 +256,7 @@ impl Page {
     pub(super) fn reduce_notice(&mut self, action: NoticeAction) {
         match action {
             NoticeAction::Warn(text) => self.notify(text, true),
-            NoticeAction::SessionPutAside => {
+            NoticeAction::OtherSessionMoved => {
                 let why = "Another tab had saved a session in this browser. It was moved to Recovered sessions.";
                 self.notify(why.into(), true);
                 self.offer(Offer::OpenOther);
@@ -265,7 +267,7 @@ impl Page {
         }
     }
 
-    pub(super) fn notify(&mut self, text: String, wrong: bool) {
+    pub(super) fn notify(&mut self, text: String, is_error: bool) {
         // Show each text only once.
         self.feedback.notices.retain(|notice| *notice.text != text);
         // Drop the oldest notices to stay within the limit.
@@ -274,7 +276,7 @@ impl Page {
         self.feedback.notices.push(Notice {
             id: self.feedback.next_notice,
             text: text.into(),
-            wrong,
+            is_error,
             offers: Offer::Nothing,
         });
         self.feedback.next_notice += 1;

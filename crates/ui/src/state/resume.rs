@@ -24,7 +24,7 @@ impl Action {
             }
             Self::History(HistoryAction::Undo | HistoryAction::Redo) => Departure::Undo,
             Self::Open(_)
-            | Self::Goal(_)
+            | Self::Challenge(_)
             | Self::History(HistoryAction::ShowRun(_))
             | Self::Screen(_) => Departure::Navigation,
             _ => Departure::Experiment,
@@ -124,7 +124,11 @@ impl Page {
             return;
         };
         let is_changed = self.is_experiment();
-        (self.stage.selected, self.stage.tool, self.notes.performs) = (None, Tool::Hand, false);
+        (
+            self.stage.selected,
+            self.stage.tool,
+            self.notes.auto_advances,
+        ) = (None, Tool::Drag, false);
         self.begin_and_keep(Scenario::clone(&scenario), None, is_changed);
         let last = self.session.borrow().run().beats().len().saturating_sub(1);
         self.go_to_note(if has_ended { last } else { step });

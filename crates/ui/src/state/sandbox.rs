@@ -13,7 +13,7 @@ use crate::view::seats::places;
 
 use super::edition::has_tools;
 use super::features::Drafts;
-use super::{Page, Screen, Tab, Thing};
+use super::{Page, Screen, StageItem, Tab};
 
 /// The height in pixels below which a portrait stage shows only the area of its processes.
 const LOW: f64 = 400.0;
@@ -35,7 +35,7 @@ impl Page {
             self.is_sandbox() && self.panels.details && self.panels.tab == Tab::Messages;
         self.stage
             .selected
-            .is_some_and(|thing| !(is_listed && matches!(thing, Thing::Message(_))))
+            .is_some_and(|item| !(is_listed && matches!(item, StageItem::Message(_))))
     }
 
     /// Returns the place of each process on the stage.
@@ -66,7 +66,7 @@ impl Page {
             first().setup
         };
         setup.retry.backoff = Backoff::Random;
-        (self.dialog, self.goal, self.stage.selected) = (None, None, None);
+        (self.dialog, self.challenge, self.stage.selected) = (None, None, None);
         let keep = self.is_own();
         self.begin_and_keep(Scenario::new(setup, Vec::new()), None, keep);
         if !blank {

@@ -4,8 +4,8 @@ use crate::scenario::{LIVE, built_in};
 
 use super::history::OPEN;
 use super::{
-    Action, GoalAction, LogAction, Mode, NarrateAction, OpenAction, Page, Screen, ScreenAction,
-    Stop,
+    Action, ChallengeAction, HistoryEntry, Mode, NarrateAction, OpenAction, Page, Screen,
+    ScreenAction, TraceAction,
 };
 
 impl Page {
@@ -15,7 +15,7 @@ impl Page {
             // Built-in scenarios open as lessons. The live cluster and the user's own work open in the sandbox.
             Action::Open(OpenAction::BuiltIn(LIVE)) => Screen::Build,
             Action::Open(OpenAction::BuiltIn(_) | OpenAction::Next(_)) => Screen::Lesson,
-            Action::Open(OpenAction::Log(LogAction::Close)) => self.screen,
+            Action::Open(OpenAction::Trace(TraceAction::Close)) => self.screen,
             Action::Open(
                 OpenAction::Own(..)
                 | OpenAction::Sandbox
@@ -23,10 +23,10 @@ impl Page {
                 | OpenAction::Blank
                 | OpenAction::Link(_)
                 | OpenAction::Files { .. }
-                | OpenAction::Log(_),
+                | OpenAction::Trace(_),
             )
             | Action::Narrate(NarrateAction::Edit(true))
-            | Action::Goal(GoalAction::Pursue(Some(_))) => Screen::Build,
+            | Action::Challenge(ChallengeAction::Start(Some(_))) => Screen::Build,
             _ => self.screen,
         }
     }
@@ -34,7 +34,7 @@ impl Page {
     pub(super) fn reduce_screen(&mut self, action: ScreenAction) {
         match action {
             ScreenAction::Enter(screen) => self.screen = screen,
-            ScreenAction::Return(stop) => self.return_to(&stop),
+            ScreenAction::Return(entry) => self.return_to(&entry),
         }
         // The control that turns this off is on the screen that was left.
         self.stage.seen_as = None;
@@ -45,25 +45,25 @@ impl Page {
     }
 
     /// Restores a history entry, as far as its run still exists.
-    fn return_to(&mut self, stop: &Stop) {
+    fn return_to(&mut self, entry: &HistoryEntry) {
         self.dialog = None;
-        self.screen = match stop.screen {
+        self.screen = match entry.screen {
             // A comparison does not survive a reload.
             Screen::Compare if self.comparing.shown.is_none() => Screen::Build,
             screen => screen,
         };
-        self.restore_goal(stop);
+        self.restore_challenge(entry);
         let shown = self.session.borrow().run().id();
-        if shown == stop.run {
+        if shown == entry.run {
             return;
         }
-        if !self.switch_run(OPEN, |session| session.show(stop.run))
-            && self.scenario().id != stop.scenario
-            && let Some(scenario) = built_in(&stop.scenario)
+        if !self.switch_run(OPEN, |session| session.show(entry.run))
+            && self.scenario().id != entry.scenario
+            && let Some(scenario) = built_in(&entry.scenario)
         {
             // The run is gone, but the library still has its scenario.
             let own = self.is_own();
-            self.goal = None;
+            self.challenge = None;
             self.stage.selected = None;
             self.begin_and_keep(scenario, None, own);
         }

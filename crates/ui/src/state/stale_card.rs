@@ -5,26 +5,26 @@ use crate::history::{LineId, Sent};
 use crate::simulation::MessageId;
 use crate::view::description::Described as _;
 
-use super::{Page, Thing};
+use super::{Page, StageItem};
 
 /// Identifies the selected message before an action.
 pub(super) struct Subject {
     id: MessageId,
-    line: LineId,
+    branch: LineId,
     sent: Option<Sent>,
 }
 
 impl Page {
     /// Returns the identity of the selected message, if a message is selected.
     pub(super) fn subject(&self) -> Option<Subject> {
-        let Some(Thing::Message(id)) = self.stage.selected else {
+        let Some(StageItem::Message(id)) = self.stage.selected else {
             return None;
         };
         let session = self.session.borrow();
         let run = session.run();
         Some(Subject {
             id,
-            line: run.line_id(),
+            branch: run.line_id(),
             sent: run.sent(id),
         })
     }
@@ -33,15 +33,15 @@ impl Page {
     /// shown.
     pub(super) fn close_stale_card(&mut self, before: Option<Subject>) {
         let stays = match (self.stage.selected, before) {
-            (Some(Thing::Message(id)), Some(before)) if before.id == id => {
+            (Some(StageItem::Message(id)), Some(before)) if before.id == id => {
                 let session = self.session.borrow();
                 let run = session.run();
                 // Two branches share a message if it was sent before they diverged.
                 let sent = || before.sent.is_some() && run.sent(id) == before.sent;
-                run.line_id() == before.line || sent()
+                run.line_id() == before.branch || sent()
             }
-            (Some(Thing::Process(id)), _) => self.has(id),
-            (Some(Thing::Link(one, other)), _) => self.has(one) && self.has(other),
+            (Some(StageItem::Process(id)), _) => self.has(id),
+            (Some(StageItem::Link(one, other)), _) => self.has(one) && self.has(other),
             _ => true,
         };
         if !stays {

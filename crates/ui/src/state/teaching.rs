@@ -10,7 +10,7 @@ use crate::scenario::Story;
 #[derive(Clone, Debug)]
 pub enum TeachAction {
     /// Turns quiz mode on or off. It asks a question before each key event.
-    AskFirst(bool),
+    SetQuiz(bool),
     /// Picks the answer with this index, or with `None` reveals the outcome without answering.
     Answer(Option<usize>),
     /// Enters or leaves presentation mode, which shows only the stage, the notes and a small timeline.
@@ -25,33 +25,33 @@ pub enum TeachAction {
 #[derive(Clone, Default)]
 pub struct Teaching {
     /// Whether quiz mode is on, if the user or the URL has chosen.
-    pub asks: Option<bool>,
+    pub quiz_choice: Option<bool>,
     /// Whether presentation mode is on.
     pub presents: bool,
     /// Whether the presenter has blanked the screen.
     pub is_blank: bool,
     /// The current question, from when it is asked until its answer has been read.
-    pub asked: Option<Asked>,
+    pub asked: Option<AskedQuestion>,
     /// The cached questions, with the `Story` of the run that they were computed for.
     pub(super) found: Option<(Arc<Story>, Rc<Vec<Prediction>>)>,
 }
 
 /// A quiz question that has been asked.
 #[derive(Clone)]
-pub struct Asked {
+pub struct AskedQuestion {
     /// The question, its choices and the correct answer.
     pub question: Rc<Prediction>,
     /// The phase that the question is in.
-    pub progress: Progress,
+    pub phase: QuestionPhase,
     /// The index of the user's answer, if they gave one.
-    pub said: Option<usize>,
+    pub given_answer: Option<usize>,
     /// The note that playback was heading for.
-    pub(super) onward: Option<usize>,
+    pub(super) next_note: Option<usize>,
 }
 
 /// The phase of a quiz question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Progress {
+pub enum QuestionPhase {
     /// Playback is paused, waiting for an answer.
     Open,
     /// Playback is running to the event that decides the question.
@@ -62,13 +62,13 @@ pub enum Progress {
 
 impl Teaching {
     /// Returns whether quiz mode is on. It is on by default in presentation mode, and never on for programs.
-    pub fn asks(&self) -> bool {
-        self.asks.unwrap_or(self.presents) && !crate::PROGRAMS
+    pub fn is_quiz_on(&self) -> bool {
+        self.quiz_choice.unwrap_or(self.presents) && !crate::PROGRAMS
     }
 
     /// Returns whether the future must be hidden, because it would give away the answer.
     pub fn hides_future(&self) -> bool {
         let asked = self.asked.as_ref();
-        asked.is_some_and(|asked| asked.progress != Progress::Decided)
+        asked.is_some_and(|asked| asked.phase != QuestionPhase::Decided)
     }
 }

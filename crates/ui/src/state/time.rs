@@ -3,9 +3,9 @@
 use crate::history::Run;
 use crate::simulation::Millis;
 
-use super::asking::has_reached;
+use super::capacity::{is_full, room};
 use super::chaos::{inject, violation};
-use super::full::{is_full, room};
+use super::quiz::has_reached;
 use super::{Mode, Page, TimeAction};
 
 /// Playback pauses after each multiple of this many events, because every event stays in memory for seeking.
@@ -56,15 +56,15 @@ impl Page {
         match action {
             // Starting the proposals was the step.
             TimeAction::Step if starts => self.pause(),
-            TimeAction::Play if self.tells() || crate::PROGRAMS && self.has_story() => {
-                self.perform()
+            TimeAction::Play if self.follows_notes() || crate::PROGRAMS && self.shows_notes() => {
+                self.play_with_notes()
             }
             TimeAction::Play => self.time.mode = Mode::Playing,
             TimeAction::PlayThrough => self.time.mode = Mode::Playing,
             TimeAction::Pause => self.pause(),
             TimeAction::Due => self.pause_if_over(),
             // Manual delivery has nothing to animate, so a step performs one action at once.
-            TimeAction::Step if self.is_in_hand() => {
+            TimeAction::Step if self.is_manual() => {
                 self.act();
                 self.time.mode = Mode::Paused;
             }
@@ -135,7 +135,7 @@ impl Page {
         let note = self.notes.next_stop;
         let arrived = |run: &Run| note.is_some_and(|note| run.has_come(note));
         let question = self.question_stop(run);
-        let asks = |run: &Run| has_reached(run, question);
+        let is_at_question = |run: &Run| has_reached(run, question);
         let before = length(run);
         let result = self.sandbox.experiment_ahead(run).map(|(steps, _)| steps);
         // Execute one event at a time, because any of them may stop playback.
@@ -150,7 +150,8 @@ impl Page {
             }
             let is_found = self.has_chaos(run) && violation(run).is_some();
             let has_result = result == Some(run.cursor().steps);
-            if arrived(run) || asks(run) || length(run) > before || is_found || has_result {
+            if arrived(run) || is_at_question(run) || length(run) > before || is_found || has_result
+            {
                 self.time.mode = Mode::Paused;
             }
         }
@@ -162,14 +163,14 @@ impl Page {
             }
         }
         if self.time.mode == Mode::Paused {
-            let (arrived, asks) = (arrived(run), asks(run));
+            let (arrived, is_at_question) = (arrived(run), is_at_question(run));
             // The calls below borrow the session themselves.
             drop(session);
             self.pause_if_long(before);
             self.is_full();
             self.stop_chaos_at_violation();
             self.sync_clock();
-            if asks {
+            if is_at_question {
                 self.arrive_at_question();
             } else if let (true, Some(note)) = (arrived, note) {
                 self.arrive_at_note(note);
@@ -187,10 +188,13 @@ impl Page {
             _ => shown,
         };
         // Do not go beyond the next note.
-        let beat = self.notes.next_stop.and_then(|beat| run.beats().get(beat));
+        let timed_note = self
+            .notes
+            .next_stop
+            .and_then(|index| run.beats().get(index));
         // In a changed run the note never comes.
-        let beat = beat.filter(|_| !run.is_changed());
-        beat.map_or(time, |beat| time.min(beat.time))
+        let timed_note = timed_note.filter(|_| !run.is_changed());
+        timed_note.map_or(time, |timed_note| time.min(timed_note.time))
     }
 
     /// Shows a notice if the run has passed another multiple of `LONG` events since its `length` was `before`.
@@ -214,7 +218,7 @@ impl Page {
         if self.time.mode != Mode::Playing {
             return;
         }
-        if self.is_in_hand() {
+        if self.is_manual() {
             let question = self.question_stop(self.session.borrow().run());
             let continues = self.act();
             if has_reached(self.session.borrow().run(), question) {
@@ -226,7 +230,7 @@ impl Page {
         }
         if self.is_idle() || self.is_at_end() {
             // A livelock loops back to the start of its cycle, which repeats except for higher ballots.
-            if let Some((begin, _)) = self.shown_round() {
+            if let Some((begin, _)) = self.shown_cycle() {
                 self.seek_with(|run| run.seek(begin));
                 self.time.mode = Mode::Playing;
                 return;

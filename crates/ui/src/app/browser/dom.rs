@@ -13,9 +13,9 @@ pub fn find<T: JsCast>(selector: &str) -> Option<T> {
 }
 
 /// Adds a listener to the window for the lifetime of the page.
-pub fn on_window(name: &'static str, hears: impl FnMut(&Event) + 'static) {
+pub fn on_window(name: &'static str, handler: impl FnMut(&Event) + 'static) {
     if let Some(window) = web_sys::window() {
-        EventListener::new(&window, name, hears).forget();
+        EventListener::new(&window, name, handler).forget();
     }
 }
 
@@ -78,7 +78,7 @@ pub fn has_focus() -> bool {
 }
 
 /// Returns whether keyboard input goes to this document, and not to the host page or the browser.
-pub fn is_attended() -> bool {
+pub fn is_document_focused() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     document.is_some_and(|document| document.has_focus().unwrap_or_default())
 }
@@ -116,10 +116,10 @@ pub fn text(object: &JsValue, name: &str) -> Option<String> {
 }
 
 /// Returns an input handler that passes on the field's current text.
-pub fn on_typed(hears: impl Fn(String) + 'static) -> Callback<InputEvent> {
+pub fn on_typed(handler: impl Fn(String) + 'static) -> Callback<InputEvent> {
     Callback::from(move |event: InputEvent| {
         if let Some(typed) = event.target().and_then(|field| text(&field, "value")) {
-            hears(typed);
+            handler(typed);
         }
     })
 }

@@ -22,7 +22,7 @@ pub fn focus_stage() {
 }
 
 /// Focuses a lesson's Next button once it is rendered, or else the stage.
-pub fn focus_onward() {
+pub fn focus_next_button() {
     let focus = || match find::<HtmlElement>(".walk .next") {
         Some(next) => {
             // On a phone the button may be below the stage, which should stay in view.

@@ -33,23 +33,23 @@ pub struct Child {
     /// The time and point from which the message flies, or `None` if it flies from its sender.
     pub from: Cell<Option<(f64, Point)>>,
     /// Whether it shows its label.
-    pub labelled: Mark,
+    pub labelled: CachedAttribute,
     /// Whether another message's label hides it.
-    pub behind: Mark,
+    pub behind: CachedAttribute,
     /// Whether Tab reaches it.
-    pub focusable: Mark,
+    pub focusable: CachedAttribute,
     /// Whether it is dimmed.
-    pub dim: Mark,
+    pub dim: CachedAttribute,
 }
 
 /// A boolean attribute of a node, cached because reading it from the DOM is slower.
-pub struct Mark {
+pub struct CachedAttribute {
     name: &'static str,
     value: &'static str,
     is: Cell<bool>,
 }
 
-impl Mark {
+impl CachedAttribute {
     fn new(name: &'static str, value: &'static str) -> Self {
         let is = Cell::new(false);
         Self { name, value, is }
@@ -120,10 +120,10 @@ impl<S: PartialEq + Clone> Keyed<S> {
                     slide: OnceCell::new(),
                     last: Cell::default(),
                     from,
-                    labelled: Mark::new("data-labelled", "true"),
-                    behind: Mark::new("data-behind", "true"),
-                    focusable: Mark::new("tabindex", "0"),
-                    dim: Mark::new("data-dim", "true"),
+                    labelled: CachedAttribute::new("data-labelled", "true"),
+                    behind: CachedAttribute::new("data-behind", "true"),
+                    focusable: CachedAttribute::new("tabindex", "0"),
+                    dim: CachedAttribute::new("data-dim", "true"),
                 };
                 next.push((*key, signature.clone(), child));
             }

@@ -2,13 +2,13 @@
 
 pub mod dom;
 pub mod focus;
+pub mod focus_recovery;
 pub mod identity;
-pub mod kept_focus;
 pub mod keyed;
 pub mod layout_effect;
 pub mod size;
-pub mod steady;
 pub mod storage;
+pub mod throttle;
 pub mod wheel;
 #[cfg(not(feature = "programs"))]
 pub mod worker;

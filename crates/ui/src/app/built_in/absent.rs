@@ -2,16 +2,16 @@
 
 use yew::prelude::*;
 
-use crate::app::state::{Beside, Dispatch, Page};
+use crate::app::state::{Dispatch, Page, SideBySide};
 
 pub fn pair_title(_: &Page) -> Option<String> {
     None
 }
 
-pub fn pair_caption(_: &Page, _: &Beside, _: usize) -> Option<Html> {
+pub fn pair_caption(_: &Page, _: &SideBySide, _: usize) -> Option<Html> {
     None
 }
 
-pub fn pair_tools(_: &Page, _: &Beside, _: &Dispatch) -> Option<Html> {
+pub fn pair_tools(_: &Page, _: &SideBySide, _: &Dispatch) -> Option<Html> {
     None
 }

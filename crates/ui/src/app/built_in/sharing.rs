@@ -6,7 +6,7 @@ use js_sys::{JsString, Reflect};
 use web_sys::CustomEvent;
 use yew::Html;
 
-use crate::app::session::compared_address::address as compared;
+use crate::app::session::comparison_url::comparison_url;
 use crate::app::state::{Dispatch, Page};
 use crate::history::{Run, Session};
 use crate::scenario::{Narration, Scenario, built_in};
@@ -19,8 +19,8 @@ pub fn sharing_hint(_: &Page, _: &Dispatch) -> Html {
 /// Returns the part of a run's link that follows the page's URL. If no link is possible, the error has the reason, and
 /// the name and text of a file to offer instead.
 pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, String)> {
-    if page.beside().is_some() {
-        return Ok(compared(page));
+    if page.side_by_side().is_some() {
+        return Ok(comparison_url(page));
     }
     let link = run.to_link();
     // Test the link, so that the user is never given one that does not open.
@@ -28,14 +28,17 @@ pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, Stri
         let (name, text) = of_run("paxos-scenario", run.alone(), run);
         return Err((why.to_string(), name, text));
     }
-    let goal = page.goal.as_ref().map(|it| format!("?goal={}", it.goal.id));
-    Ok(format!("{}#{link}", goal.unwrap_or_default()))
+    let challenge = page
+        .challenge
+        .as_ref()
+        .map(|it| format!("?goal={}", it.goal.id));
+    Ok(format!("{}#{link}", challenge.unwrap_or_default()))
 }
 
 /// Returns the relative URL at which the full playground shows the same as this page.
-pub fn own_page(page: &Page) -> String {
-    if page.beside().is_some() {
-        return format!("./{}", compared(page));
+pub fn playground_url(page: &Page) -> String {
+    if page.side_by_side().is_some() {
+        return format!("./{}", comparison_url(page));
     }
     let session = page.session.borrow();
     let run = session.run();

@@ -5,18 +5,18 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{fragment, on_window, prefers_reduced_motion};
-use crate::app::embed::{Around, embedded};
+use crate::app::embed::{HostBridge, embedded};
 use crate::app::log_table::log_stage::stage_of;
-use crate::app::own_log::bring;
 use crate::app::panels::panel::restore_panels;
 use crate::app::session::autosave::use_autosave;
+use crate::app::session::browser_history::{current_entry, use_browser_history};
 use crate::app::session::progress::seen;
 use crate::app::session::storage::{load_in_background, load_session};
 use crate::app::session::tab_session;
-use crate::app::session::way_back::{stop_before, use_way_back};
-use crate::app::shell::first_screen::{is_open, show_front, use_front};
+use crate::app::shell::front_page::{is_open, show_front, use_front};
 use crate::app::shell::launch::{AppProps, Extras, start, use_playback};
 use crate::app::state::{Action, OpenAction, Page, Screen, has_tools};
+use crate::app::trace_check::trace_dialog;
 use crate::history::{Run, Session};
 use crate::view::address::{self, Wanted};
 
@@ -39,7 +39,7 @@ fn Figure(props: &AppProps) -> Html {
     html! {
         <>
             { embedded(&page, &dispatch, &painter.0, &svg, &stage, &Html::default()) }
-            <Around {page} {dispatch} {wanted} />
+            <HostBridge {page} {dispatch} {wanted} />
         </>
     }
 }
@@ -51,8 +51,8 @@ pub fn use_session(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) -> Extras
     use_autosave(page, wanted);
     use_links(page);
     let demo = use_front(page.screen == Screen::Front, &dispatch);
-    use_way_back(page, page.embed.is_none() && !wanted.framed);
-    let trace_dialog = (!page.teaching.presents).then(|| bring(page, &dispatch));
+    use_browser_history(page, page.embed.is_none() && !wanted.framed);
+    let trace_dialog = (!page.teaching.presents).then(|| trace_dialog(page, &dispatch));
     Extras {
         after: html! { <>{ demo }{ trace_dialog }{ seen(page) }</> },
         ..Extras::default()
@@ -97,12 +97,12 @@ fn with_last_seen(
 
 /// Creates the page that the URL asks for. After a reload, restores the tab's session and screen.
 pub fn open(wanted: &Wanted) -> Page {
-    let stop = stop_before();
+    let entry = current_entry();
     // Without a link, a page that saves its session reopens the one that any tab saved last.
     let previous = tab_session::take().filter(|_| !wanted.keeps || wanted.link.is_some());
     let mut page = match previous {
         Some(session) if tab_session::is_reload() => {
-            Page::reloaded(wanted, session, stop.as_ref(), prefers_reduced_motion)
+            Page::reloaded(wanted, session, entry.as_ref(), prefers_reduced_motion)
         }
         previous => {
             let saved = wanted.keeps.then(load_session).flatten();
@@ -114,8 +114,8 @@ pub fn open(wanted: &Wanted) -> Page {
             let mut page = Page::open(wanted, saved, prefers_reduced_motion);
             page.set_left_drafts(drafts.unwrap_or_default());
             // A URL that names something takes precedence over the history entry.
-            if let Some(stop) = stop.filter(|_| wanted.keeps) {
-                page.restore_stop(&stop);
+            if let Some(entry) = entry.filter(|_| wanted.keeps) {
+                page.restore_history_entry(&entry);
             }
             if !wanted.keeps
                 && wanted.embed.is_none()

@@ -3,21 +3,21 @@
 use yew::prelude::*;
 
 use crate::app::check::Check;
-use crate::app::lessons::goals::{goal_card, goals};
-use crate::app::own_log::log_card;
+use crate::app::lessons::challenges::{challenge_card, challenges_dialog};
 use crate::app::state::{Dialog, Dispatch, Page};
+use crate::app::trace_check::trace_card;
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::dialog;
 
 /// Draws the menu entries for challenges and trace validation.
 pub fn more_tools(page: &Page, dispatch: &Dispatch) -> Html {
-    let onclick = press(dispatch, dialog::open(Dialog::Log), None);
-    html! { <>{ goals(page, dispatch) }<button type="button" {onclick}>{ "Check your implementation" }</button></> }
+    let onclick = press(dispatch, dialog::open(Dialog::Trace), None);
+    html! { <>{ challenges_dialog(page, dispatch) }<button type="button" {onclick}>{ "Check your implementation" }</button></> }
 }
 
 /// Draws the cards of the active challenge and of a validated trace.
 pub fn cards(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -> Html {
-    html! { <>{ goal_card(page, dispatch, oncheck) }{ log_card(page, dispatch) }</> }
+    html! { <>{ challenge_card(page, dispatch, oncheck) }{ trace_card(page, dispatch) }</> }
 }
 
 /// Draws the model checker's panel.

@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{get, object, text};
-use crate::app::browser::worker::Helper;
+use crate::app::browser::worker::WorkerHandle;
 use crate::question::{Extension, properties};
 use crate::scenario::Scenario;
 use crate::simulation::Setup;
@@ -16,14 +16,14 @@ use crate::view::profile::Bound;
 use crate::view::registry::profile;
 use crate::view::terms::of_check;
 
-use super::ending::{Covered, Ending, hazards};
+use super::outcome::{Outcome, Statistics, hazards};
 
 /// The status of a check.
 #[derive(Clone, PartialEq)]
 pub(super) enum Status {
     Idle,
-    Running(Covered),
-    Ended(Rc<Ending>),
+    Running(Statistics),
+    Ended(Rc<Outcome>),
     Failed(AttrValue),
 }
 
@@ -34,14 +34,14 @@ impl Status {
             Status::Idle => "idle".into(),
             Status::Running(_) => "running".into(),
             Status::Failed(_) => "failed".into(),
-            Status::Ended(ending) => ending.name(),
+            Status::Ended(outcome) => outcome.name(),
         }
     }
 }
 
 /// A running check. Dropping this terminates its worker.
 pub(super) struct Running {
-    _worker: Helper,
+    _worker: WorkerHandle,
     /// The cluster that it checks.
     pub(super) setup: Setup,
     _watch: Interval,
@@ -67,12 +67,12 @@ pub(super) struct Bounds {
     /// The memory limit in MiB. `None` means the default.
     pub(super) memory: Option<u32>,
     /// The question to answer.
-    pub(super) asks: Asks,
+    pub(super) question: Question,
 }
 
 /// A question for the model checker.
 #[derive(Clone, Default, PartialEq)]
-pub(super) enum Asks {
+pub(super) enum Question {
     /// Whether the property holds.
     #[default]
     Safety,
@@ -82,52 +82,53 @@ pub(super) enum Asks {
     Duel(&'static str),
 }
 
-/// Starts a worker that checks this scenario and reports its status to `tell`.
+/// Starts a worker that checks this scenario and reports its status to `report`.
 pub(super) fn start(
     scenario: &Scenario,
     bounds: &Bounds,
-    tell: Callback<Status>,
+    report: Callback<Status>,
 ) -> Result<Running, JsValue> {
     let checked = scenario.setup.clone();
     // Counts the watchdog's ticks since the last message. It is `None` while the worker loads, which may take long.
     let silent = Rc::new(Cell::new(None));
     let watch = {
-        let (tell, silent) = (tell.clone(), silent.clone());
+        let (report, silent) = (report.clone(), silent.clone());
         Interval::new(WATCH, move || {
             silent.set(silent.get().map(|times| times + 1));
             // Wait for several ticks, so that the worker has time to wake up after the page was suspended.
             if silent.get() == Some(3) {
                 let why = "The model checker stopped responding; the browser may have ended it. Check again to start over.";
-                tell.emit(Status::Failed(why.into()));
+                report.emit(Status::Failed(why.into()));
             }
         })
     };
-    let hears = {
-        let (tell, setup) = (tell.clone(), checked.clone());
+    let handler = {
+        let (report, setup) = (report.clone(), checked.clone());
         let hazards = hazards(scenario);
         move |data: JsValue| {
             silent.set(Some(0));
             let said = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
             if let Some(error) = text(&data, "error") {
-                tell.emit(Status::Failed(of_check(&error).into()));
+                report.emit(Status::Failed(of_check(&error).into()));
             } else if let Some(progress) = said("progress") {
-                tell.emit(Status::Running(Covered::of(&progress)));
+                report.emit(Status::Running(Statistics::of(&progress)));
             } else if let Some(result) = said("result") {
                 let found = text(&data, "counterexample");
                 let found = found.and_then(|found| Scenario::parse(&found).ok());
-                let round = get(&data, "round");
-                let mut ending = Ending::of(&result, found, setup.clone()).with_round(&round);
-                ending.hazards = hazards;
-                tell.emit(Status::Ended(Rc::new(ending)));
+                let cycle_times = get(&data, "round");
+                let mut outcome =
+                    Outcome::of(&result, found, setup.clone()).with_cycle_times(&cycle_times);
+                outcome.hazards = hazards;
+                report.emit(Status::Ended(Rc::new(outcome)));
             }
         }
     };
     let failed = move || {
         let why = "The model checker could not be loaded. Are you online?";
-        tell.emit(Status::Failed(why.into()));
+        report.emit(Status::Failed(why.into()));
     };
     Ok(Running {
-        _worker: Helper::ask(&request(scenario, bounds), hears, failed)?,
+        _worker: WorkerHandle::ask(&request(scenario, bounds), handler, failed)?,
         setup: checked,
         _watch: watch,
     })
@@ -157,13 +158,13 @@ fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
         .iter()
         .any(|(name, _)| *name == bounds.property);
     let property = if has { &bounds.property } else { "" };
-    if let Asks::Duel(model) = bounds.asks {
+    if let Question::Duel(model) = bounds.question {
         let acceptors = scenario.setup.processes.iter();
         let acceptors = acceptors.filter(|spec| spec.roles.acceptor).count() as u32;
         return object([("duel", model.into()), ("acceptors", acceptors.into())]);
     }
-    let reach = match &bounds.asks {
-        Asks::State(state) => state.into(),
+    let reach = match &bounds.question {
+        Question::State(state) => state.into(),
         _ => JsValue::UNDEFINED,
     };
     let options = object([

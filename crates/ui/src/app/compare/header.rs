@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::app::session::share::share;
 use crate::app::specific::{brand, pair_title};
 use crate::app::state::{
-    Action, Beside, CompareAction, Dispatch, LineRef, Page, line_name, line_of,
+    Action, BranchRef, CompareAction, Dispatch, Page, SideBySide, branch_name, shown_branch,
 };
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::choice::Choice;
@@ -14,13 +14,13 @@ use crate::history::{BranchId, RunId, Session};
 use crate::protocol::AnyMutation;
 
 /// Draws the title, the menu and the Close button.
-pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
+pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Html {
     let to = |action: Action| {
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(action.clone()))
     };
     let (session, pair) = (page.session.borrow(), pair_title(page));
-    let about = match beside.comparison.any_rule {
+    let about = match side_by_side.comparison.any_rule {
         Some(rule) => format!("What if… {}?", lower(rule.label())),
         None => pair
             .clone()
@@ -33,7 +33,7 @@ pub fn header(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Html {
             <p class="crumb"><b>{ "Compare" }</b><span>{ about }</span></p>
             <Menu label="More" sign="⋯">
                 { button(dispatch, swap, None, "Swap sides".into(), None) }
-                if pair.is_none() { { other(&session, beside, dispatch) } }
+                if pair.is_none() { { other(&session, side_by_side, dispatch) } }
                 { share(page, dispatch) }
             </Menu>
             <button type="button" class="leave" onclick={to(Action::Compare(CompareAction::Close))}>{ "Close" }</button>
@@ -51,9 +51,9 @@ fn lower(label: &str) -> String {
 }
 
 /// Draws the dropdown that compares another rule, or the left run with another branch.
-fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
+fn other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
-    if let Some(rule) = beside.comparison.any_rule {
+    if let Some(rule) = side_by_side.comparison.any_rule {
         let rules = session.run().scenario().setup.possible_rules().into_iter();
         let options: Vec<_> = rules
             .map(|rule| (rule.name().into(), rule.label().into()))
@@ -65,37 +65,37 @@ fn other(session: &Session, beside: &Beside, dispatch: &Dispatch) -> Html {
         });
         return html! { <Choice label="Rule" value={rule.name()} {options} {onchoose} /> };
     }
-    let [left, right] = beside
+    let [left, right] = side_by_side
         .comparison
         .sides
         .each_ref()
-        .map(|side| line_of(&side.run));
+        .map(|side| shown_branch(&side.run));
     // Two versions of a program's code share one branch.
     if crate::PROGRAMS && left == right {
         return Html::default();
     }
-    let lines = session.runs().iter().flat_map(|run| {
+    let branches = session.runs().iter().flat_map(|run| {
         let branches = run.branches().iter();
-        branches.map(move |branch| ((run.id(), branch.id()), line_name(session, run, branch)))
+        branches.map(move |branch| ((run.id(), branch.id()), branch_name(session, run, branch)))
     });
-    let options: Vec<_> = lines
-        .filter(|(line, _)| *line != left)
-        .map(|(line, name)| (written(line).into(), name.into()))
+    let options: Vec<_> = branches
+        .filter(|(branch, _)| *branch != left)
+        .map(|(branch, name)| (written(branch).into(), name.into()))
         .collect();
     let onchoose = Callback::from(move |text: String| {
-        if let Some(line) = read(&text) {
-            dispatch.dispatch(Action::Compare(CompareAction::Lines([left, line])));
+        if let Some(branch) = read(&text) {
+            dispatch.dispatch(Action::Compare(CompareAction::Branches([left, branch])));
         }
     });
     html! { <Choice label="With" value={written(right)} {options} {onchoose} /> }
 }
 
 /// Encodes a branch as the value of an option. `read` is the inverse.
-fn written((run, branch): LineRef) -> String {
+fn written((run, branch): BranchRef) -> String {
     format!("{} {}", run.0, branch.0)
 }
 
-fn read(text: &str) -> Option<LineRef> {
+fn read(text: &str) -> Option<BranchRef> {
     let (run, branch) = text.split_once(' ')?;
     Some((RunId(run.parse().ok()?), BranchId(branch.parse().ok()?)))
 }

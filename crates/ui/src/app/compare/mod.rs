@@ -1,7 +1,7 @@
 //! The Compare screen: two runs side by side at the same time, with their differences highlighted and the rest dimmed.
 
+mod animator;
 mod header;
-mod needle;
 mod rails;
 mod scrubber;
 
@@ -14,20 +14,20 @@ use crate::app::browser::size::use_size;
 use crate::app::embed::open_in_playground;
 use crate::app::notices::notices;
 use crate::app::playback::clock::use_clock;
-use crate::app::specific::{own_page, pair_caption, pair_title, pair_tools, stage_of};
-use crate::app::state::{Action, Beside, CompareAction, Dispatch, Page, line_of};
+use crate::app::specific::{pair_caption, pair_title, pair_tools, playground_url, stage_of};
+use crate::app::state::{Action, CompareAction, Dispatch, Page, SideBySide, shown_branch};
 use crate::compare::{Comparison, Parting};
 use crate::view::address::Controls;
 
+use animator::Animator;
 use header::header;
-use needle::Needle;
 use scrubber::Scrubber;
 
 /// The props of [`Compare`].
 #[derive(Properties, PartialEq)]
 pub struct CompareProps {
     pub page: Page,
-    pub beside: ByAddress<Beside>,
+    pub side_by_side: ByAddress<SideBySide>,
     pub dispatch: Dispatch,
 }
 
@@ -36,45 +36,53 @@ pub struct CompareProps {
 pub fn Compare(props: &CompareProps) -> Html {
     let CompareProps {
         page,
-        beside,
+        side_by_side,
         dispatch,
     } = props;
-    let (beside, embed) = (&beside.0, page.embed);
-    let needle = use_memo((), |()| Needle::default());
+    let (side_by_side, embed) = (&side_by_side.0, page.embed);
+    let animator = use_memo((), |()| Animator::default());
     let stages = [use_node_ref(), use_node_ref()];
     let (area, track) = (use_node_ref(), use_node_ref());
     let size = use_size(&area);
     use_clock(Some(page), dispatch, None, {
-        let needle = needle.clone();
-        Rc::new(move |instant| needle.animate(instant))
+        let animator = animator.clone();
+        Rc::new(move |instant| animator.animate(instant))
     });
     // The runs of two programs have no common past to draw.
     let alone =
         embed.is_some_and(|controls| controls != Controls::Full) || pair_title(page).is_some();
-    let rails = scrubber::rails(&beside.comparison, size);
+    let rails = scrubber::rails(&side_by_side.comparison, size);
     // The diagram does not depend on the displayed time, so memoize it.
-    let about = (ByAddress(beside.comparison.clone()), rails.clone(), alone);
+    let about = (
+        ByAddress(side_by_side.comparison.clone()),
+        rails.clone(),
+        alone,
+    );
     let drawing = use_memo(about, |(comparison, rails, alone)| match alone {
         true => Html::default(),
         false => rails::draw(&comparison.0, rails),
     });
     // Neither does the header, which would otherwise list all rules again at each event.
-    let about = (ByAddress(beside.comparison.clone()), page.dialog);
+    let about = (ByAddress(side_by_side.comparison.clone()), page.dialog);
     let header = use_memo(about, |_| match embed {
-        None => header(page, beside, dispatch),
+        None => header(page, side_by_side, dispatch),
         Some(_) => Html::default(),
     });
     {
-        let (needle, rails, instant) = (needle.clone(), rails.clone(), beside.instant.clone());
+        let (animator, rails, instant) = (
+            animator.clone(),
+            rails.clone(),
+            side_by_side.instant.clone(),
+        );
         use_effect(move || {
-            needle.rails.replace(Some(rails));
-            needle.point(instant.get());
+            animator.rails.replace(Some(rails));
+            animator.point(instant.get());
         });
     }
     let scrubber = Scrubber {
         page,
-        beside,
-        needle: &needle,
+        side_by_side,
+        animator: &animator,
         dispatch,
         nodes: [area, track],
         alone,
@@ -91,11 +99,11 @@ pub fn Compare(props: &CompareProps) -> Html {
             <main {class}>
                 if embed.is_some() { <h1 class="unseen">{ page.scenario().title.clone() }</h1> }
                 if shown { { notices(page, dispatch) } }
-                <div class="pair">{ for halves(props, &needle, &stages) }</div>
+                <div class="pair">{ for halves(props, &animator, &stages) }</div>
                 if shown {
                     { scrubber.draw(&rails, &drawing) }
-                    { pair_tools(page, beside, dispatch).unwrap_or_else(|| parted(&beside.comparison)) }
-                    if embed.is_some() { { open_in_playground(&own_page(page)) } }
+                    { pair_tools(page, side_by_side, dispatch).unwrap_or_else(|| parted(&side_by_side.comparison)) }
+                    if embed.is_some() { { open_in_playground(&playground_url(page)) } }
                 }
             </main>
         </>
@@ -103,25 +111,25 @@ pub fn Compare(props: &CompareProps) -> Html {
 }
 
 /// Draws both stages, each with its name and outcome.
-fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<Html> {
-    let (beside, dispatch) = (&props.beside.0, &props.dispatch);
-    let standings = beside.standings();
+fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> Vec<Html> {
+    let (side_by_side, dispatch) = (&props.side_by_side.0, &props.dispatch);
+    let standings = side_by_side.standings();
     // Two versions of a program's code share one branch, so there is no run to choose.
-    let [left, right] = beside
+    let [left, right] = side_by_side
         .comparison
         .sides
         .each_ref()
-        .map(|it| line_of(&it.run));
+        .map(|it| shown_branch(&it.run));
     let is_about_code = crate::PROGRAMS && left == right || pair_title(&props.page).is_some();
     let half = |(index, standing): (usize, &crate::compare::Standing)| {
-        let side = &beside.comparison.sides[index];
+        let side = &side_by_side.comparison.sides[index];
         let keep = {
             let dispatch = dispatch.clone();
             Callback::from(move |_: MouseEvent| {
                 dispatch.dispatch(Action::Compare(CompareAction::Keep(index)))
             })
         };
-        let painter = ByAddress(needle.painters[index].clone());
+        let painter = ByAddress(animator.painters[index].clone());
         let ending = html! { <p class={classes!("ending", standing.chosen.then_some("chosen"))}>{ &standing.says }</p> };
         html! {
             <section key={index} class={classes!("half", standing.wrong.then_some("wrong"))} aria-label={side.name.clone()}>
@@ -134,9 +142,9 @@ fn halves(props: &CompareProps, needle: &Needle, stages: &[NodeRef; 2]) -> Vec<H
                 </header>
                 // The stage is read-only here, so its controls are inert.
                 <div class="seen" inert={true}>
-                    { stage_of(&beside.pages[index], &painter, dispatch, &stages[index]) }
+                    { stage_of(&side_by_side.pages[index], &painter, dispatch, &stages[index]) }
                 </div>
-                { pair_caption(&props.page, beside, index).unwrap_or(ending) }
+                { pair_caption(&props.page, side_by_side, index).unwrap_or(ending) }
             </section>
         }
     };

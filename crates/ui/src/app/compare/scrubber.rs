@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
-use crate::app::state::{Action, Beside, Dispatch, Mode, Page, TimeAction};
+use crate::app::state::{Action, Dispatch, Mode, Page, SideBySide, TimeAction};
 use crate::app::widgets::buttons::{press, shape_icon};
 use crate::compare::{Comparison, Side};
 use crate::simulation::Millis;
@@ -13,7 +13,7 @@ use crate::view::frame::Frame;
 use crate::view::geometry::px;
 use crate::view::rails::{Rails, Room};
 
-use super::needle::Needle;
+use super::animator::Animator;
 
 /// The y coordinate of the track, which is level with the center of the Play button.
 const TRACK: f64 = 28.0;
@@ -38,9 +38,9 @@ pub fn rails(comparison: &Comparison, size: Frame) -> Rails {
 /// Everything needed to draw the scrubber.
 pub struct Scrubber<'a> {
     pub page: &'a Page,
-    pub beside: &'a Beside,
+    pub side_by_side: &'a SideBySide,
     /// Moves the handle.
-    pub needle: &'a Rc<Needle>,
+    pub animator: &'a Rc<Animator>,
     pub dispatch: &'a Dispatch,
     /// The references of the container and of the SVG element.
     pub nodes: [NodeRef; 2],
@@ -52,21 +52,24 @@ impl Scrubber<'_> {
     /// Draws the scrubber around the diagram.
     pub fn draw(&self, rails: &Rails, drawing: &Html) -> Html {
         let [area, svg] = &self.nodes;
-        let (needle, alone) = (self.needle, self.alone);
+        let (animator, alone) = (self.animator, self.alone);
         let height = if alone { TOP } else { rails.height + 8.0 };
         let plays = self.page.time.mode == Mode::Playing;
         let gestures = Gestures {
             svg: svg.clone(),
             plays,
-            needle: needle.clone(),
+            animator: animator.clone(),
             dispatch: self.dispatch.clone(),
         };
         let (word, action, icon) = match plays {
             true => ("Pause", TimeAction::Pause, "M6 4v12M14 4v12"),
             false => ("Play", TimeAction::Play, "M6 4l10 6-10 6z"),
         };
-        let (now, end) = (self.beside.instant.get() as u64, self.beside.comparison.end);
-        let standings = self.beside.standings();
+        let (now, end) = (
+            self.side_by_side.instant.get() as u64,
+            self.side_by_side.comparison.end,
+        );
+        let standings = self.side_by_side.standings();
         let says = standings.map(|standing| standing.says).join(" ");
         let onclick = press(self.dispatch, Action::Time(action), None);
         html! {
@@ -74,12 +77,12 @@ impl Scrubber<'_> {
                 <button type="button" class="round primary" aria-label={word} title={word} {onclick}>{ shape_icon(icon) }</button>
                 <svg ref={svg} class="diagram rails" height={px(height)} role="slider" tabindex="0" aria-label="Time in both runs"
                     aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={now.to_string()}
-                    aria-valuetext={format!("{now} of {}. {says}", self.beside.comparison.moment(end))}
-                    onpointerdown={gestures.down()} onpointermove={gestures.shift()} onkeydown={gestures.keys()}>
+                    aria-valuetext={format!("{now} of {}. {says}", self.side_by_side.comparison.moment(end))}
+                    onpointerdown={gestures.down()} onpointermove={gestures.pointer_move()} onkeydown={gestures.keys()}>
                     { drawing.clone() }
                     <line class="track" x1={px(LEFT)} x2={px(rails.right())} y1={px(TRACK)} y2={px(TRACK)} />
-                    <line class="track gone" ref={&needle.passed} x1={px(LEFT)} y1={px(TRACK)} y2={px(TRACK)} />
-                    <g class="handle" ref={&needle.handle}>
+                    <line class="track gone" ref={&animator.passed} x1={px(LEFT)} y1={px(TRACK)} y2={px(TRACK)} />
+                    <g class="handle" ref={&animator.handle}>
                         if !alone { <path d={format!("M0 {}V{}", px(TRACK), px(height))} /> }
                         <circle cy={px(TRACK)} r="10" />
                     </g>
@@ -94,7 +97,7 @@ impl Scrubber<'_> {
 struct Gestures {
     svg: NodeRef,
     plays: bool,
-    needle: Rc<Needle>,
+    animator: Rc<Animator>,
     dispatch: Dispatch,
 }
 
@@ -106,7 +109,7 @@ impl Gestures {
         };
         let x = f64::from(event.client_x()) - svg.get_bounding_client_rect().left();
         let time = self
-            .needle
+            .animator
             .rails
             .borrow()
             .as_ref()
@@ -130,7 +133,7 @@ impl Gestures {
         })
     }
 
-    fn shift(&self) -> Callback<PointerEvent> {
+    fn pointer_move(&self) -> Callback<PointerEvent> {
         let gestures = self.clone();
         Callback::from(move |event: PointerEvent| {
             if event.buttons() & 1 == 1 {

@@ -5,8 +5,8 @@ use yew::prelude::*;
 use crate::app::lessons::note::Ring;
 use crate::app::playback::painter::Painter;
 use crate::app::playback::scrubber::scrubber;
-use crate::app::specific::own_page;
-use crate::app::state::{Action, Dispatch, Page, StoryAction, TimeAction};
+use crate::app::specific::playground_url;
+use crate::app::state::{Action, Dispatch, LessonAction, Page, TimeAction};
 use crate::app::widgets::buttons::{press, shape_icon};
 use crate::history::Run;
 use crate::view::acts::is_at_rest;
@@ -15,12 +15,12 @@ const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
 const AGAIN: &str = "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9";
 const NEXT: &str = "M5 4l8 6-8 6zM16 4v12";
 
-/// Draws the controls. `told` says whether Back and Next move between notes or between events.
-pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, told: bool) -> Html {
+/// Draws the controls. `has_notes` says whether Back and Next move between notes or between events.
+pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, has_notes: bool) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let count = run.beats().len();
-    let (back, next) = match told {
+    let (back, next) = match has_notes {
         true => from_note_to_note(page, run, dispatch),
         false => from_event_to_event(run, dispatch),
     };
@@ -36,8 +36,8 @@ pub(super) fn bar(page: &Page, dispatch: &Dispatch, painter: &Painter, told: boo
                     <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d={AGAIN} /></svg>
                     <span>{ "Start over" }</span>
                 </button>
-            } else if told && count > 1 {
-                { progress(page.place_in_story(run), count) }
+            } else if has_notes && count > 1 {
+                { progress(page.current_or_next_note(run), count) }
             }
             { open(Some(page)) }
         </div>
@@ -57,11 +57,11 @@ fn over(run: &Run) -> Option<&'static str> {
 fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html) {
     let is_first = page.note_before(run).is_none();
     let first = is_first.then_some("this is the beginning");
-    let asks = page.teaching.asked.is_some();
-    let is_last = !asks && page.note_after(run).is_none() && page.notes.next_stop.is_none();
+    let has_question = page.teaching.asked.is_some();
+    let is_last = !has_question && page.note_after(run).is_none() && page.notes.next_stop.is_none();
     let last = is_last.then_some("this is the last note");
-    let back = press(dispatch, Action::Story(StoryAction::Back), first);
-    let next = press(dispatch, Action::Story(StoryAction::Next), last);
+    let back = press(dispatch, Action::Lesson(LessonAction::Back), first);
+    let next = press(dispatch, Action::Lesson(LessonAction::Next), last);
     (
         sign("Back", BACK, first, back),
         sign("Next", NEXT, last, next),
@@ -144,13 +144,13 @@ fn progress(at: Option<usize>, count: usize) -> Html {
 
 /// Draws the link that opens this page's run in the playground, or without a page the playground itself.
 pub(super) fn open(page: Option<&Page>) -> Html {
-    open_in_playground(&page.map_or("./".into(), own_page))
+    open_in_playground(&page.map_or("./".into(), playground_url))
 }
 
 /// Draws the link that opens this URL of the playground in a new tab.
-pub fn open_in_playground(address: &str) -> Html {
+pub fn open_in_playground(url: &str) -> Html {
     html! {
-        <a class="leave" href={address.to_owned()} target="_blank" rel="noopener"
+        <a class="leave" href={url.to_owned()} target="_blank" rel="noopener"
             aria-label="Open in the playground, in a new tab">{ "Open ↗" }</a>
     }
 }

@@ -1,13 +1,13 @@
 //! The Embed dialog, which gives authors the HTML to paste into their page. `www/author.js` is loaded on demand and
-//! fills it. That script requests the scenario with a DOM event, which `Around` answers.
+//! fills it. That script requests the scenario with a DOM event, which `HostBridge` answers.
 
 use yew::prelude::*;
 
 use crate::app::state::{Dialog, Dispatch, Page};
-use crate::app::widgets::dialog::{coming, dialog, hidden_dialog};
+use crate::app::widgets::dialog::{dialog, hidden_dialog, loading_placeholder};
 
 /// The name of the DOM event that requests the shown scenario.
-pub(super) const ASKS: &str = "paxos:author";
+pub(super) const REQUEST_EVENT: &str = "paxos:author";
 
 /// Draws the Embed dialog, with its own button if `has_button`. Share opens it too.
 pub fn author(page: &Page, dispatch: &Dispatch, has_button: bool) -> Html {
@@ -23,7 +23,7 @@ pub fn author(page: &Page, dispatch: &Dispatch, has_button: bool) -> Html {
 fn Author() -> Html {
     html! {
         <>
-            <@{"paxos-author"}>{ coming() }</@>
+            <@{"paxos-author"}>{ loading_placeholder() }</@>
             <script type="module" src="./author.js"></script>
         </>
     }

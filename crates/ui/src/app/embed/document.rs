@@ -14,7 +14,7 @@ pub fn show_title(title: &str) {
 }
 
 /// Loads the print style sheet. It is added late, so that it does not delay the first rendering.
-pub fn know_paper() {
+pub fn load_print_styles() {
     let document = web_sys::window().and_then(|window| window.document());
     let link = document
         .as_ref()
@@ -33,7 +33,7 @@ pub fn know_paper() {
 }
 
 /// Scales the stage and the diagram to the paper's width while printing, and undoes that afterward.
-pub fn fit_paper(prints: bool) {
+pub fn fit_to_paper(prints: bool) {
     // In presentation mode the stage is already scaled.
     for picture in [":root:not([data-presents]) svg.stage", ".diagram"] {
         let Some(picture) = find::<Element>(picture) else {

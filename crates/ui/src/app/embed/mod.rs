@@ -4,12 +4,12 @@
 //! the HTML to paste.
 
 mod bar;
-mod chrome;
 mod dialog;
 mod document;
+mod layout;
 mod post;
 
 pub use bar::open_in_playground;
-pub use chrome::embedded;
 pub use dialog::author;
-pub use post::{Around, element_event};
+pub use layout::embedded;
+pub use post::{HostBridge, element_event};

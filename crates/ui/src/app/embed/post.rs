@@ -36,7 +36,7 @@ use crate::app::browser::dom::{find, get, number, object, on_window, root, text}
 use crate::app::browser::focus::focus_stage;
 use crate::app::specific::{answer_author, element, open_files};
 use crate::app::state::{
-    Action, Dispatch, Mode, NoticeAction, OpenAction, Page, Thing, TimeAction, has_tools,
+    Action, Dispatch, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction, has_tools,
 };
 use crate::base::hundredths;
 use crate::history::RunId;
@@ -44,7 +44,7 @@ use crate::simulation::shorten;
 use crate::view::address::{FASTEST, SLOWEST, THEMES, Wanted};
 
 use super::dialog;
-use super::document::{fit_paper, know_paper, show_title};
+use super::document::{fit_to_paper, load_print_styles, show_title};
 
 /// Creates an event of the embed element, as the pair of its name and its detail.
 pub fn element_event(name: &str, detail: JsValue) -> JsValue {
@@ -82,9 +82,9 @@ struct Host {
     title: RefCell<String>,
 }
 
-/// The props of [`Around`].
+/// The props of [`HostBridge`].
 #[derive(Properties, PartialEq)]
-pub struct AroundProps {
+pub struct HostBridgeProps {
     pub page: Page,
     pub dispatch: Dispatch,
     /// The options from the URL.
@@ -94,9 +94,9 @@ pub struct AroundProps {
 /// Connects the page to its surroundings: an embed to its host page, and the full playground to the scripts of the
 /// Embed and export dialogs. Draws nothing.
 #[component]
-pub fn Around(props: &AroundProps) -> Html {
+pub fn HostBridge(props: &HostBridgeProps) -> Html {
     let host = use_mut_ref(|| None::<Rc<Host>>);
-    let AroundProps {
+    let HostBridgeProps {
         page,
         dispatch,
         wanted,
@@ -111,13 +111,13 @@ pub fn Around(props: &AroundProps) -> Html {
             host.listen(&wanted);
         }
         // Reading files is asynchronous and the reducer is not, so the reducer has left them for this effect.
-        if let Some(brought) = page.imports.unread.take()
+        if let Some(input) = page.imports.unread.take()
             && has_tools()
         {
-            open_files(brought, &page, &host.dispatch);
+            open_files(input, &page, &host.dispatch);
         }
         // In quiz mode, a scenario's title would often give away the answer.
-        let title = match page.teaching.asks() {
+        let title = match page.teaching.is_quiz_on() {
             true => "Paxos Playground".into(),
             false => page.title(),
         };
@@ -133,7 +133,7 @@ pub fn Around(props: &AroundProps) -> Html {
 }
 
 /// Moves the focus into a card when it opens, and back to the stage when it closes.
-fn keep_focus(before: Option<Thing>, now: Option<Thing>) {
+fn keep_focus(before: Option<StageItem>, now: Option<StageItem>) {
     if before == now {
         return;
     }
@@ -168,12 +168,12 @@ impl Host {
 
     /// Adds the window's listeners for the lifetime of the page.
     fn listen(self: &Rc<Self>, wanted: &Wanted) {
-        on_window("beforeprint", |_| fit_paper(true));
-        on_window("afterprint", |_| fit_paper(false));
+        on_window("beforeprint", |_| fit_to_paper(true));
+        on_window("afterprint", |_| fit_to_paper(false));
         let host = self.clone();
         if has_tools() && wanted.embed.is_none() {
-            know_paper();
-            return on_window(dialog::ASKS, move |event| {
+            load_print_styles();
+            return on_window(dialog::REQUEST_EVENT, move |event| {
                 answer_author(&host.page.borrow(), event.unchecked_ref());
             });
         }
@@ -212,7 +212,7 @@ impl Host {
         let reply = match answer {
             Ok(()) => (
                 "value",
-                element::standing(&self.page.borrow(), self.resumes.get()),
+                element::current_state(&self.page.borrow(), self.resumes.get()),
             ),
             Err(why) => ("error", why.into()),
         };
@@ -241,7 +241,7 @@ impl Host {
                     || {
                         element_event(
                             "ready",
-                            element::standing(&page, self.resumes.get() && crate::PROGRAMS),
+                            element::current_state(&page, self.resumes.get() && crate::PROGRAMS),
                         )
                     },
                     error,
@@ -249,11 +249,15 @@ impl Host {
             }
             let session = page.session.borrow();
             let run = session.run();
-            let (told, of) = self.reported.get();
+            let (reported, of) = self.reported.get();
             let this = Some(run.id());
             let seen = run.events();
             // After a seek backward, events are reported again as they recur.
-            let from = if of == this { told.min(seen.len()) } else { 0 };
+            let from = if of == this {
+                reported.min(seen.len())
+            } else {
+                0
+            };
             if absent.is_none() {
                 element::report_events(run, from, &events);
                 self.reported.set((seen.len(), this));
@@ -271,7 +275,7 @@ impl Host {
             self.reply(id, Ok(()));
         }
         self.send_height();
-        self.obey_commands();
+        self.execute_commands();
     }
 
     /// Reports the height that the embed needs: its current height, with the stage shrunk to its minimum.
@@ -329,23 +333,23 @@ impl Host {
             return self.set_visible(&data);
         }
         self.commands.borrow_mut().push_back((verb, data));
-        self.obey_commands();
+        self.execute_commands();
     }
 
     /// Executes the queued commands. A program's command may wait for the worker, and the next one depends on its
     /// result.
-    fn obey_commands(&self) {
+    fn execute_commands(&self) {
         while !(crate::PROGRAMS
             && (self.page.borrow().is_stalled() || !self.pending_replies.borrow().is_empty()))
         {
             let Some((verb, data)) = self.commands.borrow_mut().pop_front() else {
                 return;
             };
-            self.obey(&verb, &data);
+            self.execute(&verb, &data);
         }
     }
 
-    fn obey(&self, verb: &str, data: &JsValue) {
+    fn execute(&self, verb: &str, data: &JsValue) {
         let id = get(data, "id");
         match self.action_for(verb, data) {
             Ok(Some(action)) => {
@@ -417,7 +421,7 @@ impl Host {
             "step" => element::step(&self.page.borrow(), TimeAction::Step),
             "stepBack" => element::step(&self.page.borrow(), TimeAction::StepBack),
             "seek" => element::seek(number(data, "time").filter(|it| (0.0..=1e12).contains(it)))?,
-            "command" if self.page.borrow().beside().is_some() => {
+            "command" if self.page.borrow().side_by_side().is_some() => {
                 return Err("do: a comparison of two runs is read-only.".into());
             }
             "command" => {

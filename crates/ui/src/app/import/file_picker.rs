@@ -4,7 +4,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use super::files::take;
-use crate::app::state::{Brought, Dispatch};
+use crate::app::state::{Dispatch, UserInput};
 
 /// The props of [`OpenFiles`].
 #[derive(Properties, PartialEq)]
@@ -30,7 +30,7 @@ pub fn OpenFiles(props: &OpenFilesProps) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let field = event.target_dyn_into::<HtmlInputElement>();
         if let Some(files) = field.and_then(|field| field.files()) {
-            take(Brought::Files(files), &dispatch);
+            take(UserInput::Files(files), &dispatch);
         }
     });
     html! {

@@ -6,27 +6,27 @@ use web_sys::{Blob, DataTransfer, DragEvent, Element, FileReader};
 use yew::prelude::*;
 
 use crate::app::browser::dom::get;
-use crate::app::state::{Action, Brought, Dispatch, OpenAction, Unread};
+use crate::app::state::{Action, Dispatch, OpenAction, ReadError, UserInput};
 
 /// Queues files or text for reading. Clears the trace options unless their field is visible, because they belong to an
 /// earlier trace.
-pub fn take(brought: Brought, dispatch: &Dispatch) {
+pub fn take(input: UserInput, dispatch: &Dispatch) {
     #[cfg(not(feature = "programs"))]
     if crate::app::browser::dom::find::<Element>("dialog[open] .flags").is_none() {
         super::validator::FLAGS.take();
     }
-    dispatch.dispatch(Action::Open(OpenAction::Unread(brought)));
+    dispatch.dispatch(Action::Open(OpenAction::Import(input)));
 }
 
 /// Reads a file as text. Unlike `Blob::text`, a `FileReader` honors the byte order mark of UTF-16.
-pub fn read_text(blob: &Blob, then: impl FnOnce(Result<String, Unread>) + 'static) {
+pub fn read_text(blob: &Blob, then: impl FnOnce(Result<String, ReadError>) + 'static) {
     let reader = FileReader::new().ok();
     let Some(reader) = reader.filter(|reader| reader.read_as_text(blob).is_ok()) else {
-        return then(Err(Unread::Refused));
+        return then(Err(ReadError::Refused));
     };
     let done = EventListener::once(&reader.clone(), "loadend", move |_| {
         let text = reader.result().ok().and_then(|text| text.as_string());
-        then(text.ok_or(Unread::Refused));
+        then(text.ok_or(ReadError::Refused));
     });
     done.forget();
 }
@@ -39,10 +39,10 @@ pub fn use_dropping(dispatch: &Dispatch) {
         let body = web_sys::window().and_then(|window| window.document()?.body());
         let Some(body) = body else { return };
         // The listeners stay for the lifetime of the page.
-        let on = |name, hears: Box<dyn Fn(&DragEvent)>| {
+        let on = |name, handler: Box<dyn Fn(&DragEvent)>| {
             let options = EventListenerOptions::enable_prevent_default();
-            let hears = move |event: &web_sys::Event| hears(event.unchecked_ref());
-            EventListener::new_with_options(&body, name, options, hears).forget();
+            let handler = move |event: &web_sys::Event| handler(event.unchecked_ref());
+            EventListener::new_with_options(&body, name, options, handler).forget();
         };
         let over = |event: &DragEvent| {
             let carried = event.data_transfer().map(|carried| carried.types());
@@ -56,8 +56,8 @@ pub fn use_dropping(dispatch: &Dispatch) {
             let files = event.data_transfer().and_then(|carried| carried.files());
             if let Some(files) = files.filter(|files| files.length() > 0) {
                 event.prevent_default();
-                let brought = Brought::Files(files);
-                take(brought, &dispatch);
+                let input = UserInput::Files(files);
+                take(input, &dispatch);
             }
         };
         on("drop", Box::new(drop));
@@ -70,7 +70,7 @@ pub fn use_pasting(dispatch: &Dispatch) {
     let dispatch = dispatch.clone();
     use_effect_with((), move |()| {
         let body = web_sys::window().and_then(|window| window.document()?.body());
-        let hears = move |event: &web_sys::Event| {
+        let handler = move |event: &web_sys::Event| {
             let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
             let field = target.and_then(|it| {
                 it.closest("input, textarea, select, dialog, .cm-editor")
@@ -84,16 +84,16 @@ pub fn use_pasting(dispatch: &Dispatch) {
             };
             let files = pasted.files().filter(|files| files.length() > 0);
             let text = pasted.get_data("text").unwrap_or_default();
-            let brought = match files {
-                Some(files) => Brought::Files(files),
+            let input = match files {
+                Some(files) => UserInput::Files(files),
                 None if text.trim().is_empty() => return,
-                None => Brought::Text(text),
+                None => UserInput::Text(text),
             };
-            take(brought, &dispatch);
+            take(input, &dispatch);
         };
         // The listener stays for the lifetime of the page.
         if let Some(body) = body {
-            EventListener::new(&body, "paste", hears).forget();
+            EventListener::new(&body, "paste", handler).forget();
         }
     });
 }

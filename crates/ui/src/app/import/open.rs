@@ -5,8 +5,8 @@ use web_sys::{Blob, File, FileList};
 
 use super::files::read_text;
 use super::program::opens_in_editor;
-use super::validator::{Source, judge};
-use crate::app::state::{Action, Brought, Dispatch, OpenAction, Page, Unread};
+use super::validator::{Source, validate};
+use crate::app::state::{Action, Dispatch, OpenAction, Page, ReadError, UserInput};
 use crate::conform::is_log;
 use crate::scenario::limits;
 
@@ -18,33 +18,33 @@ const BEGIN: f64 = 100_000.0;
 /// A list of files that are being read one after another.
 struct Reading {
     files: FileList,
-    read: Vec<(String, Result<String, Unread>)>,
+    read: Vec<(String, Result<String, ReadError>)>,
     /// The files among them that make up a trace.
-    log: js_sys::Array,
+    trace: js_sys::Array,
     dispatch: Dispatch,
 }
 
 /// Reads the user's files or text, and opens them once all are read.
-pub fn open_files(brought: Brought, _: &Page, dispatch: &Dispatch) {
-    let (read, log, dispatch) = (Vec::new(), js_sys::Array::new(), dispatch.clone());
-    match brought {
-        Brought::Files(files) => {
+pub fn open_files(input: UserInput, _: &Page, dispatch: &Dispatch) {
+    let (read, trace, dispatch) = (Vec::new(), js_sys::Array::new(), dispatch.clone());
+    match input {
+        UserInput::Files(files) => {
             let reading = Reading {
                 files,
                 read,
-                log,
+                trace,
                 dispatch,
             };
             reading.go_on();
         }
-        Brought::Text(text) => {
+        UserInput::Text(text) => {
             let name = "Pasted text";
             if opens_in_editor(name, &text) {
                 return;
             }
             if is_log(&text) {
-                let (name, log) = (name.into(), text.into());
-                return judge(Source { name, log }, &dispatch);
+                let (name, trace) = (name.into(), text.into());
+                return validate(Source { name, trace }, &dispatch);
             }
             let files = vec![(name.into(), Ok(text))];
             dispatch.dispatch(Action::Open(OpenAction::Files { files, left: 0 }));
@@ -54,7 +54,7 @@ pub fn open_files(brought: Brought, _: &Page, dispatch: &Dispatch) {
 
 impl Reading {
     fn go_on(self) {
-        let count = self.read.len() as u32 + self.log.length();
+        let count = self.read.len() as u32 + self.trace.length();
         if let Some(file) = self
             .files
             .get(count)
@@ -68,13 +68,13 @@ impl Reading {
             self.dispatch
                 .dispatch(Action::Open(OpenAction::Files { files, left }));
         }
-        let name = match self.log.length() {
+        let name = match self.trace.length() {
             0 => return,
-            1 => self.log.get(0).unchecked_into::<File>().name(),
+            1 => self.trace.get(0).unchecked_into::<File>().name(),
             many => format!("{many} files"),
         };
-        let (name, log) = (name.into(), self.log.into());
-        judge(Source { name, log }, &self.dispatch);
+        let (name, trace) = (name.into(), self.trace.into());
+        validate(Source { name, trace }, &self.dispatch);
     }
 
     fn read(self, file: File) {
@@ -83,14 +83,14 @@ impl Reading {
         let begin = is_large.then(|| file.slice_with_f64_and_f64(0.0, BEGIN).ok());
         let blob = match begin.flatten() {
             Some(begin) => begin,
-            None if is_large => return self.take(file, Err(Unread::TooLarge)),
+            None if is_large => return self.take(file, Err(ReadError::TooLarge)),
             None => Blob::clone(&file),
         };
         read_text(&blob, move |text| self.take(file, text));
     }
 
     /// Classifies a file by the text that was read from it, and goes on to the next one.
-    fn take(mut self, file: File, text: Result<String, Unread>) {
+    fn take(mut self, file: File, text: Result<String, ReadError>) {
         let name = file.name();
         if self.files.length() == 1 && text.as_ref().is_ok_and(|text| opens_in_editor(&name, text))
         {
@@ -104,11 +104,11 @@ impl Reading {
             .as_ref()
             .is_ok_and(|text| is_log(text) || is_named && !text.contains("\"processes"))
         {
-            self.log.push(&file);
+            self.trace.push(&file);
             return self.go_on();
         }
         let read = match text {
-            Ok(_) if file.size() > limits::KEPT as f64 => Err(Unread::TooLarge),
+            Ok(_) if file.size() > limits::KEPT as f64 => Err(ReadError::TooLarge),
             text => text,
         };
         self.read.push((name, read));

@@ -7,13 +7,13 @@ use crate::app::browser::dom::lowercase;
 use crate::history::Run;
 use crate::scenario::{BUILT_IN, COURSE, GROUPS, Narration, Scenario, built_in};
 
-use super::path::Path;
+use super::scenario_list::ScenarioList;
 use crate::app::browser::dom::{find, on_typed};
 use crate::app::browser::storage;
 use crate::app::built_in::{of_run, to_json};
 use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::save;
-use crate::app::session::storage::sessions_put_aside;
+use crate::app::session::storage::recovered_sessions;
 use crate::app::state::{Action, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page};
 use crate::app::widgets::buttons::{edit_notes, press};
 use crate::app::widgets::dialog::{self, dialog};
@@ -43,7 +43,7 @@ pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
     }
     let is_shown = run.id() == page.session.borrow().run().id();
     let mut lessons = COURSE.iter();
-    let lesson = lessons.find(|lesson| page.teaching.asks() && lesson.id == scenario.id);
+    let lesson = lessons.find(|lesson| page.teaching.is_quiz_on() && lesson.id == scenario.id);
     match lesson {
         Some(lesson) => lesson.question,
         None if is_shown && page.teaching.hides_future() => "Your guess",
@@ -129,8 +129,8 @@ pub fn Library(props: &LibraryProps) -> Html {
             if found.is_empty() {
                 <p class="nothing">{ "No scenario matches." }</p>
             }
-            <Path {found} open={open} {onopen} />
-            <Own page={page.clone()} dispatch={dispatch.clone()} />
+            <ScenarioList {found} open={open} {onopen} />
+            <FilesSection page={page.clone()} dispatch={dispatch.clone()} />
         </>
     }
 }
@@ -180,7 +180,7 @@ fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// The library's section for opening, saving and editing files.
 #[component]
-fn Own(props: &LibraryProps) -> Html {
+fn FilesSection(props: &LibraryProps) -> Html {
     let LibraryProps { page, dispatch } = props;
     let editing = use_state_eq(|| false);
     let onsave = {
@@ -204,14 +204,14 @@ fn Own(props: &LibraryProps) -> Html {
                 <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit scenario" }</button>
                 // The exports are in the Share dialog.
                 <button type="button" onclick={opens(Dialog::Share)}>{ "Export this run" }</button>
-                <button type="button" onclick={opens(Dialog::Log)}>{ "Check your implementation" }</button>
+                <button type="button" onclick={opens(Dialog::Trace)}>{ "Check your implementation" }</button>
             </div>
             if *editing {
                 <Editor page={page.clone()} dispatch={dispatch.clone()} />
             } else {
                 <p>{ "A scenario is a JSON file with the processes, a script and notes. You can also drop or paste scenarios, saved sessions and traces of your implementation anywhere on the page." }</p>
             }
-            <PutAside />
+            <RecoveredSessions />
         </section>
     }
 }
@@ -271,8 +271,8 @@ fn Editor(props: &LibraryProps) -> Html {
 
 /// The list of recovered sessions in this browser, each of which can be saved as a file or deleted.
 #[component]
-fn PutAside() -> Html {
-    let names = use_state(sessions_put_aside);
+fn RecoveredSessions() -> Html {
+    let names = use_state(recovered_sessions);
     let entry = |name: &String| {
         let (saved, gone, names) = (name.clone(), name.clone(), names.setter());
         let onsave = Callback::from(move |_: MouseEvent| {
@@ -282,7 +282,7 @@ fn PutAside() -> Html {
         });
         let ondelete = Callback::from(move |_: MouseEvent| {
             storage::delete(&gone);
-            names.set(sessions_put_aside());
+            names.set(recovered_sessions());
             // The clicked button disappears, so move the focus.
             if let Some(own) = find::<HtmlElement>(".own button") {
                 let _ = own.focus();

@@ -1,13 +1,13 @@
 //! Lessons, challenges, quiz mode and the library.
 
-pub mod asking;
+pub mod card;
 #[cfg(not(feature = "programs"))]
-pub mod goals;
+pub mod challenges;
 #[cfg(not(feature = "programs"))]
 pub mod library;
 pub mod note;
 #[cfg(not(feature = "programs"))]
-pub mod path;
-#[cfg(not(feature = "programs"))]
 pub mod picture;
-pub mod story;
+pub mod quiz;
+#[cfg(not(feature = "programs"))]
+pub mod scenario_list;

@@ -8,8 +8,8 @@ use crate::scenario::Beat;
 use crate::simulation::visible;
 use crate::view::narration::{PRESS_PLAY, narrate};
 
-use super::asking::{asked_note, spoken_answers};
-use crate::app::state::{Mode, Onward, Page};
+use super::quiz::{question_caption, spoken_answers};
+use crate::app::state::{CoursePosition, Mode, Page};
 
 /// The text before the first note of a scenario that has no summary.
 const NO_SUMMARY: &str = "Press Play, or Next for the first note.";
@@ -19,8 +19,8 @@ const RESERVED: usize = 3;
 /// A title, which may be empty, and a text.
 type Caption = (String, String);
 
-fn of_note(run: &Run, beat: &Beat) -> Caption {
-    let [title, text] = &run.stops().captions[beat.note];
+fn of_note(run: &Run, timed_note: &Beat) -> Caption {
+    let [title, text] = &run.stops().captions[timed_note.note];
     (visible(title), visible(text))
 }
 
@@ -39,12 +39,12 @@ fn opening(run: &Run) -> Caption {
 
 /// Returns the caption of the current moment, unless there is neither a lesson nor a question.
 fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
-    if let Some(question) = asked_note(page) {
+    if let Some(question) = question_caption(page) {
         return Some(question);
     }
-    let beats = run.beats();
+    let timed_notes = run.beats();
     // After the user has changed the run, the notes no longer apply.
-    let is_own = if beats.is_empty() {
+    let is_own = if timed_notes.is_empty() {
         page.is_experiment()
     } else {
         run.is_changed()
@@ -57,21 +57,21 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
         return Some(("Your experiment".into(), visible(&text)));
     }
     if has_commentary
-        && !beats.is_empty()
+        && !timed_notes.is_empty()
         && let Some(text) = page.commentary(run)
     {
         return Some((String::new(), visible(&text)));
     }
     let Some(index) = page.latest_note(run) else {
-        return (!beats.is_empty()).then(|| opening(run));
+        return (!timed_notes.is_empty()).then(|| opening(run));
     };
     // The last note suggests an experiment, which an audience cannot try.
-    let is_closing = index + 1 == beats.len() && page.teaching.presents;
-    let closing = Onward::of(run).and_then(Onward::closing);
+    let is_closing = index + 1 == timed_notes.len() && page.teaching.presents;
+    let closing = CoursePosition::of(run).and_then(CoursePosition::closing);
     if let Some(text) = closing.filter(|_| is_closing) {
         return Some((String::new(), text));
     }
-    Some(of_note(run, beats.get(index)?))
+    Some(of_note(run, timed_notes.get(index)?))
 }
 
 /// Draws the caption for screen readers, with the answers to a question.
@@ -99,7 +99,7 @@ pub fn caption(page: &Page, run: &Run) -> Html {
         html! { <> if !title.is_empty() { <h2 dir="auto">{ title }</h2> } <p dir="auto">{ text }</p> </> }
     };
     let mut notes: Vec<&Beat> = run.beats().iter().collect();
-    let length = |beat: &Beat| run.stops().captions[beat.note][1].len();
+    let length = |timed_note: &Beat| run.stops().captions[timed_note.note][1].len();
     let mut reserved = Vec::new();
     while let Some(longest) = (0..notes.len()).max_by_key(|&index| length(notes[index]))
         && reserved.len() < RESERVED
@@ -111,7 +111,7 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     }
     if run.narration().is_none_or(|it| !it.notes_only) {
         reserved.extend(
-            page.outlook()
+            page.forecast()
                 .longest_caption
                 .as_deref()
                 .map(|text| (String::new(), visible(text))),

@@ -10,7 +10,7 @@ use crate::view::ledger::{Ledger, Operation, window_of};
 use crate::view::letters::width;
 
 /// The most operations that are described in words, per client or per conflict.
-const TOLD: usize = 4;
+const DESCRIBED: usize = 4;
 /// The most operations that are drawn.
 const DRAWN: usize = 300;
 /// The width of the clients' names, in pixels.
@@ -109,15 +109,15 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     };
     let lane = |&client: &ProcessId| {
         let own = || shown.iter().filter(|(_, its)| its.client == client);
-        let told: Vec<String> = own()
-            .take(TOLD)
+        let described: Vec<String> = own()
+            .take(DESCRIBED)
             .map(|(_, its)| describe(run, its))
             .collect();
         let name = &setup.spec(client).name;
         html! {
             <li data-client={name.to_string()}>
                 <b>{ shorten_name(name, 6) }</b>
-                <svg role="img" aria-label={format!("Operations, latest first: {}", told.join("; "))}>{ for own().map(bar) }</svg>
+                <svg role="img" aria-label={format!("Operations, latest first: {}", described.join("; "))}>{ for own().map(bar) }</svg>
             </li>
         }
     };
@@ -142,7 +142,7 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
     let (linearizable, mut says) = match ledger.verdict {
         Linearizability::Violated => {
             let wrong = conflict.next().unwrap_or_default();
-            let others: Vec<String> = conflict.take(TOLD).collect();
+            let others: Vec<String> = conflict.take(DESCRIBED).collect();
             let says = match others.is_empty() {
                 true => format!("✗ Not linearizable: no order of the commands explains {wrong}."),
                 false => format!(
@@ -177,7 +177,7 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
     if ledger.verdict != Linearizability::Violated && ledger.has_bare_replies && has_clients(run) {
         says += " Replies that say only “done” have no result to check.";
     }
-    for command in ledger.overflows.iter().rev().take(TOLD) {
+    for command in ledger.overflows.iter().rev().take(DESCRIBED) {
         says += &format!(
             " “{}” overflowed and had no effect.",
             shorten(run.cluster().text(*command), 60)

@@ -8,7 +8,7 @@ use super::grid::{self, Entry, Grid, Room, SLOT};
 use crate::app::browser::dom::closest;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
-use crate::app::state::{Page, Thing};
+use crate::app::state::{Page, StageItem};
 use crate::base::{Phrase, shorten_name};
 use crate::history::Run;
 use crate::protocol::Any;
@@ -58,7 +58,7 @@ pub(super) fn table(
     };
     let setup = &run.scenario().setup;
     let (look, about) = (Look::new(setup, cluster), page.spotlight(run));
-    let is_selected = |id| page.stage.selected == Some(Thing::Message(id));
+    let is_selected = |id| page.stage.selected == Some(StageItem::Message(id));
     let selected = cluster
         .under_way()
         .find(|envelope| is_selected(envelope.id));

@@ -12,7 +12,7 @@ use crate::app::browser::keyed::set_all;
 use crate::app::look::Look;
 use crate::app::sandbox::cards::message_actions;
 use crate::app::stage::flights::MOST;
-use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
+use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 
 /// Draws the list for the Messages tab.
 pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
@@ -114,11 +114,11 @@ fn more(
     envelope: &Envelope,
     look: &Look,
 ) -> Html {
-    let thing = Thing::Message(envelope.id);
-    let open = page.stage.selected == Some(thing);
+    let item = StageItem::Message(envelope.id);
+    let open = page.stage.selected == Some(item);
     let onclick = {
         let dispatch = dispatch.clone();
-        let to = (!open).then_some(thing);
+        let to = (!open).then_some(item);
         Callback::from(move |_: MouseEvent| dispatch.dispatch(Action::View(ViewAction::Select(to))))
     };
     html! {

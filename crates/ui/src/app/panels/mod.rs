@@ -1,6 +1,6 @@
 //! The side panels: events, messages, state, rules and settings.
 
-pub mod log;
+pub mod event_list;
 pub mod message_entries;
 pub mod message_list;
 pub mod network;

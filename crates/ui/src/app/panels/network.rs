@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::simulation::{Chance, Cluster, Command, DelayRange, NetworkChange};
 
-use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, Page};
+use crate::app::state::{Action, ClusterAction, DeliveryAction, Dispatch, Page};
 use crate::app::widgets::buttons::{button, command_button};
 
 /// The longest delay that the sliders offer, in milliseconds.
@@ -14,10 +14,10 @@ const LONGEST: u32 = 400;
 /// Draws the sliders, and the buttons that hold and release all messages.
 pub(super) fn network(page: &Page, cluster: &Cluster, dispatch: &Dispatch) -> Html {
     html! {
-        if page.is_in_hand() {
+        if page.is_manual() {
             <p>{ "Manual delivery is on: no message arrives until you deliver it, and no time passes." }</p>
             <div class="actions">
-                { button(dispatch, Action::Hand(HandAction::GiveBack), None, "Turn off manual delivery".into(), None) }
+                { button(dispatch, Action::Delivery(DeliveryAction::Timed), None, "Turn off manual delivery".into(), None) }
             </div>
         } else {
             { sliders(cluster, dispatch) }

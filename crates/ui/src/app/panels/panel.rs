@@ -32,7 +32,7 @@ pub fn restore_panels(page: &mut Page) {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Panel {
     /// The details: events, rules, messages and state.
-    Log,
+    Details,
     /// The model checker.
     Check,
     /// The model checker, which starts checking at once.

@@ -30,7 +30,7 @@ pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
             }
             <p class={if meet { "fine" } else { "wrong" }}>{ says }</p>
             if has_ballots {
-                <Others setup={setup.clone()} quorums={quorums.clone()} dispatch={dispatch.clone()} />
+                <CustomQuorums setup={setup.clone()} quorums={quorums.clone()} dispatch={dispatch.clone()} />
             }
         </>
     }
@@ -93,9 +93,9 @@ fn meets(quorums: &Quorums, setup: &Setup) -> (bool, String) {
     }
 }
 
-/// The props of [`Others`].
+/// The props of [`CustomQuorums`].
 #[derive(Properties, PartialEq)]
-pub struct OthersProps {
+pub struct CustomQuorumsProps {
     setup: Setup,
     quorums: Quorums,
     dispatch: Dispatch,
@@ -103,8 +103,8 @@ pub struct OthersProps {
 
 /// The form for custom quorums: weights, sets and shapes.
 #[component]
-fn Others(props: &OthersProps) -> Html {
-    let OthersProps {
+fn CustomQuorums(props: &CustomQuorumsProps) -> Html {
+    let CustomQuorumsProps {
         setup,
         quorums,
         dispatch,

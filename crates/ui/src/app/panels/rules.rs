@@ -29,11 +29,11 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
     let run = session.run();
     let setup = &run.scenario().setup;
     let (parts, now) = (parts(setup), running(run));
-    let judged = page.judged().filter(|its| its.scenario.is_some());
+    let validation = page.validation().filter(|its| its.scenario.is_some());
     // Where the user's trace violates this line of the pseudocode, if it does.
     let wrong = |line: &Line| {
-        let judged = judged.filter(|its| its.rule.as_deref() == Some(line.id))?;
-        judged.place.as_deref()
+        let validation = validation.filter(|its| its.rule.as_deref() == Some(line.id))?;
+        validation.place.as_deref()
     };
     let suggestion = page.lesson().and_then(|lesson| lesson.notes.last());
     let possible = setup.possible_rules();
@@ -89,7 +89,7 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
         <section class="rules" aria-label="Rules">
             <p class="nothing">{ "Check a box to break a rule. The run starts over without it." }</p>
             { for parts.iter().map(group) }
-            <Fold title="Pseudocode" remark="" open={judged.is_some()}>
+            <Fold title="Pseudocode" remark="" open={validation.is_some()}>
                 { for parts.iter().map(listing) }
                 <p><a href={format!("./?code={}", setup.protocol.name())} target="_blank">{ "Edit this as code" }</a></p>
             </Fold>

@@ -3,7 +3,7 @@
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::log::Log;
+use super::event_list::EventList;
 use super::message_list::in_flight;
 use super::process_states::process_states;
 use super::spoken_messages::spoken_messages;
@@ -74,7 +74,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             }
             <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
                 { match page.panels.tab {
-                    Tab::Events => html! { <Log playback={page.playback()} dispatch={dispatch.clone()} /> },
+                    Tab::Events => html! { <EventList playback={page.playback()} dispatch={dispatch.clone()} /> },
                     Tab::Mutations => rules(page, dispatch),
                     Tab::State => process_states(page),
                     Tab::Messages => html! { <>{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</> },

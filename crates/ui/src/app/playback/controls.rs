@@ -78,7 +78,7 @@ pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
 /// Draws the button that adds a note on the latest event. The note's text gets selected, so that typing replaces it.
 fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
     // There is nothing to caption in a new cluster.
-    let is_new = page.session.borrow().run().is_fresh() && !page.has_story();
+    let is_new = page.session.borrow().run().is_fresh() && !page.shows_notes();
     let class = classes!("add-note", is_new.then_some("waiting"));
     let onclick = press(dispatch, Action::Narrate(NarrateAction::Add), None).reform(|event| {
         after_rendering(Box::new(|| {

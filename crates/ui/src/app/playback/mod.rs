@@ -2,6 +2,6 @@
 
 pub mod clock;
 pub mod controls;
+pub mod marker_batch;
 pub mod painter;
 pub mod scrubber;
-pub mod swarm;

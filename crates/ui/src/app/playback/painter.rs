@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::simulation::{MessageId, Millis, Network};
 
-use super::swarm::Swarm;
+use super::marker_batch::MarkerBatch;
 use crate::app::browser::dom::{prefers_reduced_motion, root};
 use crate::app::browser::keyed::{Child, Keyed, Templates};
 use crate::view::area::Area;
@@ -26,7 +26,7 @@ use crate::view::traffic::{Label, choose};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
     /// The message and its path.
-    pub flies: flights::Flight<Style>,
+    pub trajectory: flights::Flight<Style>,
     /// The content of its node, which is recreated when this changes. With many messages, only one of each broadcast
     /// has a label.
     pub appearance: Appearance,
@@ -45,7 +45,7 @@ impl Flight {
             is_selected,
             ..
         } = &self.appearance;
-        !(label.is_some() || *is_held || *is_selected || self.dim || self.flies.envelope.held)
+        !(label.is_some() || *is_held || *is_selected || self.dim || self.trajectory.envelope.held)
     }
 }
 
@@ -75,7 +75,7 @@ pub struct Painter {
     /// The group whose children are the messages.
     pub layer: NodeRef,
     /// The group that animates delivered messages in manual delivery.
-    pub leaving: NodeRef,
+    pub arrivals: NodeRef,
     /// The group with a text for each retry timer.
     pub timers: NodeRef,
     /// The table of the replicated log, if there is one.
@@ -85,7 +85,7 @@ pub struct Painter {
     /// The slider in the transport bar.
     pub scrubber: NodeRef,
     /// The rest of the stage.
-    pub around: RefCell<Surroundings>,
+    pub surroundings: RefCell<Surroundings>,
     /// How much longer playback waits for the pointer, in milliseconds.
     caught: Cell<f64>,
     /// The element that displays the time.
@@ -100,10 +100,10 @@ pub struct Painter {
     pub templates: Templates<Appearance>,
     /// The network settings, which decide how the time is formatted.
     pub network: Cell<Network>,
-    /// The group that holds the paths of `swarm`.
-    pub swarm_layer: NodeRef,
+    /// The group that holds the paths of `marker_batch`.
+    pub marker_layer: NodeRef,
     /// The messages that are drawn without their own nodes, because too many are moving.
-    pub swarm: RefCell<Swarm>,
+    pub marker_batch: RefCell<MarkerBatch>,
     /// The messages in `layer`, in the order of its children.
     pub flights: RefCell<Vec<Flight>>,
     /// During a single step, the time of its event. Only messages that arrive by then move.
@@ -111,7 +111,7 @@ pub struct Painter {
     /// Called with the message that the user points at on the stage, to highlight it in the diagram.
     pub onpoint: RefCell<Callback<Option<MessageId>>>,
     /// Called with the same message, to preview the effect of its arrival.
-    pub onforesee: RefCell<Callback<Option<MessageId>>>,
+    pub onpreview: RefCell<Callback<Option<MessageId>>>,
     /// Whether the messages are at their resting places. `None` before the first frame.
     posed: Cell<Option<bool>>,
     /// The timer that sets `data-pose` once the messages have reached their resting places.
@@ -122,15 +122,18 @@ impl Painter {
     /// Draws the paused stage at this instant, in virtual milliseconds. Every message moves to a resting place where it
     /// can be read.
     pub fn pose(&self, instant: f64) {
-        self.tell(instant, true);
+        self.show_time(instant, true);
         let flights = self.flights.borrow();
         self.nodes.each(|index, child| {
-            if let Some(Flight { flies, dim, .. }) = flights.get(index) {
+            if let Some(Flight {
+                trajectory, dim, ..
+            }) = flights.get(index)
+            {
                 child.dim.set(&child.node, *dim);
-                rest(child, flies, instant);
+                rest(child, trajectory, instant);
             }
         });
-        self.swarm.borrow_mut().draw(instant);
+        self.marker_batch.borrow_mut().draw(instant);
         self.caught.set(0.0);
         self.label(&flights, true);
     }
@@ -140,9 +143,11 @@ impl Painter {
         let is_loud = |flight: &Flight| !flight.appearance.style.is_quiet;
         let is_candidate = |index: usize, flight: &Flight| {
             // Later messages are drawn on top, and would cover its label.
-            let covers = |later: &Flight| later.flies.travels_with(&flight.flies) && is_loud(later);
+            let covers = |later: &Flight| {
+                later.trajectory.travels_with(&flight.trajectory) && is_loud(later)
+            };
             if still {
-                flight.flies.labelled
+                flight.trajectory.labelled
             } else {
                 flight.appearance.label.is_some()
                     && is_loud(flight)
@@ -158,20 +163,20 @@ impl Painter {
         let mut labels = Vec::new();
         self.nodes.each(|index, child| {
             labels.extend(
-                placed(index, child).map(|(Flight { flies, .. }, at)| Label {
+                placed(index, child).map(|(Flight { trajectory, .. }, at)| Label {
                     area: Area {
                         at,
-                        w: flies.half.0,
-                        h: flies.half.1,
+                        w: trajectory.half.0,
+                        h: trajectory.half.1,
                     },
                     // While paused, the layout has already decided how many labels of a broadcast have room.
-                    group: if still { index } else { flies.group() },
+                    group: if still { index } else { trajectory.group() },
                     shown: still || child.labelled.get(),
                 }),
             );
         });
-        let around = self.around.borrow();
-        choose(&mut labels, &around.taken, around.size);
+        let surroundings = self.surroundings.borrow();
+        choose(&mut labels, &surroundings.taken, surroundings.size);
         let (mut labels, mut below) = (labels.iter(), Vec::new());
         self.nodes.each(|index, child| {
             let label = placed(index, child).and_then(|_| labels.next());
@@ -219,20 +224,23 @@ impl Painter {
 
     /// Draws one frame of playback at this instant.
     pub fn animate(&self, instant: f64) {
-        self.tell(instant, false);
-        self.swarm.borrow_mut().draw(instant);
+        self.show_time(instant, false);
+        self.marker_batch.borrow_mut().draw(instant);
         let flights = self.flights.borrow();
         let until = self.until.get().unwrap_or(f64::INFINITY);
         self.nodes.each(|index, child| {
-            let Some(Flight { flies, dim, .. }) = flights.get(index) else {
+            let Some(Flight {
+                trajectory, dim, ..
+            }) = flights.get(index)
+            else {
                 return;
             };
             // No note is shown during playback, but Compare also dims messages.
             child.dim.set(&child.node, *dim);
-            if flies.envelope.held {
-                rest(child, flies, instant);
-            } else if flies.envelope.arrives.0 as f64 <= until || child.last.get().is_none() {
-                child.put(flies.at(instant, child.from.get()));
+            if trajectory.envelope.held {
+                rest(child, trajectory, instant);
+            } else if trajectory.envelope.arrives.0 as f64 <= until || child.last.get().is_none() {
+                child.put(trajectory.at(instant, child.from.get()));
             }
         });
         self.label(&flights, false);
@@ -240,7 +248,7 @@ impl Painter {
 
     /// Updates everything that displays the time: the root's attributes, the readout, the slider, the timers and the
     /// diagram's cursor.
-    pub fn tell(&self, instant: f64, still: bool) {
+    pub fn show_time(&self, instant: f64, still: bool) {
         let whole = format!("{}", instant as u64);
         if let Some(root) = root() {
             set(&root, "data-time", &whole);
@@ -271,12 +279,12 @@ impl Painter {
         let timers = self.timers.cast::<Element>();
         let first = timers.and_then(|timers| timers.first_element_child());
         let mut nodes = std::iter::successors(first, Element::next_element_sibling);
-        let around = self.around.borrow();
-        for (ring, node) in around.rings.iter().zip(&mut nodes) {
+        let surroundings = self.surroundings.borrow();
+        for (ring, node) in surroundings.rings.iter().zip(&mut nodes) {
             // A ring changes in every frame, so reading it first would only add work.
             let _ = node.set_attribute("stroke-dasharray", &ring.dashes(instant, 0.01));
         }
-        for (due, node) in around.retries.iter().zip(nodes) {
+        for (due, node) in surroundings.retries.iter().zip(nodes) {
             let says = format!(
                 "retry in {} ms",
                 ((due - instant) as u64).next_multiple_of(10)
@@ -292,8 +300,8 @@ impl Painter {
     pub fn light(&self, message: Option<MessageId>) {
         let flights = self.flights.borrow();
         self.nodes.each(|index, child| {
-            let is_meant =
-                flights.get(index).map(|it| it.flies.envelope.id) == message && message.is_some();
+            let is_meant = flights.get(index).map(|it| it.trajectory.envelope.id) == message
+                && message.is_some();
             let _ = child.node.toggle_attribute_with_force("data-lit", is_meant);
         });
     }
@@ -310,8 +318,8 @@ impl Painter {
         let flights = self.flights.borrow();
         let flight = flights
             .iter()
-            .find(|flight| flight.flies.envelope.id == id)?;
-        flight.flies.envelope.message.slot
+            .find(|flight| flight.trajectory.envelope.id == id)?;
+        flight.trajectory.envelope.message.slot
     }
 
     /// Highlights a slot's column in the table together with its messages on the stage.
@@ -323,7 +331,7 @@ impl Painter {
         self.nodes.each(|index, child| {
             let its = flights
                 .get(index)
-                .and_then(|it| it.flies.envelope.message.slot);
+                .and_then(|it| it.trajectory.envelope.message.slot);
             let _ = child
                 .node
                 .toggle_attribute_with_force("data-lit", slot.is_some() && its == slot);

@@ -14,12 +14,12 @@ use crate::app::widgets::buttons::press;
 
 /// Draws the slider over the whole run, with marks for its key moments. Arrow keys step between events.
 pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
-    let outlook = page.outlook();
+    let forecast = page.forecast();
     let session = page.session.borrow();
     let run = session.run();
     let now = Millis(page.time.instant.get() as u64);
     let played = run.end().time.max(now);
-    let end = outlook.end.max(played).max(Millis(1));
+    let end = forecast.end.max(played).max(Millis(1));
     let oninput = {
         let dispatch = dispatch.clone();
         on_typed(move |time| {
@@ -53,11 +53,11 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         format!("{}%", px(100.0 * share))
     };
     // In a quiz, marks ahead would give the answer away.
-    let marks = outlook
+    let marks = forecast
         .marks
         .iter()
-        .filter(|(_, at)| *at <= now || !page.teaching.asks())
-        .filter(|(mark, _)| *mark != Mark::Note || page.has_story());
+        .filter(|(_, at)| *at <= now || !page.teaching.is_quiz_on())
+        .filter(|(mark, _)| *mark != Mark::Note || page.shows_notes());
     let mark = |&(mark, at): &(Mark, Millis)| {
         let (class, sign) = match mark {
             Mark::Note => ("step", "•"),
@@ -69,7 +69,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let branch = run.branch();
     let mut branches = run.branches().iter();
     let parent = branches.find(|other| Some(other.id()) == branch.parent());
-    let way_back = parent.filter(|_| has_tools()).map(|parent| {
+    let back_to_parent = parent.filter(|_| has_tools()).map(|parent| {
         let onclick = press(dispatch, Action::History(HistoryAction::ShowBranch(parent.id())), None);
         let onclick = onclick.reform(|event| {
             focus_soon(".position");
@@ -91,7 +91,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
                     title="Marks: • note, × fault, ◆ value chosen" min={start.to_string()} max={end.0.to_string()} {oninput} {onkeydown} />
             </div>
             // An empty placeholder keeps Yew from recreating the slider, and losing its focus, when the button appears.
-            { way_back.unwrap_or_default() }
+            { back_to_parent.unwrap_or_default() }
         </>
     }
 }

@@ -10,19 +10,19 @@ use yew::prelude::*;
 use crate::app::session::shortcuts::are_on;
 use crate::app::state::Page;
 
-use super::screen::fill;
+use super::screen::enter_full_screen;
 
 /// Captures keys in presentation mode before any other listener, so that they control the lesson whatever has the
 /// focus.
 #[hook]
-pub fn use_clicker(page: &UseReducerHandle<Page>) {
+pub fn use_presentation_keys(page: &UseReducerHandle<Page>) {
     let dispatch = page.dispatcher();
     let latest = use_mut_ref(|| Page::clone(page));
     latest.replace(Page::clone(page));
     use_effect_with((), move |()| {
         // Request full screen only once, because a user who has left it did not want it.
         let filled = Cell::new(false);
-        let hears = move |event: &KeyboardEvent| {
+        let handler = move |event: &KeyboardEvent| {
             let page = latest.borrow();
             let other = event.ctrl_key() || event.meta_key() || event.alt_key();
             if !page.teaching.presents || page.embed.is_some() || other {
@@ -46,9 +46,9 @@ pub fn use_clicker(page: &UseReducerHandle<Page>) {
                 return;
             }
             if !filled.replace(true) {
-                fill();
+                enter_full_screen();
             }
-            if let Some(action) = page.clicker_key(&key) {
+            if let Some(action) = page.presentation_key(&key) {
                 dispatch.dispatch(action);
             }
         };
@@ -59,7 +59,7 @@ pub fn use_clicker(page: &UseReducerHandle<Page>) {
                 passive: false,
             };
             EventListener::new_with_options(&window, "keydown", options, move |event| {
-                hears(event.unchecked_ref());
+                handler(event.unchecked_ref());
             })
         });
         move || drop(listener)

@@ -6,14 +6,14 @@ mod strip;
 
 use yew::prelude::*;
 
+use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::note_aloud;
-use crate::app::lessons::story::story;
 use crate::app::notices::notices;
 use crate::app::specific::banner;
 use crate::app::state::{Action, Dispatch, Page, TeachAction};
 use crate::app::widgets::buttons::press;
 
-pub use keys::use_clicker;
+pub use keys::use_presentation_keys;
 pub use screen::use_full_screen;
 
 use strip::Strip;
@@ -22,7 +22,7 @@ use strip::Strip;
 const KEYS: [&str; 2] = ["C: jump to the choice ◆", "B: blank, F: exit"];
 
 /// Draws the presentation around the stage.
-pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
+pub fn presentation(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
     let blank = page.teaching.is_blank;
     html! {
         <main class="middle tells presents">
@@ -35,7 +35,7 @@ pub fn hall(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
             </div>
             // At this magnification the window is narrow, so the caption is below the stage.
             <div class="bottom">
-                { story(page, dispatch) }
+                { lesson_card(page, dispatch) }
                 <div class="run">
                     <Strip playback={page.playback()} />
                     <p class="keys">{ for KEYS.map(|key| html! { <span>{ key }</span> }) }</p>

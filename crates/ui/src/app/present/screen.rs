@@ -5,7 +5,7 @@ use web_sys::Document;
 use yew::prelude::*;
 
 use crate::app::browser::dom::{get, on_window, root};
-use crate::app::browser::focus::focus_onward;
+use crate::app::browser::focus::focus_next_button;
 use crate::app::state::{Action, Dispatch, TeachAction};
 
 fn document() -> Option<Document> {
@@ -26,13 +26,13 @@ fn ask(of: &JsValue, what: &str) {
     }
 }
 
-fn is_filled() -> bool {
+fn is_full_screen() -> bool {
     document().is_some_and(|document| document.fullscreen_element().is_some())
 }
 
 /// Requests full screen. Browsers allow that only right after a key press or a click.
-pub fn fill() {
-    if let Some(root) = root().filter(|_| !is_filled()) {
+pub fn enter_full_screen() {
+    if let Some(root) = root().filter(|_| !is_full_screen()) {
         ask(&root, "requestFullscreen");
     }
 }
@@ -45,7 +45,7 @@ pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
         use_effect_with((), move |()| {
             // In full screen the browser handles Escape itself, so the page gets no key event.
             on_window("fullscreenchange", move |_| {
-                if !is_filled() {
+                if !is_full_screen() {
                     dispatch.dispatch(Action::Teach(TeachAction::Present(false)));
                 }
             });
@@ -59,8 +59,8 @@ pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
             return;
         }
         match presents {
-            true => fill(),
-            false if is_filled() => {
+            true => enter_full_screen(),
+            false if is_full_screen() => {
                 if let Some(document) = document() {
                     ask(&document, "exitFullscreen");
                 }
@@ -68,6 +68,6 @@ pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
             false => {}
         }
         // The focused control has disappeared with the rest of the previous layout.
-        focus_onward();
+        focus_next_button();
     });
 }

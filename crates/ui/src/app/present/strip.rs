@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::browser::size::use_size;
-use crate::app::browser::steady::use_steady;
+use crate::app::browser::throttle::use_throttled;
 use crate::app::look::Look;
 use crate::app::state::Playback;
 use crate::diagram::Diagram;
@@ -24,16 +24,16 @@ pub struct StripProps {
 /// The diagram of all events up to the displayed moment, which is updated incrementally.
 #[derive(Default)]
 struct Past {
-    line: Option<LineId>,
+    branch: Option<LineId>,
     diagram: Diagram,
 }
 
 impl Past {
     fn update(&mut self, run: &Run) -> &Diagram {
-        let (line, events) = (Some(run.line_id()), run.events());
-        if self.line != line || events.len() < self.diagram.events() {
+        let (branch, events) = (Some(run.line_id()), run.events());
+        if self.branch != branch || events.len() < self.diagram.events() {
             *self = Self {
-                line,
+                branch,
                 diagram: Diagram::default(),
             };
         }
@@ -47,7 +47,7 @@ impl Past {
 /// The timeline strip.
 #[component]
 pub fn Strip(props: &StripProps) -> Html {
-    let playback = use_steady(&props.playback);
+    let playback = use_throttled(&props.playback);
     let svg = use_node_ref();
     let size = use_size(&svg);
     let past = use_mut_ref(Past::default);
@@ -55,9 +55,12 @@ pub fn Strip(props: &StripProps) -> Html {
     let run = session.run();
     let look = Look::new(&run.scenario().setup, run.cluster());
     let now = playback.instant.get();
-    let told = run.beats().last().map_or(0.0, |beat| beat.time.0 as f64);
+    let last_note = run
+        .beats()
+        .last()
+        .map_or(0.0, |timed_note| timed_note.time.0 as f64);
     // Extend a little past the last note, so that the current time is never at the edge.
-    let end = told.max(now) * 1.04;
+    let end = last_note.max(now) * 1.04;
     let mut past = past.borrow_mut();
     let (phases, chosen) = strip(past.update(run), now, end);
     let (wide, high) = (size.width, size.height);

@@ -21,7 +21,7 @@ fn to_js(value: &Value) -> JsValue {
 }
 
 /// Returns the element's `ProgramState`. `resumes` says that playback starts as soon as the embed is visible.
-pub fn standing(page: &Page, resumes: bool) -> JsValue {
+pub fn current_state(page: &Page, resumes: bool) -> JsValue {
     let (session, editor) = (page.session.borrow(), &page.editor);
     let run = session.run();
     let processes = run.cluster().processes().map(|(id, it)| {
@@ -45,7 +45,7 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
     }
     let (setup, cluster, events) = (&run.scenario().setup, run.cluster(), run.events());
     let names = Names::new(setup, cluster);
-    let tell = |name: &str, detail: Value| into.push(&element_event(name, to_js(&detail)));
+    let report = |name: &str, detail: Value| into.push(&element_event(name, to_js(&detail)));
     for event in events.range(from..events.len()).iter() {
         let (name, process, learned) = match &event.fact {
             Fact::Step { process, step, .. } => {
@@ -71,12 +71,12 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
             run.cursor().steps
         };
         let process = process.map(|id| &*setup.spec(id).name);
-        tell(
+        report(
             "event",
             json!({"at": at, "event": name, "text": format!("{}.", names.fact(&event.fact)), "process": process}),
         );
         learned.map(|it| {
-            tell(
+            report(
                 "learned",
                 json!({"at": at, "process": process, "value": it.text}),
             )
@@ -84,7 +84,7 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
     }
     let violations = &cluster.observer().violations;
     for it in violations.iter().skip(VIOLATIONS.replace(violations.len())) {
-        tell(
+        report(
             "violation",
             json!({"at": run.cursor().steps, "invariant": it.property.name(), "meaning": it.text}),
         );

@@ -3,18 +3,18 @@
 
 mod absent;
 mod brief;
-mod desk;
 pub mod element;
-mod frame;
 mod glue;
 mod help;
 mod library;
 mod markup;
 mod navigation;
 mod pair;
+mod pane;
 mod saving;
 mod session;
 mod sharing;
+mod site_links;
 mod state_views;
 mod storage;
 mod verdict;
@@ -24,12 +24,12 @@ pub use absent::{
     cards, checker, nothing as badge, nothing as experiments, nothing as more_tools,
     nothing as reading, recovery_offer,
 };
-pub use frame::{brand, protocols};
 pub use glue::send_batch;
 pub use help::{checks_help, explanation, rules};
 pub use library::library;
 pub use navigation::{open, open_files};
 pub use pair::{pair_caption, pair_title, pair_tools};
 pub use session::use_session;
-pub use sharing::{answer_author, own_page, share_link, sharing_hint};
+pub use sharing::{answer_author, playground_url, share_link, sharing_hint};
+pub use site_links::{brand, protocols};
 pub use state_views::{banner, condition, status};

@@ -14,7 +14,7 @@ use crate::app::browser::dom::{
 use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
 use crate::app::import::files::read_text;
 use crate::app::state::program::{Catalog, CodeAction, Document, Kind};
-use crate::app::state::{Action, Brought, Dispatch, NoticeAction, Page, Unread};
+use crate::app::state::{Action, Dispatch, NoticeAction, Page, ReadError, UserInput};
 use crate::base::shorten;
 use crate::scenario::{limits, sniff};
 use crate::view::address::Wanted;
@@ -36,12 +36,12 @@ fn history() -> Option<History> {
 
 /// Makes the URL name a document, in a new entry of the history or in the current one.
 pub fn set_url(id: &str, is_new: bool) {
-    let kept = parameters()
+    let preserved = parameters()
         .into_iter()
         .filter(|(name, _)| ["theme", "speed", "embed", "controls"].contains(&&**name));
-    let kept =
-        kept.map(|(name, value)| format!("&{name}={}", js_sys::encode_uri_component(&value)));
-    let url = format!("?code={id}{}", String::from_iter(kept));
+    let preserved =
+        preserved.map(|(name, value)| format!("&{name}={}", js_sys::encode_uri_component(&value)));
+    let url = format!("?code={id}{}", String::from_iter(preserved));
     let write = if is_new {
         History::push_state_with_url
     } else {
@@ -168,12 +168,12 @@ pub fn use_navigation(page: &Page, dispatch: &Dispatch, wanted: &Rc<Wanted>) {
 }
 
 /// Opens each file, or a pasted program, as a new program of the user's.
-pub fn open_files(brought: Brought, page: &Page, dispatch: &Dispatch) {
+pub fn open_files(input: UserInput, page: &Page, dispatch: &Dispatch) {
     let (dispatch, is_embedded) = (dispatch.clone(), page.embed.is_some());
-    let open = move |name: String, text: Result<String, Unread>| {
+    let open = move |name: String, text: Result<String, ReadError>| {
         let text = text.map_err(|why| match why {
-            Unread::TooLarge => format!("it exceeds the limit of {} bytes", limits::FILE),
-            Unread::Refused => "the browser cannot read it".into(),
+            ReadError::TooLarge => format!("it exceeds the limit of {} bytes", limits::FILE),
+            ReadError::Refused => "the browser cannot read it".into(),
         });
         match text.and_then(|text| Document::of_file(&name, &text, is_embedded)) {
             Ok(document) => create(document, &dispatch),
@@ -182,14 +182,16 @@ pub fn open_files(brought: Brought, page: &Page, dispatch: &Dispatch) {
             )))),
         }
     };
-    match brought {
-        Brought::Text(text) if sniff::is_program("", &text) => open("Pasted text".into(), Ok(text)),
-        Brought::Text(_) => {}
-        Brought::Files(files) => {
+    match input {
+        UserInput::Text(text) if sniff::is_program("", &text) => {
+            open("Pasted text".into(), Ok(text))
+        }
+        UserInput::Text(_) => {}
+        UserInput::Files(files) => {
             for file in (0..files.length()).filter_map(|index| files.get(index)) {
                 let (open, name) = (open.clone(), file.name());
                 match file.size() > limits::FILE as f64 {
-                    true => open(name, Err(Unread::TooLarge)),
+                    true => open(name, Err(ReadError::TooLarge)),
                     false => read_text(&file, move |text| open(name, text)),
                 }
             }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::markup::{on_code, prose};
 use crate::app::state::program::{Caption, CodeAction, PairAction, aligned};
-use crate::app::state::{Action, Beside, Dispatch, Page, TimeAction};
+use crate::app::state::{Action, Dispatch, Page, SideBySide, TimeAction};
 use crate::app::widgets::buttons::press;
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, Millis};
@@ -17,40 +17,45 @@ pub fn pair_title(page: &Page) -> Option<String> {
 }
 
 /// Returns whether the pair's own script, and so its captions, still apply at this time.
-fn is_told(page: &Page, now: u64) -> bool {
+fn captions_apply(page: &Page, now: u64) -> bool {
     page.editor.departure.is_none_or(|it| now < it)
 }
 
 /// Draws the caption below one side, if this is a pair.
-pub fn pair_caption(page: &Page, beside: &Beside, side: usize) -> Option<Html> {
-    let (pair, now) = (page.shown_pair()?, beside.instant.get() as u64);
-    let captions = page.captions_of(&beside.comparison.sides[side].name);
-    let is_told = is_told(page, now) && !captions.is_empty();
-    let ending = (now >= beside.comparison.end.0)
+pub fn pair_caption(page: &Page, side_by_side: &SideBySide, side: usize) -> Option<Html> {
+    let (pair, now) = (page.shown_pair()?, side_by_side.instant.get() as u64);
+    let captions = page.captions_of(&side_by_side.comparison.sides[side].name);
+    let captions_apply = captions_apply(page, now) && !captions.is_empty();
+    let ending = (now >= side_by_side.comparison.end.0)
         .then_some(" The run is cut off here, even if commands are under way.");
     let content = match captions.iter().rfind(|it| it.at <= now) {
-        Some(caption) if is_told => {
+        Some(caption) if captions_apply => {
             html! { <><b>{ &caption.title }{ ". " }</b>{ prose(&caption.text) }</> }
         }
-        None if is_told && side == 0 => prose(&pair.summary),
-        None if is_told => {
+        None if captions_apply && side == 0 => prose(&pair.summary),
+        None if captions_apply => {
             "Press Play, which pauses at each caption. The code of both is below.".into()
         }
         _ if captions.is_empty() && page.editor.departure.is_none() => {
-            beside.standings()[side].says.clone().into()
+            side_by_side.standings()[side].says.clone().into()
         }
-        _ => html! { <><b>{ "Your script. " }</b>{ &beside.standings()[side].says }{ ending }</> },
+        _ => {
+            html! { <><b>{ "Your script. " }</b>{ &side_by_side.standings()[side].says }{ ending }</> }
+        }
     };
-    let is_wrong = beside.standings()[side].wrong;
+    let is_wrong = side_by_side.standings()[side].wrong;
     Some(
         html! { <p class={classes!("ending", (!is_wrong).then_some("caption"))} aria-live="polite">{ content }</p> },
     )
 }
 
 /// Draws the tools and the code below the scrubber, if this is a pair.
-pub fn pair_tools(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Option<Html> {
+pub fn pair_tools(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Option<Html> {
     page.shown_pair()?;
-    let (sides, now) = (&beside.comparison.sides, beside.instant.get() as u64);
+    let (sides, now) = (
+        &side_by_side.comparison.sides,
+        side_by_side.instant.get() as u64,
+    );
     let captions = sides.each_ref().map(|it| page.captions_of(&it.name));
     let chapter = |(index, caption): (usize, &Caption)| {
         // Seek to the later of the two sides' captions, so that both have reached it.
@@ -58,13 +63,13 @@ pub fn pair_tools(page: &Page, beside: &Beside, dispatch: &Dispatch) -> Option<H
             .iter()
             .filter_map(|it| Some(it.get(index)?.at))
             .fold(0, u64::max);
-        let is_current = is_told(page, now)
+        let is_current = captions_apply(page, now)
             && caption.at <= now
             && captions[0].get(index + 1).is_none_or(|it| now < it.at);
         let onclick = press(dispatch, Action::Time(TimeAction::Seek(Millis(at))), None);
         html! { <button type="button" aria-current={is_current.then_some("step")} {onclick}>{ &caption.title }</button> }
     };
-    let session = beside.pages[0].session.borrow();
+    let session = side_by_side.pages[0].session.borrow();
     let reset = on_code(dispatch, CodeAction::Pair(PairAction::Reset));
     let names = sides.each_ref().map(|it| it.name.clone());
     let sources = sides

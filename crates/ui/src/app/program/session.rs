@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{desk, glue, navigation, saving};
+use super::{glue, navigation, pane, saving};
 use crate::app::shell::launch::Extras;
 use crate::app::state::Page;
 use crate::view::address::Wanted;
@@ -14,12 +14,12 @@ use crate::view::address::Wanted;
 pub fn use_session(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) -> Extras {
     let dispatch = page.dispatcher();
     glue::use_workers(page, &dispatch);
-    desk::use_editor(page, &dispatch);
-    desk::use_one_panel(page, &dispatch);
+    pane::use_editor(page, &dispatch);
+    pane::use_one_panel(page, &dispatch);
     let unsaved = saving::use_saving(page, &dispatch);
     navigation::use_navigation(page, &dispatch, wanted);
     Extras {
-        before: desk::desk(page, &dispatch, unsaved),
+        before: pane::pane(page, &dispatch, unsaved),
         ..Extras::default()
     }
 }

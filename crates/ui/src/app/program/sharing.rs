@@ -40,7 +40,7 @@ pub fn sharing_hint(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         if page.shown_pair().is_some() {
             <p role="note">{ "A link opens both runs at their start. The other formats have only the run of the code that you can edit." }</p>
-        } else if page.beside().is_some() {
+        } else if page.side_by_side().is_some() {
             <p role="note">{ "This shares one run, and not the comparison. A reader of the link can open Compare there." }</p>
         } else if let Some(stage) = page.unshown_counterexample() {
             <p class="unshown" role="note">
@@ -57,7 +57,7 @@ pub fn sharing_hint(page: &Page, dispatch: &Dispatch) -> Html {
 }
 
 /// Returns the relative URL at which the full playground shows the same as this embed.
-pub fn own_page(page: &Page) -> String {
+pub fn playground_url(page: &Page) -> String {
     thread_local! {
         /// The cached URL. Compressing the code takes too long to do at every step of playback.
         static LATEST: RefCell<((u32, u32), String)> = RefCell::default();

@@ -62,7 +62,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         html! { <button type="button" class="where runs" {onclick}>{ format!("Line {line}") }</button> }
     });
     // The list of next actions and the notes have captions of their own.
-    let has_caption = page.is_sandbox() && page.lists_next_actions() || page.has_story();
+    let has_caption = page.is_sandbox() && page.lists_next_actions() || page.shows_notes();
     html! {
         <>
             <div class="status" role="status"><p {class}>{ text }</p>{ suggestions(page, dispatch, advice.moves) }</div>

@@ -19,7 +19,7 @@ pub fn verdict(page: &Page, dispatch: &Dispatch) -> Html {
         ByAddress(editor.catalog.clone()),
     );
     let is_own = editor.document.kind != Kind::Shared;
-    let is_violated = page.is_current() && page.outlook().violation.is_some();
+    let is_violated = page.is_current() && page.forecast().violation.is_some();
     let compares = is_violated && page.embed.is_none() && editor.before_edit.is_some();
     // These programs get only random runs, which have crashes if there is a disk.
     let program = page.program();

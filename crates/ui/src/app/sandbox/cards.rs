@@ -13,7 +13,7 @@ use crate::view::acts::HeldBack;
 use crate::view::description::Described as _;
 
 use crate::app::look::Look;
-use crate::app::state::{Action, Dispatch, HandAction, Page, ViewAction};
+use crate::app::state::{Action, DeliveryAction, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::{button, command_button, press};
 
 /// The delay that the Delay button adds to a message, in milliseconds.
@@ -202,7 +202,7 @@ fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
         },
     );
     let only = |its: HeldBack| {
-        let action = Action::Hand(HandAction::HoldOnly(Some(its)));
+        let action = Action::Delivery(DeliveryAction::HoldOnly(Some(its)));
         let label = its.says(names).to_string();
         button(dispatch, action, None, label.into(), None)
     };

@@ -5,7 +5,7 @@ pub mod cards;
 pub mod experiments;
 pub mod inspector;
 pub mod legend;
-pub mod next_acts;
+pub mod next_actions;
 pub mod partition;
 pub mod popover;
 pub mod process_keys;

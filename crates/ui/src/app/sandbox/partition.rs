@@ -6,7 +6,7 @@ use crate::base::ProcessId;
 use crate::simulation::{Command, shorten_name};
 
 use crate::app::browser::focus::focus_soon;
-use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, Tool, ViewAction};
+use crate::app::state::{Action, ClusterAction, Dispatch, Page, StageItem, Tool, ViewAction};
 use crate::app::widgets::buttons::press;
 
 /// Draws the bar while the tool is in use.
@@ -18,7 +18,7 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
     let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
     let ids = || cluster.processes().map(|(id, _)| id);
     let side = |id: ProcessId| {
-        let pick = Action::View(ViewAction::Select(Some(Thing::Process(id))));
+        let pick = Action::View(ViewAction::Select(Some(StageItem::Process(id))));
         html! {
             <button type="button" aria-pressed={page.stage.picked.contains(&id).to_string()} onclick={press(dispatch, pick, None)}>
                 { shorten_name(&setup.spec(id).name, 12) }

@@ -15,7 +15,7 @@ use super::cards::{link_card, message_card};
 use super::inspector::inspector;
 use crate::app::browser::dom::{closest, find, set_lengths, window_size};
 use crate::app::browser::focus::{after_rendering, focus_stage};
-use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
+use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 
 /// The gap between the card and its subject, and between the card and the edge of the window.
 const GAP: f64 = 10.0;
@@ -23,20 +23,20 @@ const GAP: f64 = 10.0;
 /// Draws the card, if something is selected. `anchor` is the selection's area on the stage.
 pub fn popover(page: &Page, dispatch: &Dispatch, anchor: Option<Area>) -> Html {
     let is_shown = page.has_card() && !page.teaching.presents && page.embed != Some(Controls::None);
-    let Some(thing) = page.stage.selected.filter(|_| is_shown) else {
+    let Some(item) = page.stage.selected.filter(|_| is_shown) else {
         return Html::default();
     };
-    let card = match thing {
-        Thing::Process(id) => inspector(page, dispatch, id),
-        Thing::Message(id) => message_card(page, dispatch, id),
-        Thing::Link(one, other) => link_card(page, dispatch, one, other),
+    let card = match item {
+        StageItem::Process(id) => inspector(page, dispatch, id),
+        StageItem::Message(id) => message_card(page, dispatch, id),
+        StageItem::Link(one, other) => link_card(page, dispatch, one, other),
     };
-    html! { <Popover {thing} {anchor} {card} dispatch={dispatch.clone()} /> }
+    html! { <Popover {item} {anchor} {card} dispatch={dispatch.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct PopoverProps {
-    thing: Thing,
+    item: StageItem,
     anchor: Option<Area>,
     card: Html,
     dispatch: Dispatch,
@@ -55,7 +55,7 @@ fn Popover(props: &PopoverProps) -> Html {
     };
     {
         let position = position.clone();
-        use_effect_with((props.thing, anchor), move |_| {
+        use_effect_with((props.item, anchor), move |_| {
             position();
         });
     }
@@ -133,8 +133,8 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
     };
     let (width, height) = window_size();
     // A caption beside the stage stays readable.
-    let caption =
-        find::<Element>(".side .story").map(|story| story.get_bounding_client_rect().left());
+    let caption = find::<Element>(".side .story")
+        .map(|card_element| card_element.get_bounding_client_rect().left());
     let width = caption.filter(|left| *left > stage.at.x).unwrap_or(width);
     // The toolbar stays within reach.
     let ceiling = find::<Element>(".toolbar")

@@ -68,7 +68,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         _ if is_log => {
             // A violation matters more, and needs the room.
             let is_violated =
-                !page.tells() && cluster.invariants().any(|(_, failure)| failure.is_some());
+                !page.follows_notes() && cluster.invariants().any(|(_, failure)| failure.is_some());
             let progress = match run.scenario().setup.workload {
                 _ if obstacle.is_some() || is_violated => String::new(),
                 Some(_) if run.is_fresh() && page.time.mode == Mode::Paused => {
@@ -126,7 +126,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let broken = match others.peek() {
         Some(_) => Some(html! { <p class="obstacle">{ for others }</p> }),
         // Other violations are shown only in the sandbox, because a lesson's notes explain them.
-        None if page.tells() => None,
+        None if page.follows_notes() => None,
         None => cluster.invariants().find_map(|(invariant, failure)| {
             let at = failure?.at;
             let says = format!(

@@ -8,7 +8,7 @@ use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 const LATER: u32 = 10_000;
 
 /// Creates an object URL for a file with this text. The caller must revoke it.
-pub fn address(media: &str, text: &str) -> Option<String> {
+pub fn object_url(media: &str, text: &str) -> Option<String> {
     let kind = BlobPropertyBag::new();
     kind.set_type(media);
     let parts = js_sys::Array::of1(&text.into());
@@ -21,15 +21,15 @@ pub fn save(name: &str, media: &str, text: &str) -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     let anchor = document.and_then(|document| document.create_element("a").ok());
     let anchor = anchor.and_then(|anchor| anchor.dyn_into::<HtmlAnchorElement>().ok());
-    let (Some(anchor), Some(address)) = (anchor, address(media, text)) else {
+    let (Some(anchor), Some(url)) = (anchor, object_url(media, text)) else {
         return false;
     };
-    anchor.set_href(&address);
+    anchor.set_href(&url);
     anchor.set_download(name);
     // Clicking a link with `download` works in every browser.
     anchor.click();
     let revoke = move || {
-        let _ = Url::revoke_object_url(&address);
+        let _ = Url::revoke_object_url(&url);
     };
     Timeout::new(LATER, revoke).forget();
     true

@@ -3,7 +3,9 @@
 #[cfg(not(feature = "programs"))]
 pub mod autosave;
 #[cfg(not(feature = "programs"))]
-pub mod compared_address;
+pub mod browser_history;
+#[cfg(not(feature = "programs"))]
+pub mod comparison_url;
 pub mod file;
 #[cfg(not(feature = "programs"))]
 pub mod progress;
@@ -15,5 +17,3 @@ pub mod shortcuts;
 pub mod storage;
 #[cfg(not(feature = "programs"))]
 pub mod tab_session;
-#[cfg(not(feature = "programs"))]
-pub mod way_back;

@@ -25,7 +25,7 @@ pub fn save_session(page: &Page, dispatch: &Dispatch) {
         let _ = root.set_attribute("data-kept", &is_saved.to_string());
     }
     if saved == Saved::OverAnother {
-        dispatch.dispatch(Action::Notice(NoticeAction::SessionPutAside));
+        dispatch.dispatch(Action::Notice(NoticeAction::OtherSessionMoved));
     }
     // Warn only once, until saving works again.
     if !WARNED.replace(!is_saved) && !is_saved {

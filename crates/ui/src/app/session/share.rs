@@ -10,11 +10,11 @@ use yew::prelude::*;
 
 use crate::simulation::Millis;
 
-use super::file::address;
+use super::file::object_url;
 use crate::app::specific::{share_link, sharing_hint};
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::button;
-use crate::app::widgets::dialog::{coming, dialog, open};
+use crate::app::widgets::dialog::{dialog, loading_placeholder, open};
 
 /// The longest link that every email and chat app accepts, in characters.
 const COMFORTABLE: usize = 2_000;
@@ -30,7 +30,7 @@ pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
 /// The form in which a run is shared.
 enum Shared {
     /// A URL.
-    Address(String),
+    Link(String),
     /// A file, with the reason that a link is not possible.
     File {
         why: String,
@@ -55,11 +55,11 @@ impl Shared {
             }
         });
         match share_link(page, run) {
-            Ok(link) => Self::Address(here() + &link),
+            Ok(link) => Self::Link(here() + &link),
             Err((why, name, text)) => Self::File {
                 why,
                 name,
-                url: address("application/json", &text),
+                url: object_url("application/json", &text),
             },
         }
     }
@@ -110,12 +110,12 @@ pub fn Share(props: &ShareProps) -> Html {
     let again = {
         let (shared, copied, field) = (shared.clone(), copied.setter(), field.clone());
         Callback::from(move |()| {
-            if let Shared::Address(address) = &*shared {
+            if let Shared::Link(link) = &*shared {
                 if let Some(field) = field.cast::<HtmlInputElement>() {
                     field.select();
                 }
                 let copied = copied.clone();
-                copy(address, Callback::from(move |well| copied.set(Some(well))));
+                copy(link, Callback::from(move |well| copied.set(Some(well))));
             }
         })
     };
@@ -131,10 +131,10 @@ pub fn Share(props: &ShareProps) -> Html {
             move || revoke(&shared)
         });
     }
-    let compares = props.page.beside().is_some() && !crate::PROGRAMS;
+    let compares = props.page.side_by_side().is_some() && !crate::PROGRAMS;
     let moment = match &*shared {
-        Shared::Address(address) => {
-            let length = address.len();
+        Shared::Link(link) => {
+            let length = link.len();
             let said = match *copied {
                 None => "",
                 Some(true) => "Link copied.",
@@ -150,7 +150,7 @@ pub fn Share(props: &ShareProps) -> Html {
                         false => "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
                     } }</p>
                     <p class="address">
-                        <input ref={field} type="text" readonly=true aria-label="Link" value={address.clone()} />
+                        <input ref={field} type="text" readonly=true aria-label="Link" value={link.clone()} />
                         <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>
                     </p>
                     <p role="status">{ said }</p>
@@ -182,7 +182,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 <section aria-labelledby="take-along">
                     <h3 id="take-along">{ "Export" }</h3>
                     <p>{ "Export the run so far for slides and other tools." }</p>
-                    <@{"paxos-export"}>{ coming() }</@>
+                    <@{"paxos-export"}>{ loading_placeholder() }</@>
                     <script type="module" src="./export.js"></script>
                 </section>
             }

@@ -118,13 +118,13 @@ pub fn session_of_other_page() -> Option<String> {
 
 /// Returns the keys of the sessions that one tab saved and another replaced.
 fn sessions_of_other_tabs() -> Vec<String> {
-    let mut names = sessions_put_aside();
+    let mut names = recovered_sessions();
     names.retain(|name| name.starts_with(OTHER));
     names
 }
 
 /// Returns the keys of all recovered sessions, whether unreadable or replaced.
-pub fn sessions_put_aside() -> Vec<String> {
+pub fn recovered_sessions() -> Vec<String> {
     let mut names = storage().map_or_else(Vec::new, |it| keys(&it));
     names.retain(|name| name.starts_with(QUARANTINE) || name.starts_with(OTHER));
     names

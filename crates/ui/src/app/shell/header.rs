@@ -7,7 +7,7 @@ use super::theme::Theme;
 use crate::PROGRAMS;
 use crate::app::browser::focus::focus_stage;
 use crate::app::embed::author;
-use crate::app::lessons::asking::ask_first;
+use crate::app::lessons::quiz::quiz_switch;
 use crate::app::panels::panel::{OpenPanel, Panel};
 use crate::app::panels::tabs::reveal_tabs;
 use crate::app::playback::controls::speed;
@@ -16,7 +16,7 @@ use crate::app::session::share::share;
 use crate::app::specific::{badge, brand, library, more_tools, protocols};
 use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
 use crate::app::timeline::any_rule;
-use crate::app::toolbar::tools::{build_tools, chaos, take_or_give_back, view_tools};
+use crate::app::toolbar::tools::{build_tools, chaos, toggle_manual_delivery, view_tools};
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::menu::Menu;
 
@@ -52,7 +52,7 @@ pub fn header(
         (!is_playing).then_some(page.revision),
         page.user_actions,
         panel.get(),
-        [page.shows_ballots(), page.is_in_hand(), has_chaos],
+        [page.shows_ballots(), page.is_manual(), has_chaos],
     );
     html! { <Header page={page.clone()} dispatch={dispatch.clone()} panel={panel.clone()} {theme} svg={svg.clone()} {inputs} /> }
 }
@@ -87,7 +87,7 @@ fn Header(props: &HeaderProps) -> Html {
     });
     #[cfg(not(feature = "programs"))]
     if page.screen != crate::app::state::Screen::Build {
-        let views = html! { <>{ diagram }{ ballots }{ opens(Panel::Log, "Events") }{ opens(Panel::Check, "Check") }</> };
+        let views = html! { <>{ diagram }{ ballots }{ opens(Panel::Details, "Events") }{ opens(Panel::Check, "Check") }</> };
         return super::lesson_header::header(page, dispatch, views, theme);
     }
     let tab = |name: &'static str, tab: Tab| match page.panels.details
@@ -136,10 +136,10 @@ fn Header(props: &HeaderProps) -> Html {
                 { diagram }
                 { ballots }
                 { badge(page, dispatch) }
-                <button type="button" aria-pressed={page.is_in_hand().to_string()} onclick={press(dispatch, take_or_give_back(page), None)}
+                <button type="button" aria-pressed={page.is_manual().to_string()} onclick={press(dispatch, toggle_manual_delivery(page), None)}
                     title="Be the network: no message arrives until you deliver it (H)">{ "Manual delivery" }</button>
                 { any_rule(dispatch) }
-                if page.has_story() && !PROGRAMS { { ask_first(page, dispatch) } }
+                if page.shows_notes() && !PROGRAMS { { quiz_switch(page, dispatch) } }
                 { speed(page, dispatch) }
                 { presents(dispatch) }
                 { view_tools(page, dispatch) }

@@ -10,14 +10,14 @@ use crate::simulation::{Command, Roles};
 use crate::app::browser::dom::root;
 use crate::app::browser::focus::{focus_soon, focus_stage};
 use crate::app::playback::controls::SPEEDS;
-use crate::app::sandbox::next_acts;
+use crate::app::sandbox::next_actions;
 use crate::app::session::shortcuts::are_on;
 use crate::app::state::{
-    Action, ClusterAction, CompareAction, Dialog, HistoryAction, Mode, Onward, Page, Screen,
-    StoryAction, Tab, TeachAction, TimeAction, Tool, ViewAction,
+    Action, ClusterAction, CompareAction, CoursePosition, Dialog, HistoryAction, LessonAction,
+    Mode, Page, Screen, Tab, TeachAction, TimeAction, Tool, ViewAction,
 };
 use crate::app::toolbar::palette::NEW_VALUE_FIELD;
-use crate::app::toolbar::tools::{NEARER, take_or_give_back, zoom};
+use crate::app::toolbar::tools::{ZOOM_STEP, toggle_manual_delivery, zoom};
 use crate::app::widgets::dialog;
 use crate::view::address::Controls;
 
@@ -63,7 +63,7 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
     let latest = use_mut_ref(|| Page::clone(page));
     latest.replace(Page::clone(page));
     use_effect_with((), move |()| {
-        let hears = move |event: &KeyboardEvent| {
+        let handler = move |event: &KeyboardEvent| {
             let target = event
                 .target()
                 .and_then(|t| t.dyn_into::<web_sys::Element>().ok());
@@ -119,15 +119,15 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
             if page.screen == Screen::Front && key != "?" {
                 if key == " " {
                     event.prevent_default();
-                    super::first_screen::enter(&dispatch, "play");
+                    super::front_page::enter(&dispatch, "play");
                 }
                 return;
             }
-            if matches!(key.as_str(), "[" | "]") && page.is_in_hand() {
+            if matches!(key.as_str(), "[" | "]") && page.is_manual() {
                 event.prevent_default();
-                return next_acts::walk(key == "]");
+                return next_actions::move_focus(key == "]");
             }
-            let Some(action) = meant(&page, &key) else {
+            let Some(action) = action_for_key(&page, &key) else {
                 return;
             };
             event.prevent_default();
@@ -148,7 +148,7 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
         let listener = body.map(|body| {
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&body, "keydown", options, move |event| {
-                hears(event.unchecked_ref());
+                handler(event.unchecked_ref());
             })
         });
         move || drop(listener)
@@ -161,7 +161,7 @@ fn is_over(page: &Page, run: &Run) -> bool {
 }
 
 /// Returns the action for a key, if it has one now.
-fn meant(page: &Page, key: &str) -> Option<Action> {
+fn action_for_key(page: &Page, key: &str) -> Option<Action> {
     let session = page.session.borrow();
     let run = session.run();
     let add = |roles| Action::Cluster(ClusterAction::Add(roles, None));
@@ -175,16 +175,18 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
     Some(match key {
         "f" => Action::Teach(TeachAction::Present(true)),
         " " if page.time.mode == Mode::Playing => Action::Time(TimeAction::Pause),
-        " " if page.time.mode == Mode::Reading => Action::Story(StoryAction::Next),
+        " " if page.time.mode == Mode::Reading => Action::Lesson(LessonAction::Next),
         // A user who is stepping from note to note continues that way.
         " " if page.screen == Screen::Lesson
-            && !page.notes.performs
+            && !page.notes.auto_advances
             && page.note_after(run).is_some() =>
         {
-            Action::Story(StoryAction::Next)
+            Action::Lesson(LessonAction::Next)
         }
         // At the end of a lesson, Space opens the next one, like the main button.
-        " " if page.screen == Screen::Lesson && is_over(page, run) => Onward::of(run)?.action(),
+        " " if page.screen == Screen::Lesson && is_over(page, run) => {
+            CoursePosition::of(run)?.action()
+        }
         " " => Action::Time(TimeAction::Play),
         "." => Action::Time(TimeAction::Step),
         "," => Action::Time(TimeAction::StepBack),
@@ -196,12 +198,12 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         ">" => Action::Time(TimeAction::SetSpeed(
             *SPEEDS.iter().find(|&&pace| pace > page.time.speed)?,
         )),
-        "n" => Action::Story(StoryAction::Next),
-        "p" => Action::Story(StoryAction::Back),
+        "n" => Action::Lesson(LessonAction::Next),
+        "p" => Action::Lesson(LessonAction::Back),
         // A presentation has its own keys.
         "ArrowLeft" | "ArrowRight" if page.is_sandbox() || page.teaching.presents => return None,
-        "ArrowRight" if page.has_story() => Action::Story(StoryAction::Next),
-        "ArrowLeft" if page.has_story() => Action::Story(StoryAction::Back),
+        "ArrowRight" if page.shows_notes() => Action::Lesson(LessonAction::Next),
+        "ArrowLeft" if page.shows_notes() => Action::Lesson(LessonAction::Back),
         "u" => page
             .undo_label(&HistoryAction::Undo)
             .map(|_| Action::History(HistoryAction::Undo))?,
@@ -211,12 +213,12 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "o" => add(Roles::PROPOSER),
         "a" => add(Roles::ACCEPTOR),
         "l" => add(Roles::LEARNER),
-        "x" if page.stage.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Hand)),
+        "x" if page.stage.tool == Tool::Partition => Action::View(ViewAction::SetTool(Tool::Drag)),
         "x" => Action::View(ViewAction::SetTool(Tool::Partition)),
         "m" => possible(Command::Heal { link: None })?,
-        "h" => take_or_give_back(page),
-        "+" | "=" => zoom(page, NEARER),
-        "-" | "−" => zoom(page, 1.0 / NEARER),
+        "h" => toggle_manual_delivery(page),
+        "+" | "=" => zoom(page, ZOOM_STEP),
+        "-" | "−" => zoom(page, 1.0 / ZOOM_STEP),
         // The zoom is clamped, so a tiny factor shows everything.
         "0" => zoom(page, 0.01),
         // A late or repeated answer must not open a panel.
@@ -226,9 +228,9 @@ fn meant(page: &Page, key: &str) -> Option<Action> {
         "3" => Action::View(ViewAction::ShowTab(Tab::Messages)),
         "4" => Action::View(ViewAction::ShowTab(Tab::State)),
         "?" => dialog::open(Dialog::Help),
-        "Escape" if page.beside().is_some() => Action::Compare(CompareAction::Close),
+        "Escape" if page.side_by_side().is_some() => Action::Compare(CompareAction::Close),
         "Escape" if page.stage.tool == Tool::Partition => {
-            Action::View(ViewAction::SetTool(Tool::Hand))
+            Action::View(ViewAction::SetTool(Tool::Drag))
         }
         "Escape" if page.stage.selected.is_some() => Action::View(ViewAction::Select(None)),
         _ => return None,

@@ -9,10 +9,10 @@ use yew::prelude::*;
 use super::keys::use_keys;
 use super::theme;
 use crate::app::browser::dom::{fragment, is_framed, on_window, parameters, root};
+use crate::app::browser::focus_recovery::use_focus_recovery;
 use crate::app::browser::identity::ByAddress;
-use crate::app::browser::kept_focus::use_kept_focus;
 use crate::app::import::files::use_dropping;
-use crate::app::lessons::asking::use_teaching_attributes;
+use crate::app::lessons::quiz::use_teaching_attributes;
 use crate::app::playback::clock::use_clock;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Mode, Page};
@@ -91,7 +91,7 @@ pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     let dispatch = page.dispatcher();
     // A comparison runs the clock for its own two stages.
     use_clock(
-        page.beside().is_none().then_some(&**page),
+        page.side_by_side().is_none().then_some(&**page),
         &dispatch,
         Some(painter.clone()),
         {
@@ -103,7 +103,7 @@ pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     use_teaching_attributes(page);
     use_dropping(&dispatch);
     use_keys(page);
-    use_kept_focus();
+    use_focus_recovery();
     ByAddress(painter)
 }
 
@@ -113,11 +113,11 @@ fn use_root_attributes(page: &Page) {
     let [chosen, learned] = page.decided();
     let violation = Page::violation(page.session.borrow().run()).map(|it| it.0);
     let playing = page.time.mode != Mode::Paused;
-    let beat = page.shown_note(page.session.borrow().run());
-    let all = (chosen, learned, violation, playing, beat, page.is_loaded());
+    let note = page.shown_note(page.session.borrow().run());
+    let all = (chosen, learned, violation, playing, note, page.is_loaded());
     use_effect_with(
         all,
-        |(chosen, learned, violation, playing, beat, is_loaded)| {
+        |(chosen, learned, violation, playing, note, is_loaded)| {
             let Some(root) = root() else { return };
             let set = |name: &str, value: Option<&str>| {
                 let _ = match value {
@@ -128,7 +128,7 @@ fn use_root_attributes(page: &Page) {
             set("data-chosen", chosen.as_deref());
             set("data-learned", learned.as_deref());
             set("data-violation", *violation);
-            set("data-beat", beat.map(|beat| beat.to_string()).as_deref());
+            set("data-beat", note.map(|note| note.to_string()).as_deref());
             set(
                 "data-playing",
                 Some(if *playing { "true" } else { "false" }),

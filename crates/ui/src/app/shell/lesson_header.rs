@@ -7,9 +7,9 @@ use super::theme::Theme;
 use crate::app::browser::focus::focus_stage;
 use crate::app::built_in::brand;
 use crate::app::embed::author;
-use crate::app::lessons::asking::ask_first;
-use crate::app::lessons::goals::goals;
+use crate::app::lessons::challenges::challenges_dialog;
 use crate::app::lessons::library::{lessons_button, shown_title};
+use crate::app::lessons::quiz::quiz_switch;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
@@ -45,12 +45,12 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
                 { leave }
                 { views }
                 { any_rule(dispatch) }
-                { ask_first(page, dispatch) }
+                { quiz_switch(page, dispatch) }
                 { speed(page, dispatch) }
                 { share(page, dispatch) }
                 { author(page, dispatch, false) }
                 { presents(dispatch) }
-                { goals(page, dispatch) }
+                { challenges_dialog(page, dispatch) }
                 <Theme wanted={theme} />
                 { help(page, dispatch) }
             </Menu>

@@ -3,7 +3,7 @@
 #[cfg(not(feature = "programs"))]
 mod demo;
 #[cfg(not(feature = "programs"))]
-pub mod first_screen;
+pub mod front_page;
 pub mod header;
 pub mod help;
 pub mod keys;

@@ -6,10 +6,10 @@ use super::header::header;
 use super::launch::{AppProps, Extras, start, use_playback};
 use crate::app::browser::identity::ByAddress;
 use crate::app::compare::Compare;
-use crate::app::embed::{Around, embedded};
+use crate::app::embed::{HostBridge, embedded};
 use crate::app::import::files::use_pasting;
+use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::note_aloud;
-use crate::app::lessons::story::story;
 use crate::app::narrate::editor;
 use crate::app::notices::notices;
 use crate::app::panels::panel::{OpenPanel, Panel, use_panel};
@@ -17,9 +17,9 @@ use crate::app::panels::settings::settings;
 use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::panels::tabs::tabs;
 use crate::app::playback::controls::controls;
-use crate::app::present::{hall, use_clicker, use_full_screen};
+use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
 use crate::app::sandbox::legend::legend;
-use crate::app::sandbox::next_acts::NextActs;
+use crate::app::sandbox::next_actions::NextActions;
 use crate::app::sandbox::partition::partition_bar;
 use crate::app::specific::{
     banner, cards, checker, experiments, open, stage_of, status, use_session,
@@ -47,22 +47,22 @@ fn App(props: &AppProps) -> Html {
     let panel = use_panel(&page);
     let dispatch = page.dispatcher();
     let alone = page.embed.is_none();
-    use_clicker(&page);
+    use_presentation_keys(&page);
     use_full_screen(page.teaching.presents, &dispatch);
     use_pasting(&dispatch);
     let snapshot = Page::clone(&page);
-    if let Some(beside) = snapshot.beside() {
-        let beside = ByAddress(beside.clone());
+    if let Some(side_by_side) = snapshot.side_by_side() {
+        let side_by_side = ByAddress(side_by_side.clone());
         return html! {
             <>
-                <Compare page={snapshot.clone()} {beside} dispatch={dispatch.clone()} />
-                <Around page={snapshot} {dispatch} {wanted} />
+                <Compare page={snapshot.clone()} {side_by_side} dispatch={dispatch.clone()} />
+                <HostBridge page={snapshot} {dispatch} {wanted} />
             </>
         };
     }
     let stage = stage_of(&snapshot, &painter, &dispatch, &svg);
     let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> };
-    let around = html! { <Around page={snapshot.clone()} dispatch={dispatch.clone()} wanted={wanted.clone()} /> };
+    let around = html! { <HostBridge page={snapshot.clone()} dispatch={dispatch.clone()} wanted={wanted.clone()} /> };
     if !alone {
         return html! {
             <>
@@ -73,7 +73,7 @@ fn App(props: &AppProps) -> Html {
         };
     }
     if snapshot.teaching.presents {
-        return html! { <>{ hall(&snapshot, &dispatch, &stage) }{ around }{ after }</> };
+        return html! { <>{ presentation(&snapshot, &dispatch, &stage) }{ around }{ after }</> };
     }
     let builds = snapshot.screen == Screen::Build;
     let screen = if builds { "builds" } else { "tells" };
@@ -94,11 +94,11 @@ fn App(props: &AppProps) -> Html {
                 </div>
                 <div class="bottom">
                     if snapshot.lists_next_actions() {
-                        <NextActs page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
+                        <NextActions page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
                     }
                     if snapshot.shows_diagram() { { timeline } }
                     // A lesson has Play on its card.
-                    if builds || !snapshot.has_story() { { controls(&snapshot, &dispatch, &painter.0) } }
+                    if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
                 { side(&snapshot, &dispatch, &panel) }
                 if builds && !snapshot.panels.details { { spoken_messages(&snapshot) } }
@@ -115,27 +115,29 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     let details = if builds {
         page.panels.details
     } else {
-        panel.is(Panel::Log)
+        panel.is(Panel::Details)
     };
     let is_editing = builds && page.notes.is_editing;
     // An own narration gets a card even without shown notes, to warn when its notes have lost their events.
-    let has_card = page.goal.is_some()
+    let has_card = page.challenge.is_some()
         || is_editing
-        || page.has_story()
+        || page.shows_notes()
         || builds && page.own_narration().is_some()
-        || page.asks_or_tells()
+        || page.shows_question()
         || if builds {
-            page.judged().is_some()
+            page.validation().is_some()
         } else {
             page.is_experiment()
         };
-    if !details && !has_card && panel.get().is_none_or(|open| open == Panel::Log) {
+    if !details && !has_card && panel.get().is_none_or(|open| open == Panel::Details) {
         return Html::default();
     }
-    let has_story = match page.is_narrated() {
+    let shows_notes = match page.is_narrated() {
         true => has_card,
         // A trace's result card already has the text of its note.
-        false => page.judged().is_none_or(|log| log.scenario.is_none()),
+        false => page
+            .validation()
+            .is_none_or(|trace| trace.scenario.is_none()),
     };
     let close = panel.close();
     let (open, proves) = (panel.get(), panel.open(Panel::Proof));
@@ -143,9 +145,9 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
         <aside class="side" aria-label="Details">
             { cards(page, dispatch, &proves) }
             if is_editing { { editor(page, dispatch) } }
-            else if has_story { { story(page, dispatch) } }
+            else if shows_notes { { lesson_card(page, dispatch) } }
             { match open {
-                None | Some(Panel::Log) => Html::default(),
+                None | Some(Panel::Details) => Html::default(),
                 Some(Panel::Settings) => settings(page, dispatch, &close),
                 Some(Panel::Check | Panel::Proof) => checker(page, dispatch, open == Some(Panel::Proof), close),
             } }

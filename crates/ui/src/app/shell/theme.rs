@@ -7,11 +7,11 @@ use crate::app::browser::storage::{read, write};
 use crate::view::address::THEMES;
 
 /// The storage key of the chosen theme.
-const KEPT: &str = "paxos-theme";
+const STORAGE_KEY: &str = "paxos-theme";
 
 /// Returns the theme in the URL, which is not saved, or else the saved one.
 pub fn initial(requested: Option<&str>) -> &'static str {
-    let name = requested.map(String::from).or_else(|| read(KEPT));
+    let name = requested.map(String::from).or_else(|| read(STORAGE_KEY));
     THEMES
         .iter()
         .copied()
@@ -36,7 +36,7 @@ pub fn Theme(props: &ThemeProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             let index = THEMES.iter().position(|known| known == &*theme);
             let next = THEMES[(index.unwrap_or_default() + 1) % THEMES.len()];
-            write(KEPT, next);
+            write(STORAGE_KEY, next);
             theme.set(next);
         })
     };

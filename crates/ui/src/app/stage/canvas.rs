@@ -16,7 +16,7 @@ use crate::view::geometry::px;
 use crate::view::scene::{Layer, Scene};
 
 use super::drag::Gestures;
-use super::{flights, leaving};
+use super::{arrivals, flights};
 
 /// The event handlers of processes and messages.
 #[derive(Default)]
@@ -77,7 +77,7 @@ pub fn use_layers(
         <>
             { for [Layer::Quorums, Layer::Boundary, Layer::Links, Layer::Threads].map(group) }
             <g class={Layer::Processes.class()}
-                onpointerdown={gestures.down} onpointermove={gestures.shift}
+                onpointerdown={gestures.down} onpointermove={gestures.pointer_move}
                 onpointerup={gestures.up} onpointercancel={gestures.cancel}
                 onclick={gestures.click} onkeydown={listeners.process_keys}>
                 { items(Layer::Processes) }
@@ -85,41 +85,41 @@ pub fn use_layers(
             <g class="timers" aria-hidden="true" ref={painter.timers.clone()}>
                 { for scene.timers.iter().map(|timer| markup(&timer.draw())) }{ for motion.retries.iter().map(retry) }
             </g>
-            <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.swarm_layer.clone()}
+            <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.marker_layer.clone()}
                 onpointermove={point(true)} onpointerout={point(false)}></g>
             <g class={classes!("flights", many)} ref={painter.layer.clone()}
                 onpointermove={point(true)} onpointerout={point(false)} onkeydown={listeners.message_keys}></g>
-            <g class="leaving" aria-hidden="true" ref={painter.leaving.clone()}></g>
+            <g class="leaving" aria-hidden="true" ref={painter.arrivals.clone()}></g>
             { for [Layer::Tags, Layer::Words].map(group) }
         </>
     };
-    let around = Surroundings {
+    let surroundings = Surroundings {
         taken: scene.taken(placement),
         size: (placement.frame.width, placement.frame.height),
         rings: scene.timers.clone(),
         retries: motion.retries.iter().map(|&(_, due)| due).collect(),
     };
     let painter = painter.clone();
-    use_effect(move || paint(&painter, motion, around));
+    use_effect(move || paint(&painter, motion, surroundings));
     layers
 }
 
-fn paint(painter: &Painter, motion: Motion, around: Surroundings) {
-    leaving::fly(painter, &motion.delivered);
-    let swarms = !motion.is_still && motion.step.is_none();
+fn paint(painter: &Painter, motion: Motion, surroundings: Surroundings) {
+    arrivals::fly(painter, &motion.delivered);
+    let batches = !motion.is_still && motion.step.is_none();
     let (mut nodes, mut markers) = (Vec::new(), Vec::new());
     for flight in motion.flights {
-        match swarms && flight.is_plain_marker() {
-            true => markers.push(flight.flies),
+        match batches && flight.is_plain_marker() {
+            true => markers.push(flight.trajectory),
             false => nodes.push(flight),
         }
     }
-    if let Some(layer) = painter.swarm_layer.cast() {
-        painter.swarm.borrow_mut().set(&layer, markers);
+    if let Some(layer) = painter.marker_layer.cast() {
+        painter.marker_batch.borrow_mut().set(&layer, markers);
     }
     flights::draw(painter, &nodes);
     *painter.flights.borrow_mut() = nodes;
-    painter.around.replace(around);
+    painter.surroundings.replace(surroundings);
     painter.until.set(motion.step.flatten());
     painter.relight();
     match motion.is_still {

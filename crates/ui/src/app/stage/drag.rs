@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::Active;
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::focus_stage;
-use crate::app::state::{Action, ClusterAction, Dispatch, Page, Thing, ViewAction};
+use crate::app::state::{Action, ClusterAction, Dispatch, Page, StageItem, ViewAction};
 use crate::base::ProcessId;
 use crate::history::{RunId, Session};
 use crate::scenario::Place;
@@ -53,7 +53,7 @@ impl Drag {
 #[derive(Clone, Default)]
 pub(super) struct Gestures {
     pub(super) down: Callback<PointerEvent>,
-    pub(super) shift: Callback<PointerEvent>,
+    pub(super) pointer_move: Callback<PointerEvent>,
     pub(super) up: Callback<PointerEvent>,
     pub(super) cancel: Callback<PointerEvent>,
     pub(super) click: Callback<MouseEvent>,
@@ -73,7 +73,7 @@ pub(super) struct Dragging {
 #[hook]
 pub(super) fn use_drag(svg: &NodeRef, frame: Frame, dispatch: &Dispatch) -> Dragging {
     let drag = use_mut_ref(|| None::<Drag>);
-    use_steady_page(svg, &drag);
+    use_scroll_lock(svg, &drag);
     Dragging {
         drag,
         render: use_force_update(),
@@ -86,7 +86,7 @@ pub(super) fn use_drag(svg: &NodeRef, frame: Frame, dispatch: &Dispatch) -> Drag
 /// Keeps a finger that drags a process from scrolling the page. The style sheet says so too, but Chromium ignores that
 /// for SVG elements that have moved. In an embed, a finger scrolls the host page instead.
 #[hook]
-fn use_steady_page(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
+fn use_scroll_lock(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
     let (svg, drag) = (svg.clone(), drag.clone());
     use_effect_with((), move |()| {
         let stage = svg.cast::<Element>();
@@ -113,35 +113,35 @@ impl Dragging {
     }
 
     /// Returns the pointer handlers for all processes.
-    pub(super) fn gestures(&self, standing: &Standing) -> Gestures {
-        let hand = Rc::new((self.clone(), standing.clone()));
-        let hears = |what: fn(&Dragging, &Standing, &PointerEvent)| {
-            let hand = hand.clone();
-            Callback::from(move |event: PointerEvent| what(&hand.0, &hand.1, &event))
+    pub(super) fn gestures(&self, positions: &Positions) -> Gestures {
+        let shared = Rc::new((self.clone(), positions.clone()));
+        let handler = |what: fn(&Dragging, &Positions, &PointerEvent)| {
+            let shared = shared.clone();
+            Callback::from(move |event: PointerEvent| what(&shared.0, &shared.1, &event))
         };
         // Screen readers and voice control send a click without pointer events.
         let click = {
-            let hand = hand.clone();
+            let shared = shared.clone();
             Callback::from(move |event: MouseEvent| {
                 // A pointer's click has a `detail` above 0, and `up` has already handled it.
-                let chosen = hand.1.whose(&event).filter(|_| event.detail() == 0);
+                let chosen = shared.1.target_of(&event).filter(|_| event.detail() == 0);
                 if let Some((id, ..)) = chosen {
-                    hand.0.select(id);
+                    shared.0.select(id);
                 }
             })
         };
         Gestures {
-            down: hears(Self::down),
-            shift: hears(Self::shift),
-            up: hears(Self::up),
-            cancel: hears(Self::cancel),
+            down: handler(Self::down),
+            pointer_move: handler(Self::pointer_move),
+            up: handler(Self::up),
+            cancel: handler(Self::cancel),
             click,
         }
     }
 
-    fn down(&self, standing: &Standing, event: &PointerEvent) {
+    fn down(&self, positions: &Positions, event: &PointerEvent) {
         // A second finger does not take over the drag.
-        let hit = standing.whose(event);
+        let hit = positions.target_of(event);
         let hit = hit.filter(|_| event.button() == 0 && event.is_primary());
         let Some((id, place, group)) = hit else {
             return;
@@ -152,31 +152,31 @@ impl Dragging {
         }
         // Capture on the group, because its children may be replaced during the drag.
         let _ = group.set_pointer_capture(event.pointer_id());
-        let (pointer, centre) = (
+        let (pointer, center) = (
             on_stage(&self.svg, event),
-            standing.figure(self.frame, id, place).0,
+            positions.figure(self.frame, id, place).0,
         );
         *self.drag.borrow_mut() = Some(Drag {
             id,
-            run: standing.run(),
-            name: standing.name(id),
+            run: positions.run(),
+            name: positions.name(id),
             pointer: event.pointer_id(),
             origin: screen(event),
             // Keep the grab offset, so that the process's center does not jump to the pointer.
             offset: Point {
-                x: centre.x - pointer.x,
-                y: centre.y - pointer.y,
+                x: center.x - pointer.x,
+                y: center.y - pointer.y,
             },
             place: None,
             on_field: group.has_attribute("data-owner"),
         });
     }
 
-    fn shift(&self, standing: &Standing, event: &PointerEvent) {
+    fn pointer_move(&self, positions: &Positions, event: &PointerEvent) {
         let mut drag = self.drag.borrow_mut();
         // If the process's node was removed, the `pointerup` event was lost with it.
         let is_over =
-            |drag: &mut Drag| drag.is_by(event) && (event.buttons() == 0 || !standing.has(drag));
+            |drag: &mut Drag| drag.is_by(event) && (event.buttons() == 0 || !positions.has(drag));
         if drag.take_if(is_over).is_some() {
             return self.render.force_update();
         }
@@ -196,9 +196,9 @@ impl Dragging {
         self.render.force_update();
     }
 
-    fn up(&self, standing: &Standing, event: &PointerEvent) {
+    fn up(&self, positions: &Positions, event: &PointerEvent) {
         let drag = self.drag.borrow_mut().take_if(|drag| drag.is_by(event));
-        let Some(drag) = drag.filter(|drag| standing.has(drag)) else {
+        let Some(drag) = drag.filter(|drag| positions.has(drag)) else {
             return;
         };
         match drag.place {
@@ -206,9 +206,9 @@ impl Dragging {
                 if drag.on_field {
                     focus_stage();
                 }
-                let place = standing.landing(
+                let place = positions.landing(
                     self.frame,
-                    standing.figure(self.frame, drag.id, place),
+                    positions.figure(self.frame, drag.id, place),
                     Some(drag.id),
                 );
                 self.dispatch
@@ -219,27 +219,27 @@ impl Dragging {
         }
     }
 
-    fn cancel(&self, _: &Standing, event: &PointerEvent) {
+    fn cancel(&self, _: &Positions, event: &PointerEvent) {
         // The browser has taken over the pointer, for example to scroll, so the process returns to its place.
         self.drag.borrow_mut().take_if(|drag| drag.is_by(event));
         self.render.force_update();
     }
 
     fn select(&self, id: ProcessId) {
-        let thing = Some(Thing::Process(id));
+        let item = Some(StageItem::Process(id));
         self.dispatch
-            .dispatch(Action::View(ViewAction::Select(thing)));
+            .dispatch(Action::View(ViewAction::Select(item)));
     }
 }
 
 /// The places of the processes as last drawn, for hit testing. The session may have changed since.
 #[derive(Clone)]
-pub struct Standing {
+pub struct Positions {
     session: Rc<RefCell<Session>>,
     places: Rc<Vec<Place>>,
 }
 
-impl Standing {
+impl Positions {
     /// Pairs the page's processes with these places.
     pub fn of(page: &Page, places: Rc<Vec<Place>>) -> Self {
         let session = page.session.clone();
@@ -247,7 +247,7 @@ impl Standing {
     }
 
     /// Returns the process that an event targets, with its place and its node.
-    pub(super) fn whose(&self, event: &Event) -> Option<(ProcessId, Place, Element)> {
+    pub(super) fn target_of(&self, event: &Event) -> Option<(ProcessId, Place, Element)> {
         let group = closest(event, "[data-process], [data-owner]")?;
         let name = group
             .get_attribute("data-process")

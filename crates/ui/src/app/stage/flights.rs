@@ -10,7 +10,7 @@ use crate::app::browser::dom::closest;
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::keyed::Templates;
 use crate::app::playback::painter::{Flight, Painter};
-use crate::app::state::{Action, Dispatch, Page, Thing, ViewAction};
+use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 use crate::app::widgets::drawing::append;
 use crate::scenario::About;
 use crate::simulation::{Envelope, MessageId, Names, Phrase};
@@ -21,7 +21,7 @@ use crate::view::flights::{self, CROWD};
 use crate::view::scene::message::Appearance;
 use crate::view::style::Style;
 
-use super::ground::message;
+use super::background::message;
 
 /// The most messages that are drawn and listed; those that arrive next are preferred. With more nodes the page barely
 /// moves. A program can flood the network by mistake, and drawing all of that would stall the editor.
@@ -45,11 +45,11 @@ pub fn on_page(
         .cluster
         .by_number(if is_offered || is_manual { MOST } else { 0 })
         .into_iter();
-    let dress = |flies: flights::Flight<Style>| {
-        let id = flies.envelope.id;
+    let dress = |trajectory: flights::Flight<Style>| {
+        let id = trajectory.envelope.id;
         let envelope = envelopes.find(|its| its.id == id);
-        let mut appearance = Appearance::of(&flies, flies.labelled || !crowded);
-        appearance.is_selected = page.stage.selected == Some(Thing::Message(id));
+        let mut appearance = Appearance::of(&trajectory, trajectory.labelled || !crowded);
+        appearance.is_selected = page.stage.selected == Some(StageItem::Message(id));
         if is_manual {
             appearance.is_held = envelope
                 .zip(page.held_back())
@@ -59,9 +59,9 @@ pub fn on_page(
             appearance,
             says: envelope
                 .filter(|_| is_offered)
-                .map(|it| describe(&moment.names, it, &flies.label)),
+                .map(|it| describe(&moment.names, it, &trajectory.label)),
             dim: !about.is_empty() && !about.contains(&About::Message(id)),
-            flies,
+            trajectory,
         }
     };
     all.into_iter().map(dress).collect()
@@ -97,8 +97,8 @@ pub fn draw(painter: &Painter, flights: &[Flight]) {
         let wanted: Vec<_> = wanted
             .map(|flight| {
                 (
-                    flight.flies.envelope.id.0,
-                    (flight.appearance.clone(), flight.flies.way),
+                    flight.trajectory.envelope.id.0,
+                    (flight.appearance.clone(), flight.trajectory.way),
                 )
             })
             .collect();
@@ -132,7 +132,7 @@ pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
         }
         painter.light_slot(id.and_then(|id| painter.slot_of(MessageId(id))));
         painter.onpoint.borrow().emit(id.map(MessageId));
-        painter.onforesee.borrow().emit(id.map(MessageId));
+        painter.onpreview.borrow().emit(id.map(MessageId));
     })
 }
 
@@ -143,8 +143,8 @@ pub fn keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
         if matches!(event.key().as_str(), "Enter" | " ") {
             event.prevent_default();
             enter_card();
-            let thing = closest(&event, "[data-flight]").and_then(|flight| message(&flight));
-            dispatch.dispatch(Action::View(ViewAction::Select(thing)));
+            let item = closest(&event, "[data-flight]").and_then(|flight| message(&flight));
+            dispatch.dispatch(Action::View(ViewAction::Select(item)));
         }
     })
 }
@@ -156,15 +156,17 @@ fn node(
     flight: &Flight,
 ) -> Option<Element> {
     let Flight {
-        flies, appearance, ..
+        trajectory,
+        appearance,
+        ..
     } = flight;
     let node = templates.copy(appearance, || template(document, appearance))?;
-    node.set_attribute("data-flight", &flies.envelope.id.0.to_string())
+    node.set_attribute("data-flight", &trajectory.envelope.id.0.to_string())
         .ok()?;
     node.last_element_child()?
-        .set_text_content(Some(&flies.label.to_string()));
+        .set_text_content(Some(&trajectory.label.to_string()));
     let mut part = node.first_element_child()?;
-    for heading in appearance.headings(flies.way) {
+    for heading in appearance.headings(trajectory.way) {
         part = part.next_element_sibling()?;
         part.first_element_child()?
             .set_attribute("transform", &heading)

@@ -1,10 +1,10 @@
 //! The stage: an SVG picture of the processes, their links, and the messages in flight.
 
+mod arrivals;
+mod background;
 mod canvas;
 mod drag;
 pub(super) mod flights;
-mod ground;
-mod leaving;
 mod overlays;
 pub(crate) mod plans;
 #[cfg(not(feature = "programs"))]
@@ -20,7 +20,7 @@ use crate::scenario::About;
 use crate::simulation::{Cluster, Envelope, Fact, MessageId, Process, Setup};
 
 use super::state::{
-    Action, ClusterAction, Dispatch, Mode, Page, Thing, Tool, ViewAction, front_frame,
+    Action, ClusterAction, Dispatch, Mode, Page, StageItem, Tool, ViewAction, front_frame,
 };
 use crate::app::browser::dom::{prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};
@@ -37,11 +37,11 @@ use crate::view::geometry::{Point, Shape, Way, px};
 use crate::view::lecture::magnification;
 use crate::view::scene::{self, Focus, has_too_many_links};
 
+use background::use_background;
 use canvas::{Listeners, Motion, stage_classes, use_layers};
 use drag::use_drag;
-pub use drag::{Standing, on_stage};
+pub use drag::{Positions, on_stage};
 use flights::MOST;
-use ground::use_ground;
 
 /// How far an arrow key moves a process, in pixels.
 const NUDGE: f64 = 16.0;
@@ -75,7 +75,7 @@ pub fn Stage(props: &StageProps) -> Html {
     // The front page and a presentation lay out the stage at another size, and scale it.
     let reduced = match page.is_demo() {
         true => Some(front_frame(size)),
-        false => page.teaching.presents.then(|| in_hall(size)),
+        false => page.teaching.presents.then(|| presentation_frame(size)),
     };
     let view_box = reduced.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
     let mut layout = page.layout(reduced.unwrap_or(size));
@@ -94,10 +94,10 @@ pub fn Stage(props: &StageProps) -> Html {
     if let Some((id, place)) = drag.dragged(run.id()) {
         layout.drag(id, place);
     }
-    let standing = Standing::of(page, std::mem::take(&mut layout.places).into());
+    let positions = Positions::of(page, std::mem::take(&mut layout.places).into());
     let placement = layout.placement(page.subject_of_caption(run));
     let figures = placement.figures;
-    let ground = use_ground(svg, frame, page, &standing, &painter.0, dispatch);
+    let background = use_background(svg, frame, page, &positions, &painter.0, dispatch);
     let stage = use_memo(ByScenario(scenario.clone()), |_| {
         RefCell::new(scene::Stage::default())
     });
@@ -123,12 +123,12 @@ pub fn Stage(props: &StageProps) -> Html {
         instant: page.time.instant.get(),
         is_still,
         step: (page.time.mode == Mode::Stepping).then(|| run.next_due().map(|due| due.0 as f64)),
-        delivered: arrived_by_hand(run),
+        delivered: manually_delivered(run),
     };
-    let held = drag.gestures(&standing);
+    let held = drag.gestures(&positions);
     let listeners = Listeners {
         processes: held.clone(),
-        process_keys: keys(dispatch, frame, standing),
+        process_keys: keys(dispatch, frame, positions),
         message_keys: flights::keys(dispatch),
     };
     painter.0.network.set(run.cluster().network());
@@ -138,14 +138,14 @@ pub fn Stage(props: &StageProps) -> Html {
         <>
         // The stage takes the focus when the focused element disappears, but it is not a tab stop.
         <svg ref={svg.clone()} viewBox={view_box} {class} role="group" aria-label="Cluster" tabindex="-1"
-            onpointerdown={ground.down.clone()} onpointermove={ground.shift.clone()}
-            onpointerup={ground.up.clone()} onpointercancel={ground.cancel.clone()} oncontextmenu={ground.menu.clone()}>
+            onpointerdown={background.down.clone()} onpointermove={background.pointer_move.clone()}
+            onpointerup={background.up.clone()} onpointercancel={background.cancel.clone()} oncontextmenu={background.menu.clone()}>
             { layers }
             { plans::draw(plans, setup, dispatch) }
             if seen_as.is_none() {
                 <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, run)) }</g>
             }
-            if let Some((from, to)) = ground.line() {
+            if let Some((from, to)) = background.line() {
                 <path class="parting" d={format!("M{from}L{to}")} />
             }
             if let Some(envelope) = recalled.as_ref().filter(|it| cluster.under_way().all(|other| other.id != it.id)) {
@@ -153,35 +153,39 @@ pub fn Stage(props: &StageProps) -> Html {
             }
             { hints(cluster, setup) }
         </svg>
-        <div class="value-fields" onpointerdown={held.down} onpointermove={held.shift} onpointerup={held.up} onpointercancel={held.cancel}
-            oncontextmenu={ground.menu.clone()}>{ overlays::fields(page, run, &moment, placement, dispatch) }</div>
+        <div class="value-fields" onpointerdown={held.down} onpointermove={held.pointer_move} onpointerup={held.up} onpointercancel={held.cancel}
+            oncontextmenu={background.menu.clone()}>{ overlays::fields(page, run, &moment, placement, dispatch) }</div>
         { popover(page, dispatch, anchor) }
         </>
     }
 }
 
 /// Returns the area of the selected item.
-fn anchor(selected: Option<Thing>, figures: &[(Point, Shape)], flights: &[Flight]) -> Option<Area> {
+fn anchor(
+    selected: Option<StageItem>,
+    figures: &[(Point, Shape)],
+    flights: &[Flight],
+) -> Option<Area> {
     let around = |id: ProcessId| figures.get(usize::from(id.0)).copied().map(Area::around);
     match selected? {
-        Thing::Process(id) => around(id),
-        Thing::Link(one, other) => {
+        StageItem::Process(id) => around(id),
+        StageItem::Link(one, other) => {
             let (start, end) = (around(one)?.at, around(other)?.at);
             let at = Way { start, end }.at(0.5);
             Some(Area { at, w: 8.0, h: 8.0 })
         }
-        Thing::Message(_) => {
+        StageItem::Message(_) => {
             let flight = &flights
                 .iter()
                 .find(|flight| flight.appearance.is_selected)?
-                .flies;
+                .trajectory;
             Some(flight.label_area(flight.pose.at))
         }
     }
 }
 
 /// Returns the smaller frame in which a stage of this size is laid out for a presentation, before it is magnified.
-fn in_hall(size: Frame) -> Frame {
+fn presentation_frame(size: Frame) -> Frame {
     let by = magnification(window_size());
     Frame::new(size.width / by, size.height / by)
 }
@@ -206,15 +210,15 @@ fn focus<'a>(page: &'a Page, spotlight: &'a [About]) -> Focus<'a> {
         ..Focus::default()
     };
     match page.stage.selected {
-        Some(Thing::Process(id)) => focus.inspected = Some(id),
-        Some(Thing::Link(one, other)) => focus.link = Some((one, other)),
-        Some(Thing::Message(_)) | None => {}
+        Some(StageItem::Process(id)) => focus.inspected = Some(id),
+        Some(StageItem::Link(one, other)) => focus.link = Some((one, other)),
+        Some(StageItem::Message(_)) | None => {}
     }
     focus
 }
 
 /// Returns the messages that the last step delivered, in manual delivery.
-fn arrived_by_hand(run: &Run) -> Vec<MessageId> {
+fn manually_delivered(run: &Run) -> Vec<MessageId> {
     if !run.cluster().is_in_hand() {
         return Vec::new();
     }
@@ -248,14 +252,14 @@ fn hints(cluster: &Cluster, setup: &Setup) -> Html {
 }
 
 /// Returns the key handler of a focused process.
-fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<KeyboardEvent> {
+fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
         // Leave combinations to the browser, so that Ctrl+C copies instead of crashing the process.
         if event.ctrl_key() || event.meta_key() || event.alt_key() {
             return;
         }
-        let Some((id, place, _)) = standing.whose(&event) else {
+        let Some((id, place, _)) = positions.target_of(&event) else {
             return;
         };
         let nudge = if event.shift_key() {
@@ -279,11 +283,11 @@ fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<Keybo
             "ArrowDown" => shifted(0.0, 1.0),
             "Enter" | " " => {
                 enter_card();
-                Action::View(ViewAction::Select(Some(Thing::Process(id))))
+                Action::View(ViewAction::Select(Some(StageItem::Process(id))))
             }
             "Escape" => Action::View(ViewAction::Select(None)),
             key => {
-                let is = |what: fn(&Process) -> bool| standing.is(id, what);
+                let is = |what: fn(&Process) -> bool| positions.is(id, what);
                 let Some(action) = act(key, id, is(|process| process.up), is(Process::may_retry))
                 else {
                     return;
@@ -304,7 +308,7 @@ fn keys(dispatch: &Dispatch, frame: Frame, standing: Standing) -> Callback<Keybo
 
 fn tool_class(page: &Page) -> &'static str {
     match page.stage.tool {
-        Tool::Hand => "hand",
+        Tool::Drag => "hand",
         Tool::Partition => "parts",
     }
 }

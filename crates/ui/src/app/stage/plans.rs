@@ -48,12 +48,12 @@ pub fn plans(
     figures: &[(Point, Shape)],
     written: &[Area],
 ) -> Vec<Plan> {
-    if page.tells() || page.seen_as(run).is_some() || !frame.has_captions() {
+    if page.follows_notes() || page.seen_as(run).is_some() || !frame.has_captions() {
         return Vec::new();
     }
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let look = Look::new(setup, cluster).shortened(frame.shown());
-    let hand = cluster.is_in_hand();
+    let is_manual = cluster.is_in_hand();
     let mut known = ProcessSet::new();
     let mut plans: Vec<Plan> = Vec::new();
     for (at, entry, command) in cluster.planned() {
@@ -71,7 +71,7 @@ pub fn plans(
         let doing = look.names.doing(command);
         let says = match frame.compact() {
             // In manual delivery, a click executes the command instead of canceling it.
-            _ if hand => format!("let it {doing}"),
+            _ if is_manual => format!("let it {doing}"),
             true => format!("{doing} ×"),
             false => format!("will {doing} at {at} ms ×"),
         };
@@ -96,14 +96,14 @@ pub fn plans(
             continue;
         };
         plans.push(Plan {
-            name: match hand {
+            name: match is_manual {
                 true => format!("Let {} {doing}", look.names.name(process)),
                 false => format!(
                     "Remove from the script: {} at {at} ms",
                     look.names.plan(command)
                 ),
             },
-            action: match hand {
+            action: match is_manual {
                 true => Action::Cluster(ClusterAction::Do(command.clone())),
                 false => drops(entry),
             },

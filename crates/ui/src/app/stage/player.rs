@@ -136,11 +136,11 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     let is_still = !shown.is_playing.get() || prefers_reduced_motion();
     let flights = scene.flights(&moment, placement, MOST, is_still);
     let is_crowded = flights.len() > CROWD;
-    let flights = flights.into_iter().map(|flies| Flight {
-        appearance: Appearance::of(&flies, flies.labelled || !is_crowded),
+    let flights = flights.into_iter().map(|trajectory| Flight {
+        appearance: Appearance::of(&trajectory, trajectory.labelled || !is_crowded),
         says: None,
         dim: false,
-        flies,
+        trajectory,
     });
     let motion = Motion {
         flights: flights.collect(),

@@ -116,7 +116,7 @@ pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
     }
     labelled(
         dispatch,
-        Action::Compare(CompareAction::Telling),
+        Action::Compare(CompareAction::Automatic),
         "Compare with another branch or run".into(),
     )
 }

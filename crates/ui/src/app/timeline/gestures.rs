@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::app::browser::wheel::factor;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::on_stage;
-use crate::app::state::{Action, ClusterAction, Dispatch, Thing, TimeAction, ViewAction};
+use crate::app::state::{Action, ClusterAction, Dispatch, StageItem, TimeAction, ViewAction};
 use crate::diagram::{Fate, Filter, Stroke, lane, nearest};
 use crate::simulation::{Command, MessageId, Millis, Selector};
 use crate::view::geometry::{Point, length, within};
@@ -74,9 +74,9 @@ impl Gestures {
         // A click on the middle of a message's line also opens its card, since it is in flight at that time.
         let message = self.message(at).filter(|_| near && found.is_none());
         if let Some(message) = message {
-            let thing = Some(Thing::Message(message));
+            let item = Some(StageItem::Message(message));
             self.dispatch
-                .dispatch(Action::View(ViewAction::Select(thing)));
+                .dispatch(Action::View(ViewAction::Select(item)));
         }
     }
 
@@ -98,7 +98,7 @@ impl Gestures {
         })
     }
 
-    pub(super) fn shift(&self) -> Callback<PointerEvent> {
+    pub(super) fn pointer_move(&self) -> Callback<PointerEvent> {
         let this = self.clone();
         Callback::from(move |event: PointerEvent| {
             let at = on_stage(&this.svg, &event);

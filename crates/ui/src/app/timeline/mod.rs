@@ -3,9 +3,9 @@
 mod branches;
 mod drawing;
 mod gestures;
-mod height;
 mod margin;
 mod panel;
+mod splitter;
 mod time_window;
 
 pub use branches::any_rule;

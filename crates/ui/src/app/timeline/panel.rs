@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
-use crate::app::browser::steady::use_steady;
+use crate::app::browser::throttle::use_throttled;
 use crate::app::browser::wheel::use_wheel;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Dispatch, Playback};
@@ -25,8 +25,8 @@ use crate::view::wrong_line::wrong_line;
 use super::branches;
 use super::drawing::{find, highlighted, ticks};
 use super::gestures::Gestures;
-use super::height::{Edge, use_height};
 use super::margin::{ALL, Margin, filter};
+use super::splitter::{Splitter, use_height};
 use super::time_window::TimeWindow;
 
 /// The minimum height of a lane.
@@ -52,7 +52,7 @@ pub struct TimelineProps {
 /// The space-time diagram. It updates less often during playback.
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
-    let playback = use_steady(&props.playback);
+    let playback = use_throttled(&props.playback);
     html! { <Drawn {playback} ..props.clone() /> }
 }
 
@@ -111,7 +111,7 @@ fn Drawn(props: &TimelineProps) -> Html {
     };
     html! {
         <section ref={section.clone()} class="timeline" aria-label="Space-time diagram">
-            <Edge {section} {onheight} />
+            <Splitter {section} {onheight} />
             <div class="bar">
                 { branches::runs(&session, dispatch) }
                 <Choice class="show" label="Show" value={shown_choice(gestures.filter, &chosen)} options={margin.options.clone()} {onchoose} />
@@ -122,7 +122,7 @@ fn Drawn(props: &TimelineProps) -> Html {
             </div>
             { branches::buttons(run, dispatch) }
             <div class="area" ref={area}>
-                { picture(run, instant, &props.painter.0, &margin, &gestures, (*why, playback.round)) }
+                { picture(run, instant, &props.painter.0, &margin, &gestures, (*why, playback.cycle)) }
             </div>
         </section>
     }
@@ -230,7 +230,7 @@ fn zoom_buttons(window: &Rc<RefCell<TimeWindow>>, render: &UseForceUpdateHandle,
 const WORDS: f64 = 190.0;
 
 /// Marks the cycle of a livelock.
-fn again((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize) -> Html {
+fn cycle_marker((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize) -> Html {
     let within = |time: Millis| scale.x(time.0 as f64).max(scale.left).min(scale.right);
     let (from, to) = (within(begin), within(end));
     let (top, height) = (scale.top, scale.down * lanes as f64);
@@ -254,7 +254,7 @@ fn picture(
     painter: &Painter,
     margin: &Margin,
     gestures: &Gestures,
-    (why, round): (bool, Option<(Millis, Millis)>),
+    (why, cycle): (bool, Option<(Millis, Millis)>),
 ) -> Html {
     let Gestures {
         scale,
@@ -306,7 +306,7 @@ fn picture(
         <svg ref={gestures.svg.clone()} class={classes!("diagram", (why || pointed.is_some()).then_some("dims"))} height={px(height)} role="slider" tabindex="0" aria-label="Time"
             aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={(instant as u64).to_string()}
             aria-valuetext={format!("{} of {}, event {next} of {count}", instant as u64, run.cluster().moment(end))}
-            onpointerdown={gestures.down()} onpointermove={gestures.shift()}
+            onpointerdown={gestures.down()} onpointermove={gestures.pointer_move()}
             onpointerup={gestures.up()} onpointercancel={gestures.cancel()} onpointerleave={gestures.leave()} onkeydown={gestures.keys()}>
             { markup(&strip.phases()) }
             <g>{ shared(0, &margin.lanes) }</g>
@@ -314,7 +314,7 @@ fn picture(
             <g class="light" {transform}>{ highlighted(run, diagram, pointed.as_ref(), why) }</g>
             { for labels.iter().map(markup) }
             { outcomes(false) }
-            { for round.map(|round| again(round, &scale, lanes)) }
+            { for cycle.map(|cycle| cycle_marker(cycle, &scale, lanes)) }
             { markup(&strip.crosses()) }
             { markup(&strip.marks()) }
             <g ref={painter.cursor.clone()} class="cursor">

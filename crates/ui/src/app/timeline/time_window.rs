@@ -32,7 +32,7 @@ pub(super) struct TimeWindow {
     pub(super) diagram: Diagram,
     drawn: Chunks,
     /// The branch that the diagram shows.
-    line: Option<LineId>,
+    branch: Option<LineId>,
     /// The first visible time, in milliseconds.
     pub(super) start: f64,
     /// The visible duration, in milliseconds.
@@ -49,7 +49,7 @@ impl Default for TimeWindow {
         Self {
             diagram: Diagram::default(),
             drawn: Chunks::default(),
-            line: None,
+            branch: None,
             start: 0.0,
             span: SPAN,
             cursor: 0.0,
@@ -63,13 +63,13 @@ impl TimeWindow {
     /// Adds the new events to the diagram, or rebuilds it for another branch. With `hides_future`, leaves out the
     /// events after the cursor.
     pub(super) fn update(&mut self, run: &Run, hides_future: bool) {
-        let line = Some(run.line_id());
+        let branch = Some(run.line_id());
         let recorded = match hides_future {
             true => run.events(),
             false => run.recorded(),
         };
-        if self.line != line || recorded.len() < self.diagram.events() {
-            self.line = line;
+        if self.branch != branch || recorded.len() < self.diagram.events() {
+            self.branch = branch;
             self.diagram = Diagram::default();
             self.drawn = Chunks::default();
         }
@@ -134,5 +134,7 @@ fn span(run: &Run) -> f64 {
         return within(run.end().time.0 as f64 + 2.0, ACTS, 3.0 * ACTS);
     }
     let last = run.beats().last();
-    last.map_or(SPAN, |beat| within(beat.time.0 as f64 * 1.1, LEAST, MOST))
+    last.map_or(SPAN, |timed_note| {
+        within(timed_note.time.0 as f64 * 1.1, LEAST, MOST)
+    })
 }

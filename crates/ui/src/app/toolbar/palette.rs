@@ -10,7 +10,7 @@ use crate::scenario::Place;
 use crate::simulation::Roles;
 
 use crate::app::browser::focus::focus_soon;
-use crate::app::stage::Standing;
+use crate::app::stage::Positions;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, length};
@@ -47,7 +47,7 @@ impl Drag {
 }
 
 /// The state that the handlers of all buttons share, because events may come faster than renderings.
-struct Table {
+struct Handlers {
     drag: Rc<RefCell<Option<Drag>>>,
     /// Whether a drag has just ended, so that the click which follows it must be ignored.
     dropped: Rc<Cell<bool>>,
@@ -55,7 +55,7 @@ struct Table {
     props: PaletteProps,
 }
 
-impl Table {
+impl Handlers {
     fn down(&self, roles: Roles, event: &PointerEvent) {
         self.dropped.set(false);
         if event.button() != 0 {
@@ -70,7 +70,7 @@ impl Table {
         *self.drag.borrow_mut() = Some(Drag { roles, origin, now });
     }
 
-    fn shift(&self, _: Roles, event: &PointerEvent) {
+    fn pointer_move(&self, _: Roles, event: &PointerEvent) {
         if let Some(drag) = &mut *self.drag.borrow_mut() {
             drag.now = screen(event);
             self.render.force_update();
@@ -111,34 +111,34 @@ impl Table {
 /// A button for each kind of process that can be added.
 #[component]
 pub fn Palette(props: &PaletteProps) -> Html {
-    let table = Rc::new(Table {
+    let handlers = Rc::new(Handlers {
         drag: use_mut_ref(|| None::<Drag>),
         dropped: use_memo((), |()| Cell::new(false)),
         render: use_force_update(),
         props: props.clone(),
     });
     let button = |roles: Roles, name: &'static str| {
-        let hears = |what: fn(&Table, Roles, &PointerEvent)| {
-            let table = table.clone();
-            Callback::from(move |event: PointerEvent| what(&table, roles, &event))
+        let handler = |what: fn(&Handlers, Roles, &PointerEvent)| {
+            let handlers = handlers.clone();
+            Callback::from(move |event: PointerEvent| what(&handlers, roles, &event))
         };
         let onclick = {
-            let table = table.clone();
+            let handlers = handlers.clone();
             Callback::from(move |event: MouseEvent| {
-                if !table.dropped.replace(false) || event.detail() == 0 {
-                    table.add(roles, None);
+                if !handlers.dropped.replace(false) || event.detail() == 0 {
+                    handlers.add(roles, None);
                 }
             })
         };
         html! {
             <button key={name} type="button" class="place" aria-label={format!("Add {name}")} title={format!("Add {name}: click, or drag it onto the stage")}
-                onpointerdown={hears(Table::down)} onpointermove={hears(Table::shift)} onpointerup={hears(Table::up)} onpointercancel={hears(Table::cancel)} {onclick}>
+                onpointerdown={handler(Handlers::down)} onpointermove={handler(Handlers::pointer_move)} onpointerup={handler(Handlers::up)} onpointercancel={handler(Handlers::cancel)} {onclick}>
                 { sign(roles) }
                 <span>{ name }</span>
             </button>
         }
     };
-    let ghost = table.drag.borrow().filter(Drag::is_far).map(|drag| {
+    let ghost = handlers.drag.borrow().filter(Drag::is_far).map(|drag| {
         // Center the icon on the pointer.
         let (x, y) = (drag.now.0 - SIGN / 2.0, drag.now.1 - SIGN / 2.0);
         html! { <svg class="ghost"><g transform={format!("translate({})", Point { x, y })}>{ sign(drag.roles) }</g></svg> }
@@ -180,7 +180,7 @@ fn over(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<
             x: x - area.left(),
             y: y - area.top(),
         };
-        let standing = Standing::of(page, places.into());
-        standing.landing(frame, (at, frame.shape(roles)), None)
+        let positions = Positions::of(page, places.into());
+        positions.landing(frame, (at, frame.shape(roles)), None)
     })
 }

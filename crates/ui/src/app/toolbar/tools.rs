@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use super::palette::Palette;
 use crate::app::browser::focus::focus_soon;
-use crate::app::state::{Action, ClusterAction, Dispatch, HandAction, Page, Tool, ViewAction};
+use crate::app::state::{Action, ClusterAction, DeliveryAction, Dispatch, Page, Tool, ViewAction};
 use crate::app::widgets::buttons::{button, press};
 use crate::view::geometry::Point;
 
 /// The zoom factor of one button press.
-pub const NEARER: f64 = 1.4;
+pub const ZOOM_STEP: f64 = 1.4;
 
 /// Returns the action that zooms by this factor around the center.
 pub fn zoom(page: &Page, by: f64) -> Action {
@@ -19,19 +19,23 @@ pub fn zoom(page: &Page, by: f64) -> Action {
 }
 
 /// Returns the action that toggles manual delivery.
-pub fn take_or_give_back(page: &Page) -> Action {
-    Action::Hand(match page.is_in_hand() {
-        true => HandAction::GiveBack,
-        false => HandAction::Take,
+pub fn toggle_manual_delivery(page: &Page) -> Action {
+    Action::Delivery(match page.is_manual() {
+        true => DeliveryAction::Timed,
+        false => DeliveryAction::Manual,
     })
 }
 
 /// Draws the tools that are always visible: the palette and the partition tool.
 pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
-    let parting = page.stage.tool == Tool::Partition;
+    let is_partitioning = page.stage.tool == Tool::Partition;
     let toggle = {
         let dispatch = dispatch.clone();
-        let other = if parting { Tool::Hand } else { Tool::Partition };
+        let other = if is_partitioning {
+            Tool::Drag
+        } else {
+            Tool::Partition
+        };
         Callback::from(move |event: MouseEvent| {
             // A keyboard user cannot draw a line, so focus the buttons that pick a side.
             if event.detail() == 0 {
@@ -43,7 +47,7 @@ pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
     html! {
         <div class="build">
             <Palette page={page.clone()} dispatch={dispatch.clone()} svg={svg.clone()} />
-            <button type="button" aria-pressed={parting.to_string()} onclick={toggle}
+            <button type="button" aria-pressed={is_partitioning.to_string()} onclick={toggle}
                 title="Split the network in two (X)">{ "Partition" }</button>
             if page.has_chaos_switch_in_view() { { chaos(page, dispatch) } }
         </div>
@@ -72,8 +76,8 @@ pub fn view_tools(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         <div class="zoom" role="group" aria-label="View">
             { button(dispatch, Action::Cluster(ClusterAction::Tidy), None, "Tidy".into(), Some("Tidy up: arrange all processes".into())) }
-            { button(dispatch, zoom(page, 1.0 / NEARER), whole, "−".into(), Some("Zoom out".into())) }
-            { button(dispatch, zoom(page, NEARER), close, "+".into(), Some("Zoom in".into())) }
+            { button(dispatch, zoom(page, 1.0 / ZOOM_STEP), whole, "−".into(), Some("Zoom out".into())) }
+            { button(dispatch, zoom(page, ZOOM_STEP), close, "+".into(), Some("Zoom in".into())) }
             { button(dispatch, zoom(page, 0.01), whole, "Fit".into(), Some("Fit: show everything".into())) }
         </div>
     }

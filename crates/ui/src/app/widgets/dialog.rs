@@ -16,10 +16,10 @@ impl Dialog {
             #[cfg(feature = "programs")]
             Self::Solution => "Solution",
             Self::Scenarios => "Scenarios",
-            Self::Goals => "Challenges",
+            Self::Challenges => "Challenges",
             Self::Share => "Share",
             Self::Embed => "Embed",
-            Self::Log => "Your trace",
+            Self::Trace => "Your trace",
             Self::Help => "Help",
         }
     }
@@ -32,17 +32,17 @@ impl Dialog {
             #[cfg(feature = "programs")]
             Self::Solution => "A solution",
             Self::Scenarios => "Lessons and scenarios",
-            Self::Goals => "Challenges",
+            Self::Challenges => "Challenges",
             Self::Share => "Share this moment",
             Self::Embed => "Embed this in your page",
-            Self::Log => "Check your implementation",
+            Self::Trace => "Check your implementation",
             Self::Help => "How Paxos agrees",
         }
     }
 }
 
 /// Draws the placeholder for content that a script loads on demand. The script removes it.
-pub fn coming() -> Html {
+pub fn loading_placeholder() -> Html {
     html! { <p class="nothing" role="status">{ "Loading… If nothing appears, close this and open it again." }</p> }
 }
 
@@ -110,7 +110,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
     let dialog = props.dialog;
     let name = dialog.name().to_ascii_lowercase();
     let class = match dialog {
-        Dialog::Goals => "goals".into(),
+        Dialog::Challenges => "goals".into(),
         Dialog::Scenarios => "scenarios".into(),
         _ => name.replace(' ', "-"),
     };

@@ -14,7 +14,7 @@ use super::model::Editor;
 use crate::history::{Position, Run, Session};
 use crate::scenario::Scenario;
 use crate::simulation::{Fact, Millis};
-use crate::state::{Mode, Page, Screen, StoryAction, Thing};
+use crate::state::{LessonAction, Mode, Page, Screen, StageItem};
 use crate::view::address::Wanted;
 
 /// The lines that the editor highlights.
@@ -141,13 +141,12 @@ impl Page {
         if !self.is_current() {
             return marks;
         }
-        if let Some(Thing::Message(id)) = self.stage.selected {
+        if let Some(StageItem::Message(id)) = self.stage.selected {
             marks.cause = run.sent(id).and_then(|it| it.envelope().message.line);
             return marks;
         }
         // A live cluster's steps follow one another too fast to read, and would keep scrolling the code.
-        if self.program().takes_requests() && !self.is_in_hand() && self.time.mode == Mode::Playing
-        {
+        if self.program().takes_requests() && !self.is_manual() && self.time.mode == Mode::Playing {
             return marks;
         }
         for event in run.events().iter().skip(run.last_step()) {
@@ -175,7 +174,7 @@ impl Page {
         // A counterexample fires no timer beyond its script, so it cannot demonstrate a passing answer that uses
         // timers.
         let needs_usual_run = matches!(action, CodeAction::Run)
-            && self.is_in_hand()
+            && self.is_manual()
             && self.program().uses_timers()
             && self.verdict().kind == "passed";
         let editor = &mut self.editor;
@@ -203,7 +202,7 @@ impl Page {
                 None => {
                     editor.is_shown = false;
                     self.go_to_start();
-                    self.reduce_story(StoryAction::Begin, None);
+                    self.reduce_lesson(LessonAction::Begin, None);
                 }
             },
             CodeAction::NewRun => {
@@ -296,7 +295,7 @@ impl Page {
             if Self::violation(self.session.borrow().run()).is_some() {
                 break;
             }
-            match self.is_in_hand() {
+            match self.is_manual() {
                 true => drop(self.act()),
                 false => drop(self.session.borrow_mut().run_mut().step()),
             }

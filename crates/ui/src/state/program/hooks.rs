@@ -16,7 +16,7 @@ use crate::history::{Run, RunId};
 use crate::protocol::AnyMutation;
 use crate::scenario::{About, EventNote, Narration, Scenario};
 use crate::simulation::Millis;
-use crate::state::{Experiment, NoticeAction, OpenAction, Page, Stop};
+use crate::state::{Experiment, HistoryEntry, NoticeAction, OpenAction, Page};
 use crate::view::address::Wanted;
 use crate::view::profile::Profile;
 use crate::view::table::Tone;
@@ -71,7 +71,7 @@ impl Page {
 
     /// Returns whether the shown run was a counterexample, but has no violation with the current code.
     pub(in crate::state) fn is_fixed(&self) -> bool {
-        violated_by(&self.scenario()).is_some() && self.outlook().violation.is_none()
+        violated_by(&self.scenario()).is_some() && self.forecast().violation.is_none()
     }
 
     /// Returns the name of the first property that a run has violated. A program's monitor does not record the time.
@@ -137,12 +137,12 @@ impl Page {
     pub(in crate::state) fn reduce_open(&mut self, action: OpenAction) {
         match action {
             OpenAction::Nothing(why) => self.unavailable = Some(why.into()),
-            OpenAction::Unread(brought) => {
+            OpenAction::Import(input) => {
                 self.dialog = None;
-                self.imports.unread.set(Some(brought));
+                self.imports.unread.set(Some(input));
             }
             OpenAction::Blank => self.open_sandbox(true),
-            OpenAction::Log(action) => self.reduce_log(action),
+            OpenAction::Trace(action) => self.reduce_trace(action),
             // The other actions open built-in protocols, which this build does not have.
             _ => {}
         }
@@ -163,7 +163,7 @@ impl Page {
         None
     }
 
-    pub(in crate::state) fn restore_goal(&mut self, _: &Stop) {}
+    pub(in crate::state) fn restore_challenge(&mut self, _: &HistoryEntry) {}
 
     pub(in crate::state) fn run_experiment(&mut self, _: Experiment) {
         self.reduce_notice(NoticeAction::Explain(

@@ -15,8 +15,8 @@ use super::document::Stored;
 use crate::history::{Position, Run, Unplayed};
 use crate::scenario::{EventNote, Narration, Scenario, When, limits};
 use crate::simulation::{Command, Millis};
-use crate::state::flood::is_flooded;
-use crate::state::outlook::violation;
+use crate::state::forecast::violation;
+use crate::state::message_limit::exceeds_message_limit;
 
 /// The budget for replaying a stored run, in events.
 const WORK: u64 = 200_000;
@@ -58,7 +58,7 @@ async fn play_ahead(remote: &Remote, run: &mut Run, steps: u64) {
     let (last, until) = (run.end().steps + steps, run.scenario().until);
     retry(remote, || {
         while run.end().steps < last
-            && !is_flooded(run)
+            && !exceeds_message_limit(run)
             && run.next_due().is_some_and(|due| due <= until)
             && run.step()
         {}
@@ -76,10 +76,10 @@ pub(super) async fn play_on(remote: Rc<Remote>, mut run: Run, steps: u64) -> Opt
 async fn reach(remote: &Remote, run: &mut Run, at: Position) -> bool {
     retry(remote, || {
         let mut before = None;
-        while !is_flooded(run) && before.replace(run.cursor()) != Some(run.cursor()) {
+        while !exceeds_message_limit(run) && before.replace(run.cursor()) != Some(run.cursor()) {
             run.reach(at, WORK.min(run.work() + 1));
         }
-        !is_flooded(run)
+        !exceeds_message_limit(run)
     })
     .await
 }
@@ -147,9 +147,9 @@ async fn find_stops(remote: &Remote, run: &mut Run) {
 
 async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run, ProgramError> {
     let link = Unplayed::of(link).map_err(invalid)?;
-    let (mut whole, lines) = (link.scenario().clone(), link.lines());
+    let (mut whole, branches) = (link.scenario().clone(), link.lines());
     whole.script.extend(
-        lines
+        branches
             .iter()
             .flat_map(|it| &it.0)
             .map(|(at, command)| (at.time, command.clone())),
@@ -158,7 +158,7 @@ async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run,
     let program = retry(remote, || remote.load(source, Some(&whole.setup.processes))).await?;
     let start = retry(remote, || start_run(&program, link.scenario().clone())).await?;
     let mut work = 0;
-    for (commands, end) in lines {
+    for (commands, end) in branches {
         work += follow(remote, start.clone(), commands.into_iter().enumerate(), end)
             .await
             .0
@@ -247,7 +247,7 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
         .asked
         .retain_mut(|it| translate(&mut it.command, old, &new));
     let start = retry(remote, || start_run(&new, scenario.clone())).await?;
-    let mut lines = Vec::new();
+    let mut branches = Vec::new();
     for branch in run.branches() {
         let mut whole = run.clone();
         whole.switch(branch.id()).map_err(invalid)?;
@@ -268,9 +268,9 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
         } else {
             end
         };
-        lines.push(follow(remote, start.clone(), commands, end).await);
+        branches.push(follow(remote, start.clone(), commands, end).await);
     }
-    let carried = retry(remote, || run.carried_over(&start, &lines)).await;
+    let carried = retry(remote, || run.carried_over(&start, &branches)).await;
     let mut carried =
         carried.ok_or_else(|| invalid("the run cannot be replayed with this code"))?;
     if is_obsolete {

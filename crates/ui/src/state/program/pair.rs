@@ -36,7 +36,7 @@ pub fn aligned(sources: [&str; 2]) -> Vec<[Vec<&str>; 2]> {
     sections
 }
 
-fn story(pair: &Entry) -> Option<Scenario> {
+fn original(pair: &Entry) -> Option<Scenario> {
     let mut file = pair.scenario.clone()?;
     file["program"] = "".into();
     ProgramFile::parse("", &file.to_string())
@@ -119,17 +119,17 @@ fn command_for(action: PairAction, scenario: &Scenario) -> Option<Command> {
 }
 
 /// Returns the time at which a scenario first differs from the pair's original, if it does.
-fn departure(scenario: &Scenario, story: &Scenario) -> Option<u64> {
-    if scenario.setup != story.setup {
+fn departure(scenario: &Scenario, original: &Scenario) -> Option<u64> {
+    if scenario.setup != original.setup {
         return Some(0);
     }
     let same = scenario
         .script
         .iter()
-        .zip(&story.script)
+        .zip(&original.script)
         .take_while(|(a, b)| a == b)
         .count();
-    [scenario, story]
+    [scenario, original]
         .iter()
         .filter_map(|it| Some(it.script.get(same)?.0.0))
         .min()
@@ -140,7 +140,7 @@ impl Page {
     pub fn shown_pair(&self) -> Option<&Entry> {
         self.editor
             .pair()
-            .filter(|_| self.editor.shows_pair && self.beside().is_some())
+            .filter(|_| self.editor.shows_pair && self.side_by_side().is_some())
     }
 
     pub(in crate::state) fn compares_programs(&self) -> bool {
@@ -181,14 +181,14 @@ impl Page {
 
     pub(super) fn load_pair(&mut self, action: PairAction) {
         let (editor, run) = (&self.editor, self.session.borrow().run().clone());
-        let Some((pair, story)) = editor.pair().and_then(|it| Some((it, story(it)?))) else {
+        let Some((pair, original)) = editor.pair().and_then(|it| Some((it, original(it)?))) else {
             return;
         };
-        let now = Millis(self.beside().map_or(0, |it| it.instant.get() as u64));
-        let is_log = !self.is_in_hand() && self.program().takes_requests();
+        let now = Millis(self.side_by_side().map_or(0, |it| it.instant.get() as u64));
+        let is_log = !self.is_manual() && self.program().takes_requests();
         let mut scenario = match (action, &editor.next_pair) {
-            (PairAction::Reset, _) => story.clone(),
-            (PairAction::Show, _) if !is_log => story.clone(),
+            (PairAction::Reset, _) => original.clone(),
+            (PairAction::Show, _) if !is_log => original.clone(),
             (PairAction::Show, _) | (_, None) => script_of(&run),
             (_, Some(scenario)) => Scenario::clone(scenario),
         };
@@ -210,7 +210,7 @@ impl Page {
         let sources = [other.into(), program_of(&run).source().clone()];
         let remote = editor.runner.remote.clone();
         self.user_actions += u32::from(!matches!(action, PairAction::Show));
-        self.editor.departure = departure(&scenario, &story);
+        self.editor.departure = departure(&scenario, &original);
         self.editor.next_pair = Some(scenario.clone().into());
         self.run_urgently(Box::pin(async move {
             Some(Loaded::Paired(
@@ -249,7 +249,7 @@ impl Page {
             self.on_run_switched();
         }
         (self.editor.shows_pair, self.editor.next_pair) = (true, None);
-        self.put_beside(comparison, Some(at.0 as f64));
+        self.show_comparison(comparison, Some(at.0 as f64));
         if plays {
             self.editor
                 .runner

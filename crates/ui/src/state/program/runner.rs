@@ -34,7 +34,7 @@ impl Page {
                 | Action::Cluster(_)
                 | Action::Dialog(_)
                 | Action::Time(_)
-                | Action::Story(_)
+                | Action::Lesson(_)
         );
         if self.editor.is_typing && needs_code && !action.is_by_clock() {
             self = self.reduce(Action::Code(CodeAction::Settle));
@@ -89,7 +89,7 @@ impl Page {
         }
         self.start_forecast(runner);
         matches!(runner.poll(&runner.forecast), Poll::Ready(Some(_))).then(|| {
-            self.time.outlook.clear();
+            self.time.forecast.clear();
             self.changed(|_| {})
         })
     }
@@ -123,7 +123,7 @@ impl Page {
         *self.session.borrow_mut() = session;
         clock.into_iter().for_each(|(cell, value)| cell.set(value));
         time.latest_mode.set(mode);
-        time.outlook.clear();
+        time.forecast.clear();
         runner.actions.borrow_mut().push_front(action);
         None
     }
@@ -134,7 +134,7 @@ impl Page {
         let session = self.session.borrow();
         let run = session.run();
         let subject = Some((run.line_id(), run.commands().last().map(|(at, _)| at)));
-        let is_long = run.end().steps > FORECAST && !self.is_in_hand();
+        let is_long = run.end().steps > FORECAST && !self.is_manual();
         let is_endless = self.has_chaos(run) || is_long && self.program().uses_timers();
         if runner.forecast_of.replace(subject) != subject {
             let task = (!is_endless).then(|| play_on(runner.remote.clone(), run.clone(), FORECAST));
@@ -145,7 +145,7 @@ impl Page {
     /// Discards the forecast, because the run has another program.
     pub(super) fn forget_forecast(&self) {
         self.editor.runner.forecast_of.take();
-        self.time.outlook.clear();
+        self.time.forecast.clear();
     }
 
     pub(super) fn changed(self: Rc<Self>, change: impl FnOnce(&mut Self)) -> Rc<Self> {

@@ -16,7 +16,7 @@ use crate::compare::{Comparison, Side};
 use crate::history::{Position, Run};
 use crate::scenario::limits;
 use crate::state::history::OPEN;
-use crate::state::{Action, Mode, NoticeAction, Page, StoryAction, Thing, TimeAction};
+use crate::state::{Action, LessonAction, Mode, NoticeAction, Page, StageItem, TimeAction};
 
 impl Page {
     /// Starts a task to bring the session up to date with the document, if one is needed. Returns whether it started
@@ -30,7 +30,7 @@ impl Page {
             has_run,
             ..
         } = &self.editor;
-        if problem.is_some() || self.editor.opened == 0 || self.beside().is_some() {
+        if problem.is_some() || self.editor.opened == 0 || self.side_by_side().is_some() {
             return false;
         }
         let (remote, source, passed) = (
@@ -164,7 +164,7 @@ impl Page {
                         .runner
                         .actions
                         .borrow_mut()
-                        .push_front(Action::Story(StoryAction::Begin)),
+                        .push_front(Action::Lesson(LessonAction::Begin)),
                 }
             }
             Loaded::Compared(Ok(runs)) => {
@@ -180,7 +180,7 @@ impl Page {
                     .0;
                 let comparison = Comparison::new(sides);
                 let at = comparison.parting.as_ref().map(|it| it.at.0 as f64);
-                self.put_beside(comparison, at);
+                self.show_comparison(comparison, at);
             }
             Loaded::Paired(Ok(runs), at, plays) => self.show_pair(*runs, at, plays),
             Loaded::Scenario(Err(why), _)
@@ -217,7 +217,8 @@ impl Page {
         let whole = self.intended_run();
         // The same processes are still there, so a card that was opened right after typing stays open.
         let selected = self.stage.selected;
-        let card = selected.filter(|it| matches!(it, Thing::Process(_)) && run.id() == whole.id());
+        let card =
+            selected.filter(|it| matches!(it, StageItem::Process(_)) && run.id() == whole.id());
         if run.id() == whole.id() {
             let length = |it: &Run| {
                 let notes = it

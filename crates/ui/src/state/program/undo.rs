@@ -47,7 +47,7 @@ impl Page {
         let after = self.undo_depth();
         let is_note = matches!(action, Action::Narrate(_)) && after != before;
         if after == before
-            || matches!(action, Action::Time(_) | Action::Story(_)) && after.0 == before.0
+            || matches!(action, Action::Time(_) | Action::Lesson(_)) && after.0 == before.0
         {
             return self;
         }

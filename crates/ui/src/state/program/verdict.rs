@@ -374,7 +374,7 @@ impl Page {
     pub fn unshown_counterexample(&self) -> Option<usize> {
         let verdict = self.verdict();
         let is_shown =
-            self.outlook().violation.is_some() || self.shows_counterexample() && !self.is_fixed();
+            self.forecast().violation.is_some() || self.shows_counterexample() && !self.is_fixed();
         verdict
             .counterexample
             .filter(|_| verdict.kind == "violated" && !is_shown)
@@ -395,7 +395,7 @@ impl Page {
         }
         let on_stage = self
             .is_current()
-            .then(|| self.outlook().violation.clone())
+            .then(|| self.forecast().violation.clone())
             .flatten();
         let mut on_stage = on_stage.map(|it| format!("{}.", it.trim_start_matches("✗ ")));
         let Some(checks) = &editor.checks else {

@@ -1,0 +1,30 @@
+//! Throttles updates for components that need not render at every event.
+
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+use crate::app::state::{Mode, Playback};
+
+/// The minimum interval between updates during playback, in milliseconds. A busy cluster has an event in every frame,
+/// and nobody reads that fast.
+const PAUSE: f64 = 250.0;
+
+/// Returns the latest `Playback`, or during playback one that is up to `PAUSE` milliseconds old.
+#[hook]
+pub fn use_throttled(latest: &Playback) -> Playback {
+    let shown = use_mut_ref(|| (latest.clone(), f64::NEG_INFINITY));
+    let waiting = use_mut_ref(|| None::<Timeout>);
+    let render = use_force_update();
+    let now = js_sys::Date::now();
+    let mut shown = shown.borrow_mut();
+    let left = shown.1 + PAUSE - now;
+    if latest.mode != Mode::Playing || left <= 0.0 {
+        *shown = (latest.clone(), now);
+        waiting.take();
+    } else if shown.0 != *latest {
+        let again = move || render.force_update();
+        let mut waiting = waiting.borrow_mut();
+        waiting.get_or_insert_with(|| Timeout::new(left as u32 + 1, again));
+    }
+    shown.0.clone()
+}

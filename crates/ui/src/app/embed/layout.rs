@@ -1,0 +1,140 @@
+//! The layout of an embed: everything around its stage.
+
+use yew::prelude::*;
+
+use crate::app::lessons::card::lesson_card;
+use crate::app::lessons::note::{caption, note_aloud};
+use crate::app::lessons::quiz::answers;
+use crate::app::notices::notices;
+use crate::app::panels::spoken_messages::spoken_messages;
+use crate::app::playback::controls::controls;
+use crate::app::playback::painter::Painter;
+use crate::app::sandbox::legend::legend;
+use crate::app::sandbox::partition::partition_bar;
+use crate::app::specific::{banner, status};
+use crate::app::state::{Action, Dispatch, Page, ViewAction, violation};
+use crate::app::toolbar::tools::build_tools;
+use crate::app::widgets::buttons::press;
+use crate::view::address::Controls;
+
+use super::bar::{bar, open};
+use crate::app::state::has_tools;
+
+/// Draws an embed with the controls that its URL asks for. `timeline` is shown only with full controls.
+pub fn embedded(
+    page: &Page,
+    dispatch: &Dispatch,
+    painter: &Painter,
+    svg: &NodeRef,
+    stage: &Html,
+    timeline: &Html,
+) -> Html {
+    let kind = page.embed.unwrap_or_default();
+    if let Some(why) = &page.unavailable {
+        let waits = why.is_empty();
+        return html! {
+            <main class="figure">
+                <p class={if waits { "absent" } else { "absent wrong" }} role={if waits { "status" } else { "alert" }}>
+                    { if waits { "The playground is loading…" } else { why } }
+                    if !waits { { open(None) } }
+                </p>
+            </main>
+        };
+    }
+    let full = has_tools() && kind == Controls::Full;
+    let toggle_diagram = press(
+        dispatch,
+        Action::View(ViewAction::ShowDiagram(!page.panels.diagram)),
+        None,
+    );
+    let hidden = kind == Controls::None;
+    let title = page.session.borrow().run().title().to_owned();
+    html! {
+        <main class={look(kind)}>
+            <h1 class="unseen">{ title }</h1>
+            if full { { build_tools(page, dispatch, svg) } }
+            if !hidden { { notices(page, dispatch) } }
+            if !hidden { { banner(page) } }
+            { stage.clone() }
+            if !hidden { { legend(page) } }
+            { note_aloud(page) }
+            <div class={if hidden { "unseen" } else { "below" }}>
+                { caption_section(page, dispatch, full) }
+                { quiz_answers(page, dispatch, full) }
+                { partition_bar(page, dispatch) }
+            </div>
+            if full {
+                { controls(page, dispatch, painter) }
+                if page.panels.diagram { { timeline.clone() } }
+                <div class="onward">
+                    <button type="button" aria-expanded={page.panels.diagram.to_string()} onclick={toggle_diagram}>{ "Diagram" }</button>
+                    { open(Some(page)) }
+                </div>
+            } else if !hidden {
+                { bar(page, dispatch, painter, notes_apply(page)) }
+            }
+            { spoken_messages(page) }
+        </main>
+    }
+}
+
+fn look(kind: Controls) -> &'static str {
+    match kind {
+        Controls::Full => "figure full",
+        Controls::Minimal => "figure",
+        Controls::None => "figure none",
+    }
+}
+
+/// Returns whether the notes still apply to the shown run. A lesson's do not once the reader has changed the run.
+fn notes_apply(page: &Page) -> bool {
+    let session = page.session.borrow();
+    let run = session.run();
+    let has_notes = run
+        .scenario()
+        .notes
+        .iter()
+        .any(|note| !note.text.is_empty());
+    if run.narration().is_some() {
+        return page.shows_notes();
+    }
+    has_notes && !run.is_touched() && !run.is_changed()
+}
+
+/// Draws the lesson's caption, or else the status line. With full controls, the caption comes with the lesson's
+/// buttons.
+fn caption_section(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
+    let session = page.session.borrow();
+    let notes_apply = notes_apply(page) || page.teaching.asked.is_some();
+    html! {
+        <section class={classes!("say", (!notes_apply).then_some("own"))} aria-label="Note">
+            if full { { lesson_card(page, dispatch) } } else { { caption(page, session.run()) } }
+            if notes_apply { { violation_line(page) } } else { { status(page, dispatch) } }
+        </section>
+    }
+}
+
+/// Draws the answers to a quiz question. In quiz mode their space is always reserved, so that the layout never jumps.
+fn quiz_answers(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
+    // With full controls, the lesson's panel has the answers.
+    if full || !page.teaching.is_quiz_on() {
+        return Html::default();
+    }
+    html! { <div class="guessing">{ answers(page, dispatch) }</div> }
+}
+
+/// Draws the violation below a lesson's caption. Its space is reserved from the start, so that the layout never jumps.
+fn violation_line(page: &Page) -> Html {
+    let (now, last) = (
+        violation(page.session.borrow().run()),
+        page.forecast().violation.clone(),
+    );
+    html! {
+        if now.is_some() || last.is_some() {
+            <div class="verdict">
+                <p class="room" aria-hidden="true">{ last }</p>
+                if let Some(now) = now { <p class="failed" role="status">{ now }</p> }
+            </div>
+        }
+    }
+}

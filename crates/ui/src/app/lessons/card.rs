@@ -1,0 +1,261 @@
+//! The lesson's card: its caption, its steps, and the buttons that go back and forward.
+
+use yew::prelude::*;
+
+use crate::history::Run;
+use crate::simulation::visible;
+
+use super::note::{Ring, caption};
+use super::quiz::{self, answers};
+use crate::app::browser::dom::on_typed;
+use crate::app::browser::focus::{focus_next_button, focus_soon, focus_stage};
+use crate::app::state::{
+    Action, ChallengeAction, CoursePosition, Dispatch, HistoryAction, LessonAction, NarrateAction,
+    Page, Screen, ScreenAction, Tab, TimeAction, ViewAction,
+};
+use crate::app::widgets::buttons::press;
+
+/// Draws the card, if there is a lesson, an experiment with one, or a question.
+pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let run = session.run();
+    let has_steps = page.shows_notes();
+    let has_question = page.teaching.asked.is_some();
+    if !has_steps
+        && !has_question
+        && run.narration().is_some()
+        && page.embed.is_none()
+        && page.is_sandbox()
+    {
+        return html! { <section class="story" aria-label="Notes"><div class="alternatives">{ edit_notes(page, run, dispatch) }</div></section> };
+    }
+    if !has_steps && !has_question && !page.is_experiment() {
+        return Html::default();
+    }
+    // The sandbox has a transport bar, and its event list says what happens.
+    let has_caption = has_steps || has_question || !page.is_sandbox();
+    let has_play = has_steps && !page.is_sandbox();
+    html! {
+        <section class="story" aria-label={if has_steps || !has_question { "Lesson" } else { "Question" }}>
+            if has_caption { { caption(page, run) } }
+            <div class="walk">
+                { answers(page, dispatch).unwrap_or_else(|| steps(page, run, dispatch)) }
+                if has_steps { { back(page, run, dispatch) } }
+                if has_play { { play(page, run, dispatch) } }
+                { main_button(page, run, dispatch) }
+            </div>
+            if page.embed.is_none() && !page.teaching.presents { { alternatives(page, run, dispatch) } }
+        </section>
+    }
+}
+
+fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let first = page.note_before(run).is_none();
+    let first = first.then_some("this is the beginning");
+    let onclick = press(dispatch, Action::Lesson(LessonAction::Back), first);
+    html! {
+        <button type="button" class="icon round" aria-label="Back" title={first.unwrap_or("Previous note (P)")}
+            aria-disabled={first.is_some().to_string()} {onclick}>
+            <svg class="icon line" viewBox="0 0 20 20" aria-hidden="true"><path d="M12 4l-6 6 6 6" /></svg>
+        </button>
+    }
+}
+
+/// Draws a segment for each step, with one slider over all of them.
+fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let (count, at) = (run.beats().len(), page.current_or_next_note(run));
+    if count == 0 {
+        return Html::default();
+    }
+    let at = at.or(run.beat_before_change());
+    let segment = |index: usize| {
+        let class = match at {
+            Some(at) if index == at && page.notes.next_stop.is_some() => "coming",
+            Some(at) if index <= at => "past",
+            _ => "ahead",
+        };
+        html! { <i {class} /> }
+    };
+    let note = at.map(|at| &run.stops().captions[run.beats()[at].note]);
+    // In a quiz, the title of the coming step would give the answer away.
+    let title = note.filter(|_| page.notes.next_stop.is_none());
+    let title = title.map(|[title, _]| visible(title));
+    let number = at.unwrap_or_default() + 1;
+    let says = format!("{number} of {count}. {}", title.unwrap_or_default());
+    let dispatch = dispatch.clone();
+    let oninput = on_typed(move |number| {
+        if let Ok(number @ 1..) = number.parse::<usize>() {
+            dispatch.dispatch(Action::Lesson(LessonAction::GoTo(number - 1)));
+        }
+    });
+    html! {
+        <div class="steps">
+            { for (0..count).map(segment) }
+            <input type="range" aria-label="Lesson step" aria-valuetext={says} min="1" max={count.to_string()} value={number.to_string()} {oninput} />
+        </div>
+    }
+}
+
+/// Draws the Play, Pause or Replay button.
+fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let send = |action: Action| press(dispatch, action, None);
+    // The last note may come after the last event, so both have to be over.
+    let over = run.next_due().is_none() && page.note_after(run).is_none();
+    let over = over && page.teaching.asked.is_none();
+    let (name, d, onclick) = if page.time.mode.is_playing() {
+        let pause = send(Action::Time(TimeAction::Pause));
+        ("Pause", "M6 4v12M14 4v12", pause)
+    } else if over {
+        let dispatch = dispatch.clone();
+        let again = Callback::from(move |_: MouseEvent| {
+            dispatch.dispatch(Action::Time(TimeAction::Restart));
+            dispatch.dispatch(Action::Lesson(LessonAction::Begin));
+        });
+        ("Replay", "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9", again)
+    } else {
+        let play = send(Action::Time(TimeAction::Play));
+        ("Play", "M6 4l10 6-10 6z", play)
+    };
+    let line = (name == "Replay").then_some("line");
+    html! {
+        <button type="button" class="icon round" aria-label={name} title={name} {onclick}>
+            <svg class={classes!("icon", line)} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
+        </button>
+    }
+}
+
+/// Draws the button that opens the tools which the last note's suggestion needs, possibly including the rules.
+fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Option<Html> {
+    let suggestion = &run.scenario().notes.last()?.text;
+    let needs_rules = suggestion.contains("Rules") || suggestion.contains(" rule");
+    let dispatch = dispatch.clone();
+    let onclick = Callback::from(move |_| {
+        dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
+        if needs_rules {
+            dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
+            focus_soon(".switch.suggested input");
+        }
+    });
+    (needs_rules || suggestion.contains("sandbox"))
+        .then(|| html! { <button type="button" {onclick}>{ "Try it in the sandbox" }</button> })
+}
+
+/// Returns whether the lesson has reached its last note.
+fn ends(page: &Page, run: &Run) -> bool {
+    let has_question = page.teaching.asked.is_some();
+    !has_question && page.note_after(run).is_none() && page.notes.next_stop.is_none()
+}
+
+/// Returns whether the user's changes have made the lesson's steps obsolete.
+fn is_diverted(page: &Page, run: &Run) -> bool {
+    page.is_experiment() && (run.is_changed() || run.beats().is_empty())
+}
+
+fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
+    let onclick = press(dispatch, Action::Lesson(LessonAction::Resume), None).reform(|event| {
+        focus_soon(".walk .next");
+        event
+    });
+    html! { <button type="button" {class} {onclick}>{ "Back to the lesson" }</button> }
+}
+
+/// Draws the button that returns from a counterexample to the checked run.
+fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Option<Html> {
+    let (checked, dispatch) = (page.checked_run()?, dispatch.clone());
+    let onclick = Callback::from(move |_| {
+        dispatch.dispatch(Action::History(HistoryAction::ShowRun(checked)));
+        dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
+        focus_stage();
+    });
+    Some(html! { <button type="button" {class} {onclick}>{ "Back to your cluster" }</button> })
+}
+
+/// Draws the button that opens the next lesson, or the library after the last one.
+pub fn next_lesson(
+    position: CoursePosition,
+    dispatch: &Dispatch,
+    class: Option<&'static str>,
+) -> Html {
+    let onclick = press(dispatch, position.action(), None).reform(|event| {
+        focus_next_button();
+        event
+    });
+    html! { <button type="button" {class} title={position.question()} {onclick}>{ position.next_label() }</button> }
+}
+
+/// Draws the main button, which leads to the next step, to the next lesson, or back from an experiment.
+fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    if let Some(button) = quiz::continue_button(page, dispatch) {
+        return button;
+    }
+    if is_diverted(page, run) {
+        return resume(dispatch, Some("next returns"));
+    }
+    if let Some(back) =
+        to_checked_run(page, dispatch, "next leads returns").filter(|_| ends(page, run))
+    {
+        return back;
+    }
+    if ends(page, run) {
+        let next = CoursePosition::of(run).filter(|_| page.embed.is_none());
+        return html! { { for next.map(|next| next_lesson(next, dispatch, Some("next leads"))) } };
+    }
+    let onclick = press(dispatch, Action::Lesson(LessonAction::Next), None);
+    html! {
+        <button type="button" class="next" title="Next note (N)" {onclick}>
+            { "Next" }
+            if let Some(time) = page.reading_time() {
+                <Ring key={page.latest_note(run).unwrap_or_default()} {time} />
+            }
+        </button>
+    }
+}
+
+/// Draws the button that opens the note editor. Its label warns of notes whose events no longer happen.
+fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let label = match run.story().left_out.len() {
+        count @ 1.. if page.own_narration().is_some() => format!("Edit notes (⚠ {count} flagged)"),
+        _ => "Edit notes".into(),
+    };
+    let onclick =
+        press(dispatch, Action::Narrate(NarrateAction::Edit(true)), None).reform(|event| {
+            focus_soon(".narration input");
+            event
+        });
+    html! { <button type="button" {onclick}>{ label }</button> }
+}
+
+/// Draws the secondary buttons, at the end of a lesson or during an experiment.
+fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
+    let lesson = page
+        .lesson()
+        .and_then(|lesson| CoursePosition::after(&lesson.id));
+    let is_diverted = is_diverted(page, run);
+    let end = lesson.filter(|_| !is_diverted && ends(page, run));
+    let challenge = end.and_then(CoursePosition::challenge).map(|challenge| {
+        let onclick = press(dispatch, Action::Challenge(ChallengeAction::Start(Some(challenge))), None);
+        html! { <button type="button" {onclick}>{ format!("Challenge: {}", challenge.title) }</button> }
+    });
+    let sandbox = end
+        .filter(|_| !page.is_sandbox())
+        .and_then(|_| open_sandbox(run, dispatch));
+    html! {
+        <div class="alternatives">
+            if let Some(seen) = end.and_then(CoursePosition::seen).filter(|_| !page.is_sandbox()) {
+                <p>{ seen }{ end.and_then(CoursePosition::question).map(|next| format!(" Next: {next}")) }</p>
+            }
+            if let Some(suggestion) = page.suggestion().filter(|_| end.is_none()) {
+                <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&suggestion) }</p>
+            }
+            { sandbox }
+            if run.narration().is_some() && page.is_sandbox() { { edit_notes(page, run, dispatch) } }
+            if !page.is_sandbox() && !ends(page, run) { { to_checked_run(page, dispatch, "") } }
+            { challenge }
+            if is_diverted {
+                { for lesson.filter(|_| !page.is_sandbox()).map(|next| next_lesson(next, dispatch, None)) }
+            } else if page.is_experiment() {
+                { resume(dispatch, None) }
+            }
+        </div>
+    }
+}

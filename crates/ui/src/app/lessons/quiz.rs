@@ -1,0 +1,111 @@
+//! Draws quiz questions. A question replaces the note, and its answers replace the list of the lesson's steps, whose
+//! titles would give them away.
+
+use yew::prelude::*;
+
+use crate::simulation::visible;
+
+use crate::app::browser::dom::root;
+use crate::app::state::{
+    Action, AskedQuestion, Dispatch, LessonAction, Page, QuestionPhase, TeachAction,
+};
+use crate::app::widgets::buttons::press;
+
+/// Returns the title and text that replace the note: the question, or the explanation of its answer.
+pub fn question_caption(page: &Page) -> Option<(String, String)> {
+    let AskedQuestion {
+        question,
+        phase,
+        given_answer,
+        ..
+    } = page.teaching.asked.as_ref()?;
+    if *phase != QuestionPhase::Decided {
+        return Some(("Your guess".into(), visible(&question.asks)));
+    }
+    let verdict = question.verdict(*given_answer);
+    let title = match verdict.right {
+        Some(true) => "Correct".into(),
+        Some(false) => format!("Not quite. The answer: {}", verdict.answer),
+        None => format!("The answer: {}", verdict.answer),
+    };
+    Some((visible(&title), visible(&verdict.why)))
+}
+
+/// Draws the answers with their keys, and marks the correct one once it is known.
+pub fn answers(page: &Page, dispatch: &Dispatch) -> Option<Html> {
+    let asked = page.teaching.asked.as_ref()?;
+    let decided = asked.phase == QuestionPhase::Decided;
+    let off = match asked.phase {
+        QuestionPhase::Open => None,
+        QuestionPhase::Awaited => Some("the run is playing up to the answer"),
+        QuestionPhase::Decided => Some("the answer is already shown"),
+    };
+    let answer = |(index, answer): (usize, &crate::prediction::Answer)| {
+        let said = asked.given_answer == Some(index);
+        let right = decided && answer.right;
+        let class = classes!(said.then_some("said"), right.then_some("right"));
+        let action = Action::Teach(TeachAction::Answer(Some(index)));
+        html! {
+            <button type="button" key={index} {class} aria-pressed={said.to_string()}
+                aria-disabled={off.is_some().to_string()} onclick={press(dispatch, action, off)}>
+                <kbd>{ index + 1 }</kbd>
+                <span>{ visible(&answer.text) }</span>
+                if right { <b role="img" aria-label="right">{ "✓" }</b> }
+            </button>
+        }
+    };
+    let answers = asked.question.answers.iter().enumerate().map(answer);
+    Some(html! { <div class="answers" role="group" aria-label="Answers">{ for answers }</div> })
+}
+
+/// Draws the answers as text for screen readers.
+pub fn spoken_answers(page: &Page) -> Option<Html> {
+    let asked = page.teaching.asked.as_ref();
+    let open = asked.filter(|asked| asked.phase == QuestionPhase::Open)?;
+    let answers = open.question.answers.iter().enumerate();
+    let answers = answers.map(|(index, answer)| format!("{}: {}. ", index + 1, answer.text));
+    Some(html! { <p>{ visible(&answers.collect::<String>()) }</p> })
+}
+
+/// Draws the button that continues from a question.
+pub fn continue_button(page: &Page, dispatch: &Dispatch) -> Option<Html> {
+    let asked = page.teaching.asked.as_ref()?;
+    let (word, title) = match asked.phase {
+        QuestionPhase::Open => ("Show me", "Skip the question and see what happens (N)"),
+        _ => ("Next", "Continue (N)"),
+    };
+    let onclick = press(dispatch, Action::Lesson(LessonAction::Next), None);
+    Some(html! { <button type="button" class="next" {title} {onclick}>{ word }</button> })
+}
+
+/// Draws the switch for quiz mode.
+pub fn quiz_switch(page: &Page, dispatch: &Dispatch) -> Html {
+    let is_on = page.teaching.is_quiz_on();
+    let onclick = press(dispatch, Action::Teach(TeachAction::SetQuiz(!is_on)), None);
+    html! {
+        <button type="button" aria-pressed={is_on.to_string()}
+            title="Pause before each key event and ask me to predict it" {onclick}>{ "Quiz me" }</button>
+    }
+}
+
+/// Sets attributes on the root element for an open question and for presentation mode. The style sheet then hides what
+/// would give away the answer.
+#[hook]
+pub fn use_teaching_attributes(page: &Page) {
+    let all = [
+        ("data-asks", page.teaching.hides_future()),
+        (
+            "data-presents",
+            page.teaching.presents && page.embed.is_none(),
+        ),
+    ];
+    use_effect_with(all, |all| {
+        let Some(root) = root() else { return };
+        for (name, is) in all {
+            let _ = match is {
+                true => root.set_attribute(name, "true"),
+                false => root.remove_attribute(name),
+            };
+        }
+    });
+}

@@ -1,0 +1,281 @@
+//! The event list, which says in sentences what happened and why.
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::app::browser::dom::lowercase;
+use crate::history::{Run, RunId};
+use crate::record::event_name;
+use crate::simulation::Event as RunEvent;
+use crate::view::events::{changed_nothing, has_row, sentence};
+use crate::view::wrong_line::{WrongLine, wrong_line};
+
+use crate::app::browser::dom::on_typed;
+use crate::app::browser::throttle::use_throttled;
+use crate::app::look::Look;
+use crate::app::state::{Action, Dispatch, Mode, Playback, TimeAction};
+
+/// The number of past rows that are shown, unless the user asks for all.
+const SHOWN: usize = 300;
+/// During playback only the visible rows are rendered, plus `FEW`. This is the minimum height of a row, in pixels.
+const LOWEST: i32 = 36;
+const FEW: usize = 4;
+/// The number of future rows that are shown.
+const AHEAD: usize = 40;
+/// The list keeps following the current row while that is at most this many pixels below the visible part.
+const FOLLOW: i32 = 80;
+
+/// The props of [`EventList`].
+#[derive(Properties, PartialEq, Clone)]
+pub struct EventListProps {
+    pub playback: Playback,
+    pub dispatch: Dispatch,
+}
+
+/// The event list. It updates less often during playback.
+#[component]
+pub fn EventList(props: &EventListProps) -> Html {
+    let playback = use_throttled(&props.playback);
+    html! { <Drawn {playback} ..props.clone() /> }
+}
+
+#[component]
+fn Drawn(props: &EventListProps) -> Html {
+    let session = props.playback.session.borrow();
+    let run = session.run();
+    // Future events have rows too, and may name values that are not proposed yet.
+    let look = Look::new(&run.scenario().setup, run.cluster()).knowing(run);
+    // The run for which the user has asked to see all rows.
+    let whole = use_state(|| None::<RunId>);
+    let all = *whole == Some(run.id());
+    let word = use_state(String::new);
+    let unfolded = use_state(Vec::new);
+    let list = use_node_ref();
+    // Recorded events beyond the cursor are listed too, so that the user can seek to them.
+    let seen = run.events().len();
+    // Everything that can move the current row.
+    let changes = (seen, props.playback.mode, (*word).clone(), all, run.id());
+    let (onscroll, height) = use_follow(&list, changes);
+
+    let wanted = lowercase(word.trim());
+    // Take the events that have a row, apply the filter, and keep those near the current moment.
+    let listed = run.recorded().iter().enumerate();
+    let listed: Vec<Entry> = listed.filter(|(_, event)| has_row(&event.fact)).collect();
+    let of = listed.len();
+    let meets = |event: &RunEvent| {
+        let text = sentence(&look.names, run, event).to_string();
+        lowercase(&text).contains(&wanted)
+    };
+    let rows = listed.into_iter();
+    let rows = rows.filter(|(_, event)| wanted.is_empty() || meets(event));
+    let rows: Vec<Entry> = rows.collect();
+    let here = rows.partition_point(|&(index, _)| index < seen);
+    let part = match all {
+        true => 0..rows.len(),
+        false => {
+            let first = here.saturating_sub(rows_back(props.playback.mode, height));
+            first..rows.len().min(here + AHEAD)
+        }
+    };
+    let (before, after) = (part.start, rows.len() - part.end);
+    let onmore = {
+        let (whole, this) = (whole.setter(), run.id());
+        Callback::from(move |_: MouseEvent| whole.set(Some(this)))
+    };
+    let drawn = Rows {
+        look,
+        wrong: run.built_in().and_then(wrong_line),
+        run,
+        dispatch: &props.dispatch,
+        seen,
+        last: here.checked_sub(1).map(|row| rows[row].0),
+        unfolded,
+        folds: wanted.is_empty(),
+    };
+    html! {
+        <section class="log" aria-labelledby="log-title">
+            <header>
+                <h2 id="log-title" class="unseen">{ "Events" }</h2>
+                { filter(&word) }
+                if !wanted.is_empty() {
+                    <span class="count" role="status">{ format!("{} of {of}", rows.len()) }</span>
+                }
+            </header>
+            if rows.is_empty() {
+                <p class="nothing">{ why_empty(run, of) }</p>
+            }
+            { more(before, &onmore) }
+            <ol ref={list} {onscroll} aria-label="Events">{ drawn.draw(&rows[part]) }</ol>
+            { more(after, &onmore) }
+        </section>
+    }
+}
+
+/// Scrolls the current row into view whenever `changes` changes, unless the user has scrolled up. Returns the list's
+/// scroll handler, and its height in pixels.
+#[hook]
+fn use_follow<T: PartialEq + 'static>(list: &NodeRef, changes: T) -> (Callback<Event>, i32) {
+    let follows = use_mut_ref(|| true);
+    let following = use_mut_ref(|| None);
+    let height = use_mut_ref(|| 900);
+    // Whether the next scroll event comes from this hook and not from the user.
+    let own = use_mut_ref(|| false);
+    {
+        let (list, follows, height) = (list.clone(), follows.clone(), height.clone());
+        let own = own.clone();
+        use_effect_with(changes, move |_| {
+            // Wait until the browser has done its own layout. Measuring earlier would force a layout of the whole page
+            // within the frame.
+            let later = Timeout::new(0, move || {
+                if let (true, Some(list)) = (*follows.borrow(), list.cast::<Element>()) {
+                    // Show the current row and a little of the future.
+                    let below = bottom(&list).map_or(0, |bottom| bottom + FOLLOW);
+                    let seen = list.client_height();
+                    let before = list.scroll_top();
+                    list.set_scroll_top(below - seen);
+                    own.replace(list.scroll_top() != before);
+                    height.replace(seen);
+                }
+            });
+            following.replace(Some(later));
+        });
+    }
+    let list = list.clone();
+    let onscroll = Callback::from(move |_: Event| {
+        if let (false, Some(list)) = (own.replace(false), list.cast::<Element>()) {
+            let seen = list.scroll_top() + list.client_height();
+            *follows.borrow_mut() = bottom(&list).unwrap_or_default() - seen < FOLLOW;
+        }
+    });
+    let height = *height.borrow();
+    (onscroll, height)
+}
+
+fn filter(word: &UseStateHandle<String>) -> Html {
+    let (value, word) = ((**word).clone(), word.setter());
+    let oninput = on_typed(move |typed| word.set(typed));
+    html! { <input type="search" aria-label="Filter events" placeholder="filter: a name, a ballot, a word" {value} {oninput} /> }
+}
+
+/// Returns how many past rows to render in a list of this height.
+fn rows_back(mode: Mode, height: i32) -> usize {
+    match mode {
+        // Every row is rendered again for every event, and nobody reads far back during playback.
+        Mode::Playing => (height / LOWEST).unsigned_abs() as usize + FEW,
+        _ => SHOWN,
+    }
+}
+
+/// Explains why the list is empty. `of` is the number of rows without the filter.
+fn why_empty(run: &Run, of: usize) -> &'static str {
+    if of > 0 {
+        return "No event matches.";
+    }
+    match run.next_due() {
+        Some(_) => "Nothing has happened yet. Press Play or Step.",
+        None => "Nothing has happened yet. Propose a value to begin.",
+    }
+}
+
+/// Draws the button that shows the hidden rows.
+fn more(hidden: usize, onclick: &Callback<MouseEvent>) -> Html {
+    match hidden {
+        0 => Html::default(),
+        _ => html! {
+            <button type="button" class="more" {onclick}>{ format!("Show {hidden} more events") }</button>
+        },
+    }
+}
+
+/// An event that has a row, with its index among the recorded events.
+type Entry<'a> = (usize, &'a RunEvent);
+
+/// Everything needed to draw the rows.
+struct Rows<'a> {
+    look: Look<'a>,
+    /// The line that violates Paxos, if this run replays a trace.
+    wrong: Option<WrongLine<'a>>,
+    run: &'a Run,
+    dispatch: &'a Dispatch,
+    /// The number of events up to the current moment.
+    seen: usize,
+    /// The index of the latest such event that has a row.
+    last: Option<usize>,
+    /// The index of the first event of each fold that the user has opened.
+    unfolded: UseStateHandle<Vec<usize>>,
+    /// Whether rows are folded, which they are not while a filter is set.
+    folds: bool,
+}
+
+impl Rows<'_> {
+    /// Draws the rows, folding consecutive messages that had no effect unless they include the current row. The result
+    /// is one flat keyed list, because during playback the rows move up with each event.
+    fn draw(&self, rows: &[Entry]) -> Html {
+        let idle = |row: &Entry| self.folds && changed_nothing(&row.1.fact);
+        let is_over = |rows: &[Entry]| rows.iter().all(|&(index, _)| Some(index) != self.last);
+        let mut drawn = Vec::with_capacity(rows.len());
+        for rows in rows.chunk_by(|one, next| idle(one) && idle(next)) {
+            let folds = rows.len() > 1 && is_over(rows);
+            let opened = self.unfolded.contains(&rows[0].0);
+            if folds {
+                drawn.push(self.fold(rows[0].0, rows.len(), opened));
+            }
+            drawn.extend(rows.iter().map(|row| self.row(row, folds && !opened)));
+        }
+        drawn.into_iter().collect()
+    }
+
+    /// Draws the row that stands for `count` folded rows, starting at the event `begin`.
+    fn fold(&self, begin: usize, count: usize, opened: bool) -> Html {
+        let unfolded = self.unfolded.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            let others = unfolded.iter().copied().filter(|&other| other != begin);
+            let next = others.chain((!opened).then_some(begin));
+            unfolded.set(next.collect());
+        });
+        html! {
+            <li key={format!("fold-{begin}")} class="fold">
+                <button type="button" {onclick} aria-expanded={opened.to_string()}>{ format!("{count} messages had no effect") }</button>
+            </li>
+        }
+    }
+
+    fn row(&self, &(index, event): &Entry, hidden: bool) -> Html {
+        let kind = event_name(&event.fact);
+        let is_last = Some(index) == self.last;
+        let ahead = index >= self.seen;
+        let wrong = self.wrong.as_ref();
+        let wrong = wrong.filter(|wrong| wrong.mark.event == index);
+        let class = classes!(
+            kind,
+            changed_nothing(&event.fact).then_some("unneeded"),
+            is_last.then_some("last"),
+            ahead.then_some("ahead"),
+            wrong.map(|_| "violated"),
+        );
+        let dispatch = self.dispatch.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            dispatch.dispatch(Action::Time(TimeAction::SeekEvent(index)));
+        });
+        html! {
+            <li key={index} {class} data-fact={kind} {hidden}>
+                <button type="button" {onclick} aria-current={is_last.then_some("step")}>
+                    <span class="at">{ event.at.0 }</span>
+                    <span class="what">{ self.look.phrase(&sentence(&self.look.names, self.run, event)) }
+                        if let Some(wrong) = wrong { { format!(" ✗ {}", wrong.title) } }
+                    </span>
+                    if ahead { <span class="unseen">{ ", in the future" }</span> }
+                </button>
+            </li>
+        }
+    }
+}
+
+/// Returns the y offset of the current row's bottom edge, if there is a current row.
+fn bottom(list: &Element) -> Option<i32> {
+    let last = list.query_selector(".last").ok()??;
+    let last: HtmlElement = last.dyn_into().ok()?;
+    Some(last.offset_top() + last.offset_height())
+}

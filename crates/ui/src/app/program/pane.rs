@@ -1,0 +1,179 @@
+//! The editor's pane, and the hooks that keep the JavaScript code editor in sync with the page.
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+use super::brief::brief;
+use super::glue::editor;
+use super::library::library;
+use super::markup::on_code;
+use super::verdict::verdict;
+use crate::app::browser::dom::window_size;
+use crate::app::browser::identity::ByAddress;
+use crate::app::playback::controls::undo_and_redo;
+use crate::app::state::program::{CodeAction, Request, Rewind, sentence};
+use crate::app::state::{Action, Dispatch, HistoryAction, Page, ViewAction};
+
+/// The pause in typing after which the code runs, in milliseconds.
+const PAUSE: u32 = 400;
+
+/// Draws the code and its verdict. A narrow window shows either the code or the stage. `unsaved` is the alert about
+/// storage.
+pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
+    let is_shown = page.editor.is_shown;
+    let tab = |name: &'static str, shows: bool| {
+        let onclick = on_code(dispatch, CodeAction::Show(shows));
+        html! { <button type="button" aria-pressed={(shows == is_shown).to_string()} {onclick}>{ name }</button> }
+    };
+    html! {
+        <>
+            if page.embed.is_some() {
+                <header class="top toolbar">
+                    { library(page, dispatch) }
+                    if page.editor.is_written {
+                        <p class="lifetime">{ "Edits last until this tab closes." }</p>
+                    }
+                </header>
+            }
+            <div class="unsaved" role="alert">{ unsaved }</div>
+            <nav class="panes" aria-label="View">
+                { tab("Code", true) }{ tab("Stage", false) }
+                { undo_and_redo(page, dispatch) }
+            </nav>
+            <section class={classes!("desk", is_shown.then_some("shown"))} aria-label="Program">
+                { brief(page, dispatch) }
+                <Listing />
+                if page.editor.before_edit.is_some() {
+                    <p class="changes">{ if page.editor.has_famous_bug() { "The bug" } else { "Changed since the code last passed" } }</p>
+                }
+            </section>
+            { verdict(page, dispatch) }
+        </>
+    }
+}
+
+/// The mount point of the code editor. The editor outlives this component, so it keeps its history during a comparison
+/// or a presentation.
+#[component]
+fn Listing() -> Html {
+    let node = use_node_ref();
+    let place = node.clone();
+    use_effect_with((), move |()| {
+        place.cast().inspect(|it| editor().mount(it));
+    });
+    html! { <div class="listing" ref={node} /> }
+}
+
+fn listen(dispatch: &Dispatch) {
+    let [edits, keys, history] = [dispatch; 3].map(Clone::clone);
+    let on_change = Closure::<dyn Fn(String, String)>::new(move |source: String, cause: String| {
+        let rewind = match &*cause {
+            "undo" => Some(Rewind::Undo),
+            "redo" => Some(Rewind::Redo),
+            _ => None,
+        };
+        edits.dispatch(Action::Code(CodeAction::Edited(source.into(), rewind)));
+    });
+    let on_key = Closure::<dyn Fn(String)>::new(move |name: String| {
+        keys.dispatch(match &*name {
+            "undo" => Action::History(HistoryAction::Undo),
+            "redo" => Action::History(HistoryAction::Redo),
+            _ => Action::Code(CodeAction::Run),
+        });
+    });
+    let on_history = Closure::<dyn Fn(bool, bool)>::new(move |can_undo, can_redo| {
+        history.dispatch(Action::Code(CodeAction::History { can_undo, can_redo }));
+    });
+    editor().listen(
+        on_change.into_js_value(),
+        on_key.into_js_value(),
+        on_history.into_js_value(),
+    );
+}
+
+/// Closes the details when the diagram opens, and the reverse, in a window that has room for only one of them.
+#[hook]
+pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
+    let (open, dispatch) = (
+        [page.panels.details, page.shows_diagram()],
+        dispatch.clone(),
+    );
+    let had_details = use_mut_ref(|| false);
+    use_effect_with(open, move |&[details, diagram]| {
+        let (width, height) = window_size();
+        let close = match had_details.replace(details) {
+            true => ViewAction::ShowDetails(false),
+            false => ViewAction::ShowDiagram(false),
+        };
+        // code.css has these widths too.
+        if details && diagram && (861.0..1600.0).contains(&width) && height < 900.0 {
+            dispatch.dispatch(Action::View(close));
+        }
+    });
+}
+
+/// Subscribes to the code editor's events, and sends it the document, requests and highlights.
+#[hook]
+pub fn use_editor(page: &Page, dispatch: &Dispatch) {
+    let state = &page.editor;
+    let (document, listener) = (state.document.clone(), dispatch.clone());
+    use_effect_with((), move |()| listen(&listener));
+    use_effect_with(state.opened, move |&opened| {
+        if opened > 0 {
+            editor().open(&document.id, &document.source);
+        }
+    });
+    use_effect_with(state.document.id.clone(), |id| editor().rename(id));
+    use_effect_with(
+        (state.opened, state.request.clone()),
+        |(_, request)| match request {
+            Some((_, Request::Undo)) => editor().undo(),
+            Some((_, Request::Redo)) => editor().redo(),
+            Some((_, Request::Reveal(line))) => editor().reveal(*line),
+            Some((_, Request::Replace(source))) => editor().replace(source),
+            None => {}
+        },
+    );
+
+    let is_typing = state.is_typing;
+    let dispatch = dispatch.clone();
+    use_effect_with((is_typing, ByAddress(state.document.clone())), move |_| {
+        let timer = is_typing.then(|| {
+            Timeout::new(PAUSE, move || {
+                dispatch.dispatch(Action::Code(CodeAction::Settle))
+            })
+        });
+        move || drop(timer)
+    });
+
+    // While the user types, the editor itself moves the highlights along with their lines.
+    let versions = (
+        state.opened,
+        is_typing,
+        state.settled.clone(),
+        state.before_edit.clone(),
+    );
+    let changed = state.clone();
+    use_effect_with(versions, move |_| {
+        if !is_typing {
+            editor().mark_changed(&serde_json::json!(changed.changed_lines()).to_string());
+        }
+    });
+    use_effect_with(
+        (state.opened, is_typing, page.problem()),
+        |(_, is_typing, problem)| {
+            if !is_typing {
+                let (line, message) = problem
+                    .as_ref()
+                    .map_or((None, ""), |it| (it.line, &it.message));
+                editor().show_problem(line, &sentence(message));
+            }
+        },
+    );
+    // A memo instead of an effect: CodeMirror reads the layout, which in an effect would force a layout of the changed
+    // stage.
+    use_memo(page.marks(), |marks| {
+        editor().mark(&serde_json::json!(marks).to_string())
+    });
+}

@@ -1,0 +1,221 @@
+//! The "Next actions" strip of manual delivery, which lists everything that can happen next.
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::simulation::{Command, Selector};
+use crate::view::acts::{Act, foreseen, just_done};
+
+use crate::app::browser::dom::find;
+use crate::app::browser::identity::ByAddress;
+use crate::app::look::Look;
+use crate::app::playback::painter::Painter;
+use crate::app::state::{Action, ClusterAction, DeliveryAction, Dispatch, NoticeAction, Page};
+use crate::app::widgets::buttons::button;
+
+/// The most actions that are listed. The stage and the Messages tab have all of them.
+const MOST: usize = 60;
+
+/// The hint that is shown before anything has happened.
+const HINT: &str = "Click an action here or on the stage. Flick a message off its link to drop it.";
+
+/// The props of [`NextActions`].
+#[derive(Properties, PartialEq)]
+pub struct NextActionsProps {
+    pub page: Page,
+    pub dispatch: Dispatch,
+    /// Highlights the previewed message on the stage, and reports which one the user points at there.
+    pub painter: ByAddress<Painter>,
+}
+
+/// The strip of possible actions, with a preview of the one that the user points at.
+#[component]
+pub fn NextActions(props: &NextActionsProps) -> Html {
+    let NextActionsProps {
+        page,
+        dispatch,
+        painter,
+    } = props;
+    let looked_at = use_state_eq(|| None::<Command>);
+    let place = use_mut_ref(|| None::<usize>);
+    let list = use_node_ref();
+    {
+        let looked_at = looked_at.clone();
+        let handler = Callback::from(move |id: Option<_>| {
+            looked_at.set(id.map(|id| Command::Deliver {
+                message: Selector::Id(id),
+            }));
+        });
+        painter.0.onpreview.replace(handler);
+    }
+    {
+        // After a keyboard action, keep the focus at the same position in the new list.
+        let (place, list) = (place.clone(), list.clone());
+        use_effect(move || {
+            if let (Some(place), Some(list)) = (place.take(), list.cast::<Element>()) {
+                focus_act(&list, place);
+            }
+        });
+    }
+    let session = page.session.borrow();
+    let run = session.run();
+    let look = Look::new(&run.scenario().setup, run.cluster());
+    // Listing the actions simulates each one to see whether it chooses a value, so do not repeat that on every hover.
+    let all = use_memo(page.clone(), Page::next_actions);
+    let looks = |command: Option<Command>| {
+        let (looked_at, painter) = (looked_at.clone(), painter.0.clone());
+        Callback::from(move |()| {
+            painter.light(command.as_ref().and_then(message_of));
+            looked_at.set(command.clone());
+        })
+    };
+    let chip = |(index, act): (usize, &Act<_>)| {
+        let does = |command: Command| {
+            let (dispatch, place) = (dispatch.clone(), place.clone());
+            move |by_keys: bool| {
+                *place.borrow_mut() = by_keys.then_some(index);
+                dispatch.dispatch(Action::Cluster(ClusterAction::Do(command.clone())));
+            }
+        };
+        let done = does(act.command.clone());
+        let drops = act.envelope.as_ref().map(|envelope| {
+            does(Command::Drop {
+                message: Selector::Id(envelope.id),
+            })
+        });
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            if let (Some(drops), "Delete" | "Backspace") = (&drops, event.key().as_str()) {
+                event.prevent_default();
+                drops(true);
+            }
+        });
+        let (on, off) = (looks(Some(act.command.clone())), looks(None));
+        let whole = act
+            .envelope
+            .as_ref()
+            .map(|its| look.names.travels(its).to_string());
+        let chooses = if act.chooses {
+            ", which chooses a value"
+        } else {
+            ""
+        };
+        let name = whole.map(|whole| format!("Deliver {whole}{chooses}"));
+        let hue = act.envelope.as_ref().map(|its| look.hue_of_message(its));
+        html! {
+            <li key={format!("{:?}", act.command)}>
+                <button type="button" class={classes!(hue, act.envelope.is_none().then_some("other"))} aria-label={name}
+                    onclick={Callback::from(move |event: MouseEvent| done(event.detail() == 0))} {onkeydown}
+                    onpointerenter={on.reform(|_: PointerEvent| ())} onpointerleave={off.reform(|_: PointerEvent| ())}
+                    onfocus={on.reform(|_: FocusEvent| ())} onblur={off.reform(|_: FocusEvent| ())}>
+                    { act.envelope.as_ref().filter(|_| !crate::PROGRAMS).map(|its| sign(its.message.kind())) }
+                    <span>{ act.says.to_string() }</span>
+                    if act.chooses { <b class="choice" title="Chooses a value">{ "◆" }</b> }
+                </button>
+            </li>
+        }
+    };
+    let future = (*looked_at)
+        .clone()
+        .filter(|its| run.cluster().check(its).is_ok());
+    let (when, says) = match future {
+        Some(command) => match page.without_waiting(|| foreseen(run, &command)) {
+            (says, true) => ("If you pick this: ", says),
+            _ => ("", "Pick it to see what your code does.".into()),
+        },
+        None if run.events().is_empty() => ("", HINT.into()),
+        None => ("Just now: ", just_done(run)),
+    };
+    let off = all.is_empty().then_some("no action is possible");
+    let surprise = {
+        let (dispatch, all) = (dispatch.clone(), all.clone());
+        Callback::from(move |_: MouseEvent| {
+            let index = (js_sys::Math::random() * all.len() as f64) as usize;
+            dispatch.dispatch(match (all.get(index), off) {
+                (Some(act), _) => Action::Cluster(ClusterAction::Do(act.command.clone())),
+                (None, why) => Action::Notice(NoticeAction::Explain(why.unwrap_or_default())),
+            });
+        })
+    };
+    let held = page.held_back().map(|its| {
+        let says = format!("Held: {} ×", its.says(&look.names));
+        let name = format!("Stop holding {}", its.says(&look.names));
+        button(
+            dispatch,
+            Action::Delivery(DeliveryAction::HoldOnly(None)),
+            None,
+            says.into(),
+            Some(name.into()),
+        )
+    });
+    html! {
+        <section class="acts" aria-labelledby="acts-title">
+            <header>
+                <h2 id="acts-title">{ "Next actions" }</h2>
+                <p>{ match all.len() {
+                    1 => "1 option".to_owned(),
+                    count => format!("{count} options"),
+                } }</p>
+            </header>
+            <ul ref={list}>{ for all.iter().take(MOST).enumerate().map(chip) }</ul>
+            <div class="ways">
+                { held }
+                <button type="button" onclick={surprise} aria-disabled={off.is_some().to_string()} title="Pick one at random">{ "Surprise me" }</button>
+            </div>
+            <p class="future"><b>{ when }</b>{ says }</p>
+        </section>
+    }
+}
+
+fn message_of(command: &Command) -> Option<crate::simulation::MessageId> {
+    match command.message() {
+        Some(Selector::Id(id)) => Some(id),
+        _ => None,
+    }
+}
+
+/// Draws the symbol that this kind of message has on the stage.
+fn sign(kind: crate::protocol::Kind) -> Html {
+    if kind == crate::protocol::Kind::Heartbeat {
+        return html! { <svg viewBox="0 0 14 14" aria-hidden="true"><circle class="answers" cx="7" cy="7" r="3" /></svg> };
+    }
+    let round = if kind.is_first_phase() { "6" } else { "2" };
+    let class = if kind.is_answer() { "answers" } else { "asks" };
+    html! { <svg viewBox="0 0 14 14" aria-hidden="true"><rect {class} x="1" y="1" width="12" height="12" rx={round} /></svg> }
+}
+
+fn focus_act(list: &Element, place: usize) {
+    let buttons = list.query_selector_all("button").ok();
+    let Some(buttons) = buttons.filter(|all| all.length() > 0) else {
+        return;
+    };
+    let last = buttons.length() - 1;
+    let button = buttons.item(last.min(place as u32));
+    if let Some(button) = button.and_then(|its| its.dyn_into::<HtmlElement>().ok()) {
+        let _ = button.focus();
+    }
+}
+
+/// Moves the focus to the next action if `on`, or else to the previous one. From outside the strip, moves it to the
+/// first.
+pub fn move_focus(on: bool) {
+    let Some(list) = find::<Element>(".acts ul") else {
+        return;
+    };
+    let buttons = list.query_selector_all("button");
+    let count = buttons.as_ref().map_or(0, |all| all.length()) as usize;
+    let focused = list
+        .owner_document()
+        .and_then(|document| document.active_element());
+    let here = (0..count).find(|&index| {
+        let button = buttons.as_ref().ok().and_then(|all| all.item(index as u32));
+        button.as_ref() == focused.as_ref().map(|its| its.as_ref())
+    });
+    let next = match (here, on) {
+        _ if count == 0 => return,
+        (None, _) => 0,
+        (Some(here), true) => (here + 1) % count,
+        (Some(here), false) => (here + count - 1) % count,
+    };
+    focus_act(&list, next);
+}

@@ -1,0 +1,134 @@
+//! Integrates with the browser's Back and Forward buttons: each screen, and each scenario that is opened, is an entry
+//! in its history.
+
+use gloo_events::EventListener;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{History, PopStateEvent};
+use yew::prelude::*;
+
+use crate::history::RunId;
+
+use crate::app::state::{Action, HistoryEntry, Page, Screen, ScreenAction};
+
+impl HistoryEntry {
+    fn of(page: &Page) -> Self {
+        let session = page.session.borrow();
+        let run = session.run();
+        Self {
+            screen: page.screen,
+            run: run.id(),
+            scenario: run.scenario().id.clone(),
+            challenge: page
+                .challenge
+                .as_ref()
+                .map_or("", |started| started.goal.id)
+                .into(),
+        }
+    }
+
+    fn write(&self) -> JsValue {
+        let screen = self.screen.name();
+        format!(
+            "{screen} {} {} {}",
+            self.run.0, self.challenge, self.scenario
+        )
+        .into()
+    }
+
+    /// Parses the state of a history entry. Returns `None` if another page wrote it.
+    fn read(state: &JsValue) -> Option<Self> {
+        let text = state.as_string()?;
+        let mut parts = text.splitn(4, ' ');
+        Some(Self {
+            screen: Screen::named(parts.next()?)?,
+            run: RunId(parts.next()?.parse().ok()?),
+            challenge: parts.next()?.to_owned(),
+            scenario: parts.next()?.to_owned(),
+        })
+    }
+}
+
+fn history() -> Option<History> {
+    web_sys::window()?.history().ok()
+}
+
+/// Returns the state of the current history entry, which exists after a reload.
+pub fn current_entry() -> Option<HistoryEntry> {
+    HistoryEntry::read(&history()?.state().ok()?)
+}
+
+/// Returns a corrected URL if the current one names a challenge that is no longer active. Otherwise the user could copy
+/// and submit the wrong one.
+fn corrected_url(entry: &HistoryEntry) -> Option<String> {
+    let location = web_sys::window()?.location();
+    let search = location.search().ok()?;
+    let (_, named) = search.split_once("goal=")?;
+    let named = named.split('&').next();
+    let other = named != Some(&entry.challenge);
+    other.then(|| match entry.challenge.as_str() {
+        "" => location.pathname().unwrap_or_default(),
+        challenge => format!("?goal={challenge}"),
+    })
+}
+
+/// Tracks the current entry of the browser's history.
+#[derive(Default)]
+struct HistoryTracker {
+    entry: Option<HistoryEntry>,
+    /// Whether the user has just navigated to this entry, so that no new one must be pushed.
+    arrived: bool,
+}
+
+impl HistoryTracker {
+    /// Writes the page's position to the history. Another screen or scenario gets a new entry, but another run of the
+    /// same one does not.
+    fn note(&mut self, history: &History, entry: &HistoryEntry) {
+        let before = self.entry.replace(entry.clone());
+        let arrived = std::mem::take(&mut self.arrived);
+        // The first position describes the entry that the browser has already made.
+        let is_new = before.as_ref().is_some_and(|before| {
+            before.screen != entry.screen || before.scenario != entry.scenario
+        });
+        let url = corrected_url(entry);
+        let url = url.as_deref();
+        // Ignore a refusal: Back then simply leaves the page.
+        let _ = match is_new && !arrived {
+            true => history.push_state_with_url(&entry.write(), "", url),
+            // Skip needless writes, because browsers limit their rate.
+            false if before.as_ref() == Some(entry) => Ok(()),
+            false => history.replace_state_with_url(&entry.write(), "", url),
+        };
+    }
+}
+
+/// Keeps the browser's history and the page in sync, if `on`.
+#[hook]
+pub fn use_browser_history(page: &UseReducerHandle<Page>, on: bool) {
+    let noted = use_mut_ref(HistoryTracker::default);
+    {
+        let noted = noted.clone();
+        use_effect_with(
+            (HistoryEntry::of(page), page.revision),
+            move |(entry, _)| {
+                if let Some(history) = history().filter(|_| on) {
+                    noted.borrow_mut().note(&history, entry);
+                }
+            },
+        );
+    }
+    let dispatch = page.dispatcher();
+    use_effect_with((), move |()| {
+        let window = web_sys::window().filter(|_| on);
+        let follows = window.map(|window| {
+            EventListener::new(&window, "popstate", move |event| {
+                let event = event.dyn_ref::<PopStateEvent>();
+                if let Some(entry) = event.and_then(|event| HistoryEntry::read(&event.state())) {
+                    noted.borrow_mut().entry = Some(entry.clone());
+                    noted.borrow_mut().arrived = true;
+                    dispatch.dispatch(Action::Screen(ScreenAction::Return(entry)));
+                }
+            })
+        });
+        move || drop(follows)
+    });
+}

@@ -1,0 +1,113 @@
+//! The front page. Its markup is in `index.html`, so that it is painted before the WebAssembly loads. This file shows
+//! and hides it, and handles its buttons, which have a `data-door` attribute.
+
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+use crate::scenario::COURSE;
+
+use super::demo::Demo;
+use crate::protocol::ProtocolName;
+
+use crate::app::browser::dom::{find, root};
+use crate::app::browser::focus::focus_next_button;
+use crate::app::session::progress::Progress;
+use crate::app::state::{Action, Dialog, Dispatch, LessonAction, OpenAction};
+use crate::app::widgets::dialog::open;
+
+/// Returns whether the front page is shown. Initially the script in `index.html` decides that.
+pub fn is_open() -> bool {
+    root().is_some_and(|root| root.has_attribute("data-front"))
+}
+
+/// Dispatches the actions of the button with this `data-door`.
+pub fn enter(dispatch: &Dispatch, door: &str) {
+    let actions = match door {
+        "play" => vec![
+            Action::Open(OpenAction::BuiltIn(
+                Progress::read().next().unwrap_or(COURSE[0].id),
+            )),
+            Action::Lesson(LessonAction::Begin),
+        ],
+        "lessons" => vec![open(Dialog::Scenarios)],
+        "goals" => vec![open(Dialog::Challenges)],
+        "build" => vec![Action::Open(OpenAction::Sandbox)],
+        "live" => vec![Action::Open(OpenAction::Starter(ProtocolName::MultiPaxos))],
+        "empty" => vec![Action::Open(OpenAction::Blank)],
+        "trace" => vec![open(Dialog::Trace)],
+        "help" => vec![open(Dialog::Help)],
+        _ => return,
+    };
+    for action in actions {
+        dispatch.dispatch(action);
+    }
+}
+
+/// Shows or hides the front page.
+pub fn show_front(seen: bool) {
+    if let Some(front) = find::<HtmlElement>("#front") {
+        front.set_hidden(!seen);
+    }
+    if let Some(root) = root() {
+        let _ = match seen {
+            true => root.set_attribute("data-front", "open"),
+            false => {
+                // The clicked button disappears, so move the focus.
+                if root.has_attribute("data-front") {
+                    focus_next_button();
+                }
+                root.remove_attribute("data-front")
+            }
+        };
+        let _ = root.remove_attribute("data-door");
+    }
+}
+
+/// Updates the hint on which lesson Play opens, from the user's progress.
+fn show_progress() {
+    let next = Progress::read().next();
+    let next = COURSE.iter().position(|lesson| Some(lesson.id) == next);
+    if let Some(hint) = find::<Element>("#front .go span") {
+        let text = match next {
+            Some(index) => format!("lesson {} of {}", index + 1, COURSE.len()),
+            None => "again from lesson 1".into(),
+        };
+        hint.set_text_content(Some(&text));
+    }
+}
+
+/// Shows the front page if `seen`, and handles its buttons. Returns the live cluster that replaces its picture once the
+/// user has clicked a process there.
+#[hook]
+pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
+    let is_touched = use_state_eq(|| false);
+    let (dispatch, touch) = (dispatch.clone(), is_touched.setter());
+    use_effect_with((), move |()| {
+        let open = move |door: Option<String>| match door.as_deref() {
+            Some("crash") => touch.set(true),
+            Some(door) => enter(&dispatch, door),
+            None => {}
+        };
+        // Handle a click that came before the WebAssembly had loaded.
+        open(root().and_then(|root| root.get_attribute("data-door")));
+        let front = find::<Element>("#front");
+        let listener = front.map(|front| {
+            EventListener::new(&front, "click", move |event| {
+                let pressed = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+                let door = pressed.and_then(|it| it.closest("[data-door]").ok().flatten());
+                open(door.and_then(|it| it.get_attribute("data-door")));
+            })
+        });
+        move || drop(listener)
+    });
+    use_effect_with(seen, |&seen| {
+        show_front(seen);
+        show_progress();
+    });
+    let place = (seen && *is_touched).then(|| find::<Element>("#front .live"));
+    place.flatten().map_or_else(Html::default, |place| {
+        create_portal(html! { <Demo /> }, place)
+    })
+}

@@ -1,0 +1,208 @@
+//! Explains why a run makes no progress, and suggests what the user can do about it.
+
+use crate::base::ProcessId;
+use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
+use crate::view::address::Controls;
+use crate::view::log_status::stranded;
+
+use super::{Action, ClusterAction, Page, TimeAction};
+
+/// The most buttons that are offered at once.
+const MOST: usize = 3;
+
+/// Advice for the status line.
+#[derive(Clone, Debug, Default)]
+pub struct Advice {
+    /// What rules out a decision with the processes that are up.
+    pub obstacle: Option<Obstacle>,
+    /// Why nothing is happening. Empty if nothing blocks progress, or if `obstacle` explains it.
+    pub why: String,
+    /// The label and the action of each button.
+    pub moves: Vec<(String, Action)>,
+}
+
+impl Advice {
+    fn offer(&mut self, cluster: &Cluster, label: String, command: Command) {
+        if self.moves.len() < MOST && cluster.check(&command).is_ok() {
+            self.moves
+                .push((label, Action::Cluster(ClusterAction::Do(command))));
+        }
+    }
+}
+
+/// Returns whether some running proposer has working links to enough running acceptors for both phases.
+fn reaches_quorum(cluster: &Cluster) -> bool {
+    let running = || {
+        cluster
+            .processes()
+            .filter(|(_, process)| process.up)
+            .map(|(id, _)| id)
+    };
+    running()
+        .filter(|&id| cluster.roles(id).proposer)
+        .any(|proposer| {
+            let is_reachable = |&id: &ProcessId| {
+                cluster.quorums().is_acceptor(id)
+                    && !cluster.is_cut(proposer, id)
+                    && !cluster.is_cut(id, proposer)
+            };
+            let reached = running().filter(is_reachable).collect();
+            cluster.quorums().promises().is_filled_by(&reached)
+                && cluster.quorums().votes().is_filled_by(&reached)
+        })
+}
+
+/// Returns whether a server can be replaced now, and the script is not about to remove it.
+fn needs_replacing(cluster: &Cluster, server: ProcessId) -> bool {
+    let removes = |command: &Command| matches!(command, Command::Reconfigure { change, .. } if change.remove.contains(&server));
+    cluster.check_addition(Some(server)).is_ok()
+        && !cluster.planned().any(|(.., command)| removes(command))
+}
+
+impl Page {
+    /// Returns what blocks a decision, and the actions that would unblock it.
+    pub fn advice(&self) -> Advice {
+        let session = self.session.borrow();
+        let run = session.run();
+        let (setup, cluster) = (&run.scenario().setup, run.cluster());
+        let obstacle = cluster.obstacle();
+        let mut advice = Advice {
+            obstacle,
+            ..Advice::default()
+        };
+        // A lesson explains its own stalls, and advice would give away the solution of a challenge.
+        let notes_apply = self.follows_notes() && self.shows_notes() && !run.is_changed();
+        if notes_apply && !self.is_sandbox() || self.embed == Some(Controls::None) || self.is_demo()
+        {
+            return advice;
+        }
+        advice.offer(cluster, "Heal".into(), Command::Heal { link: None });
+        let names = Names::new(setup, cluster);
+        let name = |id: ProcessId| names.name(id).to_string();
+        let restarts = |advice: &mut Advice| {
+            for (process, its) in cluster
+                .processes()
+                .filter(|&(id, its)| !its.up && !cluster.is_retired(id))
+            {
+                // A server that has lost its disk must not vote again under its old name.
+                if its.has_lost_state() && cluster.membership().is_some() {
+                    if self.is_sandbox()
+                        && advice.moves.len() < MOST
+                        && needs_replacing(cluster, process)
+                    {
+                        let replace = Action::Cluster(ClusterAction::Replace(process));
+                        advice
+                            .moves
+                            .push((format!("Replace {}", name(process)), replace));
+                    }
+                    continue;
+                }
+                let label = format!("Bring {} back", name(process));
+                advice.offer(cluster, label, Command::Restart { process });
+            }
+        };
+        if notes_apply || self.challenge.is_some() {
+            return advice;
+        }
+        // The simulator cannot see why a program is stuck.
+        if crate::PROGRAMS {
+            if self.is_at_rest() && !self.prepared().is_empty() {
+                advice.why = "Press Play to propose.".into();
+            } else if self.is_at_rest() && cluster.values().is_empty() && self.takes_proposals() {
+                advice.why = self.profile().input.prompt.into();
+            }
+            restarts(&mut advice);
+            return advice;
+        }
+        if cluster.chosen().is_some() || setup.workload.is_some() {
+            // A replicated log never finishes, so keep offering to repair the cluster.
+            if self.profile().input.is_sequence {
+                if let Some(id) = cluster.built_in().and_then(stranded) {
+                    let add = Command::change_server(Some(id), None);
+                    advice.offer(cluster, format!("Add {}", name(id)), add);
+                }
+                restarts(&mut advice);
+            }
+            return advice;
+        }
+        let add = |what: &str, roles| {
+            (
+                format!("Add {what}"),
+                Action::Cluster(ClusterAction::Add(roles, None)),
+            )
+        };
+        let can_add = |roles| self.is_sandbox() && self.profile().offers(roles);
+        match obstacle {
+            Some(Obstacle::NoAcceptor) if can_add(Roles::ACCEPTOR) => {
+                advice.moves.push(add("an acceptor", Roles::ACCEPTOR))
+            }
+            Some(Obstacle::NoProposer) if can_add(Roles::PROPOSER) => {
+                advice.moves.push(add("a proposer", Roles::PROPOSER))
+            }
+            Some(Obstacle::SplitVote { .. }) => advice
+                .moves
+                .push(("Start over".into(), Action::Time(TimeAction::Restart))),
+            None if !self.is_at_rest() => {
+                advice.why = match (self.time.resumes, advice.moves.is_empty()) {
+                    (true, _) => "Paused while you choose; playback resumes afterward.",
+                    (_, true) => "",
+                    _ if reaches_quorum(cluster) => "Some links are cut.",
+                    _ => "No proposer can reach a quorum of running acceptors.",
+                }
+                .into();
+                return advice;
+            }
+            _ => {}
+        }
+        if obstacle.is_none() {
+            let why = self.why_stopped(cluster, &names, &mut advice);
+            advice.why = why;
+        }
+        // Do not offer restarts before the first proposal.
+        if obstacle.is_some() || !cluster.values().is_empty() {
+            restarts(&mut advice);
+        }
+        advice
+    }
+
+    fn why_stopped(&self, cluster: &Cluster, names: &Names, advice: &mut Advice) -> String {
+        match self.prepared()[..] {
+            [] => {}
+            [id] => return format!("Press Play to propose “{}”.", shorten(self.draft(id), 24)),
+            _ => return "Press Play to propose the values together.".into(),
+        }
+        if cluster.held().next().is_some() && !cluster.is_in_hand() {
+            advice.offer(
+                cluster,
+                "Release them".into(),
+                Command::Release { message: None },
+            );
+            return "The remaining messages are held.".into();
+        }
+        let ids = cluster.processes().map(|(id, _)| id);
+        let mut waiting =
+            ids.filter(|&process| cluster.check(&Command::Timeout { process }).is_ok());
+        if let Some(process) = waiting.next().filter(|_| !cluster.values().is_empty()) {
+            let who = names.name(process);
+            advice.offer(
+                cluster,
+                format!("Retry {who} now"),
+                Command::Timeout { process },
+            );
+            return format!("{who} did not hear from a quorum and has no retry timer.");
+        }
+        let Some(value) = cluster.values().last() else {
+            return self.profile().input.prompt.into();
+        };
+        let can_propose = |&process: &ProcessId| {
+            let value = value.clone();
+            cluster.check(&Command::Propose { process, value }).is_ok()
+        };
+        if let Some(process) = cluster.processes().map(|(id, _)| id).find(can_propose) {
+            let value = cluster.asked_anew(process, value);
+            let label = format!("Have {} propose again", names.name(process));
+            advice.offer(cluster, label, Command::Propose { process, value });
+        }
+        "No proposal is in progress.".into()
+    }
+}

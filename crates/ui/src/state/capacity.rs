@@ -1,0 +1,44 @@
+//! Limits the size of a session, so that reopening it, which replays every run, never takes long.
+
+use crate::history::{Run, Session};
+use crate::scenario::limits;
+
+use super::Page;
+use super::message_limit::{MAX_IN_FLIGHT, exceeds_message_limit};
+
+impl Page {
+    /// Returns whether the session is too large to record another step. If so, also shows a notice.
+    pub(super) fn is_full(&mut self) -> bool {
+        let full = {
+            let session = self.session.borrow();
+            is_full(session.run(), room(&session))
+        };
+        if full {
+            let text = match exceeds_message_limit(self.session.borrow().run()) {
+                true => format!(
+                    "Paused: the program has more than {MAX_IN_FLIGHT} messages in flight. Look for handlers that keep answering each other."
+                ),
+                false => format!(
+                    "Paused: the session has {} events, the most that can be saved. Delete a branch or restart to continue.",
+                    limits::KEPT_EVENTS
+                ),
+            };
+            self.notify(text, true);
+        }
+        full
+    }
+}
+
+/// Returns the replay cost, in events, that the shown run may reach given the other runs. A tenth of the limit is held
+/// in reserve, so that one more step or command always fits.
+pub(super) fn room(session: &Session) -> u64 {
+    let others = session.work() - session.run().work();
+    (limits::KEPT_EVENTS / 10 * 9).saturating_sub(others)
+}
+
+/// Returns whether the run is at its recorded end and may not grow: it has used up `room`, or has too many messages in
+/// flight.
+pub(super) fn is_full(run: &Run, room: u64) -> bool {
+    // In the past, the next step is already recorded and costs nothing.
+    run.cursor().steps == run.end().steps && (run.work() >= room || exceeds_message_limit(run))
+}

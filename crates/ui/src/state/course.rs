@@ -1,0 +1,99 @@
+//! The order of the course: what follows a lesson or a challenge.
+
+use crate::goals::{GOALS, Goal};
+use crate::history::Run;
+use crate::scenario::{BUILT_IN, COURSE};
+
+use super::{Action, Dialog, DialogAction, OpenAction};
+
+/// Lessons, each with the challenge that practices it.
+const CHALLENGES: [(&str, &str); 8] = [
+    ("hello", "one-crash"),
+    ("late-proposer", "overtake"),
+    ("proposer-dies", "completed"),
+    ("highest-ballot-wins", "divided"),
+    ("duel", "five-rounds"),
+    ("own-value-always", "no-way"),
+    ("log-gap", "no-op"),
+    ("log-lease", "two-leaders"),
+];
+
+/// A position in the course, from which to offer what comes next.
+#[derive(Clone, Copy)]
+pub struct CoursePosition {
+    /// The index of the lesson in the course, or `None` for another built-in scenario.
+    lesson: Option<usize>,
+}
+
+impl CoursePosition {
+    /// Returns the position after a run, if the run is a built-in scenario without a narration.
+    pub fn of(run: &Run) -> Option<Self> {
+        Self::after(&run.scenario().id).filter(|_| run.narration().is_none())
+    }
+
+    /// Returns the position after the built-in scenario with this id, if there is one.
+    pub fn after(id: &str) -> Option<Self> {
+        let known = BUILT_IN.iter().any(|(known, _)| *known == id);
+        let lesson = COURSE.iter().position(|lesson| lesson.id == id);
+        known.then_some(Self { lesson })
+    }
+
+    /// Returns the position after the lesson that this challenge practices, if there is one.
+    pub fn after_challenge(challenge: &Goal) -> Option<Self> {
+        Self::after(CHALLENGES.iter().find(|(_, id)| *id == challenge.id)?.0)
+    }
+
+    /// Returns the challenge that practices this lesson.
+    pub fn challenge(self) -> Option<&'static Goal> {
+        let lesson = COURSE[self.lesson?].id;
+        let (_, id) = CHALLENGES.iter().find(|(its, _)| *its == lesson)?;
+        GOALS.iter().find(|challenge| challenge.id == *id)
+    }
+
+    fn next(self) -> Option<usize> {
+        self.lesson
+            .map(|lesson| lesson + 1)
+            .filter(|&next| next < COURSE.len())
+    }
+
+    /// Returns the question that the next lesson answers.
+    pub fn question(self) -> Option<&'static str> {
+        self.next().map(|next| COURSE[next].question)
+    }
+
+    /// Returns the label of the button that leads on.
+    pub fn next_label(self) -> String {
+        match self.next() {
+            Some(next) => format!("Lesson {} of {} →", next + 1, COURSE.len()),
+            None => "All scenarios →".to_owned(),
+        }
+    }
+
+    /// Returns the action that plays the next lesson, or else opens the list of scenarios.
+    pub fn action(self) -> Action {
+        match self.next() {
+            Some(next) => Action::Open(OpenAction::Next(COURSE[next].id)),
+            None => Action::Dialog(DialogAction::Open(Dialog::Scenarios)),
+        }
+    }
+
+    /// Returns the action that opens the next lesson without playing it, for presentation mode.
+    pub fn lesson(self) -> Option<Action> {
+        Some(Action::Open(OpenAction::BuiltIn(COURSE[self.next()?].id)))
+    }
+
+    /// Returns the closing text for presentation mode: what the lesson showed, and what comes next. It replaces the
+    /// last note, which suggests an experiment to a single reader.
+    pub fn closing(self) -> Option<String> {
+        let seen = self.seen()?;
+        Some(match self.question() {
+            Some(next) => format!("{seen} Next: {next}"),
+            None => format!("{seen} That was the last lesson."),
+        })
+    }
+
+    /// Returns what the lesson showed, in a sentence.
+    pub fn seen(self) -> Option<&'static str> {
+        self.lesson.map(|lesson| COURSE[lesson].seen)
+    }
+}

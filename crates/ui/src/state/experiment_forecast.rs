@@ -1,0 +1,83 @@
+//! Forecasts the result of an experiment on a live cluster, so that playback reaches it within ten seconds and pauses
+//! there.
+
+use crate::history::{Position, Run, RunId};
+use crate::simulation::Millis;
+
+/// The real time in which an experiment reaches its result at speed 1, in milliseconds.
+const DURATION: f64 = 8_500.0;
+/// The forecast gives up after this many steps, or after this many election timeouts.
+const STEPS: usize = 5_000;
+const TIMEOUTS: u64 = 20;
+
+/// Describes the result, if the run's latest step has reached it.
+type Describe = dyn Fn(&Run) -> Option<String>;
+
+/// The expected course of an experiment whose commands have been applied.
+pub(super) struct Plan {
+    /// What was done and what to watch. It must stay true until the result.
+    pub(super) intro: String,
+    pub(super) result: Box<Describe>,
+    /// The text to show if the result never comes.
+    pub(super) otherwise: &'static str,
+}
+
+/// An experiment with its forecast, which holds until the run gets another command.
+pub(super) struct ExperimentForecast {
+    run: RunId,
+    commands: usize,
+    intro: String,
+    result: String,
+    start: Position,
+    end: Position,
+}
+
+impl ExperimentForecast {
+    /// Plays a copy of the run to the plan's result.
+    pub(super) fn new(run: &Run, plan: Plan) -> Self {
+        let (mut ahead, start) = (run.clone(), run.cursor());
+        let patience = run
+            .scenario()
+            .setup
+            .retry
+            .timeout
+            .0
+            .saturating_mul(TIMEOUTS);
+        let (limit, mut result) = (start.time.after(Millis(patience)), None);
+        for _ in 0..STEPS {
+            if result.is_some() || ahead.cursor().time >= limit || !ahead.step() {
+                break;
+            }
+            result = (plan.result)(&ahead);
+        }
+        let end = ahead.cursor();
+        let waited = end.time.since(start.time);
+        Self {
+            run: run.id(),
+            commands: run.commands_done(),
+            intro: plan.intro,
+            result: result.unwrap_or_else(|| format!("After {waited} ms, {}.", plan.otherwise)),
+            start,
+            end,
+        }
+    }
+
+    fn is_about(&self, run: &Run) -> bool {
+        (self.run, self.commands) == (run.id(), run.commands_done())
+            && self.start.steps <= run.cursor().steps
+    }
+
+    /// Returns the introduction before the result is reached, and the result afterward.
+    pub(super) fn text(&self, run: &Run) -> Option<&str> {
+        let is_over = run.cursor().steps >= self.end.steps;
+        self.is_about(run)
+            .then_some(if is_over { &self.result } else { &self.intro })
+    }
+
+    /// Returns the step at which to pause and the slowest pace that gets there in time, while that step lies ahead.
+    pub(super) fn ahead(&self, run: &Run) -> Option<(u64, f64)> {
+        let pace = self.end.time.since(self.start.time).0 as f64 / DURATION;
+        (self.is_about(run) && run.cursor().steps < self.end.steps)
+            .then_some((self.end.steps, pace))
+    }
+}

@@ -1,0 +1,193 @@
+//! Manual delivery, in which no message arrives until the user delivers it: switching it on and off, listing the
+//! possible actions, and picking one automatically during playback.
+
+use crate::Active;
+use crate::history::Run;
+use crate::protocol::Protocol;
+use crate::scenario::Scenario;
+use crate::simulation::{Command, Millis, Names, Network};
+use crate::view::acts::{Act, HeldBack, acts, is_at_rest, next_act};
+
+use super::forecast::is_fault;
+use super::new_run::Change;
+use super::{DeliveryAction, Mode, Page};
+
+/// The most steps with which a run can switch to manual delivery, which has to replay all of them.
+const STEPS: u64 = 20_000;
+/// The interval between the user's proposals when they are repeated in timed delivery, in milliseconds.
+const PROPOSAL_INTERVAL: u64 = 350;
+
+/// Returns whether the run's script has commands on single messages, such as deliveries.
+fn script_names_messages(run: &Run) -> bool {
+    let mut script = run.scenario().script.iter();
+    script.any(|(_, command)| command.message().is_some())
+}
+
+impl Page {
+    pub(super) fn reduce_delivery(&mut self, action: DeliveryAction) {
+        match action {
+            DeliveryAction::Manual if !self.is_manual() => self.switch_to_manual(),
+            DeliveryAction::Timed if self.is_manual() => self.switch_to_timed(),
+            DeliveryAction::Manual | DeliveryAction::Timed => {}
+            DeliveryAction::HoldOnly(its) => {
+                self.stage.held_back = its;
+                self.stage.selected = None;
+                self.time.mode = match its {
+                    Some(_) => Mode::Playing,
+                    None => Mode::Paused,
+                };
+            }
+        }
+    }
+
+    /// Returns whether the shown run is in manual delivery.
+    pub fn is_manual(&self) -> bool {
+        self.session.borrow().run().cluster().is_in_hand()
+    }
+
+    /// Returns whether a script still decides which messages arrive.
+    fn is_scripted(&self) -> bool {
+        let session = self.session.borrow();
+        script_names_messages(session.run()) && session.run().cluster().planned().next().is_some()
+    }
+
+    /// Returns whether the possible next actions are listed. Beside a program's code there is no room for them during a
+    /// script, or in a counterexample that the user has not changed.
+    pub fn lists_next_actions(&self) -> bool {
+        #[cfg(feature = "programs")]
+        if self.shows_counterexample() && !self.is_fixed() {
+            return false;
+        }
+        self.is_manual() && !(crate::PROGRAMS && self.is_scripted())
+    }
+
+    /// Returns all possible next actions, starting with the proposals of the typed values.
+    pub fn next_actions(&self) -> Vec<Act<<Active as Protocol>::Message>> {
+        let session = self.session.borrow();
+        let run = session.run();
+        let names = Names::new(&run.scenario().setup, run.cluster());
+        let others = self.without_waiting(|| acts(run)).0;
+        let typed = self
+            .prepared()
+            .into_iter()
+            .flat_map(|id| self.proposal(id))
+            .filter(|command| others.iter().all(|it| it.command != *command))
+            .map(|command| Act {
+                says: names.plan(&command),
+                command,
+                envelope: None,
+                chooses: false,
+            });
+        [Vec::from_iter(typed), others].concat()
+    }
+
+    /// Returns which messages are held back while playback delivers all others.
+    pub fn held_back(&self) -> Option<HeldBack> {
+        self.stage.held_back
+    }
+
+    fn switch_to_manual(&mut self) {
+        if self.is_full() {
+            return;
+        }
+        let (fresh, manual_run) = {
+            let session = self.session.borrow();
+            let run = session.run();
+            let short = run.cursor().steps <= STEPS;
+            (run.is_fresh(), short.then(|| run.in_hand()))
+        };
+        let Some(manual_run) = manual_run else {
+            let text = "This run is too long to switch to manual delivery. Restart it first.";
+            return self.notify(text.into(), true);
+        };
+        let manual_run = match manual_run {
+            Ok(manual_run) => manual_run,
+            Err(why) => return self.notify(format!("Cannot do that: {why}."), true),
+        };
+        let what = "Manual delivery is on";
+        if fresh {
+            let change = Change {
+                why: what.into(),
+                because: "",
+                summary: "You are the network.",
+            };
+            self.begin(Scenario::clone(manual_run.scenario()), Some(change));
+        } else {
+            self.switch_run(what, |session| {
+                session.add(manual_run);
+                true
+            });
+        }
+        self.stage.held_back = None;
+        self.feedback.live_region =
+            "You are the network now: no message arrives until you deliver it.".into();
+    }
+
+    /// Restarts the same cluster in timed delivery, with the same proposals.
+    fn switch_to_timed(&mut self) {
+        let mut scenario = Scenario::clone(&self.scenario());
+        let has_faults;
+        {
+            let session = self.session.borrow();
+            let run = session.run();
+            has_faults = run.commands().any(|(_, command)| is_fault(command));
+            let done = run.commands().map(|(_, command)| command);
+            let scripted = run.scenario().script.iter().map(|(_, command)| command);
+            let wanted = scripted.filter(|wanted| run.commands().all(|(_, done)| done != *wanted));
+            let proposals = done
+                .chain(wanted)
+                .filter(|command| matches!(command, Command::Propose { .. }));
+            // A workload sends its own commands again.
+            let proposals = proposals.filter(|_| scenario.setup.workload.is_none());
+            scenario.script = (0..)
+                .map(|place| Millis(place * PROPOSAL_INTERVAL))
+                .zip(proposals.cloned())
+                .collect();
+            scenario.asked.clear();
+            // This may renumber processes, so it comes after the proposals that name them.
+            scenario.settle(&|name| self.takes_part(name));
+        }
+        scenario.setup.network = Network::default();
+        let change = Change {
+            why: match has_faults {
+                true => "Manual delivery is off, and the proposals start over without your faults.",
+                false => "Manual delivery is off.",
+            }
+            .into(),
+            because: "A manual run has no real timing",
+            summary: "From the beginning, with the same proposals.",
+        };
+        self.begin(scenario, Some(change));
+        // Start playback, so that the user sees the network deliver by itself.
+        self.time.mode = Mode::Playing;
+    }
+
+    /// Returns whether nothing more will happen without a command from the user.
+    pub fn is_at_rest(&self) -> bool {
+        let session = self.session.borrow();
+        is_at_rest(session.run(), self.stage.held_back) && !self.has_chaos(session.run())
+    }
+
+    /// Performs the next action for the user in manual delivery. Returns `false` if playback should stop.
+    pub(super) fn act(&mut self) -> bool {
+        let acted = !self.is_at_rest() && !self.is_full() && {
+            // Pick a new action only if no recorded or scripted step is left to play.
+            if self.is_idle() {
+                let next = next_act(self.session.borrow().run().cluster(), self.stage.held_back);
+                next.map(|command| self.run_to_command().apply(command))
+                    .is_some()
+            } else {
+                let mut session = self.session.borrow_mut();
+                let run = session.run_mut();
+                // Playback stops at the end of a script that delivers messages. A program's run continues, unless it
+                // shows a violation.
+                let goes_on = |run: &Run| {
+                    !script_names_messages(run) || crate::PROGRAMS && Self::violation(run).is_none()
+                };
+                run.step() && (run.next_due().is_some() || goes_on(run))
+            }
+        };
+        self.sync_clock();
+        acted
+    }
+}

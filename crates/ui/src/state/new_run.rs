@@ -1,0 +1,374 @@
+//! Starts new runs: after a change of the cluster, the rules or the settings, or on Restart.
+
+use std::sync::Arc;
+
+use paxos_scenario::question::matters_to_check;
+
+use crate::protocol::{AnyMutation, Extensions};
+
+use crate::scenario::Scenario;
+use crate::simulation::{Command, Fact, Millis, Names, Uneven};
+
+use super::history::OPEN;
+use super::undo_step::{Replaced, Target};
+use super::{Mode, Page, Timing};
+
+/// The description of a change that needs a new run.
+pub(super) struct Change {
+    /// What changed, as a sentence.
+    pub(super) why: String,
+    /// Why the change cannot be made within the current run.
+    pub(super) because: &'static str,
+    /// The summary of the new scenario.
+    pub(super) summary: &'static str,
+}
+
+impl Change {
+    /// Describes a change of the processes or their roles.
+    pub(super) fn of_processes(why: String, because: &'static str) -> Self {
+        let summary = "Your own cluster.";
+        Self {
+            why,
+            because,
+            summary,
+        }
+    }
+
+    /// Describes a change of the rules, quorums or settings, after which the same commands run in the same cluster.
+    pub(super) fn of_rules(why: String, because: &'static str) -> Self {
+        let summary = "The same cluster with different rules.";
+        Self {
+            why,
+            because,
+            summary,
+        }
+    }
+}
+
+impl Page {
+    /// Returns the scenario to model-check: the current cluster, its script, and those of the user's commands that a
+    /// check can depend on.
+    pub fn as_played(&self) -> Scenario {
+        let mut scenario = self.repeated();
+        let given: Vec<Command> = {
+            let session = self.session.borrow();
+            let commands = session.run().commands();
+            commands.map(|(_, command)| command.clone()).collect()
+        };
+        // Of the user's commands, keep only those that matter to a check.
+        scenario
+            .keep_entries(&mut |_, command| matters_to_check(command) || !given.contains(command));
+        // The values on the stage count even before Play proposes them.
+        let session = self.session.borrow();
+        let now = session.run().cluster().now();
+        let end = scenario.script.last().map_or(now, |(at, _)| now.max(*at));
+        let typed = self.typed_proposals().into_iter();
+        scenario.script.extend(typed.map(|command| (end, command)));
+        scenario.settle(&|name| self.takes_part(name));
+        scenario
+    }
+
+    /// Starts a run of this scenario. After a `change`, the old run stays in the session if anything has happened in
+    /// it. Returns whether the old run stays.
+    pub(super) fn begin(&mut self, scenario: Scenario, change: Option<Change>) -> bool {
+        let keep = change.is_some() && !self.session.borrow().run().is_fresh();
+        self.begin_and_keep(scenario, change, keep)
+    }
+
+    /// Like [`Self::begin`], but `keep` says whether the old run stays. A run with commands from the user stays in any
+    /// case.
+    pub(super) fn begin_and_keep(
+        &mut self,
+        mut scenario: Scenario,
+        change: Option<Change>,
+        keep: bool,
+    ) -> bool {
+        if let Some(change) = &change {
+            scenario.forget_story();
+            // A program's counterexample is recognized by its id, and the changed run is no longer one.
+            if crate::PROGRAMS {
+                scenario.id.clear();
+            }
+            scenario.summary = change.summary.into();
+        }
+        let why = change.as_ref().map(|change| change.why.clone());
+        let old = self.session.borrow().number();
+        let left = self.session.borrow().run().id();
+        // Notes that the user has not written may be untrue of another run, so they stay with the old one.
+        let own_notes = self.own_narration();
+        let leaves_notes = change.is_some() && own_notes != self.narration();
+        let is_saved = self.begin_run(scenario, why, keep || leaves_notes);
+        if change.is_none() {
+            self.switch_drafts(left);
+        }
+        if leaves_notes && self.session.borrow().run().id() != left {
+            self.set_narration(own_notes);
+        }
+        if let Some(Change { why, because, .. }) =
+            change.filter(|_| is_saved && self.embed.is_none())
+        {
+            let new = self.session.borrow().runs().len();
+            // Screen readers announce the notice, so the live region would repeat it.
+            self.feedback.live_region = "".into();
+            self.notify(
+                format!("{why} {because}, so this is run {new}. Run {old} is saved."),
+                false,
+            );
+        }
+        is_saved
+    }
+
+    /// Starts a run, which can be undone if `edit` describes it. Returns whether the old run stays in the session.
+    fn begin_run(&mut self, scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
+        // An embed has no list of runs, so only Undo can return to one.
+        let reachable = self.embed.is_none() || edit.is_some();
+        // Notes follow their events through a change of the cluster, and stay behind when something else is opened.
+        let narration = self.narration();
+        let leaves_notes = narration.is_some() && edit.is_none();
+        let keep = reachable && (keep || leaves_notes || self.session.borrow().run().is_touched());
+        let (was, before) = {
+            let session = self.session.borrow();
+            (session.run().id(), session.run().scenario().clone())
+        };
+        let anew = before.setup == scenario.setup;
+        let stays_live = self.time.mode == Mode::Playing
+            && (scenario.setup.workload.is_some()
+                || edit.is_some() && before.setup.workload.is_some());
+        let begun = self.put_run(Arc::new(scenario), keep);
+        if let Err(error) = begun {
+            self.notify(format!("Cannot do that: {error}."), true);
+            return false;
+        }
+        self.set_narration(narration.filter(|_| !leaves_notes));
+        self.feedback.live_region = edit.as_deref().unwrap_or_default().into();
+        let by = self.session.borrow().run().id();
+        match edit {
+            Some(what) if keep => self.record_edit(what, Target::Run(was)),
+            Some(what) => {
+                let scenario = before;
+                self.record_edit(what, Target::Replaced(Replaced { was, by, scenario }));
+            }
+            // The cluster is unchanged, so edits to the old run, such as a rename, can still be undone in the new one.
+            None if anew && !keep => drop(self.substitute_run(was)),
+            None => self.record_switch(OPEN, was),
+        }
+        // Earlier errors were about the old run.
+        self.feedback.notices.clear();
+        self.stage.picked.clear();
+        self.history.redo_stack.clear();
+        self.time.past_end = false;
+        self.sync_clock();
+        if !stays_live {
+            self.time.mode = Mode::Paused;
+        }
+        keep
+    }
+
+    /// Shows a new run of a scenario. It is added after the old run if `keep` is set, and otherwise replaces it.
+    pub(super) fn put_run(&mut self, scenario: Arc<Scenario>, keep: bool) -> Result<(), String> {
+        let run = self.start_run(scenario)?;
+        self.session.borrow_mut().put(run, keep);
+        Ok(())
+    }
+
+    /// Returns the shown run's scenario with the user's commands merged into its script.
+    ///
+    /// Commands on a single message are left out, because another run has different messages. So are script entries
+    /// that the user has canceled. Processes keep the run's ids, even those that never joined. Processes that the user
+    /// added take part from the start.
+    fn repeated(&self) -> Scenario {
+        let mut scenario = Scenario::clone(&self.scenario());
+        let session = self.session.borrow();
+        let run = session.run();
+        let dropped: Vec<u32> = run
+            .recorded()
+            .iter()
+            .filter_map(|event| match event.fact {
+                Fact::Cancelled { entry, .. } => entry,
+                _ => None,
+            })
+            .collect();
+        scenario.keep_entries(&mut |index, _| !dropped.contains(&(index as u32)));
+        let asked = run.commands().filter(|(_, command)| {
+            command.message().is_none() && !matches!(command, Command::Cancel { .. })
+        });
+        for (at, command) in asked {
+            if let Command::Join { process } = command {
+                scenario.setup.late.remove(*process);
+                scenario.keep_entries(&mut |_, scripted| scripted != command);
+                scenario.asked.retain(|asked| asked.command != *command);
+                continue;
+            }
+            let script = &scenario.script;
+            // The user's command goes after any script entries with the same time.
+            let after = script.partition_point(|&(other, _)| other <= at.time);
+            scenario.insert_entry(after, at.time, command.clone());
+        }
+        scenario
+    }
+
+    /// Starts a [repeated](Self::repeated) scenario with other rules or settings.
+    fn begin_repeated(&mut self, mut scenario: Scenario, why: String, because: &'static str) {
+        // This may renumber processes, so it comes after every change that names them.
+        scenario.settle_unscripted(&|_| false);
+        self.begin(scenario, Some(Change::of_rules(why, because)));
+    }
+
+    pub(super) fn set_mutation(&mut self, mutation: AnyMutation, broken: bool) {
+        let mut scenario = self.repeated();
+        scenario.setup.set_rule(mutation, broken);
+        let why = format!(
+            "“{}” is {}.",
+            mutation.label(),
+            if broken { "on" } else { "off" }
+        );
+        self.begin_repeated(scenario, why, "Rules are fixed within a run");
+    }
+
+    pub(super) fn set_extensions(&mut self, extensions: Extensions) {
+        let mut scenario = self.repeated();
+        scenario.set_extensions(extensions);
+        let setup = &mut scenario.setup;
+        if extensions.window.is_some() {
+            (setup.phase1, setup.phase2, setup.uneven) = (None, None, Uneven::default());
+        }
+        if extensions.lease.is_some() {
+            setup
+                .heartbeat
+                .get_or_insert(Millis(setup.retry.timeout.0.div_ceil(4)));
+        }
+        self.begin_with_settings(scenario);
+    }
+
+    pub(super) fn set_timing(&mut self, timing: Timing) {
+        let mut scenario = self.repeated();
+        let setup = &mut scenario.setup;
+        let was_live = setup.workload.is_some();
+        (setup.heartbeat, setup.retry.timeout, setup.workload) =
+            (timing.heartbeat, timing.timeout, timing.workload);
+        // A live cluster ignores its scenario's end, and should not stop there once its clients pause.
+        if was_live && timing.workload.is_none() {
+            scenario.until = scenario.until.max(Millis(60_000));
+        }
+        self.begin_with_settings(scenario);
+    }
+
+    fn begin_with_settings(&mut self, scenario: Scenario) {
+        let why = "The settings have changed.".into();
+        self.begin_repeated(scenario, why, "They are fixed within a run");
+    }
+
+    pub(super) fn set_quorums(
+        &mut self,
+        phase1: Option<u16>,
+        phase2: Option<u16>,
+        uneven: Uneven,
+        why: String,
+    ) {
+        let mut scenario = self.repeated();
+        let setup = &mut scenario.setup;
+        (setup.phase1, setup.phase2, setup.uneven) = (phase1, phase2, uneven);
+        // Custom quorums would not fit another configuration.
+        let (mut extensions, mut why) = (scenario.setup.extensions, why);
+        if extensions.window.take().is_some() {
+            why += " Membership changes are now off.";
+            scenario.set_extensions(extensions);
+        }
+        self.begin_repeated(scenario, why, "Quorums are fixed within a run");
+    }
+
+    /// Restarts the scenario with the processes that have joined. The sandbox also keeps the user's proposals.
+    pub(super) fn restart(&mut self) {
+        if let Some(authored) = &self.authored {
+            *self.session.borrow_mut().run_mut() = (**authored).clone();
+            return self.go_to_start();
+        }
+        // The notes refer to this exact run, so rewind it instead. An embed has the author's commands in its scenario.
+        let narration = self.narration();
+        let is_narrated_run = self.teaching.presents || narration != Some(Default::default());
+        if narration.is_some() && is_narrated_run && self.embed.is_none() {
+            return self.go_to_start();
+        }
+        let mut scenario = Scenario::clone(&self.scenario());
+        // In a challenge, proposals are part of the attempt, so Restart discards them.
+        let keeps = self.is_sandbox() && self.challenge.is_none();
+        let is_touched = {
+            let session = self.session.borrow();
+            let run = session.run();
+            for (at, command) in run.commands() {
+                if keeps && matches!(command, Command::Propose { .. }) {
+                    let after = scenario
+                        .script
+                        .partition_point(|&(other, _)| other <= at.time);
+                    scenario.insert_entry(after, at.time, command.clone());
+                    scenario.forget_story();
+                }
+            }
+            scenario.settle_unscripted(&|name| run.has(name) || keeps && self.takes_part(name));
+            run.is_touched()
+        };
+        self.begin_run(
+            scenario,
+            (keeps && is_touched).then(|| "restart".into()),
+            false,
+        );
+        if narration.is_some() {
+            self.set_narration(narration);
+            self.go_to_start();
+        }
+    }
+
+    /// Handles a `Cancel` before anything has happened, by removing entries from the script. Returns whether it did so.
+    pub(super) fn cancel_first(&mut self, command: &Command) -> bool {
+        let &Command::Cancel { entry } = command else {
+            return false;
+        };
+        let fresh = self.session.borrow().run().is_fresh();
+        // An embed keeps its author's script, so there the cancellation is an ordinary command.
+        if !fresh || self.embed.is_some() {
+            return false;
+        }
+        let mut scenario = Scenario::clone(&self.scenario());
+        match entry {
+            Some(entry) => scenario.keep_entries(&mut |index, _| index != entry as usize),
+            None => {
+                scenario.script.clear();
+                scenario.asked.clear();
+            }
+        }
+        let change = Change {
+            why: "Removed from the script.".into(),
+            because: "Nothing has happened yet",
+            summary: "With your own script.",
+        };
+        self.begin(scenario, Some(change));
+        true
+    }
+
+    pub(super) fn propose_first(&mut self, command: &Command) -> bool {
+        let Command::Propose { process, value } = command else {
+            return false;
+        };
+        let fresh = self.session.borrow().run().is_fresh();
+        let mut scenario = Scenario::clone(&self.scenario());
+        let planned = |planned: &Command| matches!(planned, Command::Propose { process: other, .. } if other == process);
+        if !fresh || !scenario.script.iter().any(|(_, its)| planned(its)) {
+            return false;
+        }
+        let goes_on = scenario.propose_instead(*process, value);
+        scenario.summary = String::from("With your own value.");
+        // If the new value invalidates the notes, keep the old run so that they are not lost. A built-in lesson can
+        // simply be reopened.
+        let keep = !goes_on && self.is_own();
+        let what = {
+            let session = self.session.borrow();
+            Names::new(&scenario.setup, session.run().cluster())
+                .command(command)
+                .to_string()
+        };
+        self.begin_run(scenario, Some(what), keep);
+        // Start playback, so that the user sees the result of the proposal.
+        self.play_with_notes();
+        true
+    }
+}
