@@ -78,29 +78,7 @@ impl Page {
         }
         advice.offer(cluster, "Heal".into(), Command::Heal { link: None });
         let names = Names::new(setup, cluster);
-        let name = |id: ProcessId| names.name(id).to_string();
-        let restarts = |advice: &mut Advice| {
-            for (process, its) in cluster
-                .processes()
-                .filter(|&(id, its)| !its.up && !cluster.is_retired(id))
-            {
-                // A server that has lost its disk must not vote again under its old name.
-                if its.has_lost_state() && cluster.membership().is_some() {
-                    if self.is_sandbox()
-                        && advice.moves.len() < MOST
-                        && needs_replacing(cluster, process)
-                    {
-                        let replace = Action::Cluster(ClusterAction::Replace(process));
-                        advice
-                            .moves
-                            .push((format!("Replace {}", name(process)), replace));
-                    }
-                    continue;
-                }
-                let label = format!("Bring {} back", name(process));
-                advice.offer(cluster, label, Command::Restart { process });
-            }
-        };
+        let restarts = |advice: &mut Advice| self.offer_restarts(cluster, &names, advice);
         if notes_apply || self.challenge.is_some() {
             return advice;
         }
@@ -119,12 +97,42 @@ impl Page {
             if self.profile().input.is_sequence {
                 if let Some(id) = cluster.built_in().and_then(stranded) {
                     let add = Command::change_server(Some(id), None);
-                    advice.offer(cluster, format!("Add {}", name(id)), add);
+                    advice.offer(cluster, format!("Add {}", names.name(id)), add);
                 }
                 restarts(&mut advice);
             }
             return advice;
         }
+        self.advise_undecided(cluster, &names, advice)
+    }
+
+    /// Offers to restart each process that is down, or to replace a server that has lost its disk.
+    fn offer_restarts(&self, cluster: &Cluster, names: &Names, advice: &mut Advice) {
+        for (process, its) in cluster
+            .processes()
+            .filter(|&(id, its)| !its.up && !cluster.is_retired(id))
+        {
+            // A server that has lost its disk must not vote again under its old name.
+            if its.has_lost_state() && cluster.membership().is_some() {
+                if self.is_sandbox()
+                    && advice.moves.len() < MOST
+                    && needs_replacing(cluster, process)
+                {
+                    let replace = Action::Cluster(ClusterAction::Replace(process));
+                    advice
+                        .moves
+                        .push((format!("Replace {}", names.name(process)), replace));
+                }
+                continue;
+            }
+            let label = format!("Bring {} back", names.name(process));
+            advice.offer(cluster, label, Command::Restart { process });
+        }
+    }
+
+    /// Completes the advice for a run in which nothing is chosen yet.
+    fn advise_undecided(&self, cluster: &Cluster, names: &Names, mut advice: Advice) -> Advice {
+        let obstacle = advice.obstacle;
         let add = |what: &str, roles| {
             (
                 format!("Add {what}"),
@@ -155,12 +163,12 @@ impl Page {
             _ => {}
         }
         if obstacle.is_none() {
-            let why = self.why_stopped(cluster, &names, &mut advice);
+            let why = self.why_stopped(cluster, names, &mut advice);
             advice.why = why;
         }
         // Do not offer restarts before the first proposal.
         if obstacle.is_some() || !cluster.values().is_empty() {
-            restarts(&mut advice);
+            self.offer_restarts(cluster, names, &mut advice);
         }
         advice
     }

@@ -1,10 +1,20 @@
 //! Edits a run's narration, which is the notes that a user writes on it, and prepares a run for narrated playback.
 
 use crate::history::Run;
-use crate::scenario::{Narration, limits};
+use crate::scenario::{EventNote, Narration, limits};
 
 use super::undo_step::Target;
 use super::{Mode, NarrateAction, Page};
+
+impl NarrateAction {
+    /// Returns whether the action comes from typing in a text field.
+    fn is_typing(&self) -> bool {
+        matches!(
+            self,
+            Self::SetText(..) | Self::SetHeading(..) | Self::SetTitle(_)
+        )
+    }
+}
 
 impl Page {
     /// Returns whether the run has a narration, from an author's notes or from its key events, as opposed to a lesson's
@@ -31,34 +41,69 @@ impl Page {
             }
         }
         self.time.mode = Mode::Paused;
-        let (mut narration, here, moments, is_reversed) = {
+        let (mut narration, here) = {
             let session = self.session.borrow();
-            let run = session.run();
-            let (stops, now) = (run.stops(), run.cursor().steps);
-            let is_reversed = (
-                stops.end.is_some_and(|end| end.steps <= now),
-                stops.start.is_some_and(|start| now <= start.steps),
-            );
-            let moments = stops.moments.clone();
             (
-                run.editable_narration(),
-                run.note_here(),
-                moments,
-                is_reversed,
+                session.run().editable_narration(),
+                session.run().note_here(),
             )
         };
-        let is_typing = matches!(
-            action,
-            NarrateAction::SetText(..) | NarrateAction::SetHeading(..) | NarrateAction::SetTitle(_)
-        );
+        if self.rejects(&action, narration.notes.len(), &here) {
+            return;
+        }
+        let is_typing = action.is_typing();
+        if let Some(what) = self.edit_narration(&mut narration, action, here) {
+            self.commit_narration(what, narration, is_typing);
+        }
+    }
+
+    /// Returns whether an edit must be ignored, and shows a notice if the user should know why. The narration has
+    /// `count` notes, and `here` is a new note on the latest event.
+    fn rejects(&mut self, action: &NarrateAction, count: usize, here: &EventNote) -> bool {
+        let (is_past_end, is_before_start) = {
+            let session = self.session.borrow();
+            let (stops, now) = (session.run().stops(), session.run().cursor().steps);
+            (
+                stops.end.is_some_and(|end| end.steps <= now),
+                stops.start.is_some_and(|start| now <= start.steps),
+            )
+        };
+        match action {
+            NarrateAction::Add if count >= limits::NOTES => {
+                self.notify(format!("A run can have {} notes.", limits::NOTES), true);
+            }
+            NarrateAction::SetText(_, text) if self.refuses(text, limits::TEXT) => {}
+            NarrateAction::SetHeading(_, text) | NarrateAction::SetTitle(text)
+                if self.refuses(text, limits::TITLE) => {}
+            NarrateAction::SetText(index, _)
+            | NarrateAction::SetHeading(index, _)
+            | NarrateAction::Point(index, _)
+            | NarrateAction::Move(index)
+            | NarrateAction::Delete(index)
+                if *index >= count => {}
+            NarrateAction::TrimStart(true) if is_past_end => {
+                self.notify("The start must come before the end.".into(), false);
+            }
+            NarrateAction::TrimEnd(true) if is_before_start || here.event.is_none() => {
+                self.notify("The end must come after the start.".into(), false);
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Applies an action to `narration`, and returns its label for Undo, or `None` if it is not an edit.
+    fn edit_narration(
+        &mut self,
+        narration: &mut Narration,
+        action: NarrateAction,
+        here: EventNote,
+    ) -> Option<String> {
         let notes = &mut narration.notes;
         let inherited = notes.iter().position(|note| note.event == here.event);
         let inherited = inherited.filter(|_| !self.is_narrated());
         let what = match action {
             NarrateAction::Edit(_) => "start narrating".into(),
-            NarrateAction::Add if notes.len() >= limits::NOTES => {
-                return self.notify(format!("A run can have {} notes.", limits::NOTES), true);
-            }
             // A lesson or a counterexample already has a note at this moment, so select that one.
             NarrateAction::Add if inherited.is_some() => {
                 (self.notes.is_editing, self.notes.selected) = (true, inherited);
@@ -71,23 +116,17 @@ impl Page {
             }
             NarrateAction::Select(index) => {
                 self.notes.selected = Some(index);
-                let moment = moments.get(index).copied().flatten();
-                return self.seek_with(|run| moment.into_iter().for_each(|it| run.play_to(it)));
-            }
-            NarrateAction::SetText(_, text) if self.refuses(&text, limits::TEXT) => return,
-            NarrateAction::SetHeading(_, text) | NarrateAction::SetTitle(text)
-                if self.refuses(&text, limits::TITLE) =>
-            {
-                return;
-            }
-            NarrateAction::SetText(index, _)
-            | NarrateAction::SetHeading(index, _)
-            | NarrateAction::Point(index, _)
-            | NarrateAction::Move(index)
-            | NarrateAction::Delete(index)
-                if index >= notes.len() =>
-            {
-                return;
+                let moment = self
+                    .session
+                    .borrow()
+                    .run()
+                    .stops()
+                    .moments
+                    .get(index)
+                    .copied()
+                    .flatten();
+                self.seek_with(|run| moment.into_iter().for_each(|it| run.play_to(it)));
+                return None;
             }
             NarrateAction::SetText(index, text) => {
                 notes[index].text = text;
@@ -118,12 +157,6 @@ impl Page {
                 narration.notes_only = !is_on;
                 "switch the commentary".into()
             }
-            NarrateAction::TrimStart(true) if is_reversed.0 => {
-                return self.notify("The start must come before the end.".into(), false);
-            }
-            NarrateAction::TrimEnd(true) if is_reversed.1 || here.event.is_none() => {
-                return self.notify("The end must come after the start.".into(), false);
-            }
             NarrateAction::TrimStart(trims) => {
                 narration.start = here.event.filter(|_| trims);
                 "change the start".into()
@@ -133,7 +166,7 @@ impl Page {
                 "change the end".into()
             }
         };
-        self.commit_narration(what, narration, is_typing);
+        Some(what)
     }
 
     /// Returns whether a text exceeds the limit of the file format. If so, also shows a notice.

@@ -196,17 +196,7 @@ impl Page {
                 self.open_link(&link);
             }
             OpenAction::Sent(scenario, narration) => {
-                self.stage.selected = None;
-                self.unavailable = None;
-                self.feedback.notices.clear();
-                self.begin_and_keep(Scenario::clone(&scenario), None, false);
-                self.set_narration(narration.map(|it| *it));
-                if has_tools() {
-                    self.compare_as_asked();
-                }
-                if self.side_by_side().is_none() {
-                    self.narrate_embed();
-                }
+                self.open_from_host(&scenario, narration.map(|it| *it))
             }
             OpenAction::Nothing(why) => {
                 self.unavailable = Some(why.into());
@@ -244,16 +234,7 @@ impl Page {
                 self.set_narration(narration.map(|it| *it));
                 self.report_omitted_notes();
             }
-            OpenAction::Counterexample(scenario) => {
-                let old = self.session.borrow().number();
-                let checked = self.session.borrow().run().id();
-                self.stage.selected = None;
-                self.begin_and_keep(Scenario::clone(&scenario), None, true);
-                self.checks.checked = Some((self.session.borrow().run().id(), checked));
-                let text = format!("This is the shortest run that gets there. Run {old} is saved.");
-                self.notify(text, false);
-                self.reduce_lesson(LessonAction::Begin, None);
-            }
+            OpenAction::Counterexample(scenario) => self.open_counterexample(&scenario),
             OpenAction::Loop(scenario, cycle) => {
                 self.stage.selected = None;
                 self.begin_and_keep(Scenario::clone(&scenario), None, true);
@@ -268,6 +249,33 @@ impl Page {
             OpenAction::Trace(action) => self.reduce_trace(action),
             OpenAction::Files { files, left } => self.open_files(files, left),
         }
+    }
+
+    /// Replaces an embed's run with a scenario from its host page.
+    fn open_from_host(&mut self, scenario: &Scenario, narration: Option<Narration>) {
+        self.stage.selected = None;
+        self.unavailable = None;
+        self.feedback.notices.clear();
+        self.begin_and_keep(scenario.clone(), None, false);
+        self.set_narration(narration);
+        if has_tools() {
+            self.compare_as_asked();
+        }
+        if self.side_by_side().is_none() {
+            self.narrate_embed();
+        }
+    }
+
+    /// Plays a counterexample in a new run, and remembers which run was checked.
+    fn open_counterexample(&mut self, scenario: &Scenario) {
+        let old = self.session.borrow().number();
+        let checked = self.session.borrow().run().id();
+        self.stage.selected = None;
+        self.begin_and_keep(scenario.clone(), None, true);
+        self.checks.checked = Some((self.session.borrow().run().id(), checked));
+        let text = format!("This is the shortest run that gets there. Run {old} is saved.");
+        self.notify(text, false);
+        self.reduce_lesson(LessonAction::Begin, None);
     }
 
     /// Tells the author of a scenario which of its notes will never be shown, and why.

@@ -289,28 +289,7 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
     let statistics = &outcome.statistics;
     let states = grouped(statistics.distinct);
     match outcome.name().as_str() {
-        "holds" => {
-            let what = match outcome.property.as_str() {
-                "agreement" if outcome.slots.is_none() => "Safe".into(),
-                "all" => "Safe".into(),
-                "decides" if outcome.ballots == 0.0 => {
-                    let says = format!(
-                        "✓ It always terminates: {states} states, and every run chooses a value."
-                    );
-                    return html! { <p class="verdict ok">{ says }</p> };
-                }
-                "decides" if outcome.slots.is_some() => {
-                    "Every gap in the log is eventually filled".into()
-                }
-                "decides" => "A value is eventually chosen".into(),
-                other => format!("{other} holds"),
-            };
-            html! {
-                <p class="verdict ok">
-                    { format!("✓ {what}: {states} states, every schedule of {}.", outcome.scope) }
-                </p>
-            }
-        }
+        "holds" => holds(outcome, &states),
         "reachable" => html! {
             <p class="verdict ok">{ format!("✓ Possible. The shortest run has {} steps.", grouped(outcome.steps)) }</p>
         },
@@ -319,24 +298,7 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
                 { format!("✗ Not possible: {states} states, every schedule of {}.", outcome.scope) }
             </p>
         },
-        "violated" if outcome.property == "decides" => {
-            let says = match outcome.cycle {
-                Some(cycle) => format!(
-                    "✗ Livelock: after {} steps, the same {} steps can repeat forever.",
-                    grouped(outcome.steps),
-                    grouped(cycle)
-                ),
-                None => format!(
-                    "✗ After {} steps {}, and no fair process can take another step.",
-                    grouped(outcome.steps),
-                    match outcome.slots {
-                        Some(_) => "the log is empty or has a gap",
-                        None => "nothing is chosen",
-                    }
-                ),
-            };
-            html! { <p class="verdict bad">{ says }</p> }
-        }
+        "violated" if outcome.property == "decides" => liveness_violation(outcome),
         "violated" => {
             let broken = outcome
                 .broken
@@ -370,6 +332,47 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
             }
         }
     }
+}
+
+/// Draws the verdict that the property holds. `states` is the formatted number of states.
+fn holds(outcome: &Outcome, states: &str) -> Html {
+    let what = match outcome.property.as_str() {
+        "agreement" if outcome.slots.is_none() => "Safe".into(),
+        "all" => "Safe".into(),
+        "decides" if outcome.ballots == 0.0 => {
+            let says =
+                format!("✓ It always terminates: {states} states, and every run chooses a value.");
+            return html! { <p class="verdict ok">{ says }</p> };
+        }
+        "decides" if outcome.slots.is_some() => "Every gap in the log is eventually filled".into(),
+        "decides" => "A value is eventually chosen".into(),
+        other => format!("{other} holds"),
+    };
+    html! {
+        <p class="verdict ok">
+            { format!("✓ {what}: {states} states, every schedule of {}.", outcome.scope) }
+        </p>
+    }
+}
+
+/// Draws the verdict that a run can fail to decide, through a livelock or a terminal state.
+fn liveness_violation(outcome: &Outcome) -> Html {
+    let says = match outcome.cycle {
+        Some(cycle) => format!(
+            "✗ Livelock: after {} steps, the same {} steps can repeat forever.",
+            grouped(outcome.steps),
+            grouped(cycle)
+        ),
+        None => format!(
+            "✗ After {} steps {}, and no fair process can take another step.",
+            grouped(outcome.steps),
+            match outcome.slots {
+                Some(_) => "the log is empty or has a gap",
+                None => "nothing is chosen",
+            }
+        ),
+    };
+    html! { <p class="verdict bad">{ says }</p> }
 }
 
 fn play_counterexample(outcome: &Outcome, play: &Callback<OpenAction>) -> Option<Html> {

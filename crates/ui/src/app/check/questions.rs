@@ -88,49 +88,9 @@ fn StateForm(props: &StateFormProps) -> Html {
     } = props;
     // For each slot: the vote of each acceptor, and then the chosen value. An empty string means anything.
     let votes = use_state_eq(Vec::<String>::new);
-    let set = |place: usize| {
-        let votes = votes.clone();
-        Callback::from(move |chosen: String| {
-            let mut now = (*votes).clone();
-            now.resize(now.len().max(place + 1), String::new());
-            now[place] = chosen;
-            votes.set(now);
-        })
-    };
+    let set = |place: usize| set_field(&votes, place);
     let get = |place: usize| votes.get(place).cloned().unwrap_or_default();
-    let letters = ["x", "y", "z"].into_iter().zip(values);
-    let letters: Vec<(&str, &String)> = letters.collect();
-    let mut held = vec![
-        ("".into(), "anything".into()),
-        ("-".into(), "no vote".into()),
-    ];
-    for ballot in 1..=*ballots {
-        held.extend(letters.iter().map(|(letter, value)| {
-            (
-                AttrValue::from(format!("{ballot}:{letter}")),
-                AttrValue::from(format!("{ballot}: “{value}”")),
-            )
-        }));
-    }
-    let mut chosen = vec![
-        ("".into(), "anything".into()),
-        ("-".into(), "nothing".into()),
-    ];
-    chosen.extend(letters.iter().map(|(letter, value)| {
-        (
-            AttrValue::from(*letter),
-            AttrValue::from(format!("“{value}”")),
-        )
-    }));
-    if slots.is_some() {
-        held.extend((2..=*ballots).map(|ballot| {
-            (
-                format!("{ballot}:no-op").into(),
-                format!("{ballot}: no-op").into(),
-            )
-        }));
-        chosen.push(("no-op".into(), "no-op".into()));
-    }
+    let [held, chosen] = state_options(values, *ballots, slots.is_some());
     let names = || {
         acceptors
             .iter()
@@ -153,19 +113,7 @@ fn StateForm(props: &StateFormProps) -> Html {
         );
     }
     let state = terms.join(", ");
-    let onclick = {
-        let (begin, state) = (begin.clone(), state.clone());
-        let values = values.len() as u32;
-        Callback::from(move |_: MouseEvent| {
-            if !state.is_empty() {
-                begin.emit(Bounds {
-                    question: Question::State(state.clone()),
-                    values: Some(values),
-                    ..Bounds::default()
-                });
-            }
-        })
-    };
+    let onclick = check_state(begin, &state, values.len() as u32);
     let row = |(first, slot): (usize, Option<usize>)| {
         let slot = slot.map_or_else(String::new, |slot| format!("Slot {slot}: "));
         let card = |(place, name): (usize, &str)| {
@@ -195,4 +143,71 @@ fn StateForm(props: &StateFormProps) -> Html {
             </p>
         </>
     }
+}
+
+/// Returns the callback that sets the field with this index, growing the list if necessary.
+fn set_field(votes: &UseStateHandle<Vec<String>>, place: usize) -> Callback<String> {
+    let votes = votes.clone();
+    Callback::from(move |chosen: String| {
+        let mut now = (*votes).clone();
+        now.resize(now.len().max(place + 1), String::new());
+        now[place] = chosen;
+        votes.set(now);
+    })
+}
+
+/// Returns the dropdown options for an acceptor's vote and for the chosen value. Only a log can have no-ops.
+fn state_options(
+    values: &[String],
+    ballots: u32,
+    has_log: bool,
+) -> [Vec<(AttrValue, AttrValue)>; 2] {
+    let letters = ["x", "y", "z"].into_iter().zip(values);
+    let letters: Vec<(&str, &String)> = letters.collect();
+    let mut held = vec![
+        ("".into(), "anything".into()),
+        ("-".into(), "no vote".into()),
+    ];
+    for ballot in 1..=ballots {
+        held.extend(letters.iter().map(|(letter, value)| {
+            (
+                AttrValue::from(format!("{ballot}:{letter}")),
+                AttrValue::from(format!("{ballot}: “{value}”")),
+            )
+        }));
+    }
+    let mut chosen = vec![
+        ("".into(), "anything".into()),
+        ("-".into(), "nothing".into()),
+    ];
+    chosen.extend(letters.iter().map(|(letter, value)| {
+        (
+            AttrValue::from(*letter),
+            AttrValue::from(format!("“{value}”")),
+        )
+    }));
+    if has_log {
+        held.extend((2..=ballots).map(|ballot| {
+            (
+                format!("{ballot}:no-op").into(),
+                format!("{ballot}: no-op").into(),
+            )
+        }));
+        chosen.push(("no-op".into(), "no-op".into()));
+    }
+    [held, chosen]
+}
+
+/// Returns the click handler that checks whether a state is reachable. It does nothing if the state is empty.
+fn check_state(begin: &Callback<Bounds>, state: &str, values: u32) -> Callback<MouseEvent> {
+    let (begin, state) = (begin.clone(), state.to_owned());
+    Callback::from(move |_: MouseEvent| {
+        if !state.is_empty() {
+            begin.emit(Bounds {
+                question: Question::State(state.clone()),
+                values: Some(values),
+                ..Bounds::default()
+            });
+        }
+    })
 }

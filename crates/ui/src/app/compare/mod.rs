@@ -87,11 +87,7 @@ pub fn Compare(props: &CompareProps) -> Html {
         nodes: [area, track],
         alone,
     };
-    let class = match embed {
-        None => "beside",
-        Some(Controls::None) => "beside figure none",
-        Some(_) => "beside figure",
-    };
+    let class = screen_class(embed);
     let shown = embed != Some(Controls::None);
     html! {
         <>
@@ -107,6 +103,15 @@ pub fn Compare(props: &CompareProps) -> Html {
                 }
             </main>
         </>
+    }
+}
+
+/// Returns the CSS classes of the screen, which is smaller in an embed.
+fn screen_class(embed: Option<Controls>) -> &'static str {
+    match embed {
+        None => "beside",
+        Some(Controls::None) => "beside figure none",
+        Some(_) => "beside figure",
     }
 }
 

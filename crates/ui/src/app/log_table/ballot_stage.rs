@@ -1,13 +1,17 @@
 //! The canvas with the ballot table beside or below it.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::ballots::{Ballots, ballots, reply};
 use crate::app::browser::dom::window_size;
 use crate::app::browser::identity::ByScenario;
 use crate::app::browser::size::use_size;
+use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
 use crate::app::widgets::cached::cached;
+use crate::simulation::MessageId;
 use crate::view::address::Controls;
 use crate::view::lecture::magnification;
 
@@ -60,17 +64,11 @@ pub fn BallotStage(props: &StageProps) -> Html {
     let recalled = pointed
         .filter(|&event| cells().any(|cell| cell.event == Some(event)))
         .and_then(|event| reply(run, event));
-    let (painter, message) = (painter.0.clone(), recalled.as_ref().map(|it| it.id));
-    use_effect_with((message, run.cursor().steps), move |_| {
-        if message.is_some() {
-            painter.highlight(message);
-        }
-        move || {
-            if message.is_some() {
-                painter.highlight(None);
-            }
-        }
-    });
+    use_highlight(
+        &painter.0,
+        recalled.as_ref().map(|it| it.id),
+        run.cursor().steps,
+    );
     let onpoint = Callback::from(move |event| pointed.set(event));
     let is_active = !page.teaching.presents && page.embed != Some(Controls::None);
     let inputs = (table, ByScenario(run.scenario().clone()), is_active);
@@ -100,4 +98,20 @@ pub fn BallotStage(props: &StageProps) -> Html {
             }
         </div>
     }
+}
+
+/// Highlights a message for as long as it is given, and again after each step, which may replace its node.
+#[hook]
+fn use_highlight(painter: &Rc<Painter>, message: Option<MessageId>, steps: u64) {
+    let painter = painter.clone();
+    use_effect_with((message, steps), move |_| {
+        if message.is_some() {
+            painter.highlight(message);
+        }
+        move || {
+            if message.is_some() {
+                painter.highlight(None);
+            }
+        }
+    });
 }

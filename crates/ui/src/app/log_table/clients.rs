@@ -1,5 +1,7 @@
 //! The clients' view of a replicated log: a timeline of their operations, and whether the replies are linearizable.
 
+use std::ops::Range;
+
 use yew::prelude::*;
 
 use crate::base::{ProcessId, hundredths, shorten, shorten_name};
@@ -59,53 +61,10 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     let clients: Vec<ProcessId> = ids
         .filter(|&id| cluster.roles(id).client || was_asked(id))
         .collect();
-    let share =
-        |at: Millis| at.0.saturating_sub(window.start) as f64 / (window.end - window.start) as f64;
-    let percent = |share: f64| format!("{}%", hundredths(100.0 * share));
     let bar = |&(index, operation): &(usize, &Operation)| {
-        let (start, end) = (
-            share(operation.last_asked),
-            share(operation.ended.unwrap_or(cluster.now())),
-        );
-        let state = match (operation.answer, operation.ended) {
-            _ if ledger.conflict.contains(&index) => "conflict",
-            (Some(_), _) => "answered",
-            (None, Some(_)) => "failed",
-            (None, None) => "pending",
-        };
-        let whole = describe(run, operation);
-        let fits = |text: &String| width(text, 12.0) + 2.0 <= (end - start) * (room - NAMES);
-        // A read repeats the previous number, which must not look like a repeated command.
-        let is_read = whole.starts_with("get ");
-        let brief = format!(
-            "{}{}",
-            if is_read { "get " } else { "" },
-            outcome(operation)
-        );
-        let label = [whole.clone(), brief.clone(), outcome(operation)]
-            .into_iter()
-            .find(fits);
-        // A server answers a local read at once, so its bar is too short for a label. Put the latest one beside the
-        // bar.
-        let is_latest = shown
-            .iter()
-            .find(|(_, its)| its.client == operation.client)
-            .is_some_and(|(latest, _)| *latest == index);
-        let is_beside = label.is_none() && is_latest && !cluster.roles(operation.client).client;
-        let (x, anchor, dx) = match is_beside {
-            true if start > 0.3 => (start, "end", "-4"),
-            true => (end, "start", "6"),
-            false => ((start + end) / 2.0, "middle", "0"),
-        };
-        let label = label.or(is_beside.then_some(brief));
-        html! {
-            <g key={index} class={classes!(state, is_read.then_some("read"))}>
-                <title>{ format!("{whole}, sent at {}", cluster.moment(operation.asked)) }</title>
-                <line x1={percent(share(operation.asked))} x2={percent(start)} y1="50%" y2="50%" />
-                <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="3" />
-                <text x={percent(x)} text-anchor={anchor} {dx} y="50%" dy="4">{ label }</text>
-            </g>
-        }
+        let latest = shown.iter().find(|(_, its)| its.client == operation.client);
+        let is_latest = latest.is_some_and(|(latest, _)| *latest == index);
+        operation_bar(run, ledger, index, is_latest, &window, room)
     };
     let lane = |&client: &ProcessId| {
         let own = || shown.iter().filter(|(_, its)| its.client == client);
@@ -125,6 +84,60 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
         if !clients.is_empty() {
             <ul class={classes!("clients", (clients.len() > 4).then_some("many"))} aria-label="Clients">{ for clients.iter().map(lane) }</ul>
         }
+    }
+}
+
+/// Draws the operation with this index as a labeled bar. `is_latest` says that it is its client's latest.
+fn operation_bar(
+    run: &Run,
+    ledger: &Ledger,
+    index: usize,
+    is_latest: bool,
+    window: &Range<u64>,
+    room: f64,
+) -> Html {
+    let (cluster, operation) = (run.cluster(), &ledger.operations[index]);
+    let share =
+        |at: Millis| at.0.saturating_sub(window.start) as f64 / (window.end - window.start) as f64;
+    let percent = |share: f64| format!("{}%", hundredths(100.0 * share));
+    let (start, end) = (
+        share(operation.last_asked),
+        share(operation.ended.unwrap_or(cluster.now())),
+    );
+    let state = match (operation.answer, operation.ended) {
+        _ if ledger.conflict.contains(&index) => "conflict",
+        (Some(_), _) => "answered",
+        (None, Some(_)) => "failed",
+        (None, None) => "pending",
+    };
+    let whole = describe(run, operation);
+    let fits = |text: &String| width(text, 12.0) + 2.0 <= (end - start) * (room - NAMES);
+    // A read repeats the previous number, which must not look like a repeated command.
+    let is_read = whole.starts_with("get ");
+    let brief = format!(
+        "{}{}",
+        if is_read { "get " } else { "" },
+        outcome(operation)
+    );
+    let label = [whole.clone(), brief.clone(), outcome(operation)]
+        .into_iter()
+        .find(fits);
+    // A server answers a local read at once, so its bar is too short for a label. Put the latest one beside the
+    // bar.
+    let is_beside = label.is_none() && is_latest && !cluster.roles(operation.client).client;
+    let (x, anchor, dx) = match is_beside {
+        true if start > 0.3 => (start, "end", "-4"),
+        true => (end, "start", "6"),
+        false => ((start + end) / 2.0, "middle", "0"),
+    };
+    let label = label.or(is_beside.then_some(brief));
+    html! {
+        <g key={index} class={classes!(state, is_read.then_some("read"))}>
+            <title>{ format!("{whole}, sent at {}", cluster.moment(operation.asked)) }</title>
+            <line x1={percent(share(operation.asked))} x2={percent(start)} y1="50%" y2="50%" />
+            <rect x={percent(start)} width={percent((end - start).max(0.004))} y="8%" height="84%" rx="3" />
+            <text x={percent(x)} text-anchor={anchor} {dx} y="50%" dy="4">{ label }</text>
+        </g>
     }
 }
 

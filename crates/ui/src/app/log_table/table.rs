@@ -72,15 +72,7 @@ pub(super) fn table(
     };
     let row = |row: &Row| {
         let is_removed = Any::has_left(cluster, row.id);
-        let class = classes!(
-            is_removed.then_some("removed"),
-            row.leads
-                .filter(|&(_, leads)| leads
-                    && row.up
-                    && shortfall(cluster, row.id, Role::Leader).is_none())
-                .map(|_| "leads"),
-            (!about.is_empty() && !about.contains(&About::Process(row.id))).then_some("dim"),
-        );
+        let class = row_classes(cluster, row, is_removed, about);
         // The last state of a former member would look like that of a lagging server.
         let state = if is_removed {
             Role::Removed.name().to_owned()
@@ -106,13 +98,7 @@ pub(super) fn table(
             cells,
         )
     };
-    let point = |is_over: bool| {
-        let painter = painter.clone();
-        Callback::from(move |event: PointerEvent| {
-            let slot = closest(&event, "[data-slot]").filter(|_| is_over);
-            painter.light_slot(slot.and_then(|it| it.get_attribute("data-slot")?.parse().ok()));
-        })
-    };
+    let point = |is_over| highlight_slot(painter, is_over);
     let is_tight = room.is_tight(table.rows.len());
     let heads = html! {
         <>
@@ -120,22 +106,49 @@ pub(super) fn table(
             if has_stores { <th scope="col">{ "state" }</th> }
         </>
     };
-    let sign = |state: State| html! { <span class={state.name()}><i>{ state.sign() }</i>{ state.name() }</span> };
     let grid = Grid {
         columns: html! { <>{ for table.slots.iter().map(column) }if has_stores { <col class="stores" /> }</> },
         head: ("slot".into(), heads),
         subhead: configurations(&table, cluster, &look),
         rows: table.rows.iter().map(row).collect(),
         foot: None,
-        legend: [State::Voted, State::Chosen, State::Executed]
-            .map(sign)
-            .into_iter()
-            .collect(),
+        legend: legend(),
     };
     html! {
         <table class={classes!(is_tight.then_some("tight"))} ref={painter.table.clone()} aria-label="Replicated log"
             onpointerover={point(true)} onpointerout={point(false)}>{ grid.draw() }</table>
     }
+}
+
+/// Returns the classes that mark a server's row as removed, leading, or dimmed because a note is `about` others.
+fn row_classes(cluster: &Cluster, row: &Row, is_removed: bool, about: &[About]) -> Classes {
+    classes!(
+        is_removed.then_some("removed"),
+        row.leads
+            .filter(|&(_, leads)| leads
+                && row.up
+                && shortfall(cluster, row.id, Role::Leader).is_none())
+            .map(|_| "leads"),
+        (!about.is_empty() && !about.contains(&About::Process(row.id))).then_some("dim"),
+    )
+}
+
+/// Returns the handler for the pointer entering (`is_over`) or leaving a column, which highlights its slot.
+fn highlight_slot(painter: &Rc<Painter>, is_over: bool) -> Callback<PointerEvent> {
+    let painter = painter.clone();
+    Callback::from(move |event: PointerEvent| {
+        let slot = closest(&event, "[data-slot]").filter(|_| is_over);
+        painter.light_slot(slot.and_then(|it| it.get_attribute("data-slot")?.parse().ok()));
+    })
+}
+
+/// Draws the legend of an entry's states.
+fn legend() -> Html {
+    let sign = |state: State| html! { <span class={state.name()}><i>{ state.sign() }</i>{ state.name() }</span> };
+    [State::Voted, State::Chosen, State::Executed]
+        .map(sign)
+        .into_iter()
+        .collect()
 }
 
 /// Draws the row that shows each slot's acceptors, once the membership has changed.

@@ -109,21 +109,7 @@ fn CustomQuorums(props: &CustomQuorumsProps) -> Html {
         quorums,
         dispatch,
     } = props;
-    let written = {
-        let name = |id: ProcessId| setup.spec(id).name.to_string();
-        let phase = |quorum: &Quorum| match quorum {
-            Quorum::Size(size) => size.to_string(),
-            Quorum::Weight { need, .. } => need.to_string(),
-            Quorum::Sets(sets) => write_quorums(sets, &name),
-        };
-        let weights = setup.uneven.weights.iter();
-        let weights = weights.map(|(id, weight)| format!("{}={weight}", name(*id)));
-        [
-            phase(quorums.promises()),
-            phase(quorums.votes()),
-            weights.collect::<Vec<_>>().join(", "),
-        ]
-    };
+    let written = field_texts(setup, quorums);
     let texts = use_state_eq(|| written.clone());
     let wrong = use_state_eq(String::new);
     {
@@ -164,17 +150,7 @@ fn CustomQuorums(props: &CustomQuorumsProps) -> Html {
         }
     };
     let shapes = shapes(setup);
-    let shape = |(label, text): &(&'static str, String)| {
-        let (setup, text, texts) = (setup.clone(), text.clone(), texts.clone());
-        let onclick = Callback::from(move |_: MouseEvent| {
-            let name = |id: ProcessId| setup.spec(id).name.to_string();
-            if let Ok(both) = read_shape(&text, &|name| setup.id_of(name)) {
-                let [promises, votes] = both.map(|sets| write_quorums(&sets, &name));
-                texts.set([promises, votes, String::new()]);
-            }
-        });
-        html! { <button type="button" {onclick}>{ *label }</button> }
-    };
+    let shape = |(label, text): &(&'static str, String)| shape_button(label, text, setup, &texts);
     html! {
         <details class="others">
             <summary>{ "Weights, sets and shapes" }</summary>
@@ -193,6 +169,41 @@ fn CustomQuorums(props: &CustomQuorumsProps) -> Html {
             </form>
         </details>
     }
+}
+
+/// Returns the cluster's quorums as the texts of the form's fields: phase 1, phase 2 and the weights.
+fn field_texts(setup: &Setup, quorums: &Quorums) -> [String; 3] {
+    let name = |id: ProcessId| setup.spec(id).name.to_string();
+    let phase = |quorum: &Quorum| match quorum {
+        Quorum::Size(size) => size.to_string(),
+        Quorum::Weight { need, .. } => need.to_string(),
+        Quorum::Sets(sets) => write_quorums(sets, &name),
+    };
+    let weights = setup.uneven.weights.iter();
+    let weights = weights.map(|(id, weight)| format!("{}={weight}", name(*id)));
+    [
+        phase(quorums.promises()),
+        phase(quorums.votes()),
+        weights.collect::<Vec<_>>().join(", "),
+    ]
+}
+
+/// Draws the button that fills the form with the quorums of a predefined shape.
+fn shape_button(
+    label: &'static str,
+    text: &str,
+    setup: &Setup,
+    texts: &UseStateHandle<[String; 3]>,
+) -> Html {
+    let (setup, text, texts) = (setup.clone(), text.to_owned(), texts.clone());
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let name = |id: ProcessId| setup.spec(id).name.to_string();
+        if let Ok(both) = read_shape(&text, &|name| setup.id_of(name)) {
+            let [promises, votes] = both.map(|sets| write_quorums(&sets, &name));
+            texts.set([promises, votes, String::new()]);
+        }
+    });
+    html! { <button type="button" {onclick}>{ label }</button> }
 }
 
 /// Returns the labels and definitions of the predefined quorum shapes, if there are enough acceptors for them.

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::history::{Branch, Run};
 use crate::simulation::Millis;
 use crate::view::geometry::px;
 use crate::view::title::of_branch;
@@ -33,18 +34,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             }
         })
     };
-    let onkeydown = {
-        let dispatch = dispatch.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            let action = match event.key().as_str() {
-                "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
-                "ArrowRight" | "ArrowUp" => TimeAction::Step,
-                _ => return,
-            };
-            event.prevent_default();
-            dispatch.dispatch(Action::Time(action));
-        })
-    };
+    let onkeydown = step_keys(dispatch);
     // An embed shows only the part that its author has not trimmed off.
     let start = run.stops().start.filter(|_| page.embed.is_some());
     let start = start.map_or(0, |start| start.time.0).min(end.0 - 1);
@@ -69,16 +59,9 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let branch = run.branch();
     let mut branches = run.branches().iter();
     let parent = branches.find(|other| Some(other.id()) == branch.parent());
-    let back_to_parent = parent.filter(|_| has_tools()).map(|parent| {
-        let onclick = press(dispatch, Action::History(HistoryAction::ShowBranch(parent.id())), None);
-        let onclick = onclick.reform(|event| {
-            focus_soon(".position");
-            event
-        });
-        let fork = run.cluster().moment(branch.fork().time);
-        let title = format!("Acting in the past, at {fork}, began {}", of_branch(branch));
-        html! { <button type="button" class="way-back" {title} {onclick}>{ format!("Back to {}", of_branch(parent)) }</button> }
-    });
+    let back_to_parent = parent
+        .filter(|_| has_tools())
+        .map(|parent| parent_button(run, parent, dispatch));
     let says = format!("{} of {}", now.0, run.cluster().moment(end));
     html! {
         <>
@@ -94,4 +77,35 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             { back_to_parent.unwrap_or_default() }
         </>
     }
+}
+
+/// Draws the button that returns from the shown branch to the one that it forked from.
+fn parent_button(run: &Run, parent: &Branch, dispatch: &Dispatch) -> Html {
+    let branch = run.branch();
+    let onclick = press(
+        dispatch,
+        Action::History(HistoryAction::ShowBranch(parent.id())),
+        None,
+    );
+    let onclick = onclick.reform(|event| {
+        focus_soon(".position");
+        event
+    });
+    let fork = run.cluster().moment(branch.fork().time);
+    let title = format!("Acting in the past, at {fork}, began {}", of_branch(branch));
+    html! { <button type="button" class="way-back" {title} {onclick}>{ format!("Back to {}", of_branch(parent)) }</button> }
+}
+
+/// Returns the key handler with which the arrows step between events.
+fn step_keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let action = match event.key().as_str() {
+            "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
+            "ArrowRight" | "ArrowUp" => TimeAction::Step,
+            _ => return,
+        };
+        event.prevent_default();
+        dispatch.dispatch(Action::Time(action));
+    })
 }

@@ -1,11 +1,17 @@
 //! The "Next actions" strip of manual delivery, which lists everything that can happen next.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use crate::Active;
+use crate::history::Run;
+use crate::protocol::Protocol;
 use crate::simulation::{Command, Selector};
-use crate::view::acts::{Act, foreseen, just_done};
+use crate::view::acts::{Act, HeldBack, foreseen, just_done};
 
 use crate::app::browser::dom::find;
 use crate::app::browser::identity::ByAddress;
@@ -13,6 +19,8 @@ use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
 use crate::app::state::{Action, ClusterAction, DeliveryAction, Dispatch, NoticeAction, Page};
 use crate::app::widgets::buttons::button;
+
+type NextAction = Act<<Active as Protocol>::Message>;
 
 /// The most actions that are listed. The stage and the Messages tab have all of them.
 const MOST: usize = 60;
@@ -71,83 +79,15 @@ pub fn NextActions(props: &NextActionsProps) -> Html {
         })
     };
     let chip = |(index, act): (usize, &Act<_>)| {
-        let does = |command: Command| {
-            let (dispatch, place) = (dispatch.clone(), place.clone());
-            move |by_keys: bool| {
-                *place.borrow_mut() = by_keys.then_some(index);
-                dispatch.dispatch(Action::Cluster(ClusterAction::Do(command.clone())));
-            }
-        };
-        let done = does(act.command.clone());
-        let drops = act.envelope.as_ref().map(|envelope| {
-            does(Command::Drop {
-                message: Selector::Id(envelope.id),
-            })
-        });
-        let onkeydown = Callback::from(move |event: KeyboardEvent| {
-            if let (Some(drops), "Delete" | "Backspace") = (&drops, event.key().as_str()) {
-                event.prevent_default();
-                drops(true);
-            }
-        });
-        let (on, off) = (looks(Some(act.command.clone())), looks(None));
-        let whole = act
-            .envelope
-            .as_ref()
-            .map(|its| look.names.travels(its).to_string());
-        let chooses = if act.chooses {
-            ", which chooses a value"
-        } else {
-            ""
-        };
-        let name = whole.map(|whole| format!("Deliver {whole}{chooses}"));
-        let hue = act.envelope.as_ref().map(|its| look.hue_of_message(its));
-        html! {
-            <li key={format!("{:?}", act.command)}>
-                <button type="button" class={classes!(hue, act.envelope.is_none().then_some("other"))} aria-label={name}
-                    onclick={Callback::from(move |event: MouseEvent| done(event.detail() == 0))} {onkeydown}
-                    onpointerenter={on.reform(|_: PointerEvent| ())} onpointerleave={off.reform(|_: PointerEvent| ())}
-                    onfocus={on.reform(|_: FocusEvent| ())} onblur={off.reform(|_: FocusEvent| ())}>
-                    { act.envelope.as_ref().filter(|_| !crate::PROGRAMS).map(|its| sign(its.message.kind())) }
-                    <span>{ act.says.to_string() }</span>
-                    if act.chooses { <b class="choice" title="Chooses a value">{ "◆" }</b> }
-                </button>
-            </li>
-        }
+        let previews = [looks(Some(act.command.clone())), looks(None)];
+        action_button((index, act), &look, previews, &place, dispatch)
     };
-    let future = (*looked_at)
-        .clone()
-        .filter(|its| run.cluster().check(its).is_ok());
-    let (when, says) = match future {
-        Some(command) => match page.without_waiting(|| foreseen(run, &command)) {
-            (says, true) => ("If you pick this: ", says),
-            _ => ("", "Pick it to see what your code does.".into()),
-        },
-        None if run.events().is_empty() => ("", HINT.into()),
-        None => ("Just now: ", just_done(run)),
-    };
+    let (when, says) = preview(page, run, looked_at.as_ref());
     let off = all.is_empty().then_some("no action is possible");
-    let surprise = {
-        let (dispatch, all) = (dispatch.clone(), all.clone());
-        Callback::from(move |_: MouseEvent| {
-            let index = (js_sys::Math::random() * all.len() as f64) as usize;
-            dispatch.dispatch(match (all.get(index), off) {
-                (Some(act), _) => Action::Cluster(ClusterAction::Do(act.command.clone())),
-                (None, why) => Action::Notice(NoticeAction::Explain(why.unwrap_or_default())),
-            });
-        })
-    };
-    let held = page.held_back().map(|its| {
-        let says = format!("Held: {} ×", its.says(&look.names));
-        let name = format!("Stop holding {}", its.says(&look.names));
-        button(
-            dispatch,
-            Action::Delivery(DeliveryAction::HoldOnly(None)),
-            None,
-            says.into(),
-            Some(name.into()),
-        )
-    });
+    let surprise = pick_at_random(&all, off, dispatch);
+    let held = page
+        .held_back()
+        .map(|its| release_button(its, &look, dispatch));
     html! {
         <section class="acts" aria-labelledby="acts-title">
             <header>
@@ -165,6 +105,100 @@ pub fn NextActions(props: &NextActionsProps) -> Html {
             <p class="future"><b>{ when }</b>{ says }</p>
         </section>
     }
+}
+
+/// Draws the button of the action at this index. `on` and `off` start and end its preview. Pressing it with the
+/// keyboard records the index in `place`, where the focus returns.
+fn action_button(
+    (index, act): (usize, &NextAction),
+    look: &Look,
+    [on, off]: [Callback<()>; 2],
+    place: &Rc<RefCell<Option<usize>>>,
+    dispatch: &Dispatch,
+) -> Html {
+    let does = |command: Command| {
+        let (dispatch, place) = (dispatch.clone(), place.clone());
+        move |by_keys: bool| {
+            *place.borrow_mut() = by_keys.then_some(index);
+            dispatch.dispatch(Action::Cluster(ClusterAction::Do(command.clone())));
+        }
+    };
+    let done = does(act.command.clone());
+    let drops = act.envelope.as_ref().map(|envelope| {
+        does(Command::Drop {
+            message: Selector::Id(envelope.id),
+        })
+    });
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if let (Some(drops), "Delete" | "Backspace") = (&drops, event.key().as_str()) {
+            event.prevent_default();
+            drops(true);
+        }
+    });
+    let whole = act
+        .envelope
+        .as_ref()
+        .map(|its| look.names.travels(its).to_string());
+    let chooses = if act.chooses {
+        ", which chooses a value"
+    } else {
+        ""
+    };
+    let name = whole.map(|whole| format!("Deliver {whole}{chooses}"));
+    let hue = act.envelope.as_ref().map(|its| look.hue_of_message(its));
+    html! {
+        <li key={format!("{:?}", act.command)}>
+            <button type="button" class={classes!(hue, act.envelope.is_none().then_some("other"))} aria-label={name}
+                onclick={Callback::from(move |event: MouseEvent| done(event.detail() == 0))} {onkeydown}
+                onpointerenter={on.reform(|_: PointerEvent| ())} onpointerleave={off.reform(|_: PointerEvent| ())}
+                onfocus={on.reform(|_: FocusEvent| ())} onblur={off.reform(|_: FocusEvent| ())}>
+                { act.envelope.as_ref().filter(|_| !crate::PROGRAMS).map(|its| sign(its.message.kind())) }
+                <span>{ act.says.to_string() }</span>
+                if act.chooses { <b class="choice" title="Chooses a value">{ "◆" }</b> }
+            </button>
+        </li>
+    }
+}
+
+/// Returns the heading and text below the strip: the effect of the action that is pointed at, or else of the last one.
+fn preview(page: &Page, run: &Run, pointed: Option<&Command>) -> (&'static str, String) {
+    match pointed.filter(|its| run.cluster().check(its).is_ok()) {
+        Some(command) => match page.without_waiting(|| foreseen(run, command)) {
+            (says, true) => ("If you pick this: ", says),
+            _ => ("", "Pick it to see what your code does.".into()),
+        },
+        None if run.events().is_empty() => ("", HINT.into()),
+        None => ("Just now: ", just_done(run)),
+    }
+}
+
+/// Returns the click handler that performs a random action. If there is none, it shows the reason `off`.
+fn pick_at_random(
+    all: &Rc<Vec<NextAction>>,
+    off: Option<&'static str>,
+    dispatch: &Dispatch,
+) -> Callback<MouseEvent> {
+    let (dispatch, all) = (dispatch.clone(), all.clone());
+    Callback::from(move |_: MouseEvent| {
+        let index = (js_sys::Math::random() * all.len() as f64) as usize;
+        dispatch.dispatch(match (all.get(index), off) {
+            (Some(act), _) => Action::Cluster(ClusterAction::Do(act.command.clone())),
+            (None, why) => Action::Notice(NoticeAction::Explain(why.unwrap_or_default())),
+        });
+    })
+}
+
+/// Draws the button that stops holding these messages back.
+fn release_button(held: HeldBack, look: &Look, dispatch: &Dispatch) -> Html {
+    let says = format!("Held: {} ×", held.says(&look.names));
+    let name = format!("Stop holding {}", held.says(&look.names));
+    button(
+        dispatch,
+        Action::Delivery(DeliveryAction::HoldOnly(None)),
+        None,
+        says.into(),
+        Some(name.into()),
+    )
 }
 
 fn message_of(command: &Command) -> Option<crate::simulation::MessageId> {

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::base::{Ballot, ProcessId, Value};
+use crate::base::{Ballot, ProcessId, Value, Vote};
 use crate::history::Run;
 use crate::protocol::Tally;
 use crate::simulation::{Cluster, Obstacle, Phrase, Token};
@@ -32,30 +32,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         why,
         moves,
     } = page.advice();
-    let obstacle = obstacle.map(|obstacle| {
-        let effect = match (cluster.chosen(), obstacle) {
-            (Some(_), _) if is_log => "No further slot can be chosen",
-            (Some(_), _) => "No further ballot can succeed",
-            (None, Obstacle::SplitVote { .. }) => "Nothing can ever be chosen",
-            (None, Obstacle::NoAcceptor | Obstacle::TooFewAcceptors { .. }) => {
-                "Nothing can be chosen"
-            }
-            (None, Obstacle::NoProposer | Obstacle::NoProposerUp) => "Nothing can be proposed",
-        };
-        // The front page and the first lesson come before the word "quorum".
-        let is_early = page.screen == Screen::Front || !run.scenario().setup.protocol.has_ballots();
-        let cause = match obstacle {
-            Obstacle::TooFewAcceptors { of: 1, .. } if is_early => {
-                "the only machine that decides is down".into()
-            }
-            Obstacle::TooFewAcceptors { up, need, of } if is_early => {
-                format!("it takes {need} of {of} acceptors, and {up} can vote")
-            }
-            _ => obstacle.to_string(),
-        };
-        let says = format!("{effect}: {cause}.");
-        html! { <p class="obstacle" data-obstacle="">{ says }</p> }
-    });
+    let obstacle = obstacle.map(|obstacle| obstacle_line(page, run, obstacle));
     let others = match is_log {
         true => Vec::new(),
         false => others(cluster, &look),
@@ -65,62 +42,9 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
             html! { <p class="open">{ format!("Nothing is chosen yet. {why}") }</p> }
         }
         None if obstacle.is_some() => Html::default(),
-        _ if is_log => {
-            // A violation matters more, and needs the room.
-            let is_violated =
-                !page.follows_notes() && cluster.invariants().any(|(_, failure)| failure.is_some());
-            let progress = match run.scenario().setup.workload {
-                _ if obstacle.is_some() || is_violated => String::new(),
-                Some(_) if run.is_fresh() && page.time.mode == Mode::Paused => {
-                    "Press Play to start the cluster.".into()
-                }
-                Some(_) => format!(
-                    "{} {}",
-                    leadership(cluster, &look.names),
-                    minorities(cluster, &look.names)
-                ),
-                None => format!(
-                    "{} {}",
-                    chosen_slots(cluster),
-                    minorities(cluster, &look.names)
-                ),
-            };
-            let progress = match is_violated {
-                true => progress,
-                false => upcoming_change(cluster, &look.names) + &progress,
-            };
-            html! { if !progress.is_empty() { <p class="open">{ progress.trim_end() }</p> } }
-        }
+        _ if is_log => log_progress(page, run, &look, obstacle.is_some()),
         None => html! { <p class="open">{ "Nothing is chosen yet." }</p> },
-        Some(vote) => {
-            let tally = cluster.votes_cast().iter().find(|tally| tally.vote == vote);
-            let who = tally.map_or_else(Phrase::default, |tally| match tally.voted_by.len() {
-                // Too many names to read, so count them.
-                many if many > 8 => Phrase(vec![format!("{many} acceptors").into()]),
-                _ => look.names.list(&tally.voted_by),
-            });
-            let value = look.names.value(vote.value);
-            // The cards show the latest votes, which may be from a later ballot.
-            let votes = cluster.votes_cast().iter().map(|tally| tally.vote);
-            let later =
-                votes.filter(|other| other.value == vote.value && other.ballot > vote.ballot);
-            let again = later
-                .map(|vote| vote.ballot)
-                .max()
-                .map(|ballot| look.names.ballot(ballot));
-            html! {
-                <p class="chosen">
-                    <span class="mark" aria-hidden="true">{ "◆" }</span>
-                    <strong>{ look.phrase(&Phrase(vec![value, " is chosen".into()])) }</strong>
-                    { ": " }{ look.phrase(&who) }
-                    { look.phrase(&Phrase(voted(&look, vote.ballot))) }
-                    { again.map(|ballot| look.phrase(&Phrase(vec!["; ".into(), ballot, " carries the same value".into()]))) }
-                    { ". " }
-                    // A violation needs the room.
-                    if others.is_empty() { { knowledge(cluster, &look, vote.value) } }
-                </p>
-            }
-        }
+        Some(vote) => chosen_line(cluster, &look, vote, !others.is_empty()),
     };
     let mut others = others.into_iter().peekable();
     let broken = match others.peek() {
@@ -141,6 +65,90 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     // In a lesson, screen readers get the notes instead.
     let role = (page.screen != Screen::Lesson).then_some("status");
     html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ suggestions(page, dispatch, moves) }</div> }
+}
+
+/// Says what an obstacle prevents, and why.
+fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
+    let (cluster, is_log) = (run.cluster(), run.scenario().setup.protocol.has_log());
+    let effect = match (cluster.chosen(), obstacle) {
+        (Some(_), _) if is_log => "No further slot can be chosen",
+        (Some(_), _) => "No further ballot can succeed",
+        (None, Obstacle::SplitVote { .. }) => "Nothing can ever be chosen",
+        (None, Obstacle::NoAcceptor | Obstacle::TooFewAcceptors { .. }) => "Nothing can be chosen",
+        (None, Obstacle::NoProposer | Obstacle::NoProposerUp) => "Nothing can be proposed",
+    };
+    // The front page and the first lesson come before the word "quorum".
+    let is_early = page.screen == Screen::Front || !run.scenario().setup.protocol.has_ballots();
+    let cause = match obstacle {
+        Obstacle::TooFewAcceptors { of: 1, .. } if is_early => {
+            "the only machine that decides is down".into()
+        }
+        Obstacle::TooFewAcceptors { up, need, of } if is_early => {
+            format!("it takes {need} of {of} acceptors, and {up} can vote")
+        }
+        _ => obstacle.to_string(),
+    };
+    let says = format!("{effect}: {cause}.");
+    html! { <p class="obstacle" data-obstacle="">{ says }</p> }
+}
+
+/// Says who leads a replicated log, or which of its slots are chosen.
+fn log_progress(page: &Page, run: &Run, look: &Look, is_blocked: bool) -> Html {
+    let cluster = run.cluster();
+    // A violation matters more, and needs the room.
+    let is_violated =
+        !page.follows_notes() && cluster.invariants().any(|(_, failure)| failure.is_some());
+    let progress = match run.scenario().setup.workload {
+        _ if is_blocked || is_violated => String::new(),
+        Some(_) if run.is_fresh() && page.time.mode == Mode::Paused => {
+            "Press Play to start the cluster.".into()
+        }
+        Some(_) => format!(
+            "{} {}",
+            leadership(cluster, &look.names),
+            minorities(cluster, &look.names)
+        ),
+        None => format!(
+            "{} {}",
+            chosen_slots(cluster),
+            minorities(cluster, &look.names)
+        ),
+    };
+    let progress = match is_violated {
+        true => progress,
+        false => upcoming_change(cluster, &look.names) + &progress,
+    };
+    html! { if !progress.is_empty() { <p class="open">{ progress.trim_end() }</p> } }
+}
+
+/// Says which value is chosen, who voted for it, and who has learned it.
+fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -> Html {
+    let tally = cluster.votes_cast().iter().find(|tally| tally.vote == vote);
+    let who = tally.map_or_else(Phrase::default, |tally| match tally.voted_by.len() {
+        // Too many names to read, so count them.
+        many if many > 8 => Phrase(vec![format!("{many} acceptors").into()]),
+        _ => look.names.list(&tally.voted_by),
+    });
+    let value = look.names.value(vote.value);
+    // The cards show the latest votes, which may be from a later ballot.
+    let votes = cluster.votes_cast().iter().map(|tally| tally.vote);
+    let later = votes.filter(|other| other.value == vote.value && other.ballot > vote.ballot);
+    let again = later
+        .map(|vote| vote.ballot)
+        .max()
+        .map(|ballot| look.names.ballot(ballot));
+    html! {
+        <p class="chosen">
+            <span class="mark" aria-hidden="true">{ "◆" }</span>
+            <strong>{ look.phrase(&Phrase(vec![value, " is chosen".into()])) }</strong>
+            { ": " }{ look.phrase(&who) }
+            { look.phrase(&Phrase(voted(look, vote.ballot))) }
+            { again.map(|ballot| look.phrase(&Phrase(vec!["; ".into(), ballot, " carries the same value".into()]))) }
+            { ". " }
+            // A violation needs the room.
+            if !has_conflict { { knowledge(cluster, look, vote.value) } }
+        </p>
+    }
 }
 
 /// Draws the banner that lists the broken rules and variants, if any.

@@ -133,33 +133,7 @@ pub fn Share(props: &ShareProps) -> Html {
     }
     let compares = props.page.side_by_side().is_some() && !crate::PROGRAMS;
     let moment = match &*shared {
-        Shared::Link(link) => {
-            let length = link.len();
-            let said = match *copied {
-                None => "",
-                Some(true) => "Link copied.",
-                Some(false) => {
-                    "The browser blocked copying. The link is selected, so you can copy it yourself."
-                }
-            };
-            html! {
-                <>
-                    <p>{ match compares {
-                        true => "Anyone who opens this link sees these two runs side by side.",
-                        false if crate::PROGRAMS => "Anyone who opens this link gets the code and this run, with its notes.",
-                        false => "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
-                    } }</p>
-                    <p class="address">
-                        <input ref={field} type="text" readonly=true aria-label="Link" value={link.clone()} />
-                        <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>
-                    </p>
-                    <p role="status">{ said }</p>
-                    if length > COMFORTABLE {
-                        <p>{ format!("The link has {length} characters. Some email and chat apps cut off links longer than {COMFORTABLE}, so check that it arrives intact.") }</p>
-                    }
-                </>
-            }
-        }
+        Shared::Link(link) => link_section(link, compares, *copied, field, &again),
         Shared::File { why, name, url } => html! {
             <>
                 <p role="status">{ format!("This run does not fit in a link: {why}.") }</p>
@@ -185,6 +159,41 @@ pub fn Share(props: &ShareProps) -> Html {
                     <@{"paxos-export"}>{ loading_placeholder() }</@>
                     <script type="module" src="./export.js"></script>
                 </section>
+            }
+        </>
+    }
+}
+
+/// Draws the link with its Copy button. `copied` is the result of the last attempt to copy it.
+fn link_section(
+    link: &str,
+    compares: bool,
+    copied: Option<bool>,
+    field: NodeRef,
+    again: &Callback<()>,
+) -> Html {
+    let length = link.len();
+    let said = match copied {
+        None => "",
+        Some(true) => "Link copied.",
+        Some(false) => {
+            "The browser blocked copying. The link is selected, so you can copy it yourself."
+        }
+    };
+    html! {
+        <>
+            <p>{ match compares {
+                true => "Anyone who opens this link sees these two runs side by side.",
+                false if crate::PROGRAMS => "Anyone who opens this link gets the code and this run, with its notes.",
+                false => "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
+            } }</p>
+            <p class="address">
+                <input ref={field} type="text" readonly=true aria-label="Link" value={link.to_owned()} />
+                <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>
+            </p>
+            <p role="status">{ said }</p>
+            if length > COMFORTABLE {
+                <p>{ format!("The link has {length} characters. Some email and chat apps cut off links longer than {COMFORTABLE}, so check that it arrives intact.") }</p>
             }
         </>
     }

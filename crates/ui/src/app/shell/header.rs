@@ -69,13 +69,8 @@ fn Header(props: &HeaderProps) -> Html {
     let theme = props.theme;
     let session = page.session.borrow();
     let scenario = session.run().scenario();
-    let opens = |what: Panel, name: &'static str| {
-        let open = panel.is(what).to_string();
-        html! { <button type="button" aria-expanded={open} onclick={panel.toggle(what)}>{ name }</button> }
-    };
-    let shows = |name: &'static str, open: bool, action: ViewAction| {
-        html! { <button type="button" aria-expanded={open.to_string()} onclick={press(dispatch, Action::View(action), None)}>{ name }</button> }
-    };
+    let opens = |what: Panel, name: &'static str| panel_button(panel, what, name);
+    let shows = |name, open, action| view_button(dispatch, name, open, action);
     let diagram = shows(
         "Diagram",
         page.shows_diagram(),
@@ -90,22 +85,7 @@ fn Header(props: &HeaderProps) -> Html {
         let views = html! { <>{ diagram }{ ballots }{ opens(Panel::Details, "Events") }{ opens(Panel::Check, "Check") }</> };
         return super::lesson_header::header(page, dispatch, views, theme);
     }
-    let tab = |name: &'static str, tab: Tab| match page.panels.details
-        && page.panels.tab == tab
-        && !panel.is(Panel::Settings)
-    {
-        true => shows(name, true, ViewAction::ShowDetails(false)),
-        false => {
-            let show = press(dispatch, Action::View(ViewAction::ShowTab(tab)), None);
-            let make_room = panel.make_room();
-            let onclick = show.reform(move |event| {
-                make_room.emit(());
-                reveal_tabs();
-                event
-            });
-            html! { <button type="button" aria-expanded="false" {onclick}>{ name }</button> }
-        }
-    };
+    let tab = |name: &'static str, tab: Tab| tab_button(props, name, tab);
     // These are in both the toolbar and the menu, and the style sheet shows the copy that has room.
     let panels = html! {
         <div class="panels">
@@ -149,5 +129,34 @@ fn Header(props: &HeaderProps) -> Html {
                 { help(page, dispatch) }
             </Menu>
         </header>
+    }
+}
+
+/// Draws the button that toggles a panel.
+fn panel_button(panel: &OpenPanel, what: Panel, name: &'static str) -> Html {
+    let open = panel.is(what).to_string();
+    html! { <button type="button" aria-expanded={open} onclick={panel.toggle(what)}>{ name }</button> }
+}
+
+/// Draws the button that shows or hides a part of the page.
+fn view_button(dispatch: &Dispatch, name: &'static str, open: bool, action: ViewAction) -> Html {
+    html! { <button type="button" aria-expanded={open.to_string()} onclick={press(dispatch, Action::View(action), None)}>{ name }</button> }
+}
+
+/// Draws the button that opens a tab of the details, or closes the details if that tab is open.
+fn tab_button(props: &HeaderProps, name: &'static str, tab: Tab) -> Html {
+    let (page, dispatch, panel) = (&props.page, &props.dispatch, &props.panel);
+    match page.panels.details && page.panels.tab == tab && !panel.is(Panel::Settings) {
+        true => view_button(dispatch, name, true, ViewAction::ShowDetails(false)),
+        false => {
+            let show = press(dispatch, Action::View(ViewAction::ShowTab(tab)), None);
+            let make_room = panel.make_room();
+            let onclick = show.reform(move |event| {
+                make_room.emit(());
+                reveal_tabs();
+                event
+            });
+            html! { <button type="button" aria-expanded="false" {onclick}>{ name }</button> }
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! The global keyboard shortcuts. They work wherever the focus is, unless the focused control uses the key itself.
 
+use std::cell::RefCell;
+
 use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
@@ -7,14 +9,14 @@ use yew::prelude::*;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
 
-use crate::app::browser::dom::root;
+use crate::app::browser::dom::{closest, root};
 use crate::app::browser::focus::{focus_soon, focus_stage};
 use crate::app::playback::controls::SPEEDS;
 use crate::app::sandbox::next_actions;
 use crate::app::session::shortcuts::are_on;
 use crate::app::state::{
-    Action, ClusterAction, CompareAction, CoursePosition, Dialog, HistoryAction, LessonAction,
-    Mode, Page, Screen, Tab, TeachAction, TimeAction, Tool, ViewAction,
+    Action, ClusterAction, CompareAction, CoursePosition, Dialog, Dispatch, HistoryAction,
+    LessonAction, Mode, Page, Screen, Tab, TeachAction, TimeAction, Tool, ViewAction,
 };
 use crate::app::toolbar::palette::NEW_VALUE_FIELD;
 use crate::app::toolbar::tools::{ZOOM_STEP, toggle_manual_delivery, zoom};
@@ -63,96 +65,94 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
     let latest = use_mut_ref(|| Page::clone(page));
     latest.replace(Page::clone(page));
     use_effect_with((), move |()| {
-        let handler = move |event: &KeyboardEvent| {
-            let target = event
-                .target()
-                .and_then(|t| t.dyn_into::<web_sys::Element>().ok());
-            let inside = |selector: &str| {
-                let target = target.as_ref();
-                target.is_some_and(|target| target.closest(selector).ok().flatten().is_some())
-            };
-            let command = event.ctrl_key() || event.meta_key();
-            // Alt combinations belong to the browser and the system, and keys in a field or dialog belong to that.
-            if event.alt_key()
-                || inside("input:not([type=checkbox], .position, .steps *), textarea, dialog, .cm-editor")
-                // A closed dropdown has no use for Escape, and an open one does not pass it on.
-                || inside("select") && event.key() != "Escape"
-            {
-                return;
-            }
-            let key = event.key();
-            if !command && key.chars().count() == 1 && key != " " && !are_on() {
-                return;
-            }
-            let page = latest.borrow();
-            // An embed without controls obeys only its host page. Both send the same actions, so keys must be ignored
-            // here.
-            if page.embed == Some(Controls::None) {
-                return;
-            }
-            if command {
-                let action = match (key.as_str(), event.shift_key()) {
-                    ("z", false) => Action::History(HistoryAction::Undo),
-                    ("Z" | "z", true) | ("y", false) => Action::History(HistoryAction::Redo),
-                    _ => return,
-                };
-                event.prevent_default();
-                return dispatch.dispatch(action);
-            }
-            // The focused control uses these keys itself.
-            let taken = match key.as_str() {
-                " " => inside(
-                    "button, [type=checkbox], summary, [role=button], [role=slider], a[href]",
-                ),
-                "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']"),
-                "ArrowLeft" | "ArrowRight" => {
-                    event.default_prevented() || inside("input, [role=slider], .menu.open")
-                }
-                _ => false,
-            };
-            // Only the step keys may auto-repeat, so that holding a key does not add dozens of processes.
-            if taken || (event.repeat() && !matches!(key.as_str(), "." | ",")) {
-                return;
-            }
-            // On the front page, the effect of the other keys would be hidden.
-            #[cfg(not(feature = "programs"))]
-            if page.screen == Screen::Front && key != "?" {
-                if key == " " {
-                    event.prevent_default();
-                    super::front_page::enter(&dispatch, "play");
-                }
-                return;
-            }
-            if matches!(key.as_str(), "[" | "]") && page.is_manual() {
-                event.prevent_default();
-                return next_actions::move_focus(key == "]");
-            }
-            let Some(action) = action_for_key(&page, &key) else {
-                return;
-            };
-            event.prevent_default();
-            match key.as_str() {
-                "x" => focus_soon(".sides button"),
-                "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
-                    focus_soon(NEW_VALUE_FIELD)
-                }
-                "o" | "a" | "l" if page.is_sandbox() => focus_soon(".processes > :last-child"),
-                // The Heal button goes away, and Space should play next.
-                "m" if inside(".status") => focus_stage(),
-                _ => {}
-            }
-            dispatch.dispatch(action);
-        };
         // Listen on the body, so that the focused element gets the key first and can stop it.
         let body = root().and_then(|root| root.owner_document()?.body());
         let listener = body.map(|body| {
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&body, "keydown", options, move |event| {
-                handler(event.unchecked_ref());
+                on_key(event.unchecked_ref(), &latest, &dispatch);
             })
         });
         move || drop(listener)
     });
+}
+
+/// Handles a key press that has reached the body.
+fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
+    let inside = |selector: &str| closest(event, selector).is_some();
+    let command = event.ctrl_key() || event.meta_key();
+    // Alt combinations belong to the browser and the system, and keys in a field or dialog belong to that.
+    if event.alt_key()
+        || inside("input:not([type=checkbox], .position, .steps *), textarea, dialog, .cm-editor")
+        // A closed dropdown has no use for Escape, and an open one does not pass it on.
+        || inside("select") && event.key() != "Escape"
+    {
+        return;
+    }
+    let key = event.key();
+    if !command && key.chars().count() == 1 && key != " " && !are_on() {
+        return;
+    }
+    let page = latest.borrow();
+    // An embed without controls obeys only its host page. Both send the same actions, so keys must be ignored
+    // here.
+    if page.embed == Some(Controls::None) {
+        return;
+    }
+    if command {
+        let action = match (key.as_str(), event.shift_key()) {
+            ("z", false) => Action::History(HistoryAction::Undo),
+            ("Z" | "z", true) | ("y", false) => Action::History(HistoryAction::Redo),
+            _ => return,
+        };
+        event.prevent_default();
+        return dispatch.dispatch(action);
+    }
+    // Only the step keys may auto-repeat, so that holding a key does not add dozens of processes.
+    if is_for_control(event, &key) || (event.repeat() && !matches!(key.as_str(), "." | ",")) {
+        return;
+    }
+    // On the front page, the effect of the other keys would be hidden.
+    #[cfg(not(feature = "programs"))]
+    if page.screen == Screen::Front && key != "?" {
+        if key == " " {
+            event.prevent_default();
+            super::front_page::enter(dispatch, "play");
+        }
+        return;
+    }
+    if matches!(key.as_str(), "[" | "]") && page.is_manual() {
+        event.prevent_default();
+        return next_actions::move_focus(key == "]");
+    }
+    let Some(action) = action_for_key(&page, &key) else {
+        return;
+    };
+    event.prevent_default();
+    match key.as_str() {
+        "x" => focus_soon(".sides button"),
+        "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
+            focus_soon(NEW_VALUE_FIELD)
+        }
+        "o" | "a" | "l" if page.is_sandbox() => focus_soon(".processes > :last-child"),
+        // The Heal button goes away, and Space should play next.
+        "m" if inside(".status") => focus_stage(),
+        _ => {}
+    }
+    dispatch.dispatch(action);
+}
+
+/// Returns whether the focused control uses this key itself.
+fn is_for_control(event: &KeyboardEvent, key: &str) -> bool {
+    let inside = |selector: &str| closest(event, selector).is_some();
+    match key {
+        " " => inside("button, [type=checkbox], summary, [role=button], [role=slider], a[href]"),
+        "Home" | "End" => inside("input, [role=slider], [role=tab], [tabindex='0']"),
+        "ArrowLeft" | "ArrowRight" => {
+            event.default_prevented() || inside("input, [role=slider], .menu.open")
+        }
+        _ => false,
+    }
 }
 
 /// Returns whether the lesson is at its last note, and no event is pending.

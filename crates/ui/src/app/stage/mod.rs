@@ -14,6 +14,7 @@ use std::cell::RefCell;
 
 use yew::prelude::*;
 
+use crate::Active;
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::scenario::About;
@@ -31,11 +32,11 @@ use crate::app::sandbox::popover::popover;
 use crate::app::sandbox::process_keys::act;
 use crate::app::widgets::drawing::markup;
 use crate::view::area::Area;
-use crate::view::description::Moment;
+use crate::view::description::{Moment, Placement};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, px};
 use crate::view::lecture::magnification;
-use crate::view::scene::{self, Focus, has_too_many_links};
+use crate::view::scene::{self, Focus, Scene, has_too_many_links};
 
 use background::use_background;
 use canvas::{Listeners, Motion, stage_classes, use_layers};
@@ -70,13 +71,8 @@ pub fn Stage(props: &StageProps) -> Html {
         svg,
         recalled,
     } = props;
-    let scenario = page.scenario();
     let size = use_size(svg);
-    // The front page and a presentation lay out the stage at another size, and scale it.
-    let reduced = match page.is_demo() {
-        true => Some(front_frame(size)),
-        false => page.teaching.presents.then(|| presentation_frame(size)),
-    };
+    let reduced = scaled_frame(page, size);
     let view_box = reduced.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
     let mut layout = page.layout(reduced.unwrap_or(size));
     let frame = layout.frame;
@@ -85,10 +81,8 @@ pub fn Stage(props: &StageProps) -> Html {
     let run = session.run();
     let seen_as = page.seen_as(run);
     let known = seen_as.map(|id| run.known_by(id));
-    let (setup, cluster) = (
-        &run.scenario().setup,
-        known.as_ref().unwrap_or(run.cluster()),
-    );
+    let setup = &run.scenario().setup;
+    let cluster = known.as_ref().unwrap_or(run.cluster());
     let mut moment = Moment::new(setup, cluster, frame);
     (moment.viewer, moment.key_ballot) = (seen_as, run.built_in().and_then(|it| it.key_ballot()));
     if let Some((id, place)) = drag.dragged(run.id()) {
@@ -98,7 +92,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let placement = layout.placement(page.subject_of_caption(run));
     let figures = placement.figures;
     let background = use_background(svg, frame, page, &positions, &painter.0, dispatch);
-    let stage = use_memo(ByScenario(scenario.clone()), |_| {
+    let stage = use_memo(ByScenario(page.scenario()), |_| {
         RefCell::new(scene::Stage::default())
     });
     let mut scene = stage
@@ -109,22 +103,8 @@ pub fn Stage(props: &StageProps) -> Html {
     scene.written.extend(retries.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, figures, &scene.written);
     scene.written.extend(plans.iter().map(|plan| plan.area));
-    // With reduced motion, messages stay at their resting places during playback too.
-    let is_still = page.time.mode.is_still() || prefers_reduced_motion();
-    let flights = flights::on_page(
-        page,
-        &moment,
-        scene.flights(&moment, placement, MOST, is_still),
-    );
-    let anchor = anchor(page.stage.selected, figures, &flights);
-    let motion = Motion {
-        flights,
-        retries,
-        instant: page.time.instant.get(),
-        is_still,
-        step: (page.time.mode == Mode::Stepping).then(|| run.next_due().map(|due| due.0 as f64)),
-        delivered: manually_delivered(run),
-    };
+    let motion = motion(page, run, &scene, &moment, placement, retries);
+    let anchor = anchor(page.stage.selected, figures, &motion.flights);
     let held = drag.gestures(&positions);
     let listeners = Listeners {
         processes: held.clone(),
@@ -142,12 +122,8 @@ pub fn Stage(props: &StageProps) -> Html {
             onpointerup={background.up.clone()} onpointercancel={background.cancel.clone()} oncontextmenu={background.menu.clone()}>
             { layers }
             { plans::draw(plans, setup, dispatch) }
-            if seen_as.is_none() {
-                <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, run)) }</g>
-            }
-            if let Some((from, to)) = background.line() {
-                <path class="parting" d={format!("M{from}L{to}")} />
-            }
+            if seen_as.is_none() { <g class="ghosts" aria-hidden="true">{ markup(&scene.crosses(placement, run)) }</g> }
+            if let Some((from, to)) = background.line() { <path class="parting" d={format!("M{from}L{to}")} /> }
             if let Some(envelope) = recalled.as_ref().filter(|it| cluster.under_way().all(|other| other.id != it.id)) {
                 <g aria-hidden="true">{ markup(&scene::message::recalled(&moment, placement, envelope)) }</g>
             }
@@ -157,6 +133,40 @@ pub fn Stage(props: &StageProps) -> Html {
             oncontextmenu={background.menu.clone()}>{ overlays::fields(page, run, &moment, placement, dispatch) }</div>
         { popover(page, dispatch, anchor) }
         </>
+    }
+}
+
+/// Returns the frame in which the front page or a presentation lays out a stage of this size, before scaling it.
+fn scaled_frame(page: &Page, size: Frame) -> Option<Frame> {
+    match page.is_demo() {
+        true => Some(front_frame(size)),
+        false => page.teaching.presents.then(|| presentation_frame(size)),
+    }
+}
+
+/// Collects the messages and timers that the painter animates until the next rendering.
+fn motion(
+    page: &Page,
+    run: &Run,
+    scene: &Scene,
+    moment: &Moment<Active>,
+    placement: Placement,
+    retries: Vec<(Area, f64)>,
+) -> Motion {
+    // With reduced motion, messages stay at their resting places during playback too.
+    let is_still = page.time.mode.is_still() || prefers_reduced_motion();
+    let flights = flights::on_page(
+        page,
+        moment,
+        scene.flights(moment, placement, MOST, is_still),
+    );
+    Motion {
+        flights,
+        retries,
+        instant: page.time.instant.get(),
+        is_still,
+        step: (page.time.mode == Mode::Stepping).then(|| run.next_due().map(|due| due.0 as f64)),
+        delivered: manually_delivered(run),
     }
 }
 

@@ -294,14 +294,7 @@ fn picture(
     let end = run.end().time;
     let (height, width) = (scale.y(lanes as f64) + AXIS, scale.right + 8.0);
     let axis = scale.y(lanes as f64) + 13.0;
-    // `px` rounds to hundredths, which is too coarse for pixels per millisecond, so scale in two steps.
-    let transform = format!(
-        "translate({} {}) scale(.0001 1) scale({} {})",
-        px(scale.x(0.0)),
-        px(scale.top),
-        px(scale.across * 1e4),
-        px(scale.down)
-    );
+    let transform = to_pixels(&scale);
     html! {
         <svg ref={gestures.svg.clone()} class={classes!("diagram", (why || pointed.is_some()).then_some("dims"))} height={px(height)} role="slider" tabindex="0" aria-label="Time"
             aria-valuemin="0" aria-valuemax={end.0.to_string()} aria-valuenow={(instant as u64).to_string()}
@@ -331,12 +324,29 @@ fn picture(
             if let Some(stroke) = pointed {
                 <text class="tale" x={px(scale.right)} y={px(axis)}>{ sentence(&names, &stroke, &events[stroke.event].fact) }</text>
             }
-            if count == 0 {
-                <text class="hint" x={px((scale.left + scale.right) / 2.0)} y={px(height / 2.0)}>{ match run.next_due() {
-                    Some(_) => "Nothing has happened yet.",
-                    None => "Propose a value to begin.",
-                } }</text>
-            }
+            if count == 0 { { empty_hint(run, &scale, height) } }
         </svg>
+    }
+}
+
+/// Returns the SVG transform from milliseconds and lanes to pixels.
+fn to_pixels(scale: &TimeScale) -> String {
+    // `px` rounds to hundredths, which is too coarse for pixels per millisecond, so scale in two steps.
+    format!(
+        "translate({} {}) scale(.0001 1) scale({} {})",
+        px(scale.x(0.0)),
+        px(scale.top),
+        px(scale.across * 1e4),
+        px(scale.down)
+    )
+}
+
+/// Draws the hint in the middle of a diagram without events.
+fn empty_hint(run: &Run, scale: &TimeScale, height: f64) -> Html {
+    html! {
+        <text class="hint" x={px((scale.left + scale.right) / 2.0)} y={px(height / 2.0)}>{ match run.next_due() {
+            Some(_) => "Nothing has happened yet.",
+            None => "Propose a value to begin.",
+        } }</text>
     }
 }

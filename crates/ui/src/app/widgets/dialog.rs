@@ -1,5 +1,8 @@
 //! A modal dialog with the button that opens it. The content is rendered only while the dialog is open.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
@@ -120,29 +123,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
         .map(|label| format!("{}: {label}", dialog.name()));
     let (node, button) = (use_node_ref(), use_node_ref());
     let opener = use_mut_ref(|| None::<HtmlElement>);
-    let was_open = use_mut_ref(|| false);
-    {
-        let (node, button, opener) = (node.clone(), button.clone(), opener.clone());
-        let open = props.content.is_some();
-        let show = move || {
-            let was_open = was_open.replace(open);
-            let Some(shown) = node.cast::<HtmlDialogElement>() else {
-                return;
-            };
-            if open {
-                // Unlike the `open` attribute, `showModal` traps the focus and makes the rest of the page inert.
-                let _ = shown.show_modal();
-            } else if was_open {
-                shown.close();
-                // The browser restores the focus from when the dialog appeared. A fast Tab may have moved it by then.
-                if let Some(opener) = opener.take() {
-                    let _ = opener.focus();
-                }
-                give_back_focus(&button);
-            }
-        };
-        use_layout_effect(open, Box::new(show));
-    }
+    use_modal(props.content.is_some(), &node, &button, &opener);
     let send = |action: DialogAction| {
         let dispatch = props.dispatch.clone();
         move || dispatch.dispatch(Action::Dialog(action))
@@ -192,4 +173,34 @@ fn WithButton(props: &WithButtonProps) -> Html {
             </dialog>
         </>
     }
+}
+
+/// Opens or closes the `dialog` element `node` to match `open`. On closing, the focus returns to its `opener`.
+#[hook]
+fn use_modal(
+    open: bool,
+    node: &NodeRef,
+    button: &NodeRef,
+    opener: &Rc<RefCell<Option<HtmlElement>>>,
+) {
+    let was_open = use_mut_ref(|| false);
+    let (node, button, opener) = (node.clone(), button.clone(), opener.clone());
+    let show = move || {
+        let was_open = was_open.replace(open);
+        let Some(shown) = node.cast::<HtmlDialogElement>() else {
+            return;
+        };
+        if open {
+            // Unlike the `open` attribute, `showModal` traps the focus and makes the rest of the page inert.
+            let _ = shown.show_modal();
+        } else if was_open {
+            shown.close();
+            // The browser restores the focus from when the dialog appeared. A fast Tab may have moved it by then.
+            if let Some(opener) = opener.take() {
+                let _ = opener.focus();
+            }
+            give_back_focus(&button);
+        }
+    };
+    use_layout_effect(open, Box::new(show));
 }

@@ -407,6 +407,34 @@ impl Page {
                 Verdict::new("violated", ENDS_BADLY, it)
             });
         };
+        let mut verdict = self.verdict_of_checks(checks);
+        // Some exercises leave part of safety to later ones.
+        let is_partial = |it: &Entry| {
+            it.checks
+                .iter()
+                .any(|it| it.has("agreement") || it.has("distinctCommands"))
+        };
+        if verdict.kind == "passed" && exercise.is_some_and(is_partial) && on_stage.take().is_some()
+        {
+            verdict.remark =
+                "The run on the stage ends in a violation, which a later exercise deals with."
+                    .into();
+        }
+        let has_passed = matches!(verdict.kind, "holds" | "tested" | "passed");
+        verdict.stages = stage_items(checks, has_passed && on_stage.is_none());
+        if let Some(violation) = on_stage.filter(|_| has_passed) {
+            verdict.text = format!(
+                "{violation} The run goes beyond what was checked: {} {}",
+                verdict.headline, verdict.text
+            );
+            (verdict.kind, verdict.headline) = ("contradicted", ENDS_BADLY.into());
+        }
+        verdict
+    }
+
+    /// Returns the verdict from the checks alone, without regard to the run on the stage.
+    fn verdict_of_checks(&self, checks: &Checks) -> Verdict {
+        let (editor, exercise) = (&self.editor, self.editor.exercise());
         let is_silent = checks.stages[0].passes()
             && checks.stages[0]
                 .checked()
@@ -435,27 +463,6 @@ impl Page {
                 String::new(),
             );
             verdict.is_aside = true;
-        }
-        // Some exercises leave part of safety to later ones.
-        let is_partial = |it: &Entry| {
-            it.checks
-                .iter()
-                .any(|it| it.has("agreement") || it.has("distinctCommands"))
-        };
-        if verdict.kind == "passed" && exercise.is_some_and(is_partial) && on_stage.take().is_some()
-        {
-            verdict.remark =
-                "The run on the stage ends in a violation, which a later exercise deals with."
-                    .into();
-        }
-        let has_passed = matches!(verdict.kind, "holds" | "tested" | "passed");
-        verdict.stages = stage_items(checks, has_passed && on_stage.is_none());
-        if let Some(violation) = on_stage.filter(|_| has_passed) {
-            verdict.text = format!(
-                "{violation} The run goes beyond what was checked: {} {}",
-                verdict.headline, verdict.text
-            );
-            (verdict.kind, verdict.headline) = ("contradicted", ENDS_BADLY.into());
         }
         verdict
     }
