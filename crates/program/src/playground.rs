@@ -141,7 +141,7 @@ pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
     }
     whole.seek_to(run.end());
     if run.cluster().is_in_hand() && run.is_touched() {
-        scenario = whole.acts_as_script();
+        scenario = whole.actions_as_script();
     } else {
         scenario.asked.splice(..0, asked);
         scenario.asked.sort_by_cached_key(|it| (it.at, it.after));

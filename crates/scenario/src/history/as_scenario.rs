@@ -36,7 +36,8 @@ impl Run {
         // Allow as much work as a saved session may hold.
         let limit = Limit::of_events(limits::KEPT_EVENTS);
         if self.cluster().is_in_hand() {
-            let played = Played::with(limit, self.acts_as_script(), Vec::new(), self.end().time)?;
+            let played =
+                Played::with(limit, self.actions_as_script(), Vec::new(), self.end().time)?;
             return Ok(if self.is_touched() {
                 played.expected()
             } else {

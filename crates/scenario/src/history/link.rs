@@ -146,7 +146,7 @@ impl Unplayed {
     }
 
     /// Returns the commands and the end position of each branch.
-    pub fn lines(&self) -> Vec<(Vec<(Position, Command)>, Position)> {
+    pub fn branches(&self) -> Vec<(Vec<(Position, Command)>, Position)> {
         let commands_and_end = |branch: &Branch| {
             let commands = branch.commands.range(0..branch.commands.len());
             (

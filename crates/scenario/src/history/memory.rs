@@ -59,7 +59,7 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
         + tallies * tally
         + logs
         + cluster.watched() * MONITOR_ENTRY
-        + (messages * if cluster.names_messages() { 3 } else { 1 } + cluster.waiting().len())
+        + (messages * if cluster.has_message_index() { 3 } else { 1 } + cluster.waiting().len())
             * queued
         + pairs * PAIR
 }

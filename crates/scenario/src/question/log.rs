@@ -144,7 +144,7 @@ impl LogQuestion {
             values: true,
         };
         model.symmetry = self.symmetry.or(scenario.map(|_| both)).unwrap_or_default();
-        model.symmetry = model.alike();
+        model.symmetry = model.sound_symmetry();
         Ok((model, names))
     }
 }

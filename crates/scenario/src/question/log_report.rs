@@ -198,8 +198,8 @@ fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
         },
         ..model.clone()
     }
-    .alike();
-    if most != model.alike() {
+    .sound_symmetry();
+    if most != model.sound_symmetry() {
         advice.push(format!(
             "symmetry {} merges states that differ only in names",
             most.name()

@@ -427,7 +427,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns whether the cluster currently maintains an index of its messages.
     #[doc(hidden)]
-    pub fn names_messages(&self) -> bool {
+    pub fn has_message_index(&self) -> bool {
         self.transit.has_index()
     }
 

@@ -104,7 +104,7 @@ impl Forecast {
             }
         }
         let timed_notes = run.beats().iter().enumerate();
-        let timed_notes = timed_notes.filter(|(index, _)| run.leads_to_beat(*index));
+        let timed_notes = timed_notes.filter(|(index, _)| run.leads_to_stop(*index));
         let mut marks: Vec<_> = timed_notes
             .map(|(_, timed_note)| (Mark::Note, timed_note.time))
             .collect();

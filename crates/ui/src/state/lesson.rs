@@ -208,7 +208,7 @@ impl Page {
 
     pub(super) fn play_to_note(&mut self, note: usize) {
         // The user has rewound to before one of their commands, which comes before this note and makes it obsolete.
-        if !self.session.borrow().run().leads_to_beat(note) {
+        if !self.session.borrow().run().leads_to_stop(note) {
             self.notes.shown = None;
             self.time.mode = Mode::Playing;
             return;

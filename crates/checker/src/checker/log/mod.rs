@@ -203,7 +203,7 @@ impl<K: Key> Log<K> {
             groups: super::full::acceptor_groups(&one_slot),
             values: commands | u8::from(has_noop) << model.commands,
             commands,
-            symmetry: model.alike(),
+            symmetry: model.sound_symmetry(),
             has_views: model.has_views(),
             executes: model.executes(),
             is_sequential: model.is_sequential(),

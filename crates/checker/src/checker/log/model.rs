@@ -153,7 +153,7 @@ impl LogModel {
 
     /// Returns the part of the requested symmetry that is sound for this model.
     #[doc(hidden)]
-    pub fn alike(&self) -> Symmetry {
+    pub fn sound_symmetry(&self) -> Symmetry {
         let wanted = || {
             self.wanted
                 .iter()

@@ -48,7 +48,7 @@ impl<P: Protocol + 'static> Run<P> {
 
     /// Converts a run in manual delivery to a scenario whose script consists of exactly its actions.
     #[doc(hidden)]
-    pub fn acts_as_script(&self) -> Scenario {
+    pub fn actions_as_script(&self) -> Scenario {
         let mut scenario = Scenario::clone(self.scenario());
         scenario.asked.clear();
         scenario.script = self.actions(self.end());
@@ -65,7 +65,7 @@ impl<P: Protocol + 'static> Run<P> {
             if let Some(command) = command
                 && (now > before || actions.is_empty())
             {
-                actions.push((now, self.by_count(command.clone())));
+                actions.push((now, self.with_message_by_ordinal(command.clone())));
             }
             before = now;
         });

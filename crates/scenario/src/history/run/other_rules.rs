@@ -28,11 +28,15 @@ impl Run {
         scenario.summary = "The same with other rules.".into();
         scenario.setup = setup;
         let mut run = Run::new(Arc::new(scenario))?;
-        // `by_count` finds only messages that were sent before the cursor, so move to the end.
+        // `with_message_by_ordinal` finds only messages that were sent before the cursor, so move to the end.
         let mut whole = self.clone();
         whole.seek_event(usize::MAX);
         for (at, command) in whole.commands() {
-            run.follow(at, whole.by_count(command.clone()), limits::LINK_EVENTS);
+            run.follow(
+                at,
+                whole.with_message_by_ordinal(command.clone()),
+                limits::LINK_EVENTS,
+            );
         }
         Ok(run)
     }

@@ -72,7 +72,7 @@ impl<P: Protocol + 'static> Run<P> {
 
     /// Returns whether the current branch reaches the stop with this index before the user's first command.
     #[doc(hidden)]
-    pub fn leads_to_beat(&self, beat: usize) -> bool {
+    pub fn leads_to_stop(&self, beat: usize) -> bool {
         let first = self.first_change();
         let is_before = |beat| first.is_none_or(|at| moment(beat) <= at);
         self.beats().get(beat).is_some_and(is_before)

@@ -61,7 +61,7 @@ impl<P: Protocol + 'static> Run<P> {
             if matches!(command, Command::Join { .. } | Command::Cancel { .. }) {
                 return;
             }
-            let command = self.by_count(command.clone());
+            let command = self.with_message_by_ordinal(command.clone());
             // Merge the script's and the user's commands by time.
             let place = all.partition_point(|given| given.at <= at);
             all.insert(place, GivenCommand { at, command });
@@ -84,7 +84,7 @@ impl<P: Protocol + 'static> Run<P> {
 
     /// Rewrites a command to select its message by kind, sender, receiver and ordinal instead of by id.
     #[doc(hidden)]
-    pub fn by_count(&self, mut command: Command) -> Command {
+    pub fn with_message_by_ordinal(&self, mut command: Command) -> Command {
         if let Some(Selector::Id(id)) = command.message()
             && let Some(sent) = self.sent(id)
         {

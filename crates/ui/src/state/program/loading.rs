@@ -147,7 +147,7 @@ async fn find_stops(remote: &Remote, run: &mut Run) {
 
 async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run, ProgramError> {
     let link = Unplayed::of(link).map_err(invalid)?;
-    let (mut whole, branches) = (link.scenario().clone(), link.lines());
+    let (mut whole, branches) = (link.scenario().clone(), link.branches());
     whole.script.extend(
         branches
             .iter()
@@ -256,7 +256,7 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
             .commands()
             .enumerate()
             .filter_map(|(index, (at, command))| {
-                let mut command = whole.by_count(command.clone());
+                let mut command = whole.with_message_by_ordinal(command.clone());
                 translate(&mut command, old, &new).then_some((index, (at, command)))
             });
         let end = Position {
