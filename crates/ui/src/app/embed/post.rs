@@ -45,11 +45,7 @@ use crate::view::address::{FASTEST, SLOWEST, THEMES, Wanted};
 
 use super::dialog;
 use super::document::{fit_to_paper, load_print_styles, show_title};
-
-/// Creates an event of the embed element, as the pair of its name and its detail.
-pub fn element_event(name: &str, detail: JsValue) -> JsValue {
-    Array::of2(&name.into(), &detail).into()
-}
+use super::event::element_event;
 
 /// Creates an `error` event.
 fn error(message: &str) -> JsValue {
