@@ -1,4 +1,7 @@
 //! The JavaScript engine: QuickJS-ng, linked natively or supplied by `www/program-engine.js`.
+//!
+//! The engine runs the *harness*, the JavaScript in `harness/` that loads and steps a user's program. The harness
+//! parses with Acorn, of which `vendor/` has a generated copy, so that building this crate needs no npm.
 
 /// The engine's memory limit, in bytes.
 pub const MEMORY: usize = 32 << 20;

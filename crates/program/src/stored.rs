@@ -1,4 +1,8 @@
 //! Handlers as pure functions of a stored state, for the exhaustive search. `harness/stored.js` answers its requests.
+//!
+//! Each call restores a process's variables from JSON with sorted keys, and saves them again, so that states which
+//! differ only in insertion order are equal. A step that iterates over a container is repeated in the other orders. If
+//! its result differs, the search restarts with states that preserve the order of that kind of container.
 
 use paxos_sim::base::ProcessId;
 use serde_json::json;
