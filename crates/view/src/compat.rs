@@ -20,7 +20,7 @@ use crate::view::protocols::{multi, single};
 use crate::view::server::Status;
 use crate::view::time_scale::TimeScale;
 
-/// What is on the card of a process; `planned` is the value that the script is going to give it.
+/// Lays out the card of a process. `planned` is the value that the scenario's script will tell it to propose.
 #[deprecated(note = "`export::Film` draws the whole stage")]
 pub fn face(
     cards: &Cards,
@@ -38,7 +38,7 @@ pub fn face(
     )
 }
 
-/// What is on the sign of a learner, and below it on a line that reaches so far to either side.
+/// Lays out the diamond of a learner and the caption below it, which may extend `reach` pixels to either side.
 #[deprecated(note = "`export::Film` draws the whole stage")]
 pub fn below(
     cards: &Cards,
@@ -56,7 +56,7 @@ pub fn below(
     )
 }
 
-/// The first `most` messages, clear of the `written` areas, while time stands still or passes.
+/// Lays out the first `most` messages, avoiding the `written` areas. `still` says whether playback is paused.
 #[deprecated(note = "`export::Film` draws the whole stage")]
 pub fn flights(
     names: &Names,
@@ -95,32 +95,33 @@ pub fn flights(
     .collect()
 }
 
-/// Whether a message is drawn small, with a label only when it is pointed at.
+/// Returns whether a message is drawn small, with a label only when it is pointed at.
 #[deprecated(note = "`export::Film` draws the whole stage")]
 pub fn is_quiet(envelope: &Envelope) -> bool {
     matches!(&envelope.message, AnyMessage::Multi(it) if multi::is_quiet(it, envelope.to))
 }
 
-/// A text along the line of a message.
+/// A label along a message's line in the space-time diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// The middle of its foot.
+    /// The middle of the label's baseline, in pixels.
     pub at: Point,
-    /// How far it is turned, in degrees.
+    /// The rotation, in degrees.
     pub turn: f64,
-    /// What is written.
+    /// The label's text.
     pub text: String,
-    /// The message.
+    /// The message that it labels.
     pub stroke: Stroke,
 }
 
-/// The brief label of a message.
+/// Returns the brief label of a message.
 #[deprecated(note = "`export::space_time_diagram` draws the whole diagram")]
 pub fn brief(names: &Names, message: &AnyMessage) -> String {
     Any::label(names, message, true).to_string()
 }
 
-/// The labels that cover neither each other nor the `taken` points. Equal messages from or to one process share one.
+/// Places the labels that cover neither each other nor the `taken` points. Equal messages from or to one process share
+/// a label.
 #[deprecated(note = "`export::space_time_diagram` draws the whole diagram")]
 pub fn lines<'a>(
     strokes: impl Iterator<Item = &'a Stroke>,
@@ -149,7 +150,7 @@ pub fn lines<'a>(
 }
 
 impl Status {
-    /// Lays out the name inside an outline of this shape, and as much of the status below it as has room.
+    /// Lays out the name inside an outline of this shape, and as much of the status below it as fits.
     #[deprecated(note = "`export::Film` draws the whole stage")]
     pub fn face(&self, names: &Names, name: &str, shape: Shape) -> Face {
         round(&multi::of_status(names, self), name, shape)

@@ -1,4 +1,4 @@
-//! The formats of exports, and why there may be none.
+//! The export formats, the files that they produce, and the errors of exporting.
 
 use std::fmt;
 
@@ -8,50 +8,50 @@ use crate::protocol::ProtocolName;
 use crate::scenario::fields::quoted;
 use crate::scenario::{Played, ScenarioError};
 
-/// Bytes of a file that grows faster than the run does, with all that is kept to write it.
+/// The size limit in bytes of a file that grows faster than its run, including the memory needed to write it.
 pub(super) const LIMIT: usize = 64 << 20;
 
-/// What there is to say about a format.
+/// The name and description of a format.
 struct Row {
     name: &'static str,
     meaning: &'static str,
 }
 
 named_enum! {
-    /// A format of an export.
+    /// An export format.
     #[derive(Clone, Copy, Debug, PartialEq, Eq)]
     pub enum Format: Row {
-        /// A sequence diagram of Mermaid.
+        /// A Mermaid sequence diagram.
         Mermaid = Row {
             name: "mermaid",
             meaning: "a Mermaid sequence diagram, for Markdown pages",
         },
-        /// The space-time diagram as a drawing.
+        /// The space-time diagram as an SVG file.
         Svg = Row {
             name: "svg",
             meaning: "the space-time diagram as a self-contained SVG",
         },
-        /// The run on the stage, as a drawing that moves.
+        /// The run on the stage, as an animated SVG file.
         SvgAnimated = Row {
             name: "svg-animated",
             meaning: "the run as an animated SVG, for a README",
         },
-        /// A trace of states, as the tools of TLA+ exchange it.
+        /// A trace of states in the Informal Trace Format, which TLA+ tools exchange.
         Itf = Row {
             name: "itf",
             meaning: "a trace in the Informal Trace Format, for Apalache and Quint tools",
         },
-        /// A log with vector clocks.
+        /// A log with vector clocks, for ShiViz.
         ShiViz = Row {
             name: "shiviz",
             meaning: "a log with vector clocks, for ShiViz",
         },
-        /// A TLA+ module of the cluster and its configuration: two files.
+        /// Two files: a TLA+ module of the cluster, and its TLC configuration.
         Tla = Row {
             name: "tla",
             meaning: "a TLA+ module and its configuration, for TLC",
         },
-        /// The run as a scenario that plays it again.
+        /// A scenario file that replays the run.
         Scenario = Row {
             name: "scenario",
             meaning: "a scenario file that replays the run",
@@ -60,8 +60,8 @@ named_enum! {
 }
 
 impl Format {
-    /// Whether it can say what a run of this protocol does: two formats have the variables of Paxos, for one decree or
-    /// a log.
+    /// Returns whether this format supports a protocol. ITF and TLA+ use the variables of Paxos, so they need a
+    /// protocol with ballots.
     pub fn speaks_of(self, protocol: ProtocolName) -> bool {
         match self {
             Format::Itf | Format::Tla => protocol.has_ballots(),
@@ -73,7 +73,7 @@ impl Format {
         }
     }
 
-    /// Whether it can say what this run does.
+    /// Fails if this format does not support the run's protocol.
     pub(super) fn check(self, played: &Played) -> Result<(), ExportError> {
         match self.speaks_of(played.scenario().setup.protocol) {
             true => Ok(()),
@@ -81,7 +81,7 @@ impl Format {
         }
     }
 
-    /// The error for a run whose protocol it cannot describe.
+    /// Returns the error for a run whose protocol this format does not support.
     pub(super) fn refusal(self, played: &Played) -> ExportError {
         ExportError::Protocol {
             format: self.name(),
@@ -89,56 +89,56 @@ impl Format {
         }
     }
 
-    /// What it is, in a few words.
+    /// Returns a short description of the format, for help texts.
     pub fn meaning(self) -> &'static str {
         self.row().meaning
     }
 
-    /// The format with this name.
+    /// Returns the format with this name.
     ///
     /// # Errors
-    /// If there is none: the sentence lists those that there are.
+    /// If the name is unknown. The error's message lists the valid names.
     pub fn parse(name: &str) -> Result<Self, ExportError> {
         Self::named(name).ok_or_else(|| ExportError::Format(name.to_owned()))
     }
 }
 
-/// A file of an export.
+/// An exported file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExportFile {
-    /// A name for it, safe on any system.
+    /// A suggested file name, which is valid on any system.
     pub name: String,
-    /// What kind of file it is.
+    /// The MIME type, such as `image/svg+xml`.
     pub media_type: &'static str,
-    /// What is in it.
+    /// The content.
     pub text: String,
-    /// What whoever takes it should know, if anything: a sentence.
+    /// A warning for the user, if there is one.
     pub note: Option<String>,
 }
 
-/// Why there is no export.
+/// The reason why an export failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ExportError {
-    /// There is no format of this name.
+    /// No format has this name.
     Format(String),
-    /// What is written could not be read again.
+    /// The exported scenario could not be parsed again.
     Scenario(ScenarioError),
-    /// The format speaks of Paxos alone.
+    /// The format does not support the run's protocol.
     Protocol {
-        /// The format.
+        /// The name of the format.
         format: &'static str,
         /// The protocol of the run.
         protocol: ProtocolName,
     },
-    /// The cluster is too large for a model; the fields are options of the command line.
+    /// The cluster is too large for a model. The error names options of the command line.
     Model(ModelError),
     /// The run is too long for this format.
     TooLong {
-        /// The format.
+        /// The name of the format.
         format: &'static str,
-        /// How many there can be.
+        /// The largest amount that is allowed.
         limit: usize,
-        /// Of what.
+        /// The unit of the limit, such as "events" or "bytes".
         unit: &'static str,
     },
 }

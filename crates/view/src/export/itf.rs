@@ -1,7 +1,8 @@
-//! The Informal Trace Format (ADR 015 of Apalache): the run as the states of its specification's variables.
+//! Exports a run in the Informal Trace Format (ITF, ADR 015 of Apalache): a JSON list of the states of its TLA+
+//! specification.
 //!
-//! A ballot is a number: its place among all ballots of the run, in their order. `-1` is none.
-//! The trace's `#meta` lists them; that of a state says what happened.
+//! A ballot is written as its index among all ballots of the run in ascending order, and "no ballot" as `-1`. The
+//! trace's `#meta` lists the ballots, and each state's `#meta` describes the event that led to it.
 
 use std::fmt::Write as _;
 
@@ -19,11 +20,13 @@ use log::Log;
 pub use writer::NO_VALUE;
 use writer::{Variables, Writer};
 
+/// Returns the trace of a single-decree run.
 pub fn of_decree(played: &Played) -> Result<String, ExportError> {
     let writer = Writer::of(played);
     trace(&writer, &mut Decree::at_start(&writer))
 }
 
+/// Returns the trace of a Multi-Paxos run.
 pub fn of_log(played: &Played) -> Result<String, ExportError> {
     let writer = Writer::of(played);
     trace(&writer, &mut Log::at_start(&writer))
@@ -46,15 +49,14 @@ fn trace(writer: &Writer, variables: &mut dyn Variables) -> Result<String, Expor
     };
     state(&mut text, &played.moment(0), "the start", variables);
     for (index, event) in played.events().iter().enumerate() {
-        // The specification does not know of most that happens in a network: time, loss, crashes with
-        // sound storage.
+        // Most events change no variable of the specification: timers, lost messages, and crashes that lose no state.
         if !variables.apply(&played.events()[index..]) {
             continue;
         }
         text.push_str(",\n");
         let says = played.describe(&event.fact);
         state(&mut text, &played.moment(event.at.0), &says, variables);
-        // Every state has all messages so far, so a trace grows with the square of the run.
+        // Every state lists all messages so far, so a trace grows quadratically with the run.
         if text.len() > LIMIT {
             return Err(ExportError::TooLong {
                 format: "itf",

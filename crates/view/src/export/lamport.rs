@@ -1,8 +1,9 @@
-//! A run in the variables of Lamport's specification: `maxBal`, `maxVBal`, `maxVal`, `msgs`.
+//! Maps a run of single-decree Paxos to the variables of Lamport's TLA+ module `Paxos`: `maxBal`, `maxVBal`, `maxVal`
+//! and `msgs`.
 //!
-//! `msgs` grows with what is sent, and an acceptor changes with what it does. One step of a
-//! cluster can be several of the specification: a command can wait for a message and be carried
-//! out when it is sent. So every fact is a step by itself.
+//! Sending a message adds it to `msgs`, and an acceptor's step changes that acceptor's variables. Events are applied
+//! one at a time, because one step of the simulator can be several steps of the specification: a command can wait for a
+//! message and run as soon as that is sent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,21 +15,21 @@ use crate::simulation::{Cluster, Event, Fact};
 /// A ballot and the value that was voted for in it.
 pub type Vote = (Ballot, Value);
 
-/// A message of the specification. It says nothing of the receiver: whoever can use it may.
+/// A message of the specification. It has no receiver: any process may receive it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Message {
-    /// `Prepare`
+    /// Phase 1a: a `Prepare` for this ballot.
     P1a(Ballot),
-    /// `Promise`, from whom and with what it reports.
+    /// Phase 1b: a `Promise`, with its sender, its ballot and the vote that it reports.
     P1b(ProcessId, Ballot, Option<Vote>),
-    /// `Accept`
+    /// Phase 2a: an `Accept` for this ballot and value.
     P2a(Ballot, Value),
-    /// `Accepted`, from whom.
+    /// Phase 2b: an `Accepted`, with its sender, its ballot and its value.
     P2b(ProcessId, Ballot, Value),
 }
 
 impl Message {
-    /// What is sent, as the specification's message; it has none for `Nack`.
+    /// Converts a message of the simulator. Returns `None` for a `Nack`, which the specification does not have.
     pub fn of(from: ProcessId, message: single::Message) -> Option<Self> {
         match message {
             single::Message::Prepare { ballot } => Some(Message::P1a(ballot)),
@@ -42,31 +43,31 @@ impl Message {
     }
 }
 
-/// What the specification knows of an acceptor: `maxBal`, and `maxVBal` with `maxVal`.
+/// The variables of one acceptor: `maxBal`, `maxVBal` and `maxVal`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Acceptor {
-    /// `maxBal`
+    /// `maxBal`: the ballot that it has promised.
     pub max_bal: Option<Ballot>,
-    /// `maxVBal` and `maxVal`
+    /// `maxVBal` and `maxVal`: its last vote.
     pub vote: Option<Vote>,
 }
 
-/// All its variables. No message is ever taken out of `msgs`.
+/// A state of the specification.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct State {
-    /// Of every acceptor.
+    /// The variables of each acceptor.
     pub acceptors: BTreeMap<ProcessId, Acceptor>,
-    /// All that was ever sent.
+    /// Every message that was ever sent. None is ever removed.
     pub msgs: BTreeSet<Message>,
 }
 
-/// A vote as the specification writes it.
+/// Converts a vote of the simulator to the specification's pair.
 pub fn pair(vote: base::Vote) -> Vote {
     (vote.ballot, vote.value)
 }
 
 impl State {
-    /// What it is at the start of a run: nothing was sent.
+    /// Returns the initial state, in which nothing has been sent.
     pub fn at_start(cluster: &Cluster) -> Self {
         let acceptors = cluster.quorums().acceptors().iter();
         Self {
@@ -75,7 +76,7 @@ impl State {
         }
     }
 
-    /// What the acceptors of a cluster really are.
+    /// Reads the actual state of each acceptor from a cluster.
     pub fn acceptors_of(cluster: &Cluster) -> BTreeMap<ProcessId, Acceptor> {
         let acceptors = cluster.processes().filter_map(|(id, process)| {
             let acceptor = process.node.acceptor()?;
@@ -84,9 +85,10 @@ impl State {
         acceptors.collect()
     }
 
-    /// The first of these events happens; the others follow it. Whether it changed anything.
+    /// Applies the first of these events, and returns whether the state changed.
     ///
-    /// An acceptor that promises or votes sends its message in the same step.
+    /// In the specification, an acceptor that promises or votes sends its message in the same step, so this looks ahead
+    /// for that message in the other events.
     pub fn apply(&mut self, events: &[Event], mutations: Mutations) -> bool {
         let Some((Event { fact, .. }, rest)) = events.split_first() else {
             return false;
@@ -101,8 +103,8 @@ impl State {
                 process,
                 step: AnyStep::Single(single::Step::Acceptor(step)),
             } => {
-                // The step says what happened in the cluster; what that means for the variables is
-                // played anew, so that the two can be compared.
+                // Run the acceptor's handler again on the specification's variables instead of copying the cluster's
+                // result, so that the two can be compared.
                 let changed = self.change(*process, |acceptor| match *step {
                     AcceptorStep::Promised { ballot, .. }
                     | AcceptorStep::PromisedAgain { ballot, .. } => {
@@ -124,8 +126,7 @@ impl State {
                 let sent = sends.then(|| sent_next(rest, *process)).flatten();
                 sent.is_some_and(|message| self.msgs.insert(message)) || changed
             }
-            // The specification knows no crashes. One that loses nothing changes none of its
-            // variables.
+            // The specification has no crashes. A crash that loses no state changes none of its variables.
             Fact::Crashed { process, lost, .. } => {
                 self.change(*process, |acceptor| acceptor.forget(*lost))
             }
@@ -133,7 +134,7 @@ impl State {
         }
     }
 
-    /// What an acceptor does is asked of the protocol itself.
+    /// Applies `how` to an acceptor, as the protocol's own type. Returns whether its variables changed.
     fn change(&mut self, who: ProcessId, how: impl FnOnce(&mut single::Acceptor)) -> bool {
         let Some(known) = self.acceptors.get_mut(&who) else {
             return false;
@@ -157,10 +158,10 @@ impl Acceptor {
     }
 }
 
-/// The message that an acceptor sent next, before it did anything else.
+/// Returns the `Promise` or `Accepted` that an acceptor sent before its next step.
 fn sent_next(events: &[Event], who: ProcessId) -> Option<Message> {
     let facts = events.iter().map(|event| &event.fact);
-    // What it sends after its next step belongs to that one.
+    // A message that follows the acceptor's next step belongs to that step.
     let mut facts =
         facts.take_while(|fact| !matches!(fact, Fact::Step { process, step: AnyStep::Single(single::Step::Acceptor(_)) } if *process == who));
     facts.find_map(|fact| match fact {
@@ -180,7 +181,7 @@ mod tests {
     use crate::scenario::built_in;
     use crate::simulation::Millis;
 
-    /// The events of "Hello" from the first promise of this acceptor on.
+    /// Plays "Hello", and returns its events from the first promise of this acceptor on.
     fn promised(name: &str) -> (Cluster, ProcessId, Vec<Event>) {
         let hello = built_in("hello").unwrap();
         let id = hello.setup.id_of(name).unwrap();
@@ -213,7 +214,7 @@ mod tests {
             "it is there already"
         );
 
-        // Somebody else's comes first.
+        // Insert another acceptor's promise before this acceptor's.
         let vote = base::Vote {
             ballot,
             value: Value(0),

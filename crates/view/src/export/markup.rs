@@ -1,9 +1,9 @@
-//! The back end that writes elements of a scene as SVG text.
+//! Writes the elements of a scene as SVG text, and escapes text for XML.
 
 use crate::export::names::{one_line, put};
 use crate::view::element::Element;
 
-/// The markup of an element, without what only the page needs.
+/// Returns the markup of an element, without the elements and attributes that only the page needs.
 pub fn markup(element: &Element) -> String {
     let mut svg = String::new();
     write(&mut svg, element);

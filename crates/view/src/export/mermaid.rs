@@ -1,6 +1,6 @@
-//! Mermaid: a sequence diagram, as Markdown pages show it.
+//! Exports a run as a Mermaid sequence diagram, which Markdown pages can show.
 //!
-//! Time goes downwards and an arrow takes none, so a message stands where it arrives or is lost.
+//! Time runs downward and arrows are horizontal, so a message is drawn at the time when it arrives or is lost.
 
 use std::fmt::Write as _;
 
@@ -12,17 +12,16 @@ use super::names::{one_line, visible};
 use super::transcript::Transcript;
 use crate::view::description::Described;
 
-/// How many characters Mermaid reads unless it is told otherwise, as JavaScript counts them.
+/// Mermaid's default `maxTextSize`, in UTF-16 code units.
 const LIMIT: usize = 50_000;
 
 impl<P: Described> Transcript<'_, P> {
-    /// A Mermaid sequence diagram, and a warning if it is too long for Mermaid.
+    /// Returns a Mermaid sequence diagram, and a warning if it is too long for Mermaid.
     pub fn mermaid(&self) -> (String, Option<String>) {
         write(self)
     }
 }
 
-/// The diagram, and what there is to know about it.
 #[inline(never)]
 fn write<P: Described>(played: &Transcript<P>) -> (String, Option<String>) {
     let diagram = diagram(played);
@@ -35,7 +34,7 @@ fn write<P: Described>(played: &Transcript<P>) -> (String, Option<String>) {
          raised; export an svg instead, or export part of the run with `paxos export --as mermaid`, --from \
          and --to"
     );
-    // In the file as well: whoever is given it has not read the note beside it.
+    // Put the warning in the file too, for a reader who receives only the file.
     (format!("%% Note: {note}.\n{diagram}"), Some(note))
 }
 
@@ -63,7 +62,7 @@ fn diagram<P: Described>(played: &Transcript<P>) -> String {
     for event in played.events.iter().filter(seen) {
         out.event(event);
     }
-    // What is under way is so at the end of the run, which may not be shown.
+    // These messages are in flight at the end of the run, so list them only if the end is shown.
     let open = played.cluster.under_way();
     for envelope in open.filter(|_| *to >= now) {
         let held = if envelope.held { "held" } else { "in flight" };
@@ -75,16 +74,16 @@ fn diagram<P: Described>(played: &Transcript<P>) -> String {
     out.text
 }
 
-/// A process, as the diagram calls it.
+/// Returns the id of a process in the diagram.
 fn one(id: ProcessId) -> String {
     format!("p{}", id.0)
 }
 
-/// A diagram in the making.
+/// A diagram that is being written.
 struct Diagram<'a, P: Described> {
     played: &'a Transcript<'a, P>,
     text: String,
-    /// What a note stands over that is about everybody.
+    /// The range of all participants, for notes about the whole cluster.
     all: String,
 }
 
@@ -93,7 +92,7 @@ impl<P: Described> Diagram<'_, P> {
         let title = safe(&visible(self.played.title));
         let _ = writeln!(self.text, "    title {title}");
         let setup = self.played.setup();
-        // All of them, and first: else Mermaid puts them in the order in which they speak.
+        // Declare all participants first. Otherwise Mermaid orders them by their first message.
         for id in setup.ids() {
             let spec = setup.spec(id);
             let roles = spec.roles.names().collect::<Vec<_>>().join(", ");
@@ -162,20 +161,19 @@ impl<P: Described> Diagram<'_, P> {
             | Fact::Cut { .. }
             | Fact::Healed { .. }
             | Fact::Partitioned { .. } => self.note_over_all(says()),
-            // What only leads on is left out: a note for each step would bury the messages.
+            // Other events are left out, because a note for each step would hide the messages.
             _ => {}
         }
     }
 }
 
-/// Text that Mermaid takes for nothing but text: whatever could mean something to it, or to the
-/// page that it draws in, is written as the number of its character.
+/// Escapes text for Mermaid. A character that could be syntax to Mermaid or to HTML is written as a numeric entity.
 fn safe(text: &str) -> String {
     let mut safe = String::new();
     for c in one_line(text).chars() {
         match c {
             ' ' | '.' | ',' | '(' | ')' | '-' => safe.push(c),
-            // With these two Mermaid itself marks the numbers of characters while it reads.
+            // Mermaid uses these two characters internally to mark entities while it parses.
             'ﬂ' | '¶' => {
                 let _ = write!(safe, "#{};", u32::from(c));
             }

@@ -1,7 +1,7 @@
-//! Exports: a run that was played, for tools that outlive the page.
+//! Exports a finished run as a file for another tool: Mermaid, SVG, an HTML figure, ITF, ShiViz, TLA+ or a scenario.
 //!
-//! Each format is text, made here without any library for drawing or parsing, so that the page and
-//! the command line give the same bytes. What users typed is escaped as each format wants it.
+//! Start with [`export`] and [`Format`]. Every format is text, written here without a drawing or parsing library, so
+//! that the page and the command line produce the same bytes. Text that users typed is escaped as each format requires.
 
 mod figure;
 mod film;
@@ -51,11 +51,11 @@ impl tla::Module {
     }
 }
 
-/// The export of a run in this format.
+/// Exports a run in this format.
 ///
 /// # Errors
-/// If the format has no words for the run's protocol, the model would be out of range, the run is too long for the
-/// format, or no scenario can hold it.
+/// If the format does not support the run's protocol, the model would be out of range, the run is too long for the
+/// format, or the run does not fit in a scenario file.
 pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, ExportError> {
     format.check(played)?;
     let stem = stem_of(played);
@@ -104,7 +104,8 @@ pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, Export
     }
 }
 
-/// The cluster of a run as a TLA+ module and its configuration, for the same query that `paxos check` answers.
+/// Exports the cluster of a run as a TLA+ module and its TLC configuration, for the same query that `paxos check`
+/// answers.
 ///
 /// # Errors
 /// If the protocol has no specification, or does not accept the query.
@@ -116,17 +117,18 @@ pub fn specification(played: &Played, query: &Query) -> Result<Vec<ExportFile>, 
     Ok(with_protocol!(protocol, P => P::module(played, &P::question(query)?))?.files())
 }
 
-/// The cluster of a run as a model that answers this question, as `paxos check` does.
+/// Exports a single-decree Paxos cluster as a TLA+ module and its TLC configuration, for the same question that `paxos
+/// check` answers.
 ///
 /// # Errors
-/// If it is no cluster of Paxos, or the model would be out of range.
+/// If the run's protocol has no ballots, or the model would be out of range.
 pub fn model(played: &Played, question: &Question) -> Result<Vec<ExportFile>, ExportError> {
     Format::Tla.check(played)?;
     let module = tla::write(played, question).map_err(ExportError::Model)?;
     Ok(module.files())
 }
 
-/// The same of a log.
+/// Exports a Multi-Paxos cluster as a TLA+ module and its TLC configuration.
 ///
 /// # Errors
 /// If the model would be out of range.
@@ -135,7 +137,7 @@ pub fn log_model(played: &Played, question: &LogQuestion) -> Result<Vec<ExportFi
     Ok(module.files())
 }
 
-/// The scenario as text, if it could be read again.
+/// Returns the scenario as JSON, or an error if that file could not be parsed again.
 fn scenario(scenario: &Scenario, narration: Option<&Narration>) -> Result<String, ExportError> {
     let text = narration.map_or_else(|| scenario.to_json(), |it| it.to_json(scenario));
     let too_long = |limit, unit| ExportError::TooLong {
@@ -149,7 +151,7 @@ fn scenario(scenario: &Scenario, narration: Option<&Narration>) -> Result<String
     if text.len() > limits::FILE {
         return Err(too_long(limits::FILE, "bytes"));
     }
-    // Nobody is to get a file that cannot be opened again.
+    // Never export a file that cannot be opened again.
     Scenario::parse(&text).map_err(ExportError::Scenario)?;
     Ok(text)
 }

@@ -1,11 +1,11 @@
-//! Names that other tools can stand.
+//! Makes file names and user text safe for other tools.
 
 use std::collections::BTreeSet;
 
 use crate::scenario::Played;
 use crate::simulation::shorten;
 
-/// The beginning of a file's name: what is safe of an id, on any system.
+/// Returns a file name without extension for an id, using only characters and names that are valid on any system.
 pub fn stem(id: &str) -> String {
     let safe = |c: char| match c {
         'a'..='z' | 'A'..='Z' | '0'..='9' | '_' | '-' => c,
@@ -19,7 +19,8 @@ pub fn stem(id: &str) -> String {
     }
 }
 
-/// The same for a run. An author's runs are named after their titles, because they often share an id.
+/// Returns a file name without extension for a run. A run with an author's notes is named after its title, because such
+/// runs often share an id.
 pub fn stem_of(played: &Played) -> String {
     let words = played.title().split(|c: char| !c.is_ascii_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).take(8).collect();
@@ -29,7 +30,7 @@ pub fn stem_of(played: &Played) -> String {
     }
 }
 
-/// Whether Windows takes a file with this stem for a device, whatever its ending is.
+/// Returns whether Windows reserves this name for a device, whatever extension follows it.
 fn is_device(stem: &str) -> bool {
     let stem = stem.to_ascii_lowercase();
     let numbered = |kind| {
@@ -39,15 +40,14 @@ fn is_device(stem: &str) -> bool {
     matches!(&*stem, "con" | "prn" | "aux" | "nul") || numbered("com") || numbered("lpt")
 }
 
-/// Adds these to a text, one after the other. The module for JavaScript is compiled for speed, and
-/// would have this anew in hundreds of places.
+/// Appends these strings to a text. It is never inlined, because the JavaScript module is optimized for speed and would
+/// have hundreds of copies.
 #[inline(never)]
 pub fn put(text: &mut String, more: &[&str]) {
     more.iter().for_each(|more| text.push_str(more));
 }
 
-/// Text on one line: control characters and line ends become spaces, and what is no character of
-/// XML is replaced.
+/// Replaces control characters and line breaks with spaces, and the characters that XML forbids with U+FFFD.
 pub fn one_line(text: &str) -> String {
     let one = |c: char| match c {
         '\u{2028}' | '\u{2029}' => ' ',
@@ -58,19 +58,17 @@ pub fn one_line(text: &str) -> String {
     text.chars().map(one).collect()
 }
 
-/// A text as a user typed it, with a sign for each mark that is not seen or turns the direction of
-/// writing. Sentences about it have that done already.
+/// Escapes the characters of a user's text that are invisible or change the writing direction. The sentences of events
+/// are already escaped.
 pub fn visible(text: &str) -> String {
     shorten(text, usize::MAX)
 }
 
-/// Names that differ from each other, in the order of the given ones: where two would be alike, a
-/// number is added.
+/// Makes names unique by appending a number to repeated ones. The order is unchanged.
 pub fn unique(names: impl Iterator<Item = String>) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut unique = |name: String| {
-        // Names that differ in the cluster may have become the same by leaving out what the format
-        // cannot have.
+        // Distinct names can become equal when the characters that a format forbids are replaced.
         let numbered = (2..).map(|number| format!("{name}_{number}"));
         let mut free = std::iter::once(name.clone()).chain(numbered);
         let free = free.find(|name| !taken.contains(name)).unwrap_or_default();

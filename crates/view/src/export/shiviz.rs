@@ -1,7 +1,7 @@
-//! ShiViz: a log with vector clocks, from which it draws who could have known what.
+//! Exports a run as a log with vector clocks, from which ShiViz draws the happened-before relation.
 //!
-//! The first line is the expression by which ShiViz reads the rest, the second would separate
-//! several runs and is empty. Each event is two lines: the host with its clock, and what happened.
+//! The first line is the regular expression with which ShiViz parses the rest. The second would separate several runs,
+//! and is empty. Each event has two lines: the host with its clock, and a description.
 
 use std::collections::VecDeque;
 use std::fmt::Write as _;
@@ -16,14 +16,14 @@ use super::names::{one_line, put, unique};
 use super::transcript::Transcript;
 use crate::view::description::Described;
 
-/// How ShiViz finds an event: its usual expression, the other way round.
+/// The regular expression for an event: ShiViz's usual one, with its two lines swapped.
 const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
-/// How many events of each process are known, of those of which any is, in their order.
+/// A vector clock: the number of known events of each process, sorted by process and without zeros.
 type Clock = Vec<(ProcessId, u64)>;
 
 impl<P: Described> Transcript<'_, P> {
-    /// A log for ShiViz. With a configuration, `paxos conform` can validate it.
+    /// Returns a log for ShiViz. With a configuration, `paxos conform` can validate it.
     ///
     /// # Errors
     /// If it would be too long.
@@ -40,23 +40,23 @@ fn write<P: Described>(
     let setup = played.setup();
     let hosts = unique(setup.processes.iter().map(|spec| host(&spec.name)));
     let mut clocks: Vec<Clock> = vec![Clock::new(); hosts.len()];
-    // By the number of each message, what its sender knew when it sent it, until it ends.
+    // The sender's clock for each message in flight, indexed by message id.
     let mut sent: Vec<Clock> = Vec::new();
     let mut log = format!("{PARSER}\n\n");
-    // What all clocks of messages under way take, in bytes.
+    // The total size of the clocks in `sent`, in bytes.
     let mut kept = 0;
-    // The format has no header, so the lines that `paxos conform` needs ride on the next events.
+    // The format has no header, so the configuration that `paxos conform` needs is appended to the next events.
     let mut headers: VecDeque<String> = first.iter().map(Configuration::to_json).collect();
     for event in played.events {
         match &event.fact {
             Fact::Duplicated { envelope, of, .. } => {
-                // A copy tells what the sender knew, not what was known where it was made.
+                // A duplicate carries the original's clock, not the sender's current one.
                 let clock = known(&mut sent, *of).clone();
                 kept += size(&clock);
                 *known(&mut sent, envelope.id) = clock;
             }
             Fact::Lost { envelope, .. } => {
-                // A message ends once, and then nobody needs its clock.
+                // A lost message is never delivered, so free its clock.
                 kept -= size(&std::mem::take(known(&mut sent, envelope.id)));
             }
             Fact::Reconfigured { from, members } => {
@@ -64,14 +64,14 @@ fn write<P: Described>(
             }
             _ => {}
         }
-        // What happens at no process has no clock to be written with.
+        // Skip events that belong to no process, because they have no clock.
         let Some(who) = event.fact.actor() else {
             continue;
         };
         let Some(clock) = clocks.get_mut(usize::from(who.0)) else {
             continue;
         };
-        // A vector clock counts all that happens at a process, and takes over what each message knew.
+        // Each event increments its process's own entry, and a delivery merges the message's clock.
         learn(clock, who, |count| count + 1);
         match &event.fact {
             Fact::Sent(Envelope { id, .. }) => {
@@ -99,8 +99,7 @@ fn write<P: Described>(
             played.moment(event.at.0),
             header.unwrap_or_default()
         );
-        // Each event has a clock with everybody that it knows of, so a log grows with the events
-        // times the processes.
+        // Each event has a clock with up to one entry per process, so the log grows with events times processes.
         if log.len() + kept > LIMIT {
             return Err(ExportError::TooLong {
                 format: "shiviz",
@@ -116,7 +115,7 @@ fn size(clock: &Clock) -> usize {
     std::mem::size_of_val(clock.as_slice())
 }
 
-/// What the sender of a message knew. Numbers of messages begin at 0 and leave none out.
+/// Returns the clock that a message carries. Message ids are consecutive from 0.
 fn known(sent: &mut Vec<Clock>, id: MessageId) -> &mut Clock {
     let place = id.0 as usize;
     if sent.len() <= place {
@@ -125,7 +124,7 @@ fn known(sent: &mut Vec<Clock>, id: MessageId) -> &mut Clock {
     &mut sent[place]
 }
 
-/// Changes how many events of a process are known, which were none before if it is new.
+/// Changes one entry of a vector clock. A missing entry counts as 0.
 fn learn(clock: &mut Clock, process: ProcessId, change: impl Fn(u64) -> u64) {
     let place = clock.partition_point(|&(known, _)| known < process);
     if clock.get(place).is_none_or(|&(known, _)| known != process) {
@@ -134,7 +133,7 @@ fn learn(clock: &mut Clock, process: ProcessId, change: impl Fn(u64) -> u64) {
     clock[place].1 = change(clock[place].1);
 }
 
-/// The keys that every object of JavaScript has.
+/// The keys that every JavaScript object inherits.
 const INHERITED: [&str; 12] = [
     "__proto__",
     "__defineGetter__",
@@ -150,15 +149,15 @@ const INHERITED: [&str; 12] = [
     "valueOf",
 ];
 
-/// A host has no spaces, of which JavaScript knows one more than Rust, and none of what JSON would
-/// escape. It is a key of JavaScript's objects, which have some from the start.
+/// Returns the host name of a process. It has no whitespace (which in JavaScript includes U+FEFF), nothing that JSON
+/// would escape, and is not one of the `INHERITED` keys.
 fn host(name: &str) -> String {
     let bad = |c: char| match c {
         '"' | '\\' | '{' | '}' | '<' | '\u{feff}' => true,
         _ => c.is_whitespace() || c.is_control(),
     };
     match INHERITED.contains(&name) {
-        // ShiViz keeps hosts in an object, which has these names from the start.
+        // ShiViz uses host names as the keys of an object.
         true => format!("{name}_"),
         false => name.replace(bad, "_"),
     }

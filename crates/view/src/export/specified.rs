@@ -1,4 +1,4 @@
-//! What each protocol supplies to the exports that speak TLA+.
+//! The trait through which the TLA+ and ITF exports reach the code of each protocol.
 
 use crate::checker::ModelError;
 use crate::protocol::multi::Multi;
@@ -12,10 +12,10 @@ use super::{itf, tla};
 
 /// A protocol with a TLA+ specification.
 pub(super) trait Specified: Checkable {
-    /// The cluster of a run as a module for TLC.
+    /// Returns the cluster of a run as a module for TLC.
     fn module(played: &Played, question: &Self::Question) -> Result<tla::Module, ExportError>;
 
-    /// The run as states of that module, in the Informal Trace Format.
+    /// Returns the run as states of that module, in the Informal Trace Format.
     fn trace(played: &Played) -> Result<String, ExportError>;
 }
 

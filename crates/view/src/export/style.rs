@@ -1,4 +1,5 @@
-//! The font and the colors that all exported pictures share. They avoid CSS variables, which drawing programs lack.
+//! The font and the colors that all exported pictures share. They avoid CSS variables, which drawing programs do not
+//! support.
 
 /// The light theme, with a color and a dash pattern for each proposer.
 pub const BASE: &str = "\
@@ -7,7 +8,7 @@ svg{font-family:system-ui,'Segoe UI',Roboto,'DejaVu Sans',sans-serif;text-anchor
 .hue-3{color:#086a5d;stroke-dasharray:10 3 2 3}.hue-4{color:#9c2260;stroke-dasharray:14 5}.hue-5{color:#5c5a00;stroke-dasharray:5 3}
 ";
 
-/// What the dark theme changes.
+/// The rules that the dark theme overrides.
 pub const BASE_DARK: &str = "\
 text{fill:#e8e6df}.paper{fill:#14171d}
 .hue-0{color:#6db3f2}.hue-1{color:#f2935c}.hue-2{color:#c39bf0}.hue-3{color:#5fcfbd}.hue-4{color:#f28ab8}.hue-5{color:#d3cf6b}

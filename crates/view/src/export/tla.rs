@@ -1,9 +1,9 @@
-//! TLA+: the cluster as a module that TLC checks, alone or on many machines, and its
-//! configuration.
+//! Exports a cluster as a TLA+ module, with a configuration for the model checker TLC. This file writes single-decree
+//! Paxos; `log` writes Multi-Paxos.
 //!
-//! The model is that of `paxos check`, state by state: every message that was sent can be received
-//! at any time, any number of times, or never. Acceptors and values are strings in the module, so
-//! a trace of TLC shows the names of the cluster.
+//! The module has the same states as the model of `paxos check`: every message that was sent can be received at any
+//! time, any number of times, or never. Acceptors and values are strings, so TLC's error traces show the cluster's own
+//! names.
 
 use std::fmt::Write as _;
 
@@ -27,7 +27,7 @@ use module::{head_of_cfg, set, strings};
 
 pub fn write(played: &Played, question: &Question) -> Result<Module, ModelError> {
     let (model, cast) = question.model(Some(played.scenario()))?;
-    // A single acceptor is the cluster as it is, not a limit of the model.
+    // A single acceptor is a property of the cluster, not a bound of the model, so it gets no warning.
     let vacuous = model
         .vacuous()
         .filter(|why| *why != Vacuous::OneAcceptor)
@@ -46,8 +46,8 @@ pub fn write(played: &Played, question: &Question) -> Result<Module, ModelError>
     Ok(Module::of(name, &module(&model, &cast), cfg, vacuous))
 }
 
-/// The invariants with their names in the module. Those with a `true` speak of a step, and are
-/// properties for TLC.
+/// Returns an invariant's name in the module, and whether it constrains steps instead of states. TLC checks those as a
+/// `PROPERTY`.
 fn definition(invariant: Invariant) -> Option<(&'static str, bool)> {
     Some(match invariant {
         Invariant::Agreement => ("Agreement", false),
@@ -58,7 +58,7 @@ fn definition(invariant: Invariant) -> Option<(&'static str, bool)> {
         Invariant::ReportedVotesWereCast => ("ReportedVotesWereCast", true),
         Invariant::AcceptIsSafe => ("AcceptIsSafe", true),
         Invariant::LearnedImpliesChosen => ("LearnedImpliesChosen", false),
-        // Of logs, which have a module of their own.
+        // These belong to Multi-Paxos, which has its own module.
         Invariant::PrefixConsistency
         | Invariant::ExactlyOnce
         | Invariant::AckedIsChosen
@@ -68,8 +68,8 @@ fn definition(invariant: Invariant) -> Option<(&'static str, bool)> {
 }
 
 fn cfg(name: &str, model: &Model) -> String {
-    // No need to switch off the search for deadlocks, which old versions cannot: Prepare can always
-    // be sent again.
+    // Deadlock checking stays on, since old versions of TLC cannot turn it off here. There is no deadlock, because a
+    // Prepare can always be sent again.
     let mut text = head_of_cfg(name);
     for invariant in Invariant::ALL {
         let Some((name, of_a_step)) = definition(invariant) else {
@@ -78,7 +78,7 @@ fn cfg(name: &str, model: &Model) -> String {
         let off = match model.property {
             Property::All => "",
             Property::One(one) if one == invariant => "",
-            // Left in as a comment: whoever wants it too takes the sign away.
+            // The other invariants are commented out, so that the user can turn them on.
             Property::One(_) | Property::Decides | Property::Reach => "\\* ",
         };
         let kind = if of_a_step { "PROPERTY" } else { "INVARIANT" };
@@ -97,8 +97,7 @@ fn module(model: &Model, names: &ModelNames) -> String {
     let mut say = |lines: &str| put(&mut text, &[lines, "\n"]);
     say("\\* A TLC model of single-decree Paxos for one cluster. A message, once sent, can be");
     say("\\* received at any time, any number of times, or never.");
-    // Each rule is a definition of its own in the module, and a mutation puts another one in its
-    // place.
+    // Each rule is a separate definition in the module, which a mutation replaces.
     for mutation in mutations.iter() {
         let what = match mutation.is_variant() {
             true => "Variant",
@@ -158,7 +157,7 @@ fn own_values(model: &Model, values: &[String]) -> String {
     match &model.own_values {
         None => "Values".to_owned(),
         Some(_) if model.mutations.reuses_ballots() => {
-            // Whoever shares a ballot may propose in it, so it can have the value of each of them.
+            // Proposers share ballots, so any ballot can have any proposer's value.
             let mut all: Vec<_> = model
                 .own_values
                 .iter()

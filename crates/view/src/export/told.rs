@@ -1,10 +1,10 @@
-//! What a run comes to, for those who do not see the drawing of it.
+//! Summarizes a run in sentences, as the text alternative of an exported picture.
 
 use crate::scenario::{Occasion, Played};
 use crate::simulation::{Fact, Millis};
 
-/// What came of the first so many events, each with its time and as a sentence. No messages, which are too many to be
-/// listened to.
+/// Returns the time and sentence of each important event among the first `events`. Messages are left out, because there
+/// are too many for a screen reader.
 pub fn told(played: &Played, events: usize) -> impl Iterator<Item = (Millis, String)> {
     let events = played.events().iter().take(events);
     let matters = events.filter(|event| {

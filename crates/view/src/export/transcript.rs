@@ -1,4 +1,4 @@
-//! A run as the text formats see it, whatever its protocol.
+//! A view of a run for the Mermaid and ShiViz exports, which works for any protocol.
 
 use std::ops::RangeInclusive;
 
@@ -14,7 +14,7 @@ pub struct Transcript<'a, P: Described = Any> {
     names: Names<'a, P>,
     pub(super) cluster: &'a Cluster<P>,
     pub(super) events: &'a [Event<P>],
-    /// The part that a sequence diagram shows.
+    /// The time range that a sequence diagram shows.
     pub(super) part: RangeInclusive<Millis>,
 }
 
@@ -33,7 +33,7 @@ impl<'a> Transcript<'a> {
 }
 
 impl<'a, P: Described> Transcript<'a, P> {
-    /// The whole of a run.
+    /// Creates a transcript that shows the whole run.
     pub fn new(
         title: &'a str,
         names: Names<'a, P>,

@@ -1,4 +1,4 @@
-//! What the page's address asks for.
+//! Parses the page's URL: its query parameters, and the link to a shared run in its fragment.
 
 use crate::base::hundredths;
 use crate::goals::{GOALS, Goal};
@@ -6,31 +6,31 @@ use crate::protocol::{AnyMutation, Mutation};
 use crate::scenario::{Scenario, built_in, first};
 use crate::simulation::shorten;
 
-/// The slowest speed that the address may ask for.
+/// The lowest playback speed that a URL can set.
 pub const SLOWEST: f64 = 0.1;
-/// The fastest.
+/// The highest playback speed that a URL can set.
 pub const FASTEST: f64 = 100.0;
 
-/// The themes that the address may ask for.
+/// The values of the `theme` parameter.
 pub const THEMES: [&str; 3] = ["auto", "light", "dark"];
 
-/// What stands between two links of one address: their runs are shown beside each other.
+/// The separator between two links in one URL, whose runs are then compared side by side.
 pub const BETWEEN: char = '~';
 
-/// How much an embedded page shows around its stage.
+/// The controls that an embedded page shows around its stage.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Controls {
-    /// The story, all of time, and all that can be done to what is there.
+    /// The notes, the timeline and the sandbox's tools.
     Full,
-    /// The story, play and step, and what a tap on a thing offers.
+    /// The notes, playback, and the actions on existing processes and messages.
     #[default]
     Minimal,
-    /// Nothing: whoever embeds the page leads through it.
+    /// No controls: the embedding page drives playback.
     None,
 }
 
 impl Controls {
-    /// All of them, with the words of the address.
+    /// Every variant, with its value in the `controls` parameter.
     pub const ALL: [(Controls, &str); 3] = [
         (Controls::Minimal, "minimal"),
         (Controls::Full, "full"),
@@ -38,46 +38,46 @@ impl Controls {
     ];
 }
 
-/// The page as the address wants it.
+/// The settings that the page's URL requests.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wanted {
-    /// What to open.
+    /// The scenario to open.
     pub scenario: Scenario,
-    /// Whether to play at once.
+    /// Whether to start playing at once.
     pub autoplay: bool,
-    /// Whether to ask the reader before something happens, if the address says so.
+    /// Whether quiz mode is on, if the URL has the `predict` parameter.
     pub asks: Option<bool>,
-    /// Whether to show the page to a hall.
+    /// Whether to start in presentation mode.
     pub presents: bool,
-    /// How fast; 1 is the usual pace.
+    /// The playback speed, where 1 is normal.
     pub speed: f64,
-    /// Light or dark, if the address says so.
+    /// One of [`THEMES`], if the URL sets a theme.
     pub theme: Option<&'static str>,
-    /// The goal that the reader is to go after.
+    /// The challenge to start.
     pub goal: Option<&'static Goal>,
-    /// The run that is shared with it, as a link.
+    /// The shared run from the URL's fragment, as a link.
     pub link: Option<String>,
-    /// The rule with and without which it is shown.
+    /// The single-decree rule to compare: the scenario is shown with and without it.
     pub compare: Option<Mutation>,
-    /// The same for a rule of any protocol; `compare` has only those of single-decree Paxos.
+    /// The rule to compare, of any protocol. `compare` holds only those of single-decree Paxos.
     pub compare_any: Option<AnyMutation>,
-    /// Whether the address leaves it to the page what to open: such a page shows the saved session,
-    /// and saves its own even if the user only watches.
+    /// Whether the page restores the saved session, and saves its own even if the user only watches. That is the case
+    /// if the URL requests nothing particular to open.
     pub keeps: bool,
-    /// If the page is part of another one, how much of it is shown.
+    /// The controls to show, if the page is embedded in another.
     pub embed: Option<Controls>,
-    /// Whether the other page will say what to open.
+    /// Whether the embedding page will send the scenario to open.
     pub awaited: bool,
-    /// Why there is nothing to open, if the address asks for a scenario that is not there.
+    /// The error message, if the URL names an unknown scenario.
     pub missing: Option<String>,
-    /// Whether the page is in a frame without being told that it is a part of another page.
+    /// Whether the page is in a frame although its URL has no `embed` parameter.
     pub framed: bool,
-    /// A sentence for each parameter that could not be followed, which names it.
+    /// An error message for each invalid parameter.
     pub complaints: Vec<String>,
 }
 
 impl Wanted {
-    /// What an address wants that asks for nothing.
+    /// Returns the settings of a URL without parameters.
     pub fn first() -> Self {
         Self {
             scenario: first(),
@@ -99,8 +99,8 @@ impl Wanted {
         }
     }
 
-    /// The same in a frame of another page: whoever embeds it is not to have a hand in what the
-    /// reader keeps.
+    /// Adapts the settings to a page inside a frame. It uses no saved session, so that the embedding page cannot
+    /// influence the user's saved data.
     pub fn in_frame(self) -> Self {
         Self {
             keeps: false,
@@ -110,16 +110,16 @@ impl Wanted {
     }
 }
 
-/// Reads the parameters `scenario`, `goal`, `compare`, `autoplay`, `predict`, `present`, `speed`, `theme`, `embed` and
-/// `controls`. Other parameters belong to others: an address often carries some. What is broken is said, and the default
-/// used instead.
+/// Parses the parameters `scenario`, `goal`, `compare`, `autoplay`, `predict`, `present`, `speed`, `theme`, `embed` and
+/// `controls`. Others, such as tracking parameters, are ignored. An invalid value is reported in
+/// [`Wanted::complaints`], and the default is used instead.
 pub fn read(parameters: Vec<(String, String)>) -> Wanted {
     let mut scenario = None;
     let mut wanted = Wanted::first();
     let mut controls = Controls::default();
     let names_autoplay = parameters.iter().any(|(name, _)| name == "autoplay");
     for (name, value) in parameters {
-        // Anybody can write an address, so what it says is shown shortened.
+        // A URL is untrusted, so error messages quote only the start of a value.
         let shown = shorten(&value, 40);
         match name.as_str() {
             "theme" => match THEMES.iter().find(|theme| **theme == value) {
@@ -153,11 +153,10 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
                 )),
             },
             "embed" => {
-                // `controls` may stand before or after this one, so it is looked at again at the
-                // end.
+                // `controls` may come before or after `embed`, so it is applied again at the end.
                 wanted.embed = Some(controls);
-                // `www/embed.js` says so when the element that embeds the page has a scenario
-                // inside it, which it sends once the page listens.
+                // `www/embed.js` sets this if its element contains a scenario, which it sends once the page is
+                // listening.
                 wanted.awaited = value == "inline";
             }
             "controls" => match Controls::ALL.iter().find(|(_, word)| *word == value) {
@@ -168,7 +167,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
             },
             "autoplay" | "predict" | "present" => {
                 let is = match value.as_str() {
-                    // As for an attribute of HTML, the name alone means yes.
+                    // As with an HTML attribute, the name alone means true.
                     "" | "true" | "1" => true,
                     "false" | "0" => false,
                     _ => {
@@ -196,7 +195,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
         }
     }
     wanted.embed = wanted.embed.map(|_| controls);
-    // Whoever follows a link to something must see that, and not the session of another day.
+    // A URL that requests something must show that, and not an earlier session.
     wanted.keeps = wanted.embed.is_none()
         && scenario.is_none()
         && wanted.goal.is_none()
@@ -205,7 +204,8 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
         && !wanted.autoplay
         && !wanted.presents;
     if let Some(found) = scenario {
-        // A live cluster has no beginning to look at. An embed still waits for its reader.
+        // A cluster with a client workload has nothing to show at its start, so it plays at once. An embed still waits
+        // for its reader.
         let is_alone = wanted.embed.is_none() && wanted.compare_any.is_none();
         wanted.autoplay |= found.setup.workload.is_some() && !names_autoplay && is_alone;
         wanted.scenario = found;
@@ -213,7 +213,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
     wanted
 }
 
-/// The link of an address, from what follows its `#`.
+/// Returns the link in a URL's fragment, without the `#`. Returns `None` if the fragment is empty.
 pub fn link(fragment: &str) -> Option<String> {
     let link = fragment.strip_prefix('#').unwrap_or(fragment);
     (!link.is_empty()).then(|| link.into())
@@ -313,7 +313,7 @@ mod tests {
         assert_eq!((plain.asks, plain.presents), (None, false));
         let asked = parameters(&[("predict", "")]);
         assert_eq!((asked.asks, asked.presents), (Some(true), false));
-        // What somebody else has left in this browser is nothing for a hall.
+        // A presentation must not show a session that an earlier user saved in this browser.
         assert!(asked.keeps && !parameters(&[("present", "")]).keeps);
         let quiet = parameters(&[("present", "1"), ("predict", "false")]);
         assert_eq!((quiet.asks, quiet.presents), (Some(false), true));

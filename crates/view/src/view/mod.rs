@@ -1,20 +1,31 @@
-//! What a picture shows, worked out without a browser and tested natively.
+//! Computes everything that the page and the exports draw, without a browser, so that it can be tested natively.
 //!
-//! | module | what it decides |
-//! |---|---|
-//! | `description`, `profile`, `scene` | what a protocol says about itself, and the display list that the page and the exports draw |
-//! | [`frame`], [`cards`], [`face`] | the visible part of the plane; the size of the cards and the text on them |
-//! | [`arrange`], [`free_place`] | where processes go that nobody has placed, or that are dropped on another |
-//! | [`wall`] | the wall of a partition: straight if it fits, and otherwise along Voronoi edges |
-//! | [`partial_quorums`], [`outlines`], [`thread`] | quorums that are forming, and the vote that a proposer adopts |
-//! | [`flights`], [`pose`], [`traffic`] | message labels, where paused messages rest, and which moving ones have room for a label |
-//! | `table`, `commentary` | the content of the ballot table and of the exported log; the captions between notes |
-//! | [`diagram`], [`rails`] | the space-time diagram of one run, and of two |
-//! | [`narration`], [`pace`] | what a caption says about the user's changes, and playback speed |
-//! | [`ring`], [`server`] | where Multi-Paxos servers and clients stand, and what is written on them |
-//! | [`log_table`], [`log_status`], [`ledger`] | the replicated log as a table, its status line, and the clients' operations |
+//! # Terms
+//! - The *stage* is the picture of a cluster: its processes, their links and the messages in flight. Its coordinates
+//!   are CSS pixels from the top left corner.
+//! - The *plane* is the 1000 × 600 coordinate system in which a scenario stores its processes' positions. A
+//!   [`frame::Frame`] maps it to the stage.
+//! - A process is drawn as a *card* that lists its state, as a small shape in a *crowd* if cards do not fit, or as a
+//!   circle in a *ring* of Multi-Paxos servers. A *figure* is its center and its outline.
+//! - The *space-time diagram* has a horizontal *lane* for each process, and a line for each message.
 //!
-//! A message is always on its link. `pose` and `traffic` work on rectangles and know no protocol.
+//! # Layout of the source
+//! Most files are grouped in private folders, whose modules are re-exported here: `layout/frame.rs` is `view::frame`.
+//! Use those short paths. Each folder's `mod.rs` describes its files.
+//!
+//! | folder | subject | public modules |
+//! |---|---|---|
+//! | `model` | the data in which a protocol describes itself to the drawing code | [`hues`] |
+//! | `protocols` | that description for each protocol | [`server`], [`log_table`], [`log_status`], [`ledger`] |
+//! | `layout` | positions and sizes of processes and their text | [`area`], [`arrange`], [`captions`], [`cards`], [`face`], [`frame`], [`free_place`], [`geometry`], [`lecture`], [`letters`], [`note_place`], [`ring`] |
+//! | `messages` | messages on the stage, and the playback speed | [`flights`], [`marker`], [`pace`], [`pose`], [`traffic`] |
+//! | `network` | cut links and partitions | [`barriers`], [`wall`] |
+//! | `quorums` | outlines around quorums, and the line from an adopted vote | [`floor`], [`outlines`], [`partial_quorums`], [`thread`] |
+//! | `timeline` | time scales of the space-time diagram | [`rails`], [`time_scale`] |
+//! | `text` | sentences, titles, counts and pseudocode | [`acts`], [`counts`], [`events`], [`narration`], [`pseudocode`], [`terms`], [`title`], [`wrong_line`] |
+//!
+//! Three modules are not in such a folder. `scene` combines the above into the SVG elements of the stage, [`diagram`]
+//! builds the space-time diagram, and [`address`] parses the page's URL.
 
 pub mod address;
 pub mod diagram;

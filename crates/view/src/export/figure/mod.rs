@@ -1,7 +1,7 @@
-//! A figure: one HTML file with the animated stage, its captions and a small controller.
+//! The HTML figure: one file with the animated stage, its captions and playback controls, for a blog post.
 //!
-//! The stage is in a declarative shadow root, so that its styles and a page's never meet, even without scripts. The
-//! captions are an ordinary list, which feeds and search engines can read.
+//! The stage is in a declarative shadow root, so that its styles and those of the surrounding page never interfere,
+//! even without scripts. The captions are an ordinary list, which feeds and search engines can read.
 
 use std::fmt::Write as _;
 use std::ops::Range;
@@ -18,7 +18,7 @@ use super::markup::escape;
 use super::names::{put, stem_of};
 use super::style::{BASE, BASE_DARK};
 
-/// The stage in a blog's column and on a phone. The style sheet shows one of them.
+/// The CSS class and size of the stage in a blog's column and on a phone. The style sheet shows one of the two.
 pub(super) const LAYOUTS: [(&str, Size); 2] = [
     ("wide", Size::beside(680.0, 430.0)),
     ("narrow", Size::stacked(366.0, 448.0)),
@@ -33,7 +33,7 @@ const CONTROLS: &str = "<div class=\"bar\" role=\"group\" aria-label=\"Playback\
 /// Exports a run as a self-contained HTML figure. With the URL of a `playground`, the figure links to the run there.
 ///
 /// # Errors
-/// If the run is too long, even as its author has trimmed it.
+/// If the run has too many events, even after its author has trimmed it.
 pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, ExportError> {
     let script = Script::of("html", played, usize::MAX)?;
     let (link, note) = match playground.map(|playground| link(played, playground)) {
@@ -60,8 +60,8 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
     })
 }
 
-/// The figure of a program's run, with its source code below it, and a link if the live run has a URL. Each of the
-/// `edits` has the indices of some new lines, and the lines that they replace.
+/// Exports a program's run as a figure, with its source code below it, and a link if the live run has a URL. Each of
+/// the `edits` has the indices of some new lines, and the lines that they replace.
 ///
 /// # Errors
 /// If the run is too long.
@@ -90,7 +90,8 @@ pub fn figure_of_program<P: Described + 'static>(
     ))
 }
 
-/// The code with its edits, and with the line numbers that captions refer to. It stays on one line for Markdown.
+/// Returns the code as HTML, with its edits and the line numbers that captions refer to. The result has no line breaks,
+/// so that Markdown leaves it alone.
 fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
     // Translucent, because the page around the figure may be light or dark.
     const DELETED: &str = "background:#e5484d40;color:inherit";
@@ -126,9 +127,9 @@ fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
     rows.join("&#10;")
 }
 
-/// The figure's file.
+/// Returns the figure as a complete HTML file.
 fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
-    // Without commentary, the opening stays until the first note.
+    // If the author wants only notes, the opening caption stays until the first note, so it shows the title.
     let stays = script.run.narration().is_some_and(|it| it.notes_only) && !title.trim().is_empty();
     let opening = [String::new(), if stays { title } else { BEGINS }.into()];
     let title = text(title);
@@ -191,18 +192,18 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
     )
 }
 
-/// A user's text as HTML. Hugo and Jekyll would treat some uses of `{` as commands.
+/// Escapes a user's text for HTML. It also escapes `{`, some uses of which Hugo and Jekyll would treat as commands.
 fn text(text: &str) -> String {
     escape(&visible(&text.replace(['\u{2068}', '\u{2069}'], ""))).replace('{', "&#123;")
 }
 
-/// Source code without indentation and comment lines, on one line.
+/// Joins source code into one line, without indentation and comment lines.
 fn compact(source: &str) -> String {
     let lines = source.lines().map(str::trim);
     lines.filter(|line| !line.starts_with('/')).collect()
 }
 
-/// The URL that opens the run in a playground, or why there is none.
+/// Returns the URL that opens the run in a playground, or the reason why there is none.
 fn link(played: &Played, playground: &str) -> Result<String, &'static str> {
     if !["https://", "http://"]
         .iter()

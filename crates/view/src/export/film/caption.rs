@@ -7,14 +7,16 @@ use crate::export::markup::escape;
 use crate::history::Caption;
 use crate::view::letters::{bold_width, width};
 
-/// The size of the letters, and how far one line is below the other.
+/// The font size of a caption's title, in pixels.
 const TITLE: f64 = 15.0;
+/// The font size of a caption's text, in pixels.
 const LETTERS: f64 = 17.0;
+/// The height of a line, in pixels.
 const LINE: f64 = 24.0;
-/// So many lines have room below the title.
+/// The number of lines on a page, besides the title.
 const LINES: usize = 3;
 
-/// Draws a caption from this place on and this wide. A long one takes several pages.
+/// Draws a caption at `(x, y)`, wrapped to `room` pixels. Returns the markup of each page; a long caption has several.
 #[inline(never)]
 pub fn pages([title, text]: &Caption, (x, y): (f64, f64), room: f64) -> Vec<String> {
     let titles = lines(title, room, &|text| bold_width(text, TITLE));
@@ -39,7 +41,7 @@ pub fn pages([title, text]: &Caption, (x, y): (f64, f64), room: f64) -> Vec<Stri
     all.chunks(per_page).map(page).collect()
 }
 
-/// Breaks a text into lines of this width, within a word if that is wider than a line.
+/// Wraps a text to lines of at most `room` pixels. A word that is wider than a line is split.
 #[inline(never)]
 fn lines(text: &str, room: f64, width: &dyn Fn(&str) -> f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
@@ -59,7 +61,7 @@ fn lines(text: &str, room: f64, width: &dyn Fn(&str) -> f64) -> Vec<String> {
         }
         lines.push(line);
     }
-    // Each line ends the isolates that it opens, so right-to-left text keeps its direction.
+    // Each line closes the Unicode bidirectional isolates that it opens, so right-to-left text keeps its direction.
     lines.iter().map(|line| isolated(line)).collect()
 }
 

@@ -10,12 +10,14 @@ use crate::view::style::Outline;
 use crate::view::table::Tone;
 use crate::view::title::changed_rules;
 
-/// The heights of a legend and of the status line.
+/// The height of a legend, in pixels.
 pub const LEGEND: f64 = 20.0;
+/// The height of the status line, in pixels.
 pub const STATUS: f64 = 28.0;
+/// The font size of legends and warnings, in pixels.
 const LETTERS: f64 = 11.5;
 
-/// The CSS class of a tone.
+/// Returns the CSS class of a tone.
 pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Plain => "",
@@ -24,7 +26,7 @@ pub fn tone_class(tone: Tone) -> &'static str {
     }
 }
 
-/// A line of text around its center.
+/// Draws a line of text, vertically centered on `at`.
 pub fn line(classes: &[&str], at: Point, size: f64, text: &str) -> Element {
     Element::new("text", classes)
         .length("x", at.x)
@@ -33,7 +35,7 @@ pub fn line(classes: &[&str], at: Point, size: f64, text: &str) -> Element {
         .with(Element::text(text))
 }
 
-/// A row of symbols with their meanings, around its center.
+/// Draws a row of symbols with their meanings, centered on `at`.
 pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
     const SYMBOL: f64 = 18.0;
     const GAP: f64 = 10.0;
@@ -60,7 +62,7 @@ pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
     row
 }
 
-/// The legend of the kinds of message, which tells the markers apart.
+/// Draws the legend that explains the markers of the message kinds.
 pub fn messages(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
     let entry = |&(symbol, means): &(Symbol, &'static str)| {
         let Symbol::Message(outline, is_filled) = symbol else {
@@ -84,15 +86,15 @@ pub fn messages(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
     legend(symbols.iter().filter_map(entry).take(4).collect(), at)
 }
 
-/// Names the rules that are broken, if any are.
+/// Returns a sentence that lists the broken rules, if there are any.
 pub fn broken_rules(setup: &Setup) -> Option<String> {
     let (heading, labels) = changed_rules(setup, false)?;
     Some(format!("{heading}: {labels}."))
 }
 
-/// A line in red around its center, at most this wide.
+/// Draws a red line of text, centered on `at` and at most `room` pixels wide.
 pub fn warning(text: &str, at: Point, room: f64) -> Element {
-    // `fitting` measures bold letters, and these are not.
+    // `fitting` measures bold text, which is 1.15 times as wide as this.
     line(
         &["note", "bad"],
         at,
@@ -101,7 +103,7 @@ pub fn warning(text: &str, at: Point, room: f64) -> Element {
     )
 }
 
-/// The status line around its center, at most this wide.
+/// Draws the status line, centered on `at` and at most `room` pixels wide.
 pub fn status(text: &str, tone: Tone, at: Point, room: f64) -> Element {
     let room = room - 16.0;
     let size = (room / bold_width(text, 1.0)).clamp(11.0, 14.0).floor();

@@ -1,4 +1,4 @@
-//! Writes the pieces of a film as SVG with CSS keyframes.
+//! Writes the pieces of an animation as SVG with CSS keyframes.
 
 use std::fmt::Write as _;
 use std::ops::Range;
@@ -8,9 +8,10 @@ use crate::view::geometry::{Point, px};
 
 use super::piece::{FADE, FOREVER, Piece, Trip};
 
-/// The markup of the pieces. A group that changes has the class `k<n>`, where `rules[n]` has its keyframes and `n` is
-/// hexadecimal. It also has the class `f` if it moves smoothly, and `s` if it changes in steps. Its attributes show
-/// the end of the film.
+/// Returns the markup of the pieces, and adds their keyframes to `rules`.
+///
+/// An animated group has the class `k<n>`, where `rules[n]` has its keyframes and `n` is hexadecimal. It also has the
+/// class `f` if it moves smoothly, or `s` if it changes in steps. Its attributes show the last frame.
 #[inline(never)]
 pub fn animate(pieces: &[Piece], duration: u32, rules: &mut Vec<String>) -> String {
     let mut body = String::new();
@@ -52,7 +53,7 @@ pub fn animate(pieces: &[Piece], duration: u32, rules: &mut Vec<String>) -> Stri
     body
 }
 
-/// Fractions of a pixel cannot be seen on a message, and they compress badly.
+/// Rounds to whole pixels. Fractions are invisible on a moving message, and compress badly.
 fn rounded(Point { x, y }: Point) -> Point {
     Point {
         x: x.round(),
@@ -64,6 +65,7 @@ fn opacity(at: u32, is_shown: bool) -> (u32, String) {
     (at, format!("opacity:{}", u8::from(is_shown)))
 }
 
+/// Returns the keyframes that show a piece during these spans.
 fn steps(spans: &[Range<u32>]) -> Vec<(u32, String)> {
     let keys = spans
         .iter()
@@ -79,11 +81,12 @@ fn steps(spans: &[Range<u32>]) -> Vec<(u32, String)> {
         .collect()
 }
 
+/// Returns the keyframes that fade a message in, move it and fade it out.
 fn moves(trip: &Trip) -> Vec<(u32, String)> {
     let (start, stays) = (trip.start(), trip.end == FOREVER);
     let mut keys = Vec::new();
     if start > 0 {
-        // Without a first keyframe, the group would start as it ends.
+        // Without a keyframe at 0, CSS would start from the group's attributes, which show the last frame.
         keys.extend(stays.then(|| opacity(0, false)));
         keys.extend([opacity(start, false), opacity(start + FADE, true)]);
     } else if !stays {
@@ -100,9 +103,9 @@ fn moves(trip: &Trip) -> Vec<(u32, String)> {
     keys
 }
 
-/// The body of a `@keyframes` rule. Offsets are rounded down, which compresses better.
+/// Returns the body of a `@keyframes` rule. Offsets are rounded down, which compresses better.
 fn rule(keys: Vec<(u32, String)>, duration: u32) -> String {
-    // In thousandths of a percent: the largest round unit that lasts at most 50 ms.
+    // Offsets are in thousandths of a percent. Round them to the largest unit that lasts at most 50 ms.
     let mut units = [100, 50, 10].into_iter();
     let unit = units
         .find(|unit| unit * u64::from(duration) <= 5_000_000)

@@ -1,4 +1,4 @@
-//! Decides when each message shows its label, by the rule of the live stage.
+//! Decides when each message of an animation shows its label, by the same rule as the page (`view::traffic`).
 
 use std::ops::Range;
 
@@ -7,36 +7,36 @@ use crate::view::traffic::{Label, choose};
 
 use super::piece::{FOREVER, Piece, Trip};
 
-/// How often the labels are chosen, in milliseconds.
+/// The interval at which labels are chosen, in milliseconds.
 const INTERVAL: usize = 40;
-/// A label that would be shown for less time would only flicker.
+/// The shortest time for which a label is shown, in milliseconds. Anything shorter would flicker.
 const BRIEFEST: u32 = 280;
 
-/// The label of a message.
+/// The label of a message, which is shown whenever it has room.
 pub struct Candidate {
-    /// Its SVG, around its center.
+    /// The label's SVG, centered on the origin.
     pub markup: String,
     /// Half of its width and height.
     pub half: (f64, f64),
-    /// The same for all copies of a broadcast.
+    /// A number that all copies of a broadcast share. Only one label of a group is shown while messages move.
     pub group: usize,
-    /// The starts of the pauses in which the layout has room for it.
+    /// The start times of the pauses in which the layout has room for this label.
     pub rests: Vec<u32>,
 }
 
-/// What labels depend on, over the whole film.
+/// The obstacles and pauses of the whole animation, which decide when labels have room.
 pub struct Surroundings {
-    /// From each of these times on, labels must not cover these areas.
+    /// The areas that labels must not cover, each list with the time from which it applies.
     pub taken: Vec<(u32, Vec<Area>)>,
-    /// The pauses, in which all messages rest.
+    /// The pauses, during which no message moves.
     pub pauses: Vec<Range<u32>>,
-    /// The size of the stage.
+    /// The width and height of the stage, in pixels.
     pub size: (f64, f64),
-    /// The length of the film.
+    /// The length of the animation, in milliseconds.
     pub duration: u32,
 }
 
-/// The labels that are ever shown, each moving with its message.
+/// Returns a piece for each label that is ever shown. It moves with its message.
 pub fn labels(messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Piece> {
     let mut times = Vec::from_iter((0..around.duration).step_by(INTERVAL));
     times.extend(around.taken.iter().map(|(at, _)| at));
@@ -60,7 +60,7 @@ pub fn labels(messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Pi
             });
             let label = Label {
                 area: first.with(&last),
-                // At rest, the layout has already decided how many copies of a broadcast have room.
+                // During a pause, the layout has already decided how many copies of a broadcast have room.
                 group: pause.map_or(candidate.group, |_| index),
                 shown: pause.is_some() || spans[index].last().is_some_and(|it| it.end == from),
             };

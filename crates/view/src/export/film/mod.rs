@@ -1,7 +1,11 @@
-//! A run as a moving picture: the stage on which messages fly, what is said of it, and how far it has got.
+//! Animates a run: the stage with its moving messages, a caption below it, and a progress bar.
 //!
-//! It is one drawing that moves by itself, or a still one of each of its instants, which a browser makes a video of:
-//! both are made of the same [`Piece`](piece::Piece)s.
+//! A [`Film`] is exported either as one SVG that animates itself with CSS, or as a still SVG for each instant, from
+//! which a browser encodes a GIF or a video. `script` selects the events and captions, `shooting` assigns their times,
+//! and `stage` draws them. The result is a list of [`Piece`](piece::Piece)s: fragments of SVG with the times at which
+//! they are shown.
+//!
+//! Times are milliseconds of the animation, not of the run, and lengths are pixels.
 
 mod caption;
 mod footer;
@@ -39,25 +43,26 @@ pub(super) use stage::Size;
 pub(super) use style::{DARK, STYLE, TABLE, TABLE_DARK};
 pub(super) use table::final_table;
 
-/// Its size: as wide as a README shows a picture, and in the form of a screen.
+/// The width of the picture: that of an image in a README.
 const WIDTH: u32 = 960;
-/// Its height.
+/// The height of the picture, for an aspect ratio of 16:9.
 const HEIGHT: u32 = 540;
-/// The part of it that the stage has.
+/// The height of the part above the progress bar, which has the stage, the table and the legends.
 const STAGE: f64 = 424.0;
-/// Room beside what is written below.
+/// The margin to the left and right of the captions.
 const MARGIN: f64 = 24.0;
-/// The size of the stage, and where captions begin and how wide they are.
+/// The size of the part above the progress bar.
 const SIZE: Size = Size::beside(WIDTH as f64, STAGE);
+/// The position of the captions' first line, and their width.
 const BELOW: ((f64, f64), f64) = ((MARGIN, STAGE + 32.0), WIDTH as f64 - 2.0 * MARGIN);
 /// The first caption of a run that has no title and does not start with a note.
 pub(super) const BEGINS: &str = "The run begins.";
 const DESCRIPTION: &str = "An animation of the run's processes and their messages.";
 
-/// How often the line of time grows in still drawings, in milliseconds.
+/// The interval at which the progress bar grows in still frames.
 const TICK: u32 = 240;
 
-/// A run as a moving picture.
+/// An animation of a run, which can be written as an animated SVG or as still frames.
 pub struct Film {
     title: String,
     description: String,
@@ -65,10 +70,10 @@ pub struct Film {
 }
 
 impl Film {
-    /// Of the first so many events of a run; `format` is what errors call it.
+    /// Animates the first `events` events of a run. `format` is the name of the export in error messages.
     ///
     /// # Errors
-    /// If they are too many.
+    /// If there are too many events.
     pub fn of(format: &'static str, played: &Played, events: usize) -> Result<Self, ExportError> {
         let script = Script::of(format, played, events)?;
         let mut description = String::from(DESCRIPTION);
@@ -88,7 +93,7 @@ impl Film {
         Ok(Self::of_script(&script, played.title(), description))
     }
 
-    /// Of everything that is recorded on the shown branch of a run, which may be of an
+    /// Animates all recorded events on the shown branch of a run, which may be of an
     /// [`Actors`](crate::protocol::actor::Actors) protocol.
     ///
     /// # Errors
@@ -98,7 +103,7 @@ impl Film {
         Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
     }
 
-    /// The same for a program, whose run may have an author's notes.
+    /// Like [`Film::of_run`], but for a program, whose run may have an author's notes.
     #[doc(hidden)]
     pub fn of_program<P: Described + 'static>(run: &Run<P>) -> Result<Self, ExportError> {
         let script = Script::of_program("svg-animated", run)?;
@@ -120,17 +125,18 @@ impl Film {
         }
     }
 
-    /// What happens in it, for those who cannot see it.
+    /// Returns the text alternative for screen readers.
     pub fn description(&self) -> &str {
         &self.description
     }
 
-    /// How long it takes, in milliseconds.
+    /// Returns the length of the animation, in milliseconds.
     pub fn duration(&self) -> u32 {
         self.shot.duration
     }
 
-    /// A drawing that moves by itself, again and again; where nothing moves, or nobody wants that, it shows the end.
+    /// Returns an SVG that plays in a loop. It shows the last frame if the viewer does not support animation or the
+    /// reader prefers reduced motion.
     #[inline(never)]
     pub fn animated(&self) -> String {
         let mut moves = Vec::new();
@@ -153,16 +159,17 @@ impl Film {
         self.drawing(&style, &body, 1.0)
     }
 
-    /// What is seen at this time, in milliseconds, as a drawing in light colours.
+    /// Returns the frame at this time, in milliseconds, as an SVG in the light theme.
     #[inline(never)]
     pub fn still(&self, at: u32) -> String {
         let body = frame(&self.shot, at);
-        // In steps: while nothing else moves, many instants look alike, and are drawn once.
+        // The progress bar grows in steps, so that consecutive frames are equal while nothing else moves, and need to
+        // be drawn only once.
         let past = f64::from(at - at % TICK) / f64::from(self.shot.duration);
         self.drawing(STYLE, &body, past.min(1.0))
     }
 
-    /// The drawing around all that, when this part of its time has passed.
+    /// Wraps `body` in an SVG document, whose progress bar is filled to the fraction `past`.
     #[inline(never)]
     fn drawing(&self, style: &str, body: &str, past: f64) -> String {
         let (title, description) = (escape(&self.title), escape(&self.description));
@@ -179,7 +186,7 @@ impl Film {
     }
 }
 
-/// The markup of what a shot shows at this time.
+/// Returns the markup of the pieces that are visible at this time.
 fn frame(shot: &Shot, at: u32) -> String {
     let mut body = String::new();
     for piece in &shot.pieces {

@@ -1,33 +1,33 @@
-//! A part of the picture: when it is shown, and how it moves.
+//! The unit of an animation: a fragment of SVG, the times at which it is shown, and its movement.
 //!
-//! Text appears and disappears at once. In a cross-fade, a frame could show one text over another.
+//! Text appears and disappears without fading, because a frame of a cross-fade could show one text over another.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 use crate::view::geometry::{Point, Way};
 
-/// How long a message takes to appear and to disappear, in milliseconds.
+/// The time that a message takes to fade in or out, in milliseconds.
 pub const FADE: u32 = 200;
-/// The end of a span that lasts beyond the end of the film.
+/// The end of a span that lasts beyond the end of the animation.
 pub const FOREVER: u32 = u32::MAX;
 
-/// The movement of a message. Times are in milliseconds of the film.
+/// The movement of a message. Times are in milliseconds of the animation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trip {
-    /// When it is where, in order. It fades in at the first of these.
+    /// The times and positions between which the message moves linearly, in order. It fades in at the first.
     pub way: Vec<(u32, Point)>,
-    /// When it starts to fade out.
+    /// The time at which it starts to fade out.
     pub end: u32,
 }
 
 impl Trip {
-    /// When it starts.
+    /// Returns the time at which the message appears.
     pub fn start(&self) -> u32 {
         self.way.first().map_or(0, |(time, _)| *time)
     }
 
-    /// Its opacity at this time.
+    /// Returns the opacity at this time, from 0 to 1.
     pub fn opacity(&self, at: u32) -> f64 {
         let share = |since: u32| f64::from(at.saturating_sub(since).min(FADE)) / f64::from(FADE);
         match self.start() {
@@ -36,7 +36,7 @@ impl Trip {
         }
     }
 
-    /// Where it is at this time.
+    /// Returns the position at this time.
     pub fn place(&self, at: u32) -> Point {
         let next = self.way.partition_point(|(time, _)| *time <= at);
         let [(from, start), (until, end)] =
@@ -46,19 +46,19 @@ impl Trip {
     }
 }
 
-/// A part of the picture.
+/// A fragment of the picture, with the times at which it is shown.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Piece {
     /// Its SVG.
     pub markup: String,
-    /// When it is shown, in order.
+    /// The time spans in which it is shown, in order.
     pub spans: Vec<Range<u32>>,
     /// Its movement, if it moves.
     pub trip: Option<Trip>,
 }
 
 impl Piece {
-    /// A piece that is shown once, where it is drawn.
+    /// Creates a piece that does not move, and is shown for one span.
     pub fn still(markup: String, span: Range<u32>) -> Self {
         Self {
             markup,
@@ -67,7 +67,7 @@ impl Piece {
         }
     }
 
-    /// A piece that is shown for its whole trip.
+    /// Creates a piece that is shown for its whole trip.
     pub fn moving(markup: String, trip: Trip) -> Self {
         Self {
             trip: Some(trip),
@@ -75,7 +75,7 @@ impl Piece {
         }
     }
 
-    /// Its opacity at this time.
+    /// Returns the opacity at this time, from 0 to 1.
     pub fn opacity(&self, at: u32) -> f64 {
         match self.spans.iter().any(|span| span.contains(&at)) {
             true => self.trip.as_ref().map_or(1.0, |trip| trip.opacity(at)),
@@ -84,16 +84,16 @@ impl Piece {
     }
 }
 
-/// The still parts of a picture over time. Markup that returns is stored once. `K` orders the parts for painting.
+/// The stationary parts of a picture, each with the spans in which it is shown. Markup that reappears is stored once.
+/// `K` is the painting order.
 pub struct Timeline<K>(BTreeMap<(K, String), Vec<Range<u32>>>);
 
 impl<K: Ord> Timeline<K> {
-    /// An empty picture.
     pub fn new() -> Self {
         Self(BTreeMap::new())
     }
 
-    /// From this time on, the picture has exactly these parts.
+    /// Shows exactly these parts from the time `at` on.
     pub fn show(&mut self, at: u32, parts: Vec<(K, String)>) {
         for spans in self.0.values_mut() {
             match spans.last_mut() {
@@ -111,7 +111,7 @@ impl<K: Ord> Timeline<K> {
         }
     }
 
-    /// The parts that were ever shown, in painting order.
+    /// Returns the parts that were ever shown, in painting order.
     pub fn pieces(self) -> impl Iterator<Item = (K, Piece)> {
         let shown = self.0.into_iter().filter(|(_, spans)| !spans.is_empty());
         shown.map(|((key, markup), spans)| {

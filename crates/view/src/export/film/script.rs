@@ -1,4 +1,4 @@
-//! The part of a run that an animation shows, and where it stops.
+//! Selects the part of a run that an animation shows, and its *stops*: the points where it pauses for a caption.
 
 use std::sync::Arc;
 
@@ -14,21 +14,21 @@ use crate::view::description::Described;
 use super::shooting::{Shooting, Shot};
 use super::stage::Size;
 
-/// More events than this make an animation that nobody watches to its end, and that browsers show badly.
+/// The most events in an animation. A longer one is tedious to watch, and browsers render it badly.
 const EVENTS: usize = 1_500;
-/// Commentary with more bytes than this takes longer to read than a message flies.
+/// The length in bytes above which commentary takes longer to read than a message takes to arrive.
 const LONG: usize = 100;
 
 /// A recorded run and its stops.
 pub struct Script<P: Described = Any> {
     /// The run, with its cursor at the last step that is shown.
     pub run: Run<P>,
-    /// Its stops, and its start if that is trimmed.
+    /// The stops with their captions, and the start and end if the run is trimmed.
     pub stops: Stops,
 }
 
 impl Script {
-    /// The first so many events of a run, less what its author has trimmed.
+    /// Selects the first `events` events of a run, without the parts that its author has trimmed.
     pub fn of(format: &'static str, played: &Played, events: usize) -> Result<Self, ExportError> {
         let (scenario, events) = (played.scenario(), events.min(played.events().len()));
         let unsound = |why| ExportError::Scenario(ScenarioError(format!("{why}")));
@@ -47,7 +47,7 @@ impl Script {
 }
 
 impl<P: Described + 'static> Script<P> {
-    /// A run with the stops of its notes, less what its author has trimmed.
+    /// Selects a run with a stop at each note, without the parts that its author has trimmed.
     pub fn narrated(format: &'static str, mut run: Run<P>) -> Result<Self, ExportError> {
         let mut stops = run.stops().clone();
         if run.ends_with_suggestion() {
@@ -60,7 +60,7 @@ impl<P: Described + 'static> Script<P> {
         Ok(Self { run, stops })
     }
 
-    /// All of a program's run, with the stops of its narration if it has one.
+    /// Selects a program's run, with the stops of its narration if it has one.
     pub fn of_program(format: &'static str, run: &Run<P>) -> Result<Self, ExportError> {
         match run.narration() {
             Some(_) => Self::narrated(format, run.clone()),
@@ -70,7 +70,7 @@ impl<P: Described + 'static> Script<P> {
 }
 
 impl<P: Described> Script<P> {
-    /// All that is recorded of a run, with a stop at each timed note, or else at each key event.
+    /// Selects all recorded events of a run, with a stop at each timed note, or else at each key event.
     pub fn of_run(format: &'static str, run: &Run<P>) -> Result<Self, ExportError> {
         check_length(format, run.recorded().len())?;
         let mut run = run.clone();
@@ -88,8 +88,8 @@ impl<P: Described> Script<P> {
         Ok(Self { run, stops })
     }
 
-    /// Follows the run on a stage of this size. Unless it starts with a note, the `opening` caption comes first, and
-    /// the picture stands still for `lead` milliseconds.
+    /// Replays the run and records it on a stage of this size. Unless it starts with a note, the `opening` caption
+    /// comes first, and the picture pauses for `lead` milliseconds.
     pub fn shoot(&self, size: Size, opening: Caption, lead: u32) -> Shot {
         let has_opening = !self.opens_with_caption();
         let mut shooting = Shooting::new(&self.run, size, if has_opening { lead } else { 0 });
@@ -109,7 +109,8 @@ impl<P: Described> Script<P> {
             let text = commentary(&replay, &self.stops, passed);
             if let Some(new) = text.clone().filter(|_| text != previous) {
                 let has_fault = events.iter().any(|it| is_fault(&it.fact) && it.at.0 > 0);
-                // A lesson's notes explain what matters. Between an author's notes, that may be up to the commentary.
+                // A lesson's notes explain everything important. Between an author's notes the commentary may have to,
+                // so a long one gets time to be read.
                 let is_long = self.run.narration().is_some() && new.len() > LONG;
                 let caption = [String::new(), new];
                 let wait = if is_long {
@@ -131,7 +132,7 @@ impl<P: Described> Script<P> {
         }
     }
 
-    /// Quotes the author's notes whose events do not happen, if there are any.
+    /// Returns a warning that quotes the author's notes whose events do not happen, if there are any.
     pub fn warning(&self) -> Option<String> {
         self.run.narration()?;
         let mut quoted = String::new();
@@ -144,7 +145,7 @@ impl<P: Described> Script<P> {
         })
     }
 
-    /// Whether a caption is read before anything moves.
+    /// Returns whether the first stop comes before the first step.
     fn opens_with_caption(&self) -> bool {
         let first = self.stops.story.beats.first();
         first.is_some_and(|beat| beat.steps == self.stops.start.unwrap_or_default().steps)

@@ -1,7 +1,10 @@
-//! Follows a run and notes what is seen when.
+//! Records the steps of a run as an animation: decides when each event is shown and how each message moves.
 //!
-//! The order of events decides, not their milliseconds: a message that takes a minute flies as long as one that takes
-//! none, nobody waits where nothing happens, and a run whose every act is one tick is told like any other.
+//! Only the order of events matters, not their simulated times. A message that takes a minute moves as fast as one that
+//! takes no time, idle periods are skipped, and a run with manual delivery looks like any other.
+//!
+//! All times in this file are milliseconds of the animation. A message's *resting position* is the point on its link
+//! where its label can be read during a pause.
 
 use crate::base::ProcessId;
 use crate::history::{Caption, Run};
@@ -18,42 +21,42 @@ use super::labels::{Candidate, Surroundings, labels};
 use super::piece::{FADE, FOREVER, Piece, Timeline, Trip};
 use super::stage::{Part, Size, Stage, message};
 
-/// How long a message flies at least, in milliseconds of the film.
+/// The shortest time that a message takes from its sender to its receiver.
 pub const SHORTEST: u32 = 1_200;
-/// Who would fly for longer rests on the way.
+/// The longest time that a message moves without stopping. One that takes longer waits at its resting position.
 pub const LONGEST: u32 = 2_500;
-/// From one thing that happens to the next: the answers to one question arrive close together.
+/// The time between two steps. It is short, so that the replies to one request arrive close together.
 const NEXT: u32 = 280;
-/// Messages that are sent at once leave one after the other.
+/// The time between the departures of messages that are sent in the same step.
 const SIBLING: u32 = 80;
-/// What a message takes to the place where it can be read, and from there on.
+/// The time that a message takes to its resting position, and again from there to its receiver.
 const HALF: u32 = 700;
-/// From one such place to another, when others have come.
+/// The time that a message takes between two resting positions, when it makes room for others.
 const ASIDE: u32 = 300;
-/// However short a text is, the picture stands still for so long where something matters.
+/// The shortest pause for a caption, however short its text is.
 const HOLD: u32 = 900;
-/// How long a cross stays where a message was lost.
+/// The time for which a cross marks a lost message.
 const CROSS: u32 = 900;
-/// How long the end can be looked at.
+/// The time for which the last frame is shown.
 const REST: u32 = 3_500;
-/// How long a remark stays before another one replaces it.
+/// The time for which a remark stays before another can replace it.
 const REMARK: u32 = 1_500;
 
-/// A message on its way.
+/// A message whose delivery or loss has not been recorded yet.
 struct Aloft {
     id: MessageId,
     marker: String,
     label: Option<Candidate>,
     way: Way,
-    /// Where it can be read.
+    /// Its resting position.
     pose: Point,
     since: u32,
-    /// Where it stood while the picture stood still, from when to when.
+    /// The start, end and position of each of its pauses.
     stops: Vec<(u32, u32, Point)>,
 }
 
 impl Aloft {
-    /// When it can arrive.
+    /// Returns the earliest time at which the message can arrive.
     fn arrives(&self) -> u32 {
         match self.stops.last() {
             Some((_, until, _)) => until + HALF,
@@ -61,7 +64,7 @@ impl Aloft {
         }
     }
 
-    /// All of its way, now that it ends at this time and place.
+    /// Returns the whole trip of the message, which ends at this time and position.
     #[inline(never)]
     fn land(&mut self, at: u32, end: Point) -> Trip {
         if self.stops.is_empty() && at - self.since > LONGEST {
@@ -69,7 +72,7 @@ impl Aloft {
         }
         let mut way = self.way_so_far();
         if let Some((left, place)) = way.last_mut().filter(|_| !self.stops.is_empty()) {
-            // It stays where it can be read until it is its turn.
+            // The message waits at its resting position for as long as it can.
             let (place, until) = (*place, (*left).max(at - HALF));
             way.push((until, place));
         }
@@ -84,7 +87,7 @@ impl Aloft {
         for &(from, until, place) in &self.stops {
             let &(left, before) = way.last().unwrap_or(&(self.since, self.way.start));
             if way.len() > 1 {
-                // From where it stood last it moves only to make room.
+                // The message leaves its previous resting position only to make room for others.
                 let leaves = from.saturating_sub(ASIDE).max(left);
                 way.push((leaves, before));
                 way.push((from, place));
@@ -97,55 +100,55 @@ impl Aloft {
     }
 }
 
-/// When a caption is read, in milliseconds.
+/// The times at which the caption of a stop is shown.
 pub struct Cue {
-    /// Which caption.
+    /// The index of the caption.
     pub note: usize,
-    /// When it appears.
+    /// The time at which it appears.
     pub from: u32,
-    /// When the picture has come to rest.
+    /// The time at which all messages have reached their resting positions.
     pub rest: u32,
-    /// When the picture moves on.
+    /// The time at which they move on.
     pub until: u32,
 }
 
-/// What is seen, in the order in which it is painted.
+/// A recorded animation.
 #[derive(Default)]
 pub struct Shot {
-    /// All parts of the stage.
+    /// The pieces of the picture, in painting order.
     pub pieces: Vec<Piece>,
-    /// The captions.
+    /// The captions for which the animation pauses.
     pub cues: Vec<Cue>,
-    /// The captions before and between those, each with its start.
+    /// The captions that are shown before and between the cues while messages move, each with its start time.
     pub remarks: Vec<(u32, Caption)>,
-    /// The width and height of the picture.
+    /// The width and height of the picture, in pixels.
     pub size: (f64, f64),
-    /// How long it takes, in milliseconds.
+    /// The length of the animation.
     pub duration: u32,
 }
 
-/// A run while it is followed.
+/// Builds a `Shot` from the steps of a run.
 pub struct Shooting<'a, P: Described> {
     setup: &'a Setup,
     stage: Stage<'a, P>,
-    /// How long the first picture stands still.
+    /// The length of the pause on the first frame.
     lead: u32,
-    /// When the next thing can happen.
+    /// The current time of the animation.
     now: u32,
     parts: Timeline<Part>,
-    /// From each of these times on, labels must not cover these areas.
+    /// The areas that labels must not cover, each list with the time from which it applies.
     taken: Vec<(u32, Vec<Area>)>,
     shot: Shot,
     aloft: Vec<Aloft>,
-    /// The markers, crosses and pointers that are complete, each with its start.
+    /// The finished pieces for markers, crosses and pointers, sorted by their start times.
     landed: Vec<(u32, Piece)>,
     labels: Vec<(Candidate, Trip)>,
-    /// The text of each group of labels, and the process that they all leave or reach.
+    /// For each group of labels, its text and the process that all its messages leave or reach.
     groups: Vec<(String, ProcessId)>,
 }
 
 impl<'a, P: Described> Shooting<'a, P> {
-    /// Before a run whose cursor is at its end, on a stage of this size.
+    /// Starts a recording on a stage of this size. The run's cursor must be at its end, which decides the layout.
     pub fn new(run: &'a Run<P>, size: Size, lead: u32) -> Self {
         Self {
             setup: &run.scenario().setup,
@@ -162,8 +165,7 @@ impl<'a, P: Described> Shooting<'a, P> {
         }
     }
 
-    /// Sees the run after a step that has brought these events, and stops for these beats. The first call has no
-    /// events.
+    /// Records a step that produced these events, and then pauses at each of the stops. The first call has no events.
     #[inline(never)]
     pub fn see(&mut self, run: &Run<P>, events: &[Event<P>], beats: &[Beat]) {
         self.now = self.time_of(events);
@@ -192,7 +194,7 @@ impl<'a, P: Described> Shooting<'a, P> {
         }
     }
 
-    /// Shows a caption that does not stop the run. It waits until the remark before it was read.
+    /// Shows a caption without pausing the run. It appears once the previous remark has had time to be read.
     pub fn remark(&mut self, caption: Caption) {
         let Shot { cues, remarks, .. } = &mut self.shot;
         let is_shown =
@@ -206,7 +208,7 @@ impl<'a, P: Described> Shooting<'a, P> {
         remarks.push((from, caption));
     }
 
-    /// Shows a caption at once, and delays the next event by at least this time, so that it is not displaced unread.
+    /// Shows a caption at once, and delays the next step by at least `wait`, so that there is time to read it.
     pub fn announce(&mut self, caption: Caption, wait: u32) {
         let now = self.now;
         self.shot.remarks.retain(|(from, _)| *from < now);
@@ -214,9 +216,9 @@ impl<'a, P: Described> Shooting<'a, P> {
         self.now += wait.max(HOLD);
     }
 
-    /// The film, once all was seen.
+    /// Finishes the recording.
     pub fn end(mut self) -> Shot {
-        // What is still on its way is read at the end as well.
+        // Messages that are still in flight stay at their resting positions until the end.
         for aloft in std::mem::take(&mut self.aloft) {
             let mut way = aloft.way_so_far();
             if aloft.stops.is_empty() {
@@ -245,7 +247,7 @@ impl<'a, P: Described> Shooting<'a, P> {
         }
     }
 
-    /// Shows the stage from now on, and returns its messages if they are wanted.
+    /// Shows the stage at the run's cursor from now on. Returns its messages if `wants_flights` is set.
     fn show(
         &mut self,
         run: &Run<P>,
@@ -263,7 +265,8 @@ impl<'a, P: Described> Shooting<'a, P> {
         flights
     }
 
-    /// When a step happens: after the one before, and when the messages that it ends have flown long enough.
+    /// Returns the time of a step: after the previous one, and once the messages that it delivers or loses have had
+    /// time to arrive.
     fn time_of(&self, events: &[Event<P>]) -> u32 {
         let ends = events.iter().filter_map(|event| match &event.fact {
             Fact::Delivered(envelope) | Fact::Lost { envelope, .. } => Some(envelope.id),
@@ -272,7 +275,7 @@ impl<'a, P: Described> Shooting<'a, P> {
         let flights = ends.filter_map(|id| self.aloft.iter().find(|aloft| aloft.id == id));
         let next = match events.first().map(|event| &event.fact) {
             None => self.now,
-            // There are too many of these to give each its moment.
+            // Quiet messages, such as heartbeats, are too numerous to get the usual interval.
             Some(Fact::Delivered(envelope)) if P::style_of(self.setup, envelope).is_quiet => {
                 self.now + SIBLING
             }
@@ -294,7 +297,7 @@ impl<'a, P: Described> Shooting<'a, P> {
                 (Some(index), _) => {
                     let mut aloft = self.aloft.remove(index);
                     let end = match lost {
-                        // Somebody took it from where it was.
+                        // A dropped message disappears at its resting position.
                         Some(LossReason::ByHand) => {
                             Some(aloft.stops.last().map_or(aloft.pose, |stop| stop.2))
                         }
@@ -306,7 +309,7 @@ impl<'a, P: Described> Shooting<'a, P> {
                     self.complete(aloft, trip);
                     end
                 }
-                // Lost as soon as it was sent: nobody could have read it.
+                // The message was lost in the step that sent it, so it moves without a label.
                 (None, Some(why)) => {
                     let Some((markup, way)) = self.stage.lost(cluster, envelope, why) else {
                         continue;
@@ -333,14 +336,14 @@ impl<'a, P: Described> Shooting<'a, P> {
         self.land(aloft.since, Piece::moving(aloft.marker, trip));
     }
 
-    /// Who flies over whom is decided by who left first, as on the page.
+    /// Adds a finished piece. As on the page, a message that left later is painted over one that left earlier.
     #[inline(never)]
     fn land(&mut self, start: u32, piece: Piece) {
         let after = self.landed.partition_point(|(other, _)| *other <= start);
         self.landed.insert(after, (start, piece));
     }
 
-    /// A cross where a message was lost.
+    /// Adds the cross that marks a lost message.
     fn cross(&mut self, at: u32, place: Point) {
         self.land(
             at,
@@ -348,7 +351,7 @@ impl<'a, P: Described> Shooting<'a, P> {
         );
     }
 
-    /// Lets those fly that were not seen before.
+    /// Starts the movement of each message that is not moving yet.
     #[inline(never)]
     fn begin_flights(&mut self, flights: &[Flight<Style>], at: u32) {
         let mut since = at;
@@ -372,12 +375,12 @@ impl<'a, P: Described> Shooting<'a, P> {
                 since,
                 stops: Vec::new(),
             });
-            // However many there are, the last is not left behind.
+            // Limit the total delay, so that the last of many messages does not lag behind.
             since = (since + SIBLING).min(at + HALF / 2);
         }
     }
 
-    /// A number that the copies of a broadcast share, as do equal replies to one process.
+    /// Returns a number that the copies of a broadcast share, as do equal replies to one process.
     fn group_of(
         &mut self,
         Flight {
@@ -399,14 +402,15 @@ impl<'a, P: Described> Shooting<'a, P> {
             })
     }
 
-    /// The picture stands still, with all messages where they can be read, until a text is read. Returns from when.
+    /// Moves all messages to their resting positions, and pauses for a text that takes `reading` to read. Returns the
+    /// time at which they are at rest.
     #[inline(never)]
     fn hold(&mut self, flights: &[Flight<Style>], reading: u32) -> u32 {
-        // Whoever has just left needs more time to get there.
+        // A message that has just left needs more time to reach its resting position.
         let just_left = self.aloft.iter().filter(|aloft| aloft.stops.is_empty());
         let lead = just_left.map(|aloft| aloft.since + HALF).max();
         let from = lead.unwrap_or(0).max(self.now + ASIDE);
-        // It is still read while the messages fly on, until the first one arrives.
+        // The pause ends early, because the caption can still be read while the messages move on.
         let until = (self.now + reading).saturating_sub(HALF).max(from + HOLD);
         for aloft in &mut self.aloft {
             let flight = flights.iter().find(|flight| flight.envelope.id == aloft.id);
@@ -419,7 +423,7 @@ impl<'a, P: Described> Shooting<'a, P> {
                 label.rests.push(from);
             }
             match aloft.stops.last_mut() {
-                // It stays where it is.
+                // The position is unchanged, so extend the previous pause.
                 Some(last) if last.2 == place => last.1 = until,
                 _ => aloft.stops.push((from, until, place)),
             }

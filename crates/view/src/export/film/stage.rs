@@ -1,4 +1,7 @@
-//! The scene of one moment as markup, in parts that change independently.
+//! Draws one moment of an animation: the scene, the table, the legend and the status line.
+//!
+//! The markup is returned in parts that change independently, so that the animation stores each part only once. Lengths
+//! are pixels.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -21,23 +24,23 @@ use crate::view::style::Style;
 use super::footer::{self, LEGEND, STATUS};
 use super::table::{self, Grid};
 
-/// A ring runs down in steps of this many percent, because each step is a piece of the film.
+/// The step in which a timer's ring runs down, in percent. It is coarse, because each step is a separate piece.
 const RING_STEP: f64 = 25.0;
 
-/// A part of the picture. The order is that of painting.
+/// The kind of a part of the picture, in painting order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
-    /// An item of the scene.
+    /// An item of the scene, with its layer and index.
     Item(Layer, u16),
-    /// A timer.
+    /// The ring of a timer.
     Timer,
-    /// The ground of a table's column.
+    /// The background of a table's column.
     Ground,
     /// Any other part of the table, a legend or the status line.
     Annotation,
 }
 
-/// The room for a stage with its legend and status line, and where a protocol's table goes.
+/// The space for a stage with its legend and status line, and whether the table goes beside or below the stage.
 #[derive(Clone, Copy)]
 pub struct Size {
     width: f64,
@@ -46,7 +49,7 @@ pub struct Size {
 }
 
 impl Size {
-    /// The table is at the right.
+    /// Returns a size with the table to the right of the stage.
     pub const fn beside(width: f64, height: f64) -> Self {
         Self {
             width,
@@ -55,7 +58,7 @@ impl Size {
         }
     }
 
-    /// The table is below the stage, and the picture is as high as both need.
+    /// Returns a size with the table below the stage. With a table, the picture is as high as both need.
     pub const fn stacked(width: f64, height: f64) -> Self {
         Self {
             is_stacked: true,
@@ -64,19 +67,19 @@ impl Size {
     }
 }
 
-/// The least width of a stage beside a table.
+/// The minimum width of a stage beside a table.
 const NARROWEST: f64 = 360.0;
 /// The height of a stage above a table, without and with a row of learners.
 const STACKED: (f64, f64) = (300.0, 380.0);
 
-/// A table, its place, and how many events it has recorded.
+/// A table, its position, and the number of events that it has recorded.
 struct Panel<P: Described> {
     tabulator: Box<dyn Tabulator<P>>,
     grid: Grid,
     recorded: usize,
 }
 
-/// The stage of one scenario.
+/// Draws the moments of one scenario.
 pub struct Stage<'a, P: Described> {
     scenario: &'a Scenario,
     /// The size of the stage alone.
@@ -87,11 +90,11 @@ pub struct Stage<'a, P: Described> {
     scenes: scene::Stage<P>,
     /// The latest scene.
     shown: Option<(Layout, Scene)>,
-    /// The markup of each item, with the drawing that it was written from.
+    /// The cached markup of each item, with the drawing that it was generated from.
     written: BTreeMap<Part, (Rc<Element>, String)>,
 }
 
-/// Whether a run, up to its cursor, has more to show than the cards on this stage can.
+/// Returns whether a run, up to its cursor, has more to show than the cards on this stage can.
 fn needs_table<P: Described>(run: &Run<P>, stage: Frame) -> bool {
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let tabulator = P::tabulator(&scenario.setup).filter(|_| P::has_table(cluster));
@@ -104,7 +107,7 @@ fn needs_table<P: Described>(run: &Run<P>, stage: Frame) -> bool {
     })
 }
 
-/// Whether this stage has one-line cards, although they have room only for very short names.
+/// Returns whether this stage has one-line cards, and a name that is too long for them.
 fn cuts_names<P: Described>(run: &Run<P>, stage: Frame) -> bool {
     let scenario = run.scenario();
     let layout = Layout::of(
@@ -120,7 +123,8 @@ fn cuts_names<P: Described>(run: &Run<P>, stage: Frame) -> bool {
 }
 
 impl<'a, P: Described> Stage<'a, P> {
-    /// The stage for a run whose cursor is at its end. A table has its place from the start, so nothing moves later.
+    /// Lays out the stage for a run whose cursor is at its end. The table gets its space from the start, so nothing
+    /// moves later.
     pub fn new(run: &'a Run<P>, size: Size) -> Self {
         let (scenario, Size { width, height, .. }) = (&**run.scenario(), size);
         let footer = STATUS + footer::broken_rules(&scenario.setup).map_or(0.0, |_| LEGEND);
@@ -177,8 +181,8 @@ impl<'a, P: Described> Stage<'a, P> {
         }
     }
 
-    /// What is on the stage at a run's cursor, under a caption with this subject. Also its messages at rest, if they
-    /// are wanted: finding their places takes the longest.
+    /// Draws the stage at a run's cursor, for a caption about `subject`. If `wants_flights` is set, it also returns the
+    /// messages at their resting positions, which are the most expensive part to compute.
     #[inline(never)]
     pub fn see(
         &mut self,
@@ -230,15 +234,15 @@ impl<'a, P: Described> Stage<'a, P> {
         parts.extend(self.annotations(run));
         let most = if wants_flights { usize::MAX } else { 0 };
         let mut flights = scene.flights(&moment, placement, most, true);
-        // A message to oneself takes no time, and is not seen flying.
+        // A message to oneself takes no time, so it is not animated.
         flights.retain(|flight| !flight.envelope.is_own());
         self.shown = Some((layout, scene));
         (parts, flights)
     }
 
-    /// The table, the legend and the status line.
+    /// Draws the table, the legend and the status line.
     fn annotations(&mut self, run: &Run<P>) -> Vec<(Part, String)> {
-        // They fit their own texts, so these are not shortened for a small stage.
+        // These parts shorten their own texts, so use a frame that does not shorten them for a small stage.
         let moment = &Moment::new(&self.scenario.setup, run.cluster(), Frame::UNMEASURED);
         let (mut grounds, mut others) = (Vec::new(), Vec::new());
         if let Some(Panel {
@@ -280,13 +284,14 @@ impl<'a, P: Described> Stage<'a, P> {
             .collect()
     }
 
-    /// The areas that labels must not cover.
+    /// Returns the areas that labels must not cover.
     pub fn taken(&self) -> Vec<Area> {
         let taken = |(layout, scene): &(Layout, Scene)| scene.taken(layout.placement(&[]));
         self.shown.as_ref().map(taken).unwrap_or_default()
     }
 
-    /// Outlines the processes and the resting messages that a caption is about, unless a quorum's outline does.
+    /// Draws an outline around each process and resting message that a caption is about, unless a quorum's outline
+    /// already marks it.
     pub fn pointers(&self, about: &[About], resting: &[Flight<Style>]) -> String {
         let outline = |about: &About| {
             let (layout, scene) = self.shown.as_ref()?;
@@ -313,19 +318,20 @@ impl<'a, P: Described> Stage<'a, P> {
         about.iter().filter_map(outline).collect()
     }
 
-    /// Where a message ends that is lost on arrival, so that its cross covers no text.
+    /// Returns the end point of a message that is lost on arrival, chosen so that its cross covers no text.
     pub fn clear_end(&self, way: Way) -> Option<Point> {
         let (layout, scene) = self.shown.as_ref()?;
         scene.clear_point(layout.placement(&[]), way, 1.0)
     }
 
-    /// The cross where a message was lost.
+    /// Draws the cross that marks a lost message.
     pub fn cross(&self, at: Point) -> String {
         let draw = |(layout, _): &(Layout, Scene)| markup(&cross(at, layout.placement(&[])));
         self.shown.as_ref().map(draw).unwrap_or_default()
     }
 
-    /// The marker of a message that was lost as soon as it was sent, and its way. `None` if an end is not on the stage.
+    /// Returns the marker and the path of a message that was lost as soon as it was sent. Returns `None` if it is not
+    /// drawn, for example because its sender or receiver is not on the stage.
     #[inline(never)]
     pub fn lost(
         &self,
@@ -346,7 +352,7 @@ impl<'a, P: Described> Stage<'a, P> {
     }
 }
 
-/// A message around its own center. The film rests all messages alike, so none looks held.
+/// Draws a message, centered on the origin. An animation pauses all messages alike, so none is drawn as held.
 pub fn message(flight: &Flight<Style>, has_label: bool) -> String {
     let appearance = Appearance {
         is_held: false,

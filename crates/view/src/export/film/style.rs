@@ -1,8 +1,9 @@
-//! The looks of the film: light, and dark where its reader has that.
+//! The style sheets of an animation, in a light and a dark theme.
 //!
-//! Without variables, which drawing programs do not know: a colour is said once, as `color`, and taken from there.
+//! They avoid CSS variables, which drawing programs do not support. Instead, a class sets `color`, and other rules use
+//! `currentColor`.
 
-/// The rules that a table needs. The stage has several of its classes too.
+/// The CSS rules that a table needs. The stage uses several of these classes too.
 macro_rules! table {
     (light) => {
         "\
@@ -28,7 +29,7 @@ macro_rules! table {
 pub const TABLE: &str = table!(light);
 pub const TABLE_DARK: &str = table!(dark);
 
-/// The colours of the page for the scene's classes, and a line pattern for each proposer's ballots.
+/// The light theme: the page's colors for the classes of the scene and the table.
 pub const STYLE: &str = concat!(table!(light), "\
 .process .doing,.bare .caption{font-size:12.5px}.small .who{font-size:12px}
 .outline{fill:#fff;stroke:#8d8f95;stroke-width:2}.detailed .outline{stroke:#d5d1c6;stroke-width:1}
@@ -52,7 +53,7 @@ pub const STYLE: &str = concat!(table!(light), "\
 .pointer{fill:none;stroke:#0b62a8;stroke-width:5;opacity:.45}.time{fill:#e2dfd6}.past{fill:#855c00}
 ");
 
-/// What of it is otherwise in the dark.
+/// The rules that the dark theme overrides.
 pub const DARK: &str = concat!(table!(dark), "\
 .outline,.ring,.body,.leader .who,.filled text{fill:#262c37}
 .detailed .outline,.whole{stroke:#4b5363}.process .lone{stroke:#8d8f95}.process .owner{stroke:currentColor}

@@ -1,4 +1,4 @@
-//! Draws the ballot table or the log.
+//! Draws the ballot table or the replicated log as SVG, for exports. Lengths are pixels.
 
 use crate::base::{Phrase, phrase, shorten_name};
 use crate::simulation::{Event, Setup};
@@ -13,46 +13,49 @@ use crate::view::table::{Cell, Column, MOST_ROWS, Mark, Table, Tone};
 
 use super::footer::{self, LEGEND, line, tone_class};
 
-/// The least and the greatest width of the acceptors' names, and the margin behind the last column.
+/// The minimum and maximum width of the column of acceptors' names.
 const NAMES: (f64, f64) = (34.0, 78.0);
+/// The margin after the last column.
 const MARGIN: f64 = 4.0;
-/// The heights of the columns' heads and summaries.
+/// The height of a column's header.
 const HEAD: f64 = 38.0;
+/// The height of the summary below a column.
 const FOOT: f64 = 20.0;
 /// The height of the legend, whose second line explains the marked vote.
 const LEGENDS: f64 = LEGEND + 16.0;
-/// The height of a row with one line of text, and of one with two.
+/// The height of a row with one line of text, and with two.
 const ROW: (f64, f64) = (24.0, 42.0);
+/// The font size.
 const LETTERS: f64 = 12.0;
 
-/// The width of the column of names.
+/// Returns the width of the column of names.
 fn names_width(setup: &Setup) -> f64 {
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
     let widths = acceptors.map(|spec| bold_width(&spec.name, LETTERS) + 8.0);
     widths.fold(NAMES.0, f64::max).min(NAMES.1)
 }
 
-/// The width of a table with this many columns of this width.
+/// Returns the width of a table with `count` columns of the width `column`.
 pub fn width_for(setup: &Setup, (column, count): (f64, usize)) -> f64 {
     names_width(setup) + column * count as f64 + MARGIN
 }
 
-/// The height of a table with this many rows of one line.
+/// Returns the height of a table with this many one-line rows.
 pub fn height_for(rows: usize) -> f64 {
     HEAD + ROW.0 * rows.min(MOST_ROWS + 1) as f64 + FOOT + LEGENDS
 }
 
-/// Where a table is drawn.
+/// The area of a table, and its division into columns.
 #[derive(Clone, Copy)]
 pub struct Grid {
     area: Area,
     names: f64,
-    /// How many columns have room.
+    /// The number of columns that fit.
     pub columns: usize,
 }
 
 impl Grid {
-    /// A grid in this area, whose columns have at least this width.
+    /// Creates a grid in this area, whose columns are at least `column` wide.
     pub fn new(setup: &Setup, area: Area, column: f64) -> Self {
         let names = names_width(setup);
         // Half a pixel absorbs rounding errors.
@@ -64,7 +67,7 @@ impl Grid {
         }
     }
 
-    /// The grounds of the columns, and then the other parts. Each part changes independently.
+    /// Draws a table. Returns the backgrounds of the columns, and all other parts. Each part changes independently.
     pub fn draw(&self, table: &Table, setup: &Setup) -> [Vec<Element>; 2] {
         let (Area { at, w, h }, hues) = (self.area, Hues(setup));
         let left_out = table.rows.len().saturating_sub(MOST_ROWS);
@@ -112,7 +115,7 @@ impl Grid {
             y: y(row),
         };
         for (index, row) in rows.iter().enumerate() {
-            // A long name has more room in letters that are not bold.
+            // A long name is not bold, so that more of it fits.
             let text = short_name(&setup.spec(row.id).name);
             let is_bold = bold_width(&text, LETTERS) <= self.names - 4.0;
             let class = if row.is_up {
@@ -186,7 +189,8 @@ fn legends(hues: Hues, table: &Table, at: Point) -> Vec<Element> {
     lines
 }
 
-/// The table after these events, at most this wide, and its height. `None` if the run needs no table.
+/// Draws the table after these events, at most `width` wide, and returns it with its height. Returns `None` if the run
+/// needs no table.
 pub fn final_table<P: Described>(
     moment: &Moment<P>,
     events: &[Event<P>],
@@ -218,7 +222,7 @@ fn phrase_line(hues: Hues, class: &str, at: Point, says: &Phrase) -> Element {
     line(&[class], at, LETTERS, "").with(spans(Some(hues), says))
 }
 
-/// The title of a column, and below it the proposer's value after the one that it gave up.
+/// Draws a column's header: its title, and below it the proposed value, after the proposer's own if that was replaced.
 fn head(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
     let row = |y: f64| Point {
         y: at.y - h + y,
@@ -227,7 +231,7 @@ fn head(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
     let Some(value) = &column.value else {
         return phrase_line(hues, "note", row(28.0), &column.title);
     };
-    // `fitting` measures bold letters, and these are not.
+    // `fitting` measures bold text, which is 1.15 times as wide as this.
     let fit = |text: &str, room: f64| fitting(text, LETTERS / 1.15, room);
     let room = 2.0 * w - 2.0;
     let old = column

@@ -24,10 +24,10 @@ use super::stage::message;
 use super::{BEGINS, SIZE, Script, Shot, frame};
 
 const FRAMES: u32 = 60;
-/// The seed of the clusters whose acceptors have long names.
+/// The seed for which `seeded` gives the acceptors long names.
 const NAMED: usize = 5;
 
-/// Two proposers compete, while an acceptor crashes and the network splits.
+/// Returns a scenario in which two proposers compete, while an acceptor crashes and the network splits.
 fn seeded(acceptors: usize, seed: usize) -> Scenario {
     let names = match seed {
         NAMED => [
@@ -58,7 +58,7 @@ fn seeded(acceptors: usize, seed: usize) -> Scenario {
     Scenario::parse(&file).unwrap()
 }
 
-/// The animation and both layouts of the figure.
+/// Records the animated SVG and both layouts of the figure.
 fn shots(scenario: Scenario) -> [Shot; 3] {
     let script = Script::of("html", &Played::of(scenario).unwrap(), usize::MAX).unwrap();
     [SIZE, LAYOUTS[0].1, LAYOUTS[1].1]
@@ -70,7 +70,7 @@ fn has_class(node: Node, wanted: &str) -> bool {
     classes.any(|class| class.split(' ').any(|it| it == wanted))
 }
 
-/// The estimated box of a text on the picture, with the font sizes of the style sheet.
+/// Estimates the bounding box of a text, using the font sizes of the style sheet.
 fn text_box(node: Node, text: &str) -> Area {
     let number = |name| {
         node.attribute(name)
@@ -167,8 +167,8 @@ fn assert_rare(faults: &[String], frames: usize) {
     assert!(faults.len() * 100 <= frames);
 }
 
-/// The canvas that the page has beside or above a table: in a lesson and in the sandbox at 1366×650, in an embed of
-/// 680 px, and in a lesson and in the sandbox at 390×844.
+/// Returns the sizes of the page's stage beside or above a table: in a lesson and in the sandbox at 1366×650, in an
+/// embed of 680 px, and in a lesson and in the sandbox at 390×844.
 fn canvases(scenario: &Scenario) -> [(Extent, Frame); 5] {
     let acceptors = scenario
         .setup
@@ -192,7 +192,7 @@ fn canvases(scenario: &Scenario) -> [(Extent, Frame); 5] {
     ]
 }
 
-/// The scene at a run's cursor with the labels that the page shows, either paused or moving.
+/// Draws the scene at a run's cursor with the labels that the page shows, either paused or moving.
 fn live_frame(run: &Run, (extent, size): (Extent, Frame), instant: f64, is_still: bool) -> String {
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let layout = Layout::of(scenario, cluster, size, extent, View::default());
@@ -299,7 +299,7 @@ fn a_phone_shows_every_vote_and_uses_the_whole_stage() {
         let texts = texts(&frame(&phone, phone.duration));
         let find = |wanted: &str| texts.iter().find(|(text, _)| text == wanted).unwrap().1.at;
         let column = find("◆ chosen");
-        // The table's rows are below the stage's legend and the heads of the columns.
+        // The table's rows are below the stage's legend and the column headers.
         let rows = find("Prepare").y + 48.0;
         let is_vote = |(text, area): &&(String, Area)| {
             *text == **cluster.text(chosen.value) && area.at.x == column.x && area.at.y > rows

@@ -1,4 +1,4 @@
-//! A run of Paxos in Lamport's variables.
+//! The ITF states of single-decree Paxos, in the variables of Lamport's specification.
 
 use crate::export::lamport::{Acceptor, Message, State, Vote};
 use crate::simulation::Event;
@@ -25,7 +25,7 @@ impl<'a> Decree<'a> {
         });
     }
 
-    /// A record with the fields of the specification.
+    /// Writes a message as a record with the fields of the specification.
     fn message(&self, text: &mut String, message: &Message) {
         let (kind, from, ballot) = match *message {
             Message::P1a(ballot) => ("1a", None, ballot),

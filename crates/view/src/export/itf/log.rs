@@ -1,4 +1,4 @@
-//! A run of a log in the variables of its module, which `export/tla/log.rs` writes.
+//! The ITF states of Multi-Paxos, in the variables of the TLA+ module that `export/tla/log.rs` writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,14 +12,14 @@ use super::writer::{Variables, Writer, map, number};
 
 pub struct Log<'a> {
     writer: &'a Writer<'a>,
-    /// How many slots are spoken of.
+    /// The highest slot that any message mentions, and at least 1.
     slots: u32,
     acceptors: BTreeMap<ProcessId, Acceptor>,
-    /// By whose promises a leader goes, from the time at which it has them.
+    /// The quorum of promises of each elected leader that has not sent an `Accept` yet.
     elected: BTreeMap<Ballot, ProcessSet>,
-    /// The same from its first `Accept` on, as the module has it.
+    /// The module's variable `view`: the quorum of promises of each leader, from its first `Accept` on.
     view: BTreeMap<Ballot, ProcessSet>,
-    /// As they are written: each state has all of them again.
+    /// The messages that were sent, already as JSON, because every state repeats all of them.
     msgs: BTreeSet<String>,
 }
 
@@ -42,7 +42,7 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// What an acceptor does is asked of the protocol itself.
+    /// Applies an acceptor's step by calling the protocol's own handler. Returns whether it promised or voted.
     fn accept(&mut self, who: ProcessId, step: &AcceptorStep) -> bool {
         let mutations = self.writer.played.scenario().setup.log_mutations;
         let Some(acceptor) = self.acceptors.get_mut(&who) else {
@@ -50,7 +50,8 @@ impl<'a> Log<'a> {
         };
         match *step {
             AcceptorStep::Promised { ballot, .. } | AcceptorStep::PromisedAgain { ballot, .. } => {
-                // To a leader it leaves out what that knows to be chosen; the module's has every slot.
+                // A real promise omits the slots that the leader knows are chosen. The module's promise reports every
+                // slot, so start at slot 1.
                 let promised = acceptor.on_prepare(ballot, 1, mutations);
                 let (AcceptorStep::Promised { votes, .. }
                 | AcceptorStep::PromisedAgain { votes, .. }) = promised
@@ -73,6 +74,7 @@ impl<'a> Log<'a> {
         }
     }
 
+    /// Applies a leader's step. Returns whether it sent a new message.
     fn lead(&mut self, step: &LeaderStep) -> bool {
         match *step {
             LeaderStep::Began { ballot, .. } => self.send(self.writer.message("1a", None, ballot)),
@@ -102,13 +104,13 @@ impl<'a> Log<'a> {
         }
     }
 
-    /// Whether it is a new message.
+    /// Closes a message's JSON object and adds it to `msgs`. Returns whether it is new.
     fn send(&mut self, mut message: String) -> bool {
         message.push('}');
         self.msgs.insert(message)
     }
 
-    /// A message about a slot.
+    /// Returns the JSON of a message about a slot, without the closing brace.
     fn about(
         &self,
         kind: &str,
@@ -125,7 +127,7 @@ impl<'a> Log<'a> {
         message
     }
 
-    /// A vote for each slot, as a function.
+    /// Writes a function from each slot to its vote.
     fn votes(&self, text: &mut String, vote: impl Fn(u32) -> Option<Vote>) {
         map(text, 1..=self.slots, |text, slot| {
             number(text, slot.into());

@@ -1,6 +1,7 @@
-//! What every trace has: its head, and numbers, names, functions and sets as the format writes them.
+//! Writes the parts that all ITF traces share: the header, and numbers, names, functions and sets.
 //!
-//! What is written in many places is kept out of line, since the core is compiled for speed and a page has to load it.
+//! Functions with many callers are `#[inline(never)]`, to keep the WebAssembly download small in builds that are
+//! optimized for speed.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -11,31 +12,31 @@ use crate::scenario::Played;
 use crate::scenario::json::{list, quote};
 use crate::simulation::{Envelope, Event, Fact};
 
-/// What stands for no value.
+/// The string that stands for "no value".
 pub const NO_VALUE: &str = "(none)";
 
-/// A run in the variables of a specification.
+/// The variables of a specification, which follow a run event by event.
 pub trait Variables {
-    /// Their names.
+    /// Returns the names of the variables.
     fn names(&self) -> &'static [&'static str];
 
-    /// The first of these events happens; the others follow it. Whether it changed anything.
+    /// Applies the first of these events, and may look ahead at the others. Returns whether a variable changed.
     fn apply(&mut self, events: &[Event]) -> bool;
 
-    /// Each of them with its name.
+    /// Writes each variable with its name.
     fn write(&self, text: &mut String);
 }
 
-/// Writes what a run has in the terms of its trace.
+/// Writes the ballots, values and processes of one run as ITF values.
 pub struct Writer<'a> {
     pub played: &'a Played,
-    /// In their order.
+    /// All ballots of the run, in ascending order.
     pub ballots: Vec<Ballot>,
 }
 
 impl<'a> Writer<'a> {
     pub fn of(played: &'a Played) -> Self {
-        // Every ballot begins with a message, so what was sent names them all.
+        // Every ballot begins with a message, so the sent messages name all ballots.
         let sent = played
             .events()
             .iter()
@@ -49,7 +50,7 @@ impl<'a> Writer<'a> {
         Self { played, ballots }
     }
 
-    /// All before the first state.
+    /// Returns the text before the first state.
     pub fn head(&self, variables: &[&str]) -> String {
         let mut text = String::from("{\n  \"#meta\": {\n    \"format\": \"ITF\",\n");
         text.push_str(
@@ -84,13 +85,13 @@ impl<'a> Writer<'a> {
         text
     }
 
-    /// The name of a variable, with what stands before it.
+    /// Writes a separator and the name of a variable.
     #[inline(never)]
     pub fn variable(&self, text: &mut String, name: &str) {
         let _ = write!(text, ",\n     \"{name}\": ");
     }
 
-    /// How each message begins.
+    /// Returns the start of a message's JSON object: its type, its acceptor if it has one, and its ballot.
     pub fn message(&self, kind: &str, from: Option<ProcessId>, ballot: Ballot) -> String {
         let mut text = format!("{{\"type\": \"{kind}\"");
         if let Some(from) = from {
@@ -102,7 +103,7 @@ impl<'a> Writer<'a> {
         text
     }
 
-    /// The variable `msgs`.
+    /// Writes the variable `msgs`.
     pub fn messages<T>(
         &self,
         text: &mut String,
@@ -122,21 +123,21 @@ impl<'a> Writer<'a> {
         text.push_str("]}");
     }
 
-    /// Its place among all ballots.
+    /// Writes a ballot as its index in `ballots`.
     #[inline(never)]
     pub fn ballot(&self, text: &mut String, ballot: Option<Ballot>) {
         let place = ballot.and_then(|ballot| self.ballots.binary_search(&ballot).ok());
-        // As in the specification: less than every ballot, so that any can be promised after it.
+        // As in the specification, "no ballot" is -1, which is lower than every ballot.
         number(text, place.map_or(-1, |place| place as i64));
     }
 
-    /// A value that reads like none is put in quotation marks; in more of them if that is one, too.
+    /// Writes a value. One whose text equals `NO_VALUE` gets as many quotation marks as it takes to make it unique.
     #[inline(never)]
     pub fn value(&self, text: &mut String, value: Option<Value>) {
         let cluster = self.played.cluster();
         let mut name = Cow::from(value.map_or(NO_VALUE, |value| cluster.text(value)));
         if value.is_some() && name == NO_VALUE {
-            // A value may be called just as the specification's “no value” is here.
+            // A user can propose the very text that stands for "no value".
             while cluster.values().iter().any(|known| **known == *name) {
                 name = format!("“{name}”").into();
             }
@@ -150,13 +151,13 @@ impl<'a> Writer<'a> {
     }
 }
 
-/// The format writes whole numbers like this, since readers of JSON may round large ones.
+/// Writes an integer. ITF wraps it in a string, because JSON readers may round large numbers.
 #[inline(never)]
 pub fn number(text: &mut String, number: i64) {
     let _ = write!(text, "{{\"#bigint\": \"{number}\"}}");
 }
 
-/// A function: each key with its value.
+/// Writes a TLA+ function as a list of pairs. `pair` writes one key, a comma and its value.
 pub fn map<T>(text: &mut String, keys: impl IntoIterator<Item = T>, pair: impl Fn(&mut String, T)) {
     text.push_str("{\"#map\": ");
     list(text, keys, |text, key| {

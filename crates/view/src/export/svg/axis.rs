@@ -1,59 +1,63 @@
-//! The time axis: how wide time is drawn, where it is cut short, and where it goes on below.
+//! The time axis of the exported diagram, which maps each moment to a position in pixels.
 //!
-//! Nothing about it is fixed. A usual message is as wide as its text needs, so a network of
-//! milliseconds and one of minutes look alike; a stretch in which nothing happens is cut short; and
-//! what is wider than a page goes on in another strip below.
+//! The scale adapts to the run. A message with the median delay is as wide as its label needs, so networks with delays
+//! of milliseconds and of minutes look alike. Idle periods are shortened, and an axis that is too wide is wrapped into
+//! several strips.
 
 use crate::view::diagram::{Fate, Stroke, tick};
 
 use super::moments::{Moment, Moments};
 
-/// How wide a usual message is drawn.
+/// The width of a message with the median delay.
 const MESSAGE: f64 = 150.0;
-/// How much of the drawing a label takes, with room around it.
+/// The area that a label needs with its margins, in square pixels.
 const LABEL: f64 = 4_700.0;
-/// A stretch without anything that would be wider than this is cut short, to so much.
+/// The widest idle period that is drawn to scale.
 const LONG: f64 = 280.0;
+/// The width to which a longer idle period is shortened.
 const CUT: f64 = 72.0;
-/// How wide a strip is, and how wide one may be that is the only one.
+/// The target width of a strip.
 const STRIP: f64 = 1_600.0;
+/// The maximum width of the last or only strip.
 const ALONE: f64 = 1_900.0;
-/// How wide time is drawn at least, and how wide in one strip if others would be too much.
+/// The minimum width of the axis.
 pub const LEAST: f64 = 640.0;
+/// The width up to which the axis is never compressed, even if it must stay in one strip.
 const MOST: f64 = 6_000.0;
-/// How high the strips are together, and how high one may be that is not the only one.
+/// The maximum height of all strips together.
 const HIGHEST: f64 = 24_000.0;
+/// The height above which a strip is not wrapped.
 const HIGH: f64 = 1_500.0;
 
-/// A stretch of the axis.
+/// A range of the axis, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Stretch {
     pub from: f64,
     pub to: f64,
 }
 
-/// A stretch in which nothing happens, cut short.
+/// An idle period that is shortened.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cut {
     pub stretch: Stretch,
-    /// How long it really is, in milliseconds.
+    /// Its real duration, in milliseconds.
     pub time: u64,
 }
 
-/// Where everything is in time, in pixels from its beginning, as if all strips were one.
+/// The position of every moment, in pixels from the start, before the axis is wrapped into strips.
 #[derive(Debug)]
 pub struct Axis {
-    /// In their order.
+    /// Each moment with its position, in ascending order.
     places: Vec<(Moment, f64)>,
     pub cuts: Vec<Cut>,
     pub strips: Vec<Stretch>,
-    /// Pixels for a millisecond.
+    /// Pixels per millisecond.
     pub scale: f64,
 }
 
 impl Axis {
-    /// The axis for these moments in so many lanes, each as high as `lane`; a strip is so much higher
-    /// than its lanes.
+    /// Lays out the axis for these moments. A strip has `lanes` lanes of the height `lane`, and strips are `more`
+    /// pixels apart.
     #[inline(never)]
     pub fn of<M>(
         strokes: &[Stroke<M>],
@@ -62,7 +66,7 @@ impl Axis {
         lane: f64,
         more: f64,
     ) -> Self {
-        // Time begins at 0, also where nothing happens then.
+        // The axis begins at time 0, even if nothing happens then.
         let mut all = vec![Moment::default()];
         for &(start, end) in &moments.strokes {
             all.extend([start, end]);
@@ -85,7 +89,7 @@ impl Axis {
         };
         let most = (strips as f64 * STRIP).max(MOST);
         let width = axis.width();
-        // All of it is drawn narrower, rather than a part left out.
+        // If the run is too long, compress the whole axis instead of leaving a part out.
         if width > most {
             axis.stretch(most / width);
         } else if width > 0.0 && width < LEAST {
@@ -100,8 +104,8 @@ impl Axis {
         let mut last: Option<Moment> = None;
         for &moment in all {
             if let Some(last) = last {
-                // Time is drawn to scale, but for two things: an instant in which much happens gets
-                // room, and a long pause is cut short.
+                // Time is drawn to scale, with two exceptions: each step within one instant gets its own width, and a
+                // long idle period is shortened.
                 let wide = (moment.at - last.at) as f64 * self.scale;
                 let from = place;
                 place += match moment.at == last.at {
@@ -121,7 +125,7 @@ impl Axis {
         }
     }
 
-    /// How wide all of it is.
+    /// Returns the total width.
     pub fn width(&self) -> f64 {
         self.places.last().map_or(0.0, |&(_, place)| place)
     }
@@ -137,7 +141,7 @@ impl Axis {
         }
     }
 
-    /// Where a moment is.
+    /// Returns the position of a moment.
     pub fn place(&self, moment: Moment) -> f64 {
         self.places
             .get(self.index(moment))
@@ -149,7 +153,7 @@ impl Axis {
         after.saturating_sub(1)
     }
 
-    /// The strips, each ended where few messages are on their way and nothing happens.
+    /// Splits the axis into strips, breaking it where few messages are in flight and no event is near.
     fn divided(&self, moments: &Moments, most: usize) -> Vec<Stretch> {
         let width = self.width();
         if width <= ALONE || most < 2 {
@@ -158,7 +162,7 @@ impl Axis {
                 to: width,
             }];
         }
-        // How many messages are on their way after each place.
+        // The number of messages in flight after each moment.
         let mut under_way = vec![0_i64; self.places.len()];
         for &(start, end) in &moments.strokes {
             under_way[self.index(start)] += 1;
@@ -172,13 +176,13 @@ impl Axis {
         let mut strips = Vec::new();
         let mut from = 0.0;
         while width - from > ALONE {
-            // As many more, and all about as wide.
+            // Divide the remaining width evenly among the strips that it needs.
             let usual = (width - from) / ((width - from) / STRIP).ceil();
             let within = |place: f64| place > from + 0.8 * usual && place <= from + 1.1 * usual;
             let mut best = (f64::INFINITY, from + usual);
             for (pair, &count) in self.places.windows(2).zip(&under_way) {
                 let middle = (pair[0].1 + pair[1].1) / 2.0;
-                // A strip is best divided where few lines are cut, and in a pause.
+                // Prefer a break that cuts few messages and lies in a wide gap between events.
                 let price = 20.0 * count as f64 - (pair[1].1 - pair[0].1);
                 if within(middle) && price < best.0 {
                     best = (price, middle);
@@ -192,10 +196,10 @@ impl Axis {
         strips
     }
 
-    /// Times that are written below the axis with their places: round ones, and the first ones of all
-    /// and after each cut; not the [`instants`](Self::instants).
+    /// Returns the position and time of each tick: round times, the start, and the first time after each cut. The
+    /// [`instants`](Self::instants) are left out.
     pub fn ticks(&self) -> Vec<(f64, u64)> {
-        // So far apart that the numbers do not touch.
+        // Ticks are at least 80 pixels apart, so that their labels do not touch.
         let step = tick(80.0 / self.scale);
         let instants = self.instants();
         let mut ticks: Vec<(f64, u64)> = Vec::new();
@@ -232,7 +236,7 @@ impl Axis {
         ticks
     }
 
-    /// The instants that are wide, because one thing of theirs leads to another.
+    /// Returns the range and time of each instant that is widened because it has several steps.
     pub fn instants(&self) -> Vec<(Stretch, u64)> {
         let mut instants: Vec<(Stretch, u64)> = Vec::new();
         for &(moment, place) in &self.places {
@@ -252,10 +256,10 @@ impl Axis {
     }
 }
 
-/// Pixels for a millisecond: so many that a usual message is as wide as its text, and more if so many
-/// messages are on their way at once that their texts would not fit beside each other.
+/// Returns the pixels per millisecond. A message with the median delay is as wide as its label, or wider if so many
+/// messages are in flight at once that their labels would not fit.
 fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
-    // What was lost took less time, and what is still under way is all there is at the beginning.
+    // Measure only delivered messages, since lost ones end early. If none has arrived yet, measure all.
     let is_arrived = |stroke: &Stroke<M>| stroke.fate == Fate::Arrived && stroke.end > stroke.start;
     let any = !strokes.iter().any(is_arrived);
     let mut taken: Vec<Moment> = Vec::new();
@@ -265,18 +269,18 @@ fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
             taken.push(Moment { at, step: 0 });
         }
     }
-    // As moments are sorted: each kind of sorting weighs.
+    // The delays are stored as `Moment`s to reuse that sort, since each instantiation of a sort adds code size.
     taken.sort_unstable();
     let last = all.last().map_or(0, |moment| moment.at).max(1) as f64;
-    // The median: a few slow links must not make all other messages narrow.
+    // Use the median, so that a few slow links do not make all other messages narrow.
     let Some(&Moment { at: usual, .. }) = taken.get(taken.len() / 2) else {
-        // Without messages no stretch is long.
+        // Without messages, choose a scale at which no idle period is shortened.
         return LONG / last;
     };
-    // The higher the lanes, the steeper the lines.
+    // Widen the messages of a high diagram, whose lines would otherwise be too steep.
     let by_message = MESSAGE * (height / HIGH).clamp(1.0, 3.0) / usual as f64;
     let between = all.windows(2).map(|pair| pair[1].at - pair[0].at);
-    // Pauses give no room to texts, which stand where the messages are.
+    // Count only busy time, because labels can be placed only where messages are.
     let busy: u64 = between.filter(|&time| time <= 2 * usual).sum();
     let by_label = taken.len() as f64 * LABEL / (busy.max(1) as f64 * height);
     by_message.max(by_label.min(3.0 * by_message))
@@ -290,7 +294,7 @@ mod tests {
     use crate::simulation::{Command, DelayRange, Millis};
     use crate::view::diagram::Diagram;
 
-    /// The axis of a run with these delays, in which P proposes at these times.
+    /// Returns the axis of a run with these delays, in which P proposes at these times.
     fn axis(delay: (u32, u32), times: &[u64]) -> Axis {
         let mut scenario: Scenario = built_in("hello").unwrap();
         let process = scenario.setup.id_of("P").unwrap();

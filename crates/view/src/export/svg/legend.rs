@@ -1,4 +1,4 @@
-//! Samples of the lines and marks that a diagram has, and what they stand for.
+//! The legend of the exported diagram: a sample and an explanation of each kind of line and mark that it contains.
 
 use crate::base::ProcessId;
 use crate::simulation::{Setup, shorten, visible};
@@ -23,7 +23,7 @@ const SIGNS: [(Sign, &str); 5] = [
     (Sign::Violated, "an invariant is violated"),
 ];
 
-/// The entries of the legend. `unlabeled` is the number of messages that have no room for a label.
+/// Returns the entries of the legend. `unlabeled` is the number of messages that have no room for a label.
 #[inline(never)]
 pub fn legend<P: Described>(
     setup: &Setup,

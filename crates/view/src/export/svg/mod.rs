@@ -1,7 +1,8 @@
-//! The space-time diagram as a self-contained SVG file, in light and dark.
+//! Exports the space-time diagram as a self-contained SVG file, with a light and a dark theme.
 //!
-//! [`Strip`] draws it, as in the page. This module adds a time axis that adapts to the run, tooltips, a legend,
-//! and the ballot table or the log.
+//! The diagram has a horizontal *lane* for each process, and a long run wraps into several *strips*, like lines of
+//! text. [`Strip`] draws each of them, as on the page. This module adds a time axis that adapts to the run, tooltips, a
+//! legend, and the ballot table or the replicated log. Lengths are pixels.
 
 mod axis;
 mod legend;
@@ -30,23 +31,25 @@ use legend::legend;
 use moments::Moments;
 use style::{DARK, STYLE};
 
-/// Where time begins, with room for the names before it.
+/// The x coordinate where the lanes begin, to the right of the process names.
 const LEFT: f64 = 190.0;
-/// Where the lanes of the first strip begin, below the title.
+/// The y coordinate where the first strip begins, below the title.
 const TOP: f64 = 76.0;
-/// The height of a lane, and that of one among more than `MANY`.
+/// The height of a lane.
 const LANE: f64 = 56.0;
+/// The height of a lane if there are more than `MANY` processes.
 const NARROW: f64 = 38.0;
 const MANY: usize = 24;
-/// The room after the last event.
+/// The margin after the last event.
 const RIGHT: f64 = 40.0;
-/// The room between the lanes of two strips.
+/// The vertical gap between two strips.
 const MORE: f64 = 84.0;
-/// The width of an entry of the legend.
+/// The width of an entry in the legend.
 const ENTRY: f64 = 420.0;
-/// The most characters of a name beside its lane.
+/// The most characters of a process name beside its lane.
 const NAME: usize = 22;
-/// A strip has a linear scale, so events are given new times: their positions on the axis, in this many units per pixel.
+/// A `Strip` needs a linear scale, so each event's time is replaced with its position on the axis, in this many units
+/// per pixel.
 const UNITS: f64 = 100.0;
 
 #[inline(never)]
@@ -64,7 +67,7 @@ pub fn write(played: &Played) -> String {
     )
 }
 
-/// The space-time diagram of the shown branch of a run, as an SVG file. The run may be of an
+/// Returns the space-time diagram of the shown branch of a run, as an SVG file. The run may be of an
 /// [`Actors`](crate::protocol::actor::Actors) protocol.
 pub fn space_time_diagram<P: Described>(run: &Run<P>) -> String {
     let (scenario, mut run) = (run.scenario(), run.clone());
@@ -112,7 +115,7 @@ fn draw<P: Described>(
     let strip = |&scale| Strip::new(names, scale, &mut strokes.iter(), &mut marks.clone());
     let strips = Vec::from_iter(sheet.scales.iter().map(strip));
 
-    // From the back to the front.
+    // The parts are in painting order.
     let mut parts = sheet.cuts();
     for Strip { scale, .. } in &strips {
         parts.push(strip::lanes(setup, scale));
@@ -130,7 +133,7 @@ fn draw<P: Described>(
             .map(|scale| (stroke, segment(stroke, scale)))
             .peekable();
         let drawing = match lines.peek().filter(|_| stroke.from == stroke.to) {
-            // A message to oneself has no length.
+            // A message to oneself has no length, so draw it as a circle.
             Some((_, line)) => {
                 Element::circle(&strip::classes::<P>(setup, stroke), line.start, 5.0)
             }
@@ -193,12 +196,12 @@ fn with_tooltip(class: &str, says: String, drawing: Element) -> Element {
     Element::new("g", &[class]).with_all([title, drawing])
 }
 
-/// The strips of an axis, one below the other like lines of text.
+/// The layout of the strips on the picture, one below the other.
 struct Sheet<'a> {
     axis: &'a Axis,
     scales: Vec<TimeScale>,
     width: f64,
-    /// The height of the lanes of a strip.
+    /// The height of one strip.
     height: f64,
 }
 
@@ -229,7 +232,7 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// The strips that a stretch of the axis touches, with its left and right end in each.
+    /// Returns the strips that a range of the axis touches, each with the left and right end of that range in it.
     fn parts(&self, Stretch { from, to }: Stretch) -> impl Iterator<Item = (&TimeScale, f64, f64)> {
         let parts = self.scales.iter().map(move |scale| {
             let left = scale.x(from * UNITS).max(scale.left);
@@ -238,7 +241,7 @@ impl<'a> Sheet<'a> {
         parts.filter(|(_, left, right)| left <= right)
     }
 
-    /// The idle periods, which are shortened.
+    /// Draws a shaded band for each idle period that is shortened.
     fn cuts(&self) -> Vec<Element> {
         let mut all = Vec::new();
         for cut in &self.axis.cuts {
@@ -252,7 +255,7 @@ impl<'a> Sheet<'a> {
         all
     }
 
-    /// The times below the lanes: those of wide instants first, then as many round ones as have room.
+    /// Draws the time labels below the lanes: first those of widened instants, then as many round times as fit.
     fn times(&self, moment: &dyn Fn(u64) -> String) -> Vec<Element> {
         let ticks = self.axis.ticks().into_iter();
         let ticks = ticks.map(|(at, time)| (Stretch { from: at, to: at }, time));

@@ -1,5 +1,5 @@
-//! When things happen, finer than by the clock: what follows from something at the same instant
-//! comes after it, and is drawn to its right.
+//! Orders the events within one millisecond by causality, so that the diagram can draw an effect to the right of its
+//! cause even if messages take no time.
 
 use std::collections::BTreeMap;
 
@@ -8,21 +8,20 @@ use crate::simulation::{Envelope, Event, Fact, MessageId};
 use crate::view::description::Described;
 use crate::view::diagram::Diagram;
 
-/// A time, and a place among what happens then: each message that takes no time leads from one step
-/// to the next.
+/// A time, and a logical step within that time. A message that takes no time arrives one step after it was sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Moment {
-    /// In milliseconds.
+    /// The time, in milliseconds.
     pub at: u64,
     pub step: u32,
 }
 
-/// The moments of a diagram.
+/// The moments of all messages and marks of a diagram.
 #[derive(Debug, Default)]
 pub struct Moments {
-    /// Of each message, its first and its last.
+    /// The start and end of each message, in the order of `Diagram::strokes`.
     pub strokes: Vec<(Moment, Moment)>,
-    /// Of each mark.
+    /// The moment of each mark, in the order of `Diagram::all_marks`.
     pub marks: Vec<Moment>,
 }
 
@@ -40,7 +39,7 @@ impl Moments {
             let at = event.at.0;
             match &event.fact {
                 Fact::Sent(envelope) | Fact::Duplicated { envelope, .. } => {
-                    // One for each stroke of the diagram, in its order: their numbers are the same.
+                    // The diagram adds a stroke for the same events, so the indices match.
                     open.insert(envelope.id, moments.strokes.len());
                     let start = steps.now(at, envelope.from);
                     moments.strokes.push((start, start));
@@ -51,7 +50,7 @@ impl Moments {
                         let end = diagram.strokes()[index].end;
                         let (start, last) = &mut moments.strokes[index];
                         *last = match lost {
-                            // What is lost leads to nothing.
+                            // A lost message does not advance its receiver's step.
                             true => unfollowed(*start, end, envelope),
                             false => steps.arrive(*start, at, envelope),
                         };
@@ -62,8 +61,7 @@ impl Moments {
             while let Some(mark) = marks.next_if(|mark| mark.event == index) {
                 moments.marks.push(match mark.process {
                     Some(process) => steps.now(at, process),
-                    // What is true of the whole cluster follows from whatever was last at this
-                    // instant.
+                    // A mark of the whole cluster goes at the latest step of this instant.
                     None => steps.latest(at),
                 });
             }
@@ -84,7 +82,7 @@ impl Moments {
     }
 }
 
-/// The end of a message that nobody gets.
+/// Returns the moment at which a lost message ends.
 fn unfollowed<M>(start: Moment, end: u64, envelope: &Envelope<M>) -> Moment {
     let step = match end == start.at {
         true => start.step + u32::from(envelope.from != envelope.to),
@@ -93,7 +91,7 @@ fn unfollowed<M>(start: Moment, end: u64, envelope: &Envelope<M>) -> Moment {
     Moment { at: end, step }
 }
 
-/// How far each process is within the instant in which it did something last.
+/// The latest moment of each process, and of the whole cluster.
 struct Steps {
     of: Vec<Moment>,
     latest: Moment,
@@ -113,7 +111,7 @@ impl Steps {
         }
     }
 
-    /// A message that left at `start` arrives.
+    /// Records the arrival of a message that was sent at `start`, and returns its moment.
     fn arrive<M>(&mut self, start: Moment, at: u64, envelope: &Envelope<M>) -> Moment {
         let now = self.now(at, envelope.to);
         let after = match start.at == at && envelope.from != envelope.to {
@@ -123,7 +121,7 @@ impl Steps {
             },
             false => now,
         };
-        // Nor before what the receiver has already done at this instant.
+        // It cannot arrive before the receiver's earlier steps in this instant.
         let moment = now.max(after);
         if let Some(known) = self.of.get_mut(usize::from(envelope.to.0)) {
             *known = moment;

@@ -1,34 +1,35 @@
-//! The steps of the module, with the definitions that mutations change.
+//! The TLA+ actions of single-decree Paxos: a template, and the fragments that each mutation puts into it.
 
 use crate::protocol::{Mutation, Mutations};
 
 use super::module::fill;
 
-/// What a mutation may change: each field is a definition of the module, or a line of one.
+/// The fragments that mutations can change. Each field is a definition of the module, or a part of one.
 pub(super) struct Definitions {
-    /// What else it takes for a `Prepare` to be sent.
+    /// An extra condition for sending a `Prepare`.
     starts: &'static str,
     is_free: &'static str,
-    /// What else makes a ballot one in which nothing can be proposed any more.
+    /// An extra condition of `IsFree`: that the proposer has not abandoned the ballot.
     left: &'static str,
-    /// Whether a report `m` among `reports`, which are those of a vote, binds a proposer.
+    /// The condition under which the proposer may adopt the vote `m`, among the `reports` of votes.
     binds: &'static str,
     allows: &'static str,
     reported: &'static str,
-    /// When an acceptor answers a `Prepare`, and what it has promised then.
+    /// The condition under which an acceptor answers a `Prepare`.
     may_promise: &'static str,
+    /// The acceptor's promise after it answers.
     raised: &'static str,
-    /// Which promises count for a ballot.
+    /// The condition under which a promise counts for a ballot.
     counts: &'static str,
-    /// What else it takes for an `Accept` to be sent.
+    /// An extra condition for sending an `Accept`.
     proposes: &'static str,
     may_vote: &'static str,
     after_vote: &'static str,
-    /// Why an acceptor keeps silent that may vote.
+    /// Extra conditions for voting, besides `MayVote`.
     abstains: Vec<&'static str>,
-    /// The vote that it has afterwards.
+    /// The update of the acceptor's vote.
     new_vote: &'static str,
-    /// What crashes do beside stopping a process.
+    /// The actions in which a crash loses durable state.
     pub(super) crashes: Vec<&'static str>,
     pub(super) can_be_learned: &'static str,
 }
@@ -73,11 +74,11 @@ impl Definitions {
             Mutation::PromiseAsVoteBallot if !mutations.has(Mutation::PromiseHidesVote) => {
                 self.reported = AS_PROMISED;
             }
-            // The promise hides the vote; or the sizes of quorums say it.
+            // Nothing to change: the first has no effect if promises hide their votes, and the second is expressed by
+            // the quorum sizes.
             Mutation::PromiseAsVoteBallot | Mutation::CountsMessages => {}
             Mutation::Amnesia => self.crashes.push("Forget(a, NoBallot, NoBallot, NoValue)"),
-            // The vote that is left still says what was promised at least, as to the protocol's
-            // acceptors.
+            // The remaining vote still implies a promise, as it does for the simulator's acceptors.
             Mutation::AmnesiaPromise => {
                 self.crashes
                     .push("Forget(a, maxVBal[a], maxVBal[a], maxVal[a])");
@@ -94,7 +95,7 @@ impl Definitions {
             }
             Mutation::FirstVoteOnly => self.abstains.push(FIRST_VOTE),
             Mutation::OneVotePerBallot => self.abstains.push(ONE_PER_BALLOT),
-            // Who ignores promises does not look whether there is one.
+            // An acceptor that ignores promises does not require one either.
             Mutation::StrictAccept if mutations.has(Mutation::AcceptIgnoresPromise) => {}
             Mutation::StrictAccept => self.may_vote = VOTES_WHERE_PROMISED,
             Mutation::KeepsHighestVote => {
@@ -111,7 +112,7 @@ impl Definitions {
         }
     }
 
-    /// The steps of proposers and acceptors, and what they rest on.
+    /// Returns the actions of proposers and acceptors, with the definitions that they use.
     pub(super) fn steps(&self) -> String {
         let abstains = self.abstains.concat();
         fill(

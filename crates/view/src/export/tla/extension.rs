@@ -1,4 +1,5 @@
-//! The modules of leases and of membership changes. They are fixed, and only their configurations vary.
+//! The TLA+ modules of leases and of membership changes. The modules are fixed files, and only their configurations
+//! vary.
 
 use crate::checker::{LeaseModel, LeaseProperty, ModelError, ReconfigurationModel};
 use crate::protocol::{ExtensionRule, ExtensionRules};
@@ -6,7 +7,7 @@ use crate::question::ExtensionModel;
 
 use super::module::Module;
 
-/// The module for a model. `vacuous` says why a passing run of TLC would prove nothing.
+/// Returns the module for a model. `vacuous` says why a passing run of TLC would prove nothing.
 pub fn write(model: &ExtensionModel, vacuous: Option<String>) -> Result<Module, ModelError> {
     let (name, text, cfg) = match model {
         ExtensionModel::Lease(model) if model.breaks(ExtensionRule::ReadsBeforeRecovery) => {

@@ -1,6 +1,7 @@
-//! A log as a module: `tests/tla/MultiPaxos.tla`, with this cluster and the definitions that its broken rules change.
+//! Exports a Multi-Paxos cluster as a TLA+ module. It is `tests/tla/MultiPaxos.tla`, with this cluster's constants and
+//! the definitions that its mutations change.
 //!
-//! Where the question is about replicas and clients, they are there too, as in `tests/tla/MultiPaxosExec.tla`.
+//! If the property concerns replicas and clients, the module has those too, as `tests/tla/MultiPaxosExec.tla` does.
 
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ pub fn write(played: &Played, question: &LogQuestion) -> Result<Module, ModelErr
     let scenario = played.scenario();
     let posed = question.pose(Some(scenario))?;
     let name = Module::name_of(&scenario.id);
-    // The no-op, what was asked for in the run, and as many more as the model has.
+    // The values are the no-op, the commands of the run, and as many more as the model needs.
     let known = played.cluster().values();
     let others = posed
         .names
@@ -36,7 +37,7 @@ pub fn write(played: &Played, question: &LogQuestion) -> Result<Module, ModelErr
     Ok(Module::of(name, &says, cfg, posed.model.vacuous()))
 }
 
-/// The name of a property in the module.
+/// Returns the name of a property in the module.
 fn definition(property: Property) -> &'static str {
     match property {
         Property::Agreement => "Agreement",
@@ -55,7 +56,8 @@ fn cfg(name: &str, model: &LogModel) -> String {
     for property in Property::ALL {
         let has = match property {
             Property::Agreement | Property::CommandsOnce => true,
-            // Who executes the log has a model of their own, and so has the order in which a client asks.
+            // These are defined only in a model with replicas. The properties below are defined only if they are
+            // checked.
             Property::PrefixConsistency | Property::ExactlyOnce | Property::AckedIsChosen => {
                 model.executes()
             }

@@ -1,4 +1,5 @@
-//! What every module has, whatever it is about: names as TLA+ writes them, quorums, and the head of a configuration.
+//! The parts that all exported TLA+ modules share: the frame of the file, names as TLA+ strings, quorums, and the start
+//! of the configuration.
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -8,7 +9,7 @@ use crate::checker::Sets;
 use super::super::itf::NO_VALUE;
 use super::super::names::unique;
 
-/// The two files, and the module's name, which is theirs.
+/// A TLA+ module and its TLC configuration. Both files are named after the module.
 pub struct Module {
     pub name: String,
     pub module: String,
@@ -18,7 +19,7 @@ pub struct Module {
 }
 
 impl Module {
-    /// The files for what a module says, without its first line and its last.
+    /// Creates the files by wrapping a module's body in its first and last line.
     pub(super) fn of(name: String, says: &str, mut cfg: String, vacuous: Option<String>) -> Self {
         let warning =
             vacuous.map(|why| format!("if TLC finds no error, that proves nothing: {why}"));
@@ -28,7 +29,7 @@ impl Module {
         let (dashes, end) = ("-".repeat(24), "=".repeat(64));
         let module = format!("{dashes} MODULE {name} {dashes}\n{says}{end}\n");
         Self {
-            // Where nothing had to be said.
+            // An empty fragment leaves an extra blank line.
             module: module.replace("\n\n\n", "\n\n"),
             cfg,
             warning,
@@ -36,7 +37,7 @@ impl Module {
         }
     }
 
-    /// The name of the module for a scenario: `hello-world` is `PaxosHelloWorld`.
+    /// Returns the name of the module for a scenario: `hello-world` becomes `PaxosHelloWorld`.
     pub(super) fn name_of(id: &str) -> String {
         let mut name = String::from("Paxos");
         let words = id.split(|c: char| !c.is_ascii_alphanumeric());
@@ -49,7 +50,7 @@ impl Module {
     }
 }
 
-/// How a configuration begins.
+/// Returns the first lines of a configuration.
 pub(super) fn head_of_cfg(name: &str) -> String {
     format!(
         "\\* {name}.tla, checked by TLC:\n\
@@ -58,8 +59,8 @@ pub(super) fn head_of_cfg(name: &str) -> String {
     )
 }
 
-/// A text with these in the place of the names between two signs of `%`, one after the other. Not a copy of it for each:
-/// a page has to load it.
+/// Replaces each `%name%` in a template, in the order of `parts`. A fragment may therefore contain later names. It is
+/// never inlined, to keep the page's download small.
 #[inline(never)]
 pub(super) fn fill(text: &str, parts: &[(&str, &str)]) -> String {
     let parts = parts.iter();
@@ -68,13 +69,13 @@ pub(super) fn fill(text: &str, parts: &[(&str, &str)]) -> String {
     })
 }
 
-/// A set of strings.
+/// Returns a TLA+ set of strings.
 pub(super) fn set(items: &[String]) -> String {
     let items: Vec<String> = items.iter().map(|item| format!("\"{item}\"")).collect();
     format!("{{{}}}", items.join(", "))
 }
 
-/// The acceptors in a set of bits.
+/// Returns the TLA+ set of the acceptors in a bit set.
 pub(super) fn members(bits: u32, acceptors: &[String]) -> String {
     let members = (0..)
         .zip(acceptors)
@@ -82,7 +83,7 @@ pub(super) fn members(bits: u32, acceptors: &[String]) -> String {
     set(&members.map(|(_, name)| name.clone()).collect::<Vec<_>>())
 }
 
-/// The quorums of a phase: the supersets of these sets, or else all sets of this size.
+/// Returns the quorums of a phase: the supersets of `sets`, or if there are none, all sets of this size.
 pub(super) fn quorums(size: u32, sets: &Sets, acceptors: &[String]) -> String {
     if sets.is_empty() {
         return format!("{{Q \\in SUBSET Acceptors : Cardinality(Q) = {size}}}");
@@ -140,8 +141,8 @@ Spec ==
     /\ [][(Next /\ UNCHANGED crashes) \/ \E a \in Acceptors : Crash(a)]_<<vars, crashes>>
 ";
 
-/// The names as strings of TLA+; any name that cannot be one becomes a letter and a number, and a
-/// comment says whose it is.
+/// Converts names to TLA+ strings. A name that is not a valid string is replaced with `letter` and a number. Also
+/// returns the TLA+ comments that explain those replacements.
 pub(super) fn strings(letter: char, names: &[Arc<str>]) -> (Vec<String>, String) {
     let named = names
         .iter()
@@ -160,18 +161,18 @@ pub(super) fn strings(letter: char, names: &[Arc<str>]) -> (Vec<String>, String)
     (strings, comments)
 }
 
-/// Whether a name can stand between quotation marks. TLC's parser knows only ASCII there and no
-/// backtick. Nor does a string have what begins or ends a comment, a module or an algorithm:
-/// programs that read a module line by line take it for one.
+/// Returns whether a name can be a TLA+ string. TLC's parser allows only ASCII there, and no backtick. The delimiters
+/// of comments, modules and algorithms are also rejected, because tools that read a module line by line would misread
+/// them.
 fn is_string(name: &str) -> bool {
     const SIGNS: [&str; 4] = ["(*", "*)", "--", "=="];
-    // A value may be called like what the module has for none.
+    // A user's value may have the same text as the module's "no value".
     let short = name.len() <= 40 && name != NO_VALUE;
     let fit = |c: char| (c.is_ascii_graphic() || c == ' ') && !matches!(c, '"' | '\\' | '`');
     short && name.chars().all(fit) && !SIGNS.iter().any(|sign| name.contains(sign))
 }
 
-/// The beginning of a name, with nothing in it that could mean something in a comment.
+/// Returns the first 40 characters of a name, escaped so that they have no meaning in a TLA+ comment.
 fn in_comment(name: &str) -> String {
     let mut shown = String::new();
     for c in name.chars().take(40) {

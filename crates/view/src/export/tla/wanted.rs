@@ -1,14 +1,15 @@
-//! What is looked for, as an invariant that TLC finds broken where `paxos check` finds it.
+//! Writes the target of a reachability search as a TLA+ invariant. TLC reports it as violated exactly if `paxos check`
+//! reaches the target.
 
 use crate::checker::{Fair, Term, Wanted};
 
 use super::module::members;
 
-/// The name of the definition.
+/// The name of the invariant.
 pub(super) const NAME: &str = "NotThere";
 
-/// The definition. Each condition is about a slot, numbered from 1, or about the single decree. Acceptors and values are
-/// strings of the module.
+/// Returns the definition of the invariant. Each condition is about a slot, numbered from 1, or about the single
+/// decree. Acceptors and values are strings of the module.
 pub(super) fn definition(
     wanted: &[(Option<u32>, &Wanted)],
     acceptors: &[String],

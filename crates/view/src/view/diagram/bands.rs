@@ -1,4 +1,4 @@
-//! The two phases of each ballot, as stretches of time.
+//! The time spans of each ballot's two phases, which the diagram shades as bands.
 
 use crate::base::Ballot;
 use crate::protocol::Any;
@@ -6,16 +6,16 @@ use crate::view::description::Described;
 
 use super::{Stroke, class};
 
-/// A phase of a ballot.
+/// The time span of one phase of a ballot.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Band {
     /// The ballot.
     pub ballot: Ballot,
     /// Whether it is phase 2, in which acceptors vote.
     pub votes: bool,
-    /// When its first message left.
+    /// The time at which its first message was sent, in milliseconds.
     pub start: u64,
-    /// When its last one ended, or the next phase of the same ballot began.
+    /// The time at which its last message ended, or at which the ballot's phase 2 began if that is earlier.
     pub end: u64,
 }
 
@@ -25,14 +25,13 @@ pub fn bands<'a>(mut strokes: impl Iterator<Item = &'a Stroke>, most: usize) -> 
     phases::<Any>(&mut strokes, most)
 }
 
-/// The same for any protocol.
+/// Like [`bands`], for any protocol.
 pub(crate) fn phases<'a, P: Described<Message: 'a>>(
     strokes: &mut dyn Iterator<Item = &'a Stroke<P::Message>>,
     most: usize,
 ) -> Option<Vec<Band>> {
     let mut bands: Vec<Band> = Vec::new();
-    // A Nack has the ballot that it refuses, but may answer either of the two phases.
-    // Heartbeats belong to neither.
+    // A Nack has the ballot that it rejects, but may answer either phase. Heartbeats belong to neither.
     for stroke in strokes.filter(|stroke| matches!(class(stroke.kind), "one" | "two")) {
         let (Some(ballot), _) = P::subject(&stroke.message) else {
             continue;
@@ -50,7 +49,7 @@ pub(crate) fn phases<'a, P: Described<Message: 'a>>(
             }),
         }
     }
-    // Answers to the question of phase 1 may still come when a quorum has promised.
+    // Promises can still arrive after phase 2 has begun, so end phase 1 there.
     for index in 0..bands.len() {
         let first = bands[index];
         let second = bands

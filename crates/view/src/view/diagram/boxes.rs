@@ -40,18 +40,18 @@ impl OrientedBox {
         }
     }
 
-    /// How far it reaches from its center along a unit vector.
+    /// Returns how far the box extends from its center along a unit vector.
     fn reach(&self, direction: Point) -> f64 {
         dot(self.along, direction).abs() * self.half.0
             + dot(self.across(), direction).abs() * self.half.1
     }
 
-    /// Half the width and half the height of its bounding box.
+    /// Returns half the width and half the height of its bounding box.
     pub fn extent(&self) -> [f64; 2] {
         [(1.0, 0.0), (0.0, 1.0)].map(|(x, y)| self.reach(Point { x, y }))
     }
 
-    /// Whether two boxes overlap, by the separating axis theorem.
+    /// Returns whether two boxes overlap, by the separating axis theorem.
     pub fn overlaps(&self, other: &Self) -> bool {
         let offset = difference(other.center, self.center);
         let axes = [self.along, self.across(), other.along, other.across()];
@@ -59,7 +59,7 @@ impl OrientedBox {
             .all(|axis| dot(offset, axis).abs() < self.reach(axis) + other.reach(axis))
     }
 
-    /// Whether a line segment passes through it, by clipping the segment to both pairs of sides.
+    /// Returns whether a line segment passes through the box, by clipping the segment to both pairs of sides.
     pub fn is_crossed(&self, line: &Way) -> bool {
         let (start, run) = (
             difference(line.start, self.center),

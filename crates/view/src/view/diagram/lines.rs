@@ -1,4 +1,4 @@
-//! Which message's line is nearest to the pointer.
+//! Finds the message whose line in the space-time diagram is nearest to the pointer.
 
 use crate::view::geometry::{Point, Way, length, within};
 use crate::view::time_scale::TimeScale;

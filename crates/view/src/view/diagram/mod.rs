@@ -1,5 +1,17 @@
-//! The space-time diagram as data: a lane for each process, a stroke for each message, marks for
-//! what else happened. It grows with the events and is never made anew for one more of them.
+//! The space-time diagram as data: a horizontal *lane* for each process, a [`Stroke`] for each message, and a [`Mark`]
+//! for other important events. A [`Diagram`] is updated incrementally, one event at a time.
+//!
+//! Coordinates are milliseconds and lanes, which a [`TimeScale`](crate::view::time_scale::TimeScale) converts to
+//! pixels.
+//!
+//! | file | purpose |
+//! |---|---|
+//! | `strip` | draws the diagram as SVG elements |
+//! | `bands` | finds the time spans of each ballot's phases |
+//! | `space` | places labels so that they do not overlap |
+//! | `boxes` | tests rotated rectangles for intersection |
+//! | `lines` | finds the message nearest to the pointer |
+//! | `past` | finds the messages that happened before an event |
 
 mod bands;
 mod boxes;
@@ -26,66 +38,67 @@ pub use lines::nearest;
 pub use past::past;
 pub(crate) use {boxes::OrientedBox, space::Space};
 
-/// So many messages share their paths: a new one changes only the last.
+/// The number of messages in a chunk. The page draws each chunk separately, so a new message redraws only the last.
 const CHUNK: usize = 400;
 
-/// What became of a message.
+/// The state of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It is on its way.
+    /// It is in flight.
     Open,
-    /// It is held on its way.
+    /// It is held in the network.
     Held,
     /// It arrived.
     Arrived,
-    /// It is gone.
+    /// It was lost.
     Lost,
 }
 
-/// A message.
+/// A message, drawn as a line from its sender's lane to its receiver's.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stroke<M = AnyMessage> {
-    /// Its number.
+    /// The message's id.
     pub id: MessageId,
-    /// What it says.
+    /// The message's content.
     pub message: M,
-    /// When it left, in milliseconds.
+    /// The time at which it was sent, in milliseconds.
     pub start: u64,
-    /// When it arrived or was lost, or when it should arrive.
+    /// The time at which it arrived, was lost or held, or is due to arrive, in milliseconds.
     pub end: u64,
     /// Its sender.
     pub from: ProcessId,
     /// Its receiver.
     pub to: ProcessId,
-    /// Whose ballot it is about, or who was the first to ask for its value if there are no ballots.
+    /// The proposer of its ballot, which decides its color. Without a ballot, this is the first process that sent its
+    /// value, or else its sender.
     pub proposer: ProcessId,
     /// Its kind.
     pub kind: Kind,
-    /// What became of it.
+    /// Whether it is in flight, held, delivered or lost.
     pub fate: Fate,
-    /// The number of the event that sent it.
+    /// The index of the event that sent it.
     pub sent: usize,
-    /// The number of the event that ended it, or else of the one that began it.
+    /// The index of the event that delivered or lost it, or else of the event that sent it.
     pub event: usize,
 }
 
-/// What a mark stands for.
+/// The kind of a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
-    /// A process stopped.
+    /// A process crashed.
     Crash,
-    /// A process came back.
+    /// A process restarted.
     Restart,
-    /// A value is chosen.
+    /// A value was chosen.
     Chosen,
-    /// A learner knows.
+    /// A learner learned a value.
     Learned,
-    /// An invariant fails.
+    /// An invariant was violated.
     Violated,
 }
 
 impl Sign {
-    /// Its class, and its outline around its place, wherever it is drawn.
+    /// Returns the mark's CSS class, and its SVG path data around the origin.
     pub fn drawn(self) -> (&'static str, &'static str) {
         match self {
             Sign::Crash => ("crash", "M-5-5L5 5M5-5L-5 5"),
@@ -97,12 +110,12 @@ impl Sign {
     }
 }
 
-/// The class of a message of this kind, wherever it is drawn: its phase, or that it refuses.
+/// Returns the CSS class of a message's line: `one` or `two` for its phase, `nack`, or `beside` for all other kinds.
 pub fn class(kind: Kind) -> &'static str {
     match kind {
         Kind::Prepare | Kind::Promise => "one",
         Kind::Accept | Kind::Accepted | Kind::Suggest | Kind::Voted => "two",
-        // What only brings a replica up to date is of no phase, nor is what clients say and hear, or that somebody leads.
+        // Catch-up messages, client traffic, heartbeats and grants belong to neither phase.
         Kind::Ask | Kind::Tell | Kind::Request | Kind::Reply | Kind::Heartbeat | Kind::Grant => {
             "beside"
         }
@@ -110,16 +123,16 @@ pub fn class(kind: Kind) -> &'static str {
     }
 }
 
-/// Something that happened at one instant.
+/// An event that is drawn as a symbol, such as a crash or a chosen value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Mark {
-    /// When.
+    /// The time, in milliseconds.
     pub at: u64,
-    /// To whom; nobody in particular for what is a fact about all.
+    /// The process on whose lane it is drawn, or `None` if it concerns the whole cluster.
     pub process: Option<ProcessId>,
-    /// What.
+    /// The kind of event.
     pub sign: Sign,
-    /// The number of its event.
+    /// The index of the event.
     pub event: usize,
 }
 
@@ -129,22 +142,22 @@ impl Mark {
     }
 }
 
-/// Which messages are shown.
+/// A filter for the messages that the diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Filter {
-    /// All.
+    /// All messages.
     #[default]
     All,
-    /// Those about the ballots of this proposer.
+    /// The messages about the ballots of this proposer.
     Ballots(ProcessId),
-    /// Those that this process sends or gets.
+    /// The messages that this process sends or receives.
     Process(ProcessId),
-    /// Those about this slot of a log.
+    /// The messages about this slot of the replicated log.
     Slot(u32),
 }
 
 impl Filter {
-    /// Whether a message is shown.
+    /// Returns whether a message passes the filter.
     pub fn shows<M: 'static>(self, stroke: &Stroke<M>) -> bool {
         match self {
             Filter::All => true,
@@ -158,17 +171,17 @@ impl Filter {
     }
 }
 
-/// The diagram of one line of a run.
+/// The diagram of one branch of a run.
 pub struct Diagram<P: Protocol = Any> {
     strokes: Vec<Stroke<P::Message>>,
     marks: Vec<Mark>,
-    /// The marks, and among them those of the network.
+    /// The `marks`, plus those for changes of the network.
     all_marks: Vec<Mark>,
-    /// Where the strokes of messages that have not ended are.
+    /// The index in `strokes` of each message that is in flight or held.
     open: BTreeMap<MessageId, usize>,
-    /// Whose vote was the last.
+    /// The acceptor that voted most recently.
     voter: Option<ProcessId>,
-    /// Who was the first to ask for each value, in a protocol without ballots.
+    /// The first process that sent each value, indexed by value. It is used for messages without a ballot.
     askers: Vec<Option<ProcessId>>,
     events: usize,
 }
@@ -180,7 +193,7 @@ impl<P: Described> Default for Diagram<P> {
 }
 
 impl<P: Described> Diagram<P> {
-    /// The diagram of these events.
+    /// Builds the diagram of these events.
     #[doc(hidden)]
     pub fn of_events<'a>(events: impl IntoIterator<Item = &'a Event<P>>) -> Self
     where
@@ -199,34 +212,34 @@ impl<P: Described> Diagram<P> {
         diagram
     }
 
-    /// How many events are in it.
+    /// Returns the number of events that were added.
     pub fn events(&self) -> usize {
         self.events
     }
 
-    /// All messages, in the order in which they were sent.
+    /// Returns all messages, in the order in which they were sent.
     pub fn strokes(&self) -> &[Stroke<P::Message>] {
         &self.strokes
     }
 
-    /// All marks, oldest first.
+    /// Returns the marks, oldest first.
     pub fn marks(&self) -> &[Mark] {
         &self.marks
     }
 
-    /// The same with the changes of the network: a cut or a partition is a crash of no process, and a heal is a restart.
+    /// Returns the marks, including changes of the network. A cut or a partition is a `Crash` without a process, and a
+    /// heal is a `Restart` without one.
     #[doc(hidden)]
     pub fn all_marks(&self) -> &[Mark] {
         &self.all_marks
     }
 
-    /// One more event.
+    /// Adds the next event.
     pub fn push(&mut self, event: &Event<P>) {
         let index = self.events;
         self.events += 1;
         let at = event.at.0;
-        // That a value is chosen is an event of no process: its mark goes to the lane of the last
-        // voter.
+        // A `Chosen` event has no process, so its mark goes on the lane of the last voter.
         if let Fact::Step { process, step } = &event.fact
             && P::summary(step).milestone == Some(Milestone::Voted)
         {
@@ -247,8 +260,7 @@ impl<P: Described> Diagram<P> {
         match &event.fact {
             Fact::Sent(envelope) | Fact::Duplicated { envelope, .. } => {
                 self.open.insert(envelope.id, self.strokes.len());
-                // A filter shows all that belongs to one proposer, also the answers that others
-                // send.
+                // A reply belongs to the proposer too, so that a filter shows both directions.
                 let proposer = match P::subject(&envelope.message) {
                     (Some(ballot), _) => ballot.proposer,
                     (None, Some(value)) => {
@@ -258,7 +270,8 @@ impl<P: Described> Diagram<P> {
                     }
                     (None, None) => envelope.from,
                 };
-                // In somebody's hand it may arrive with the next act, and reaches out for that.
+                // A message that is sent under manual delivery can arrive with the next action, so its line extends to
+                // that time.
                 let (end, fate) = match envelope.held {
                     true => (at + 1, Fate::Held),
                     false => (envelope.arrives.0, Fate::Open),
@@ -279,7 +292,7 @@ impl<P: Described> Diagram<P> {
             }
             Fact::Delivered(envelope) => self.end(envelope.id, at, Fate::Arrived, index),
             Fact::Lost { envelope, why } => {
-                // What never left ends near its sender.
+                // A message that was lost when it was sent ends near its sender.
                 let end = match why {
                     LossReason::CutWhenSent | LossReason::Chance => {
                         at + envelope.arrives.since(envelope.sent).0 / 3
@@ -289,14 +302,14 @@ impl<P: Described> Diagram<P> {
                 self.end(envelope.id, end, Fate::Lost, index);
             }
             Fact::Held { envelope } => self.goes_on(envelope.id, at, Fate::Held),
-            // What is held has no time of arrival yet, so its line stays as long as it is.
+            // A held message has no arrival time yet, so its line keeps its length.
             Fact::Delayed { envelope, .. } if envelope.held => {}
             Fact::Delayed { envelope, .. } | Fact::Released { envelope } => {
                 self.goes_on(envelope.id, envelope.arrives.0, Fate::Open);
             }
             Fact::Crashed { process, .. } => mark(Some(*process), Sign::Crash),
             Fact::Restarted { process, .. } => mark(Some(*process), Sign::Restart),
-            // The vote that made the quorum is the last one so far.
+            // The most recent vote is the one that completed the quorum.
             Fact::Chosen { .. } => mark(voter, Sign::Chosen),
             Fact::Step { process, step }
                 if P::summary(step).milestone == Some(Milestone::Learned) =>
@@ -310,11 +323,11 @@ impl<P: Described> Diagram<P> {
         }
     }
 
-    /// A message that has not ended gets another end.
+    /// Changes the end time and state of a message that is in flight or held.
     fn goes_on(&mut self, id: MessageId, end: u64, fate: Fate) {
         if let Some(index) = self.open.get(&id) {
             let stroke = &mut self.strokes[*index];
-            // Never back to before it was sent: time runs from left to right.
+            // A line never ends before it starts.
             stroke.end = end.max(stroke.start);
             stroke.fate = fate;
         }
@@ -331,28 +344,28 @@ impl<P: Described> Diagram<P> {
 }
 
 impl<P: Protocol + 'static> Diagram<P> {
-    /// How many chunks of paths there are.
+    /// Returns the number of chunks. A chunk is a group of consecutive messages that the page draws together.
     pub fn chunks(&self) -> usize {
         self.strokes.len().div_ceil(CHUNK)
     }
 
-    /// The messages of one chunk that are shown.
+    /// Returns the messages of one chunk that pass the filter.
     pub fn chunk(&self, index: usize, filter: Filter) -> impl Iterator<Item = &Stroke<P::Message>> {
         let chunk = self.strokes.chunks(CHUNK).nth(index);
         let strokes = chunk.unwrap_or_default().iter();
         strokes.filter(move |stroke| filter.shows(stroke))
     }
 
-    /// Whether a chunk stays as it is: it is full, and all its messages have ended.
+    /// Returns whether a chunk can no longer change: it is full, and all its messages were delivered or lost.
     pub fn is_settled(&self, index: usize) -> bool {
         let chunk = self.strokes.chunks(CHUNK).nth(index).unwrap_or_default();
         let ended = |stroke: &Stroke<_>| matches!(stroke.fate, Fate::Arrived | Fate::Lost);
-        // The page keeps the path of such a chunk and never asks for it again.
+        // The page caches the path of such a chunk.
         chunk.len() == CHUNK && chunk.iter().all(ended)
     }
 
-    /// The moment at or nearest to a point: of a mark or the end of a message in this lane that is
-    /// no further away than `reach` milliseconds.
+    /// Returns the index of the event nearest to the time `at` in a lane: a mark or the end of a message, at most
+    /// `reach` milliseconds away.
     pub fn near(&self, at: f64, lane: usize, reach: f64, filter: Filter) -> Option<usize> {
         let away = |time: u64| (time as f64 - at).abs();
         let here = |id: ProcessId| usize::from(id.0) == lane;
@@ -363,7 +376,7 @@ impl<P: Protocol + 'static> Diagram<P> {
         let ends = self.strokes.iter();
         let ends = ends
             .filter(|stroke| {
-                // What has not ended has no moment yet to which one could go.
+                // A message that has not ended has no event to seek to.
                 !matches!(stroke.fate, Fate::Open | Fate::Held)
                     && here(stroke.to)
                     && filter.shows(stroke)
@@ -375,16 +388,16 @@ impl<P: Protocol + 'static> Diagram<P> {
     }
 }
 
-/// The middle of a lane, in lanes.
+/// Returns the y coordinate of a process's lane, in units of lanes.
 pub fn lane(id: ProcessId) -> f64 {
     f64::from(id.0) + 0.5
 }
 
-/// The path of some messages, in milliseconds and lanes; each ends at [`end_of`].
+/// Returns SVG path data for these messages, in milliseconds and lanes. Each line ends at [`end_of`].
 pub fn path<'a, M: 'a>(strokes: impl Iterator<Item = &'a Stroke<M>>) -> String {
     let mut d = String::new();
     for stroke in strokes {
-        // A message to oneself takes no time: it has no length.
+        // A message to oneself takes no time, so its line has no length.
         let (_, down) = end_of(stroke);
         let _ = write!(
             d,
@@ -398,11 +411,12 @@ pub fn path<'a, M: 'a>(strokes: impl Iterator<Item = &'a Stroke<M>>) -> String {
     d
 }
 
-/// Where a message ends, in milliseconds and lanes: what is lost or held does not reach its lane.
+/// Returns the end of a message's line, in milliseconds and lanes. A lost or held message stops short of its receiver's
+/// lane.
 pub fn end_of<M>(stroke: &Stroke<M>) -> (f64, f64) {
     let (from, to) = (lane(stroke.from), lane(stroke.to));
     let share = match stroke.fate {
-        // On the lane of a third process, it would seem to be that one's message.
+        // 60% of a multiple of five lanes would end exactly on a third process's lane, as if it were the receiver.
         Fate::Lost | Fate::Held if from != to && (to - from) % 5.0 == 0.0 => {
             0.6 - 0.35 / (to - from).abs()
         }
@@ -412,11 +426,11 @@ pub fn end_of<M>(stroke: &Stroke<M>) -> (f64, f64) {
     (stroke.end as f64, from + (to - from) * share)
 }
 
-/// The step between two ticks of the time axis that leaves this much room, in milliseconds.
+/// Returns the smallest round interval between ticks that is at least `least` milliseconds.
 pub fn tick(least: f64) -> u64 {
     let mut step = 1_u64;
     loop {
-        // Steps that people count in: 1, 2, 5, 10, 20, 50 and so on.
+        // The round intervals are 1, 2, 5, 10, 20, 50 and so on.
         for times in [1, 2, 5] {
             if (step * times) as f64 >= least {
                 return step * times;

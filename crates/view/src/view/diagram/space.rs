@@ -1,21 +1,23 @@
-//! Finds a place for each label of the diagram: beside its own line, on no other label or mark, and on few lines.
+//! Places the labels of the space-time diagram: each beside its own line, over no other label or mark, and over few
+//! other lines. Lengths are pixels.
 
 use crate::view::geometry::{Point, Way, length};
 use crate::view::time_scale::TimeScale;
 
 use super::boxes::{OrientedBox, difference};
 
-/// The distance from a line to the center of its label, and half the height of a label.
+/// The distance from a line to the center of its label.
 const BESIDE: f64 = 8.5;
+/// Half the height of a label.
 pub const HALF: f64 = 6.5;
 /// The width of a column of the spatial index.
 const COLUMN: f64 = 64.0;
-/// How many other lines may pass behind a label.
+/// The most other lines that may pass behind a label.
 const BEHIND: usize = 2;
-/// The positions along a line, best first.
+/// The candidate positions along a line, as fractions of its length, best first.
 const SHARES: [f64; 9] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.82, 0.18];
-/// The positions for a level label, best first: the share of the line, the side (1 is right), the vertical offset
-/// (-1 is toward the sender), and whether only a steep line may use it.
+/// The candidate positions of a horizontal label, best first: the fraction of the line, the side (1 is right), the
+/// vertical offset (-1 is toward the sender), and whether only a steep line may use it.
 const LEVEL: [(f64, f64, f64, bool); 11] = [
     (0.5, 1.0, 0.0, true),
     (0.5, -1.0, 0.0, true),
@@ -32,23 +34,23 @@ const LEVEL: [(f64, f64, f64, bool); 11] = [
 
 #[derive(Clone, Default)]
 struct Column {
-    /// Indices of lines.
+    /// The indices of the lines that pass through this column.
     lines: Vec<usize>,
     taken: Vec<OrientedBox>,
 }
 
-/// The free space of a strip.
+/// The lines and occupied boxes of a strip, indexed by column.
 pub struct Space {
     /// The top left and bottom right corners.
     corners: [Point; 2],
     lines: Vec<Way>,
     columns: Vec<Column>,
-    /// How many more comparisons may be made. After that, labels are omitted.
+    /// The number of comparisons that may still be made. After that, labels are omitted.
     budget: usize,
 }
 
 impl Space {
-    /// The space of this many lanes, with these lines in it.
+    /// Creates the space of a strip with this many lanes and these lines.
     pub fn new(scale: &TimeScale, lanes: f64, lines: Vec<Way>, budget: usize) -> Self {
         let corner = |x, y| Point { x, y };
         let mut space = Self {
@@ -73,7 +75,7 @@ impl Space {
         column(left)..column(right) + 1
     }
 
-    /// Keeps labels off a box.
+    /// Marks a box as occupied.
     pub fn take(&mut self, taken: OrientedBox) {
         let (x, [wide, _]) = (taken.center.x, taken.extent());
         for column in self.columns(x - wide, x + wide) {
@@ -81,13 +83,14 @@ impl Space {
         }
     }
 
-    /// Takes the best place for a label of this width along a line, or level beside it.
+    /// Reserves the best position for a label of this width: along a line, or horizontally beside it if `is_level` is
+    /// set.
     pub fn beside_line(&mut self, line: usize, width: f64, is_level: bool) -> Option<OrientedBox> {
         let places = places(self.lines.get(line)?, width / 2.0, is_level);
         self.best(&places, Some(line))
     }
 
-    /// Takes the best place for a label of this width beside a mark. Lines may pass behind it.
+    /// Reserves the best position for a label of this width beside a mark. Lines may pass behind it.
     pub fn beside_mark(&mut self, at: Point, width: f64) -> Option<OrientedBox> {
         let sides = [
             (1.0, -1.0),
@@ -121,7 +124,7 @@ impl Space {
         Some(place)
     }
 
-    /// How many other lines would pass behind a label. `None` if the place is not available.
+    /// Counts the other lines that would pass behind a label. Returns `None` if the position is not available.
     fn behind(&mut self, place: &OrientedBox, own: Option<usize>) -> Option<usize> {
         let (Point { x, y }, [wide, high], [low, far]) =
             (place.center, place.extent(), self.corners);
@@ -151,7 +154,7 @@ impl Space {
     }
 }
 
-/// Where a label of this half width may stand beside a line, best first. A steep or short line has no place
+/// Returns the candidate boxes for a label of this half width beside a line, best first. A steep or short line has none
 /// along it.
 fn places(line: &Way, half: f64, is_level: bool) -> Vec<OrientedBox> {
     let run = difference(line.end, line.start);

@@ -1,5 +1,7 @@
-//! Draws the space-time diagram as a display list. The page, Compare and the SVG export differ only in how they map
-//! times to positions: each cuts its diagram into strips with a linear time scale.
+//! Draws the space-time diagram as SVG elements.
+//!
+//! A *strip* is a part of the diagram with a linear time scale. The page, the comparison of two runs and the SVG export
+//! differ only in how they cut the diagram into strips.
 
 use std::collections::BTreeSet;
 
@@ -17,27 +19,27 @@ use super::boxes::OrientedBox;
 use super::space::Space;
 use super::{Fate, Mark, Sign, Stroke, end_of, lane};
 
-/// The room above the lanes for the names of the phases.
+/// The height of the space above the lanes for the names of the phases, in pixels.
 pub const HEADER: f64 = 16.0;
-/// More phases than this are no help.
+/// The most phases that are shaded. With more, none are.
 const PHASES: usize = 16;
-/// The font size of labels.
+/// The font size of labels, in pixels.
 const LETTERS: f64 = 11.5;
 /// The most characters of a value in a label.
 const SHOWN: usize = 16;
 /// With more messages than this in view, the page labels none.
 const LEGIBLE: usize = 160;
-/// How many comparisons the labels of a whole diagram may take.
+/// The most comparisons that placing the labels of a whole diagram may take.
 pub(crate) const BUDGET: usize = 40_000_000;
 
-/// Which messages get a label.
+/// The messages that get a label.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Labels {
-    /// None.
+    /// No message.
     None,
-    /// One of each broadcast, and one of the equal answers to a process.
+    /// One copy of each broadcast, and one of the equal replies to a process.
     Distinct,
-    /// All that have room, in each of this many strips.
+    /// Every message that has room. The number is that of the strips, which share the `BUDGET`.
     All(usize),
 }
 
@@ -45,16 +47,16 @@ pub enum Labels {
 pub struct Strip<'a, P: Described> {
     /// The names of processes, ballots and values.
     pub names: Names<'a, P>,
-    /// Where its times and lanes are.
+    /// The mapping from times and lanes to pixels.
     pub scale: TimeScale,
     /// The messages that are at least partly in it.
     pub strokes: Vec<&'a Stroke<P::Message>>,
-    /// Its marks, each with what happened.
+    /// The marks in it, each with its event.
     pub marks: Vec<(Mark, &'a Fact<P>)>,
 }
 
 impl<'a, P: Described> Strip<'a, P> {
-    /// The strip with those of these messages and marks that its scale shows.
+    /// Creates a strip with the messages and marks that its scale shows.
     pub fn new(
         names: Names<'a, P>,
         scale: TimeScale,
@@ -80,11 +82,11 @@ impl<'a, P: Described> Strip<'a, P> {
         }
     }
 
-    /// The phases of the ballots, each with its name if there is room.
+    /// Draws a band for each phase of each ballot, with its name if there is room.
     pub fn phases(&self) -> Element {
         let (scale, hues) = (self.scale, Hues(self.names.setup()));
         let bands = phases::<P>(&mut self.strokes.iter().copied(), PHASES).unwrap_or_default();
-        // Where the previous name ends.
+        // The x coordinate where the previous name ends.
         let mut written = scale.left;
         Element::default().with_all(bands.iter().map(|band| {
             let [from, to] = [band.start, band.end]
@@ -109,7 +111,7 @@ impl<'a, P: Described> Strip<'a, P> {
         }))
     }
 
-    /// A mark. One that concerns the whole cluster has a line through all lanes.
+    /// Draws a mark. One that concerns the whole cluster has a line through all lanes.
     pub fn mark(&self, mark: &Mark) -> Element {
         let (at, (class, data)) = (self.point(mark), mark.sign.drawn());
         let line = (mark.process.is_none() || mark.sign == Sign::Chosen).then(|| {
@@ -123,12 +125,12 @@ impl<'a, P: Described> Strip<'a, P> {
             .with_all(Some(sign).filter(|_| !mark.is_of_network()))
     }
 
-    /// All marks.
+    /// Draws all marks.
     pub fn marks(&self) -> Element {
         Element::default().with_all(self.marks.iter().map(|(mark, _)| self.mark(mark)))
     }
 
-    /// A cross at the end of each lost message.
+    /// Draws a cross at the end of each lost message.
     pub fn crosses(&self) -> Element {
         let is_lost = |it: &&&Stroke<_>| it.fate == Fate::Lost && self.scale.shows(it.end as f64);
         let cross =
@@ -137,7 +139,7 @@ impl<'a, P: Described> Strip<'a, P> {
         Element::path(&["crosses"], &data)
     }
 
-    /// The labels of messages, and those of marks, each with the index of its event.
+    /// Draws the labels. Returns those of messages, and those of marks with the indices of their events.
     pub fn labels(&self, labels: Labels) -> (Vec<Element>, Vec<(usize, Element)>) {
         let (strokes, budget) = match labels {
             Labels::All(strips) => (&self.strokes[..], BUDGET / strips),
@@ -146,7 +148,7 @@ impl<'a, P: Described> Strip<'a, P> {
         };
         let lines = strokes.iter().map(|it| segment(it, &self.scale)).collect();
         let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
-        // Where the marks are denser than this, a label would be of no use.
+        // With this many marks, their labels would be unreadable.
         let marks =
             Some(&self.marks[..]).filter(|it| labels != Labels::Distinct || it.len() <= LEGIBLE);
         let marks = marks.unwrap_or_default();
@@ -168,7 +170,7 @@ impl<'a, P: Described> Strip<'a, P> {
         (placed.into_iter().map(draw).collect(), outcomes)
     }
 
-    /// The class and the text of the label at a mark, if it has one.
+    /// Returns the CSS class and the text of a mark's label, if it has one.
     fn outcome(&self, fact: &Fact<P>) -> Option<(&'static str, String)> {
         let (vote, before) = match fact {
             Fact::Chosen { vote, before, .. } => (vote, before),
@@ -189,7 +191,7 @@ impl<'a, P: Described> Strip<'a, P> {
         Some((class, format!("“{value}” {verb}")))
     }
 
-    /// The label of a message as on the stage, followed by shorter ones.
+    /// Returns the candidate labels of a message: the one from the stage, followed by shorter ones.
     fn texts(&self, stroke: &Stroke<P::Message>, with_quiet: bool) -> Vec<String> {
         let style = P::style(self.names.setup(), &stroke.message, stroke.from, stroke.to);
         if style.is_quiet && !with_quiet {
@@ -204,7 +206,8 @@ impl<'a, P: Described> Strip<'a, P> {
     }
 }
 
-/// Places the first of each message's `texts` that has room. Repeated texts come last, if they are wanted at all.
+/// Places the first of each message's `texts` that has room. If `with_repeats` is set, a second pass labels the
+/// messages that repeat an earlier label.
 pub(crate) fn place_labels<'a, M>(
     strokes: &[&'a Stroke<M>],
     scale: &TimeScale,
@@ -231,7 +234,7 @@ pub(crate) fn place_labels<'a, M>(
             if !is_repeat && keys.iter().any(|key| said.contains(key)) {
                 return true;
             }
-            // A level label is easily taken for another line's, so it is a last resort, for exports.
+            // A horizontal label is easily mistaken for another line's, so only exports use it, as a last resort.
             let level = [false, true].into_iter().take(passes);
             let mut tries = level.flat_map(|it| texts.iter().map(move |text| (it, text)));
             let found = tries.find_map(|(is_level, text)| {
@@ -261,25 +264,25 @@ fn label(classes: &[&str], place: OrientedBox, says: String) -> Element {
         .with(Element::text(says))
 }
 
-/// A level text.
+/// Draws a horizontal text.
 pub fn text(class: &str, x: f64, y: f64, says: String) -> Element {
     let text = Element::new("text", &[class]);
     text.length("x", x).length("y", y).with(Element::text(says))
 }
 
-/// Whether a scale shows any part of a message.
+/// Returns whether a scale shows any part of a message.
 pub fn is_in<M>(stroke: &Stroke<M>, scale: &TimeScale) -> bool {
     scale.x(stroke.end as f64) >= scale.left && scale.x(stroke.start as f64) <= scale.right
 }
 
-/// The line of a message in milliseconds and lanes.
+/// Returns the line of a message, in milliseconds and lanes.
 pub fn unscaled<M>(stroke: &Stroke<M>) -> Way {
     let ends = [(stroke.start as f64, lane(stroke.from)), end_of(stroke)];
     let [start, end] = ends.map(|(x, y)| Point { x, y });
     Way { start, end }
 }
 
-/// The part of a message's line that a scale shows, in pixels.
+/// Returns the part of a message's line that a scale shows, in pixels.
 pub fn segment<M>(stroke: &Stroke<M>, scale: &TimeScale) -> Way {
     let Way { start, end } = unscaled(stroke);
     let [start, end] = [start, end].map(|at| Point {
@@ -297,7 +300,7 @@ pub fn segment<M>(stroke: &Stroke<M>, scale: &TimeScale) -> Way {
     }
 }
 
-/// The classes for the color and the weight of a message's line.
+/// Returns the CSS classes for the color and the thickness of a message's line.
 pub fn classes<P: Described>(setup: &Setup, stroke: &Stroke<P::Message>) -> [&'static str; 2] {
     [
         CLASSES[Hues(setup).of(stroke.proposer)],
@@ -305,7 +308,7 @@ pub fn classes<P: Described>(setup: &Setup, stroke: &Stroke<P::Message>) -> [&'s
     ]
 }
 
-/// Messages along these lines. All that look alike share a path, because a node for each would slow a browser down.
+/// Draws messages along these lines. All with the same style share a path, because a DOM node for each would be slow.
 pub fn strokes<P: Described>(
     setup: &Setup,
     lines: &mut dyn Iterator<Item = (&Stroke<P::Message>, Way)>,
@@ -324,25 +327,25 @@ pub fn strokes<P: Described>(
     Element::default().with_all(paths.iter().map(|(look, data)| Element::path(look, data)))
 }
 
-/// The path of a process's lane.
+/// Returns the SVG path data of a process's lane.
 pub fn lane_path(scale: &TimeScale, id: ProcessId) -> String {
     let [left, y, right] = [scale.left, scale.y(lane(id)), scale.right].map(px);
     format!("M{left} {y}H{right}")
 }
 
-/// The lanes of all processes.
+/// Draws the lanes of all processes.
 pub fn lanes(setup: &Setup, scale: &TimeScale) -> Element {
     let data: String = setup.ids().map(|id| lane_path(scale, id)).collect();
     Element::path(&["lanes"], &data)
 }
 
-/// The name of a process, to the left of its lane and cut to this many characters.
+/// Draws the name of a process to the left of its lane, shortened to `most` characters.
 pub fn lane_name(setup: &Setup, scale: &TimeScale, id: ProcessId, most: usize) -> Element {
     let name = shorten_name(&setup.spec(id).name, most);
     text("lane", scale.left - 10.0, scale.y(lane(id)) + 4.0, name)
 }
 
-/// A message and its fate, in a sentence. `last` is its latest event.
+/// Describes a message and its state in a sentence. `last` is its latest event.
 pub fn sentence<P: Described>(
     names: &Names<P>,
     stroke: &Stroke<P::Message>,

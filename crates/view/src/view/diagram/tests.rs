@@ -1,4 +1,4 @@
-//! The diagrams of scenarios, and what is near in them.
+//! Tests of the space-time diagram: its messages, marks, filters, chunks and labels.
 
 use std::collections::BTreeSet;
 
@@ -96,7 +96,7 @@ fn a_click_finds_what_is_near_in_its_lane() {
     assert_eq!(diagram.near(1e9, lane, 2.0, Filter::All), None);
 }
 
-/// A message from process 0 to process 1 that should take 30 ms.
+/// Returns a message from process 0 to process 1 with a delay of 30 ms.
 fn envelope(id: u64, sent: u64) -> Envelope {
     let (round, proposer) = (Round(1), ProcessId(4));
     let ballot = Ballot { round, proposer };
@@ -146,7 +146,7 @@ fn a_message_ends_where_and_when_it_did() {
             vec![(130, Fact::Delivered(message.clone()))],
             (130, Fate::Arrived, 1),
         ),
-        // What never left ends after a third of its way.
+        // A message that is lost when it is sent ends after a third of its delay.
         (vec![(100, lost(LossReason::Chance))], (110, Fate::Lost, 1)),
         (
             vec![(100, lost(LossReason::CutWhenSent))],
@@ -337,7 +337,7 @@ fn what_a_proposer_knows_came_by_what_the_acceptors_had_got() {
         led.iter()
             .any(|its| its.kind == kind && its.proposer == proposer)
     };
-    // Its own promises, and through them the votes for what was chosen before.
+    // The past has Q's own promises, and through them the Accepts of the earlier ballot.
     assert!(has(Kind::Promise, second.proposer));
     let other = strokes[0].proposer;
     assert_ne!(other, second.proposer);
@@ -346,7 +346,7 @@ fn what_a_proposer_knows_came_by_what_the_acceptors_had_got() {
         !has(Kind::Accepted, second.proposer),
         "nobody has voted in its ballot yet"
     );
-    // Before anything came nothing can have led to anything.
+    // The first message has an empty past.
     assert!(past(strokes, strokes[0].from, strokes[0].sent).is_empty());
 }
 

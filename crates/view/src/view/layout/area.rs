@@ -1,11 +1,11 @@
-//! Rectangles on the stage that something needs for itself: a label, a node, a caption.
+//! Axis-aligned rectangles on the stage, used to keep labels, processes and captions from overlapping.
 
 use crate::view::geometry::{Point, Shape};
 
-/// A rectangle, by its centre.
+/// A rectangle, given by its center and half sizes in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Area {
-    /// The centre.
+    /// The center.
     pub at: Point,
     /// Half of the width.
     pub w: f64,
@@ -14,7 +14,7 @@ pub struct Area {
 }
 
 impl Area {
-    /// The rectangle around a node.
+    /// Returns the bounding box of a process.
     pub fn around((at, shape): (Point, Shape)) -> Self {
         Self {
             at,
@@ -23,7 +23,7 @@ impl Area {
         }
     }
 
-    /// The same with so much more room on every side.
+    /// Returns this rectangle with a margin of `by` on every side.
     pub fn grown(self, by: f64) -> Self {
         Self {
             w: self.w + by,
@@ -32,15 +32,15 @@ impl Area {
         }
     }
 
-    /// Whether all of it is on a stage of this size.
+    /// Returns whether it lies entirely on a stage of this size.
     pub fn is_inside(&self, (width, height): (f64, f64)) -> bool {
         let Self { at, w, h } = *self;
         at.x >= w && at.y >= h && at.x + w <= width && at.y + h <= height
     }
 
-    /// The rectangle around both.
+    /// Returns the bounding box of both rectangles.
     pub fn with(&self, other: &Area) -> Self {
-        // From the lower of both beginnings to the higher of both ends, on either axis.
+        // Returns the center and half length of the interval that spans both, on one axis.
         let span = |one: f64, half: f64, other: f64, its: f64| {
             let (low, high) = ((one - half).min(other - its), (one + half).max(other + its));
             ((low + high) / 2.0, (high - low) / 2.0)
@@ -54,11 +54,11 @@ impl Area {
         }
     }
 
-    /// How much of the other one this covers, in square pixels.
+    /// Returns the area of the intersection, in square pixels.
     pub fn covers(&self, other: &Area) -> f64 {
         let across = self.w + other.w - (self.at.x - other.at.x).abs();
         let down = self.h + other.h - (self.at.y - other.at.y).abs();
-        // One that lies inside the other covers no more than its own length.
+        // If one interval contains the other, the overlap is the shorter one's length.
         let common = |length: f64, one: f64, two: f64| length.min(2.0 * one).min(2.0 * two);
         match across > 0.0 && down > 0.0 {
             true => common(across, self.w, other.w) * common(down, self.h, other.h),

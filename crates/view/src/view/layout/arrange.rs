@@ -1,5 +1,7 @@
-//! Where processes are shown. Who was never moved stands where cards and messages have most room; a file
-//! and a link keep the places that they have always had.
+//! The positions at which processes are shown.
+//!
+//! A process that was never moved is shown where cards and messages have the most room. That can differ from the
+//! default position that files and links store, which does not change.
 
 use crate::scenario::{FIRST, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, tidy};
 use crate::simulation::{ProcessSpec, Roles};
@@ -7,14 +9,15 @@ use crate::simulation::{ProcessSpec, Roles};
 use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 
-/// More acceptors than this do not stand above each other.
+/// The most acceptors that are arranged in one column.
 const MOST: usize = 9;
-/// How far to the right the acceptors stand, as a share of the plane: usually, without learners, and without proposers.
+/// The x coordinate of the acceptors, as a fraction of the plane's width: normally, without learners, and without
+/// proposers.
 pub(crate) const BOW: [f64; 3] = [0.55, 0.83, 0.23];
-/// Where the acceptors of the first scenario stand: its file says so, and links count on it.
+/// The positions of the acceptors in the first scenario's file, which links rely on. They count as not moved.
 const FIRST_PLACES: [(f64, f64); 3] = [(420.0, 90.0), (600.0, 300.0), (420.0, 510.0)];
 
-/// The places at which the processes of a scenario are shown.
+/// Returns the position on the plane at which each process of a scenario is shown.
 pub fn arranged(scenario: &Scenario) -> Vec<Place> {
     let processes = &scenario.setup.processes;
     let shown = match profile(scenario.setup.protocol).arrangement {
@@ -33,7 +36,7 @@ pub fn arranged(scenario: &Scenario) -> Vec<Place> {
         .collect()
 }
 
-/// Whether nobody was ever moved.
+/// Returns whether no process has been moved.
 pub fn is_tidy(scenario: &Scenario) -> bool {
     let usual = tidy(&scenario.setup.processes);
     let mut places = scenario.places.iter().zip(usual);
@@ -44,13 +47,14 @@ fn is_unmoved(scenario: &Scenario, place: Place, usual: Place) -> bool {
     place == usual || scenario.id == FIRST && FIRST_PLACES.contains(&(place.x, place.y))
 }
 
-/// A few acceptors evenly above each other, on an arc that bulges to the right like a bow drawn by the
-/// proposers; everybody else in their tidy place. The acceptors take the side of a role that is absent.
+/// Returns the default positions: up to nine acceptors evenly spaced on a vertical arc that bulges to the right, and
+/// all other processes where [`tidy`] puts them. If there are no proposers or no learners, the acceptors move to that
+/// side.
 pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let mut places = tidy(processes);
     let is_acceptor = |spec: &&ProcessSpec| spec.roles.acceptor;
     let count = processes.iter().filter(is_acceptor).count();
-    // Where there are only acceptors, and clients aside, they stand around.
+    // If all processes are acceptors or clients, or there are too many acceptors, keep the stored default layout.
     let alone = |spec: &ProcessSpec| spec.roles.acceptor || spec.roles.client;
     if processes.iter().all(alone) || count > MOST {
         return places;
@@ -72,7 +76,7 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let acceptors = processes.iter().zip(&mut places);
     let acceptors = acceptors.filter(|(spec, _)| spec.roles.acceptor);
     for (index, (_, place)) in acceptors.enumerate() {
-        // From -1 at the top to 1 at the bottom: its square is how far the arc bends back.
+        // This runs from -1 at the top to 1 at the bottom. The arc bends back by its square.
         let share = match count {
             1 => 0.0,
             _ => 2.0 * index as f64 / (count - 1) as f64 - 1.0,

@@ -1,16 +1,18 @@
-//! How much room there is for the captions below a process: its neighbours end it.
+//! Computes the space for the captions below a process that has no card, which its neighbors limit. Lengths are pixels.
 
 use crate::view::geometry::{Point, Shape};
 
-/// Height of a line.
+/// The height of a caption line.
 pub const LINE: f64 = 17.0;
-/// How far the first one is below the shape.
+/// The distance from the bottom of a shape to the baseline of its first caption line.
 pub const FIRST: f64 = 20.0;
-/// About half the width of a caption, and of one that says where quorums meet.
+/// The approximate half width of a caption.
 pub const CAPTION: f64 = 46.0;
+/// The approximate half width of the caption of a process that is in two quorums.
 const LONG_CAPTION: f64 = 54.0;
 
-/// How many lines have room below one of these before the next one begins.
+/// Returns how many lines fit between a process and the next one below it. `in_both` selects the wider caption of a
+/// process that is in two quorums.
 pub fn lines(figures: &[(Point, Shape)], (at, shape): (Point, Shape), in_both: bool) -> usize {
     let top = at.y + shape.half_height() + FIRST - LINE;
     let reach = if in_both { LONG_CAPTION } else { CAPTION };
@@ -20,7 +22,7 @@ pub fn lines(figures: &[(Point, Shape)], (at, shape): (Point, Shape), in_both: b
         is_below.then_some(other.y - half)
     });
     let end = below.fold(f64::INFINITY, f64::min);
-    // A line is less high than that by a few pixels.
+    // Text is a few pixels shorter than its line, so allow a fifth of a line more.
     ((end - top) / LINE + 0.2) as usize
 }
 
@@ -29,13 +31,13 @@ pub fn lines_above(bottom: f64, (at, shape): (Point, Shape)) -> usize {
     ((bottom - at.y - shape.half_height() - FIRST + LINE) / LINE) as usize
 }
 
-/// Of so many lines is known how far they reach to either side: no process has more.
+/// The number of lines for which [`reach`] is computed. No process has more.
 pub const SIDES: usize = 5;
-/// Most have no more than these, two of each role.
+/// The number of caption lines that a neighbor is assumed to have.
 const FEW: usize = 2;
 
-/// How far the first lines reach to either side before they meet a neighbour, or before they meet
-/// its lines half way.
+/// Returns how far each caption line may extend to either side: up to a neighbor's shape, or halfway to a neighbor's
+/// caption.
 pub fn reach(figures: &[(Point, Shape)], (at, shape): (Point, Shape)) -> [f64; SIDES] {
     std::array::from_fn(|index| {
         let line = at.y + shape.half_height() + FIRST + LINE * index as f64;
@@ -43,15 +45,14 @@ pub fn reach(figures: &[(Point, Shape)], (at, shape): (Point, Shape)) -> [f64; S
             let apart = (other.x - at.x).abs();
             let bottom = other.y + its.half_height();
             let top = other.y - its.half_height();
-            // What is above or below is not beside it.
+            // A process directly above or below does not limit the width.
             if apart <= its.half_width() {
                 return None;
             }
             if bottom > line - LINE && top < line {
                 return Some(apart - its.half_width());
             }
-            // Below the neighbour its own lines may come towards these: each side gets half of the
-            // way.
+            // If the neighbor's captions are at the same height, each gets half of the distance.
             let words = |index: usize| bottom + FIRST + LINE * index as f64;
             let meets = (0..FEW).any(|index| (words(index) - line).abs() < LINE);
             meets.then_some(apart / 2.0)
@@ -99,7 +100,7 @@ mod tests {
         let free = f64::INFINITY;
         let (one, other) = (circle(100.0, 100.0), circle(200.0, 100.0));
         assert_eq!(reach(&[one, other], one), [50.0, 50.0, free, free, free]);
-        // The first line of the lower one is as high as the second one of the other.
+        // The first line of the lower process is level with the second line of the upper one.
         let lower = circle(200.0, 117.0);
         assert_eq!(reach(&[one, lower], one)[..3], [70.0, 50.0, 50.0]);
         assert_eq!(reach(&[one, lower], lower)[..2], [50.0, free]);

@@ -1,9 +1,8 @@
-//! How large nodes are: as large as the stage has room for, so that none covers another.
+//! Chooses the form and size of the processes' cards: the largest that fit on the stage without overlapping.
 //!
-//! A few processes are cards, on which everything that they hold is written. The form of the cards
-//! follows from the stage and from where the scenario puts its processes, and not from where
-//! somebody drags them: nobody shrinks because another one was dropped close by. Crowds have no
-//! cards (see [`Frame::size`](crate::view::frame::Frame::size)).
+//! In a small cluster, each process is a *card* that lists its state. The form depends on the stage and on the default
+//! positions, not on where the user drags a process, so no card shrinks when another is dropped next to it. A large
+//! cluster, or *crowd*, has no cards (see [`Frame::size`](crate::view::frame::Frame::size)). Lengths are pixels.
 
 use crate::scenario::Place;
 use crate::simulation::Roles;
@@ -11,31 +10,31 @@ use crate::simulation::Roles;
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Shape, within};
 
-/// What a card looks like, from the one with most room to the one with least.
+/// The form of a card, in order of preference.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// With words for everything.
+    /// The largest form, with room for all text.
     Wide,
-    /// With shorter values.
+    /// A narrower form, with shorter values.
     Compact,
-    /// The same for a phone.
+    /// A compact form for phones, with the name above the fields.
     Small,
-    /// One line: for many acceptors above each other.
+    /// A single row, for many acceptors in a column.
     Flat,
-    /// One column: for many acceptors beside each other.
+    /// A single column, for many acceptors in a row.
     Tall,
 }
 
-/// The cards of a stage.
+/// The form and size that all cards on a stage share.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Cards {
     /// Their form.
     pub form: Form,
-    /// Their magnification.
+    /// Their magnification, where 1 is the natural size.
     pub scale: f64,
 }
 
-/// How many more fields than in Paxos the cards of acceptors and of proposers have.
+/// The number of rows that the cards of acceptors and of proposers have in addition to those of Paxos.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ExtraRows {
@@ -49,7 +48,7 @@ impl ExtraRows {
         proposer: 0,
     };
 
-    /// Those of a card with these roles.
+    /// Returns the extra rows of a card with these roles.
     pub fn of(self, roles: Roles) -> u8 {
         if roles.acceptor {
             self.acceptor
@@ -59,38 +58,38 @@ impl ExtraRows {
     }
 }
 
-/// With more processes than this there are no cards.
+/// The most processes that are drawn as cards.
 pub const MOST: usize = 16;
-/// Room between a node and the edge of the stage.
+/// The margin between a card and the edge of the stage.
 const GAP: f64 = 8.0;
-/// A stage that is less wide is one on a phone.
+/// The width in pixels below which a stage uses the layout for phones.
 pub const NARROW: f64 = 640.0;
-/// There, proposers, acceptors and learners stand below each other even if the stage is less high than
-/// wide by this: three cards are too wide to stand beside each other.
+/// The ratio of height to width above which a narrow stage is upright. It is below 1, because three cards do not fit
+/// side by side there.
 pub(crate) const UPRIGHT: f64 = 0.7;
-/// Room above and below for outlines around quorums, for what is written at them, and for what a proposer is
-/// still going to do.
+/// The margin above and below a card, for quorum outlines, their labels, and a proposer's planned actions.
 const OUTLINES: f64 = 26.0;
-/// What learners need instead.
+/// The margin above and below a learner, which has no outline.
 const MARGIN: f64 = 6.0;
-/// The stage on which cards have their natural size, and how much larger they get.
+/// The size of the stage on which cards have their natural size.
 const NATURAL: (f64, f64) = (1040.0, 470.0);
+/// The largest magnification.
 const LARGEST: f64 = 1.6;
-/// Five acceptors have cards of this size in a blog's column on a phone.
+/// The smallest magnification. With it, five acceptors fit in a blog's column on a phone.
 const SMALLEST: f64 = 0.88;
-/// What messages need between two nodes that talk.
+/// The gap that messages need between an acceptor and another role: horizontally, and vertically on an upright stage.
 const LANE: (f64, f64) = (170.0, 56.0);
-/// The shares of that lane to try for, before giving up on it.
+/// The fractions of `LANE` to try, in order.
 const LANE_SHARES: [f64; 4] = [1.0, 0.75, 0.5, 0.0];
-/// The sandbox stage on which cards have their natural size.
+/// The size of the sandbox's stage on which cards have their natural size.
 const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
 /// On a narrower canvas all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
 const NARROW_CANVAS: f64 = 480.0;
-/// What is written below a node.
+/// The half width and the height of the caption below a learner.
 const CAPTION: (f64, f64) = (64.0, 22.0);
 
 impl Form {
-    /// Width and height of an acceptor, and of each further role of it.
+    /// Returns the width and height of an acceptor's card, and the height of each extra row.
     fn acceptor(self) -> (f64, f64, f64) {
         match self {
             Form::Wide => (222.0, 80.0, 31.0),
@@ -101,12 +100,12 @@ impl Form {
         }
     }
 
-    /// The height of each further row.
+    /// Returns the height of each extra row.
     pub(crate) fn row(self) -> f64 {
         self.acceptor().2
     }
 
-    /// Width and height of a proposer.
+    /// Returns the width and height of a proposer's card.
     fn proposer(self) -> (f64, f64) {
         match self {
             Form::Wide => (182.0, 92.0),
@@ -115,7 +114,7 @@ impl Form {
         }
     }
 
-    /// Room between two nodes.
+    /// Returns the minimum gap between two cards.
     fn gap(self) -> f64 {
         match self {
             Form::Wide | Form::Compact | Form::Small => 8.0,
@@ -123,7 +122,7 @@ impl Form {
         }
     }
 
-    /// Half the diagonal of a learner.
+    /// Returns half the diagonal of a learner's diamond.
     fn learner(self) -> f64 {
         match self {
             Form::Wide => 38.0,
@@ -134,13 +133,13 @@ impl Form {
 }
 
 impl Cards {
-    /// Half of the width and of the height of a card for these roles, before it is magnified.
+    /// Returns half the width and half the height of a card for these roles, before magnification.
     pub fn natural(&self, roles: Roles) -> (f64, f64) {
         self.natural_with(roles, ExtraRows::NONE)
     }
 
     pub(crate) fn natural_with(&self, roles: Roles, extra: ExtraRows) -> (f64, f64) {
-        // What is on a card is laid out in its own pixels, and all of it magnified at once.
+        // A card's content is laid out at the natural size, and then magnified as a whole.
         let shape = Self {
             scale: 1.0,
             ..*self
@@ -149,7 +148,7 @@ impl Cards {
         (shape.half_width(), shape.half_height())
     }
 
-    /// The outline of a process with these roles.
+    /// Returns the outline of a process with these roles.
     pub fn shape(&self, roles: Roles) -> Shape {
         self.shape_with(roles, ExtraRows::NONE)
     }
@@ -171,7 +170,7 @@ impl Cards {
         Shape::Box(w / 2.0 * scale, h / 2.0 * scale)
     }
 
-    /// Where something is written below a node, if it is.
+    /// Returns the area of the caption below a process. Only a learner's diamond has one.
     pub fn caption(&self, (at, shape): (Point, Shape)) -> Option<Area> {
         let Shape::Diamond(half) = shape else {
             return None;
@@ -185,7 +184,7 @@ impl Cards {
         })
     }
 
-    /// The label on the top edge of a crashed node.
+    /// Returns the area of the "down" label on the top edge of a crashed process.
     pub(crate) fn down_label(&self, (at, shape): (Point, Shape)) -> Area {
         let (w, h) = (22.0 * self.scale, 8.0 * self.scale);
         let at = Point {
@@ -195,8 +194,7 @@ impl Cards {
         Area { at, w, h }
     }
 
-    /// All that a node needs for itself, around its centre: its rectangle, and how much further
-    /// what is written reaches down.
+    /// Returns how far a process and its caption extend from its center: sideways, up and down.
     fn extent(&self, roles: Roles, extra: ExtraRows) -> (f64, f64, f64) {
         let shape = self.shape_with(roles, extra);
         let (w, h) = (shape.half_width(), shape.half_height());
@@ -207,17 +205,17 @@ impl Cards {
     }
 }
 
-/// Whether the plane is laid on its side on a stage of this size, so that proposers are at the top and
+/// Returns whether a stage of this size is *upright*: it swaps the plane's axes, so that proposers are at the top and
 /// learners at the bottom.
 pub fn is_upright((width, height): (f64, f64)) -> bool {
     height > width * if width < NARROW { UPRIGHT } else { 1.0 }
 }
 
-/// Room at the edges of a stage: top, right, bottom, left.
+/// The margins of a stage in pixels: top, right, bottom, left.
 pub type Edge = [f64; 4];
 
-/// The cards for processes with these roles at these parts of the stage, from 0 to 1, and the room
-/// that they need at the edges; nothing if there are too many.
+/// Chooses the cards, and the margins that they need, for processes with these roles and positions. A position is a
+/// fraction of the stage, from 0 to 1. Returns `None` if no form fits.
 pub fn cards(size: (f64, f64), nodes: &[(Roles, Point)]) -> Option<(Cards, Edge)> {
     cards_with(size, nodes, ExtraRows::NONE)
 }
@@ -235,11 +233,11 @@ pub(crate) fn cards_with(
 /// The roles and the position of each process, and the extra rows of their cards.
 type Nodes<'a> = (&'a [(Roles, Point)], ExtraRows);
 
-/// The same for the sandbox, whose edges depend only on its size. Adding a node therefore moves no other.
+/// Like [`cards`], for the sandbox. Its margins depend only on its size, so adding a process moves no other.
 pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Cards>, Edge) {
     let (width, height) = size;
     let scale = scale(size, NATURAL_CANVAS);
-    // Tidy nodes stand at least this share of the plane away from its border, so they need that much less margin.
+    // Default positions are at least `share` of the plane away from its border, so they need that much less margin.
     let margin =
         |need: f64, share: f64, whole: f64| ((need - share * whole) / (1.0 - 2.0 * share)).max(0.0);
     let (across, down) = match is_upright(size) {
@@ -271,7 +269,8 @@ pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Card
     )
 }
 
-/// How much cards are enlarged. Where there is less room, they take a smaller form.
+/// Returns the magnification of cards on a stage of this size. It is at least 1, since a smaller stage uses a smaller
+/// form instead.
 fn scale((width, height): (f64, f64), natural: (f64, f64)) -> f64 {
     let scale = match is_upright((width, height)) {
         true => (width / 620.0).min(height / 700.0),
@@ -280,14 +279,14 @@ fn scale((width, height): (f64, f64), natural: (f64, f64)) -> f64 {
     within(scale, 1.0, LARGEST)
 }
 
-/// The most detailed cards among those that leave the widest lane for messages.
+/// Returns the most detailed cards among those that leave the widest gap for messages.
 fn roomiest(
     size: (f64, f64),
     nodes: Nodes,
     scale: f64,
     edge_of: &dyn Fn(Cards) -> Option<Edge>,
 ) -> Option<(Cards, Edge)> {
-    // What says more comes first, and each form enlarged before it is tried as it is.
+    // Try the most detailed form first, and each form magnified before its natural size.
     let forms = [
         (Form::Wide, scale),
         (Form::Wide, 1.0),
@@ -301,7 +300,7 @@ fn roomiest(
     let fitting = |lane: f64, (form, scale): (Form, f64)| {
         let cards = Cards { form, scale };
         let edge = edge_of(cards)?;
-        // Tall cards cut values short, which a wider lane does not justify.
+        // Tall cards truncate values, which a wider gap does not justify.
         let is_suitable = form != Form::Tall || is_upright(size) || lane == 0.0;
         (is_suitable && fits(cards, edge, size, nodes, lane)).then_some((cards, edge))
     };
@@ -311,16 +310,16 @@ fn roomiest(
     full_size.or_else(|| fitting(0.0, (Form::Tall, SMALLEST)).filter(|_| size.0 < NARROW_CANVAS))
 }
 
-/// How much room at each edge keeps all nodes inside.
+/// Returns the margins that keep all processes on the stage.
 fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes) -> Edge {
     let mut edge: Edge = [0.0; 4];
     for &(roles, at) in nodes {
         let (side, up, down) = cards.extent(roles, extra);
-        // Whoever stands away from the edge needs less of it.
+        // A process that is away from the edge needs less margin.
         let inner = (width - 2.0 * side, height - up - down);
         let learns = !roles.acceptor && !roles.proposer;
         let outlines = if learns { MARGIN } else { OUTLINES };
-        // Beside the acceptors, the outline of a quorum needs room too.
+        // A quorum's outline needs room beside the acceptors too.
         let side = side
             + if roles.acceptor && !is_upright((width, height)) {
                 GAP
@@ -340,7 +339,7 @@ fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes) -> Edg
     edge
 }
 
-/// Where a part of the stage is within these edges.
+/// Converts a position from fractions of the area inside these margins to pixels.
 pub fn inside([top, right, bottom, left]: Edge, (width, height): (f64, f64), at: Point) -> Point {
     Point {
         x: left + at.x * (width - left - right).max(1.0),
@@ -348,7 +347,7 @@ pub fn inside([top, right, bottom, left]: Edge, (width, height): (f64, f64), at:
     }
 }
 
-/// Whether no node covers another one, and messages have this share of their lane between them.
+/// Returns whether no cards overlap, and acceptors are at least `share` of `LANE` away from the other roles.
 fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share: f64) -> bool {
     let upright = is_upright(size);
     let areas = nodes.iter().map(|&(roles, at)| {
@@ -356,7 +355,7 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
         let (w, up, down) = cards.extent(roles, extra);
         let area = Area {
             at: Point {
-                // What is written below makes the rectangle reach further down than up.
+                // A caption makes the rectangle extend further down than up.
                 y: at.y + (down - up) / 2.0,
                 ..at
             },
@@ -371,13 +370,14 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
             if area.grown(cards.form.gap()).covers(other) > 0.0 {
                 return false;
             }
-            // Proposers and learners stand in columns of their own, before and behind the acceptors.
+            // Proposers and learners have their own columns on either side of the acceptors, or rows on an upright
+            // stage.
             let apart = match upright {
                 true => (area.at.y - other.at.y).abs() - area.h - other.h,
                 false => (area.at.x - other.at.x).abs() - area.w - other.w,
             };
             let lane = if upright { LANE.1 } else { LANE.0 };
-            // A learner's caption counts as part of its width, but is not in the way.
+            // A learner's caption counts toward its width, but does not obstruct messages.
             let learns = |roles: &Roles| *roles == Roles::LEARNER;
             let spare = if !upright && (learns(roles) || learns(others)) {
                 CAPTION.0
@@ -389,7 +389,7 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
     })
 }
 
-/// The parts of a stage where these places are, when all of this area is seen.
+/// Converts a position on the plane to fractions of a stage that shows the area from `start` to `end`.
 pub fn parts(place: Place, (start, end): (Place, Place), upright: bool) -> Point {
     let (long, short) = (
         (place.x - start.x) / (end.x - start.x),

@@ -1,4 +1,8 @@
-//! The stage's size, what part of the plane it shows, and how large things are on it.
+//! Maps the plane, on which a scenario stores its processes' positions, to the pixels of the stage. It also handles
+//! zooming and panning, and decides how large processes are.
+//!
+//! Processes are drawn in one of three ways: as *cards* if there are few, as a *crowd* of small shapes if cards do not
+//! fit, or as a *ring* for Multi-Paxos.
 
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::{ProcessSpec, Roles};
@@ -11,15 +15,15 @@ use crate::view::cards::{
 use crate::view::geometry::{Point, Shape, within};
 use crate::view::ring::{self, Ring, in_ring};
 
-/// The closest view, as a magnification of the one that shows all.
+/// The highest zoom factor.
 pub const CLOSEST: f64 = 8.0;
 
-/// Which part of the plane is shown.
+/// The zoom and pan of the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct View {
-    /// The magnification, from 1 (everything is seen) to [`CLOSEST`].
+    /// The zoom factor, from 1 (everything is visible) to [`CLOSEST`].
     pub scale: f64,
-    /// What is in the middle of the stage, as parts of the whole, from 0 to 1.
+    /// The point in the middle of the view, as fractions of the unzoomed stage, from 0 to 1.
     pub centre: Point,
 }
 
@@ -33,10 +37,10 @@ impl Default for View {
 }
 
 impl View {
-    /// The nearest view that shows nothing but the plane.
+    /// Clamps the view, so that it shows nothing outside the unzoomed stage.
     fn kept_inside(self) -> Self {
         let scale = within(self.scale, 1.0, CLOSEST);
-        // Half of what is seen lies on each side of its centre.
+        // Half of the visible part lies on each side of the center.
         let margin = 0.5 / scale;
         let inside = |part: f64| within(part, margin, 1.0 - margin);
         Self {
@@ -48,11 +52,10 @@ impl View {
         }
     }
 
-    /// Closer by this factor, or further away, while a point of the stage (as parts of its size)
-    /// stays where it is.
+    /// Zooms by the factor `by`, keeping the point `about` fixed. That point is in fractions of the stage's size.
     pub fn zoomed(self, by: f64, about: Point) -> Self {
-        // The factor that the limits leave, and not the one that was asked for, decides how far the
-        // centre moves: else the plane would slide on at the end of the zoom.
+        // Move the center by the clamped factor, not the requested one. Otherwise the view would keep sliding at the
+        // zoom limit.
         let scale = within(self.scale * by, 1.0, CLOSEST);
         let shift =
             |centre: f64, about: f64| centre + (about - 0.5) * (1.0 / self.scale - 1.0 / scale);
@@ -66,7 +69,7 @@ impl View {
         .kept_inside()
     }
 
-    /// With its content moved by this much, as parts of the stage's size.
+    /// Moves the content by this offset, in fractions of the stage's size.
     pub fn panned(self, by: Point) -> Self {
         Self {
             centre: Point {
@@ -79,31 +82,31 @@ impl View {
     }
 }
 
-/// The size of the stage and what follows from it.
+/// The size of the stage, the part of the plane that it shows, and the size of its processes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
-    /// Width of the stage, in CSS pixels.
+    /// The width of the stage, in CSS pixels.
     pub width: f64,
-    /// Height of the stage.
+    /// The height of the stage, in CSS pixels.
     pub height: f64,
-    /// Which part is shown.
+    /// The zoom and pan.
     pub view: View,
-    /// How many processes there are: the more, the smaller they are.
+    /// The number of processes. The more there are, the smaller they are drawn.
     pub processes: usize,
-    /// The size at which no two of them touch, as a part of the full size, seen as a whole.
+    /// The size at which no two processes touch in the unzoomed view, as a fraction of the full size.
     pub apart: f64,
-    /// The part of the plane that the stage spans: where it begins, and where it ends.
+    /// The top left and bottom right corners of the part of the plane that the stage spans.
     pub area: (Place, Place),
-    /// Room at its edges.
+    /// The margins.
     edge: Edge,
-    /// What the processes are drawn as, unless they are a crowd.
+    /// The form of the cards, if processes are drawn as cards.
     cards: Option<Cards>,
     extra_rows: ExtraRows,
     /// The sizes of servers and clients, if the stage shows Multi-Paxos.
     ring: Option<Ring>,
 }
 
-/// All of the plane.
+/// The corners of the whole plane.
 pub(crate) const PLANE: (Place, Place) = (
     Place { x: 0.0, y: 0.0 },
     Place {
@@ -111,34 +114,35 @@ pub(crate) const PLANE: (Place, Place) = (
         y: PLANE_HEIGHT,
     },
 );
-/// However close to each other all processes stand, the stage spans so much of the plane.
+/// The smallest fraction of the plane's width and height that a stage spans, however close its processes are.
 pub(crate) const LEAST_AREA: f64 = 0.5;
 
-/// Room at the edges for shapes and the captions below them.
+/// The margins for a crowd's shapes and the captions below them.
 const EDGE: Edge = [44.0, 62.0, 92.0, 62.0];
-/// The same where there is little of it.
+/// The margins on a narrow stage.
 const SMALL_EDGE: Edge = [36.0, 52.0, 76.0, 52.0];
 
-/// Two processes of full size beside each other, and above each other without their captions.
+/// The horizontal distance in pixels that two full-size processes need.
 const BESIDE: f64 = 84.0;
+/// The vertical distance in pixels that two full-size processes need, without their captions.
 const ABOVE: f64 = 72.0;
-/// Two lines of captions.
+/// The height of two caption lines, in pixels.
 const CAPTIONS: f64 = 36.0;
-/// However close two of them were put, the others are not made smaller than this.
+/// The smallest fraction of the full size to which processes shrink because two of them are close together.
 const LEAST: f64 = 0.45;
-/// More processes than this are a crowd, whose members may be as small as that.
+/// The number of processes above which they may shrink further, down to `SMALLEST`.
 const CROWD: usize = 40;
 const SMALLEST: f64 = 0.2;
-/// So many processes at the most are a few.
+/// The most processes that keep their captions down to the size `LEAST`.
 const FEW: usize = 9;
-/// From this size on there is room for captions.
+/// The size above which a larger cluster has room for captions, as a fraction of the full size.
 const CAPTIONED: f64 = 0.6;
 
 impl Frame {
-    /// A stage that has not been measured yet.
+    /// A default size, for a stage that has not been measured yet.
     pub const UNMEASURED: Self = Self::new(1000.0, 560.0);
 
-    /// A stage of this size that shows everything, in which a few processes stand.
+    /// Creates an unzoomed stage of this size, which spans the whole plane and has no processes yet.
     pub const fn new(width: f64, height: f64) -> Self {
         Self {
             width,
@@ -157,15 +161,15 @@ impl Frame {
         }
     }
 
-    /// The same stage for these processes at these places. A few of them are cards, and no room is left
-    /// where nobody stands. How large they are follows from where they stand when all is tidy: nobody
-    /// shrinks because another one was dropped close by.
+    /// Fits the stage to these processes: it spans only the part of the plane that they occupy, and draws them as cards
+    /// if those fit. The cards' size depends on the default positions, so no card shrinks when another is dropped next
+    /// to it.
     pub fn of(self, processes: &[ProcessSpec], places: &[Place]) -> Self {
         if processes.len() > MOST {
             return self;
         }
         let mut tidy = in_bow(processes);
-        // Acceptors that were placed by hand leave no room where learners would be.
+        // If the scenario places its acceptors further left than the default, do not reserve the space to their right.
         if !processes.iter().all(|spec| spec.roles.acceptor) {
             let rightmost = places
                 .iter()
@@ -177,8 +181,8 @@ impl Frame {
             acceptors.for_each(|(place, _)| place.x = place.x.min(rightmost));
         }
         let span = |of: fn(&Place) -> f64, whole: f64| {
-            // The tidy places count as well: else the stage would come closer whenever the process
-            // at its edge is moved inwards.
+            // Include the default positions. Otherwise the stage would zoom in whenever its outermost process is moved
+            // inward.
             let places = || places.iter().chain(&tidy).map(of);
             let low = places().fold(whole, f64::min);
             let high = places().fold(0.0, f64::max);
@@ -210,7 +214,7 @@ impl Frame {
         }
     }
 
-    /// The same stage as a canvas for these processes: it spans the whole plane, wherever they stand.
+    /// Lays out the stage for the sandbox: it spans the whole plane, wherever these processes are.
     pub fn canvas(self, processes: &[ProcessSpec]) -> Self {
         let few = if processes.len() > MOST {
             &[]
@@ -229,7 +233,7 @@ impl Frame {
         }
     }
 
-    /// The same stage for the servers and clients of a replicated log. It spans the whole plane.
+    /// Lays out the stage for the servers and clients of a replicated log. It spans the whole plane.
     pub fn for_log(self, processes: &[ProcessSpec]) -> Self {
         let (mut edge, largest) = ring::room(self.height);
         // A stage that gets narrower scales the ring instead of stretching it.
@@ -250,30 +254,30 @@ impl Frame {
         }
     }
 
-    /// Whether it was laid out by [`Frame::for_log`].
+    /// Returns whether it was laid out by [`Frame::for_log`].
     pub fn is_log(&self) -> bool {
         self.has_ring()
     }
 
-    /// Whether processes stand in a ring, instead of being cards or a crowd.
+    /// Returns whether processes are drawn in a ring, instead of as cards or a crowd.
     #[doc(hidden)]
     pub fn has_ring(&self) -> bool {
         self.ring.is_some()
     }
 
-    /// The same stage with processes at these places, seen like this.
+    /// Sets the zoom and pan, and shrinks a crowd so that processes at these positions do not touch.
     pub fn showing(self, view: View, places: &[Place]) -> Self {
-        // Cards have their size already; what follows is about a crowd.
+        // Cards and rings already have their size.
         if self.cards.is_some() || self.has_ring() {
             return Self { view, ..self };
         }
-        // As if all were seen: zooming in moves them apart, and `size` multiplies by that.
+        // Measure in the unzoomed view, since `size` multiplies by the zoom factor.
         let whole = Self {
             area: self.area,
             ..Self::new(self.width, self.height)
         };
         let points: Vec<Point> = places.iter().map(|&place| whole.point(place)).collect();
-        // Side by side their outlines must not touch; above each other there are captions.
+        // `apart` leaves room for captions between processes that are above each other, and `bare` does not.
         let (mut apart, mut bare): (f64, f64) = (1.0, 1.0);
         for (index, one) in points.iter().enumerate() {
             for other in &points[..index] {
@@ -282,7 +286,7 @@ impl Frame {
                 bare = bare.min((across / BESIDE).max(down / BESIDE));
             }
         }
-        // A crowd does without captions.
+        // A large crowd omits its captions.
         let apart = match places.len() > CROWD && apart < CAPTIONED {
             true => within(bare, SMALLEST, LEAST),
             false => apart.max(LEAST),
@@ -295,32 +299,31 @@ impl Frame {
         }
     }
 
-    /// Whether there is little room, as on a phone: shapes and labels are smaller then.
+    /// Returns whether the stage is narrow, as on a phone. Shapes and labels are then smaller.
     pub fn compact(&self) -> bool {
         self.width < NARROW
     }
 
-    /// Whether the plane is laid on its side, so that proposers are at the top and learners at the
-    /// bottom.
+    /// Returns whether the plane's axes are swapped, so that proposers are at the top and learners at the bottom.
     pub fn upright(&self) -> bool {
         !self.has_ring() && is_upright((self.width, self.height))
     }
 
-    /// How large shapes are, as a part of their full size: so that they keep off each other, also
-    /// when there are very many.
+    /// Returns the size of the shapes in a crowd or a ring, as a fraction of their full size, chosen so that they do
+    /// not overlap.
     pub fn size(&self) -> f64 {
         if let Some(ring) = self.ring {
             return (ring.server * self.view.scale).min(ring::room(self.height).1);
         }
         let (width, height) = self.inner();
-        // The side of the square that each process has for itself, if they share the stage evenly.
+        // The side of the square that each process gets if they share the stage evenly.
         let each = (width * height / self.processes.max(1) as f64).sqrt() * self.view.scale;
         let (most, roomy) = if self.compact() {
             (0.78, 110.0)
         } else {
             (1.0, 135.0)
         };
-        // A low stage has less room for what stands above each other.
+        // A low stage has less room for a column of processes.
         let low = match self.compact() {
             true => 1.0,
             false => height / 330.0 * self.view.scale,
@@ -329,7 +332,7 @@ impl Frame {
         within((each / roomy).min(low).min(apart), 0.2, 1.0).min(most)
     }
 
-    /// What the processes are drawn as, unless they are a crowd.
+    /// Returns the form and zoomed size of the cards, if processes are drawn as cards.
     pub fn cards(&self) -> Option<Cards> {
         self.cards.map(|cards| Cards {
             scale: cards.scale * self.view.scale,
@@ -337,30 +340,30 @@ impl Frame {
         })
     }
 
-    /// The same stage for cards with more fields. This comes before [`Frame::of`] or [`Frame::canvas`].
+    /// Gives the cards extra rows. Call this before [`Frame::of`] or [`Frame::canvas`].
     pub(crate) fn with_rows(self, extra_rows: ExtraRows) -> Self {
         Self { extra_rows, ..self }
     }
 
-    /// How many more fields than usual its cards have.
+    /// Returns the number of extra rows on its cards.
     #[doc(hidden)]
     pub fn extra_rows(&self) -> ExtraRows {
         self.extra_rows
     }
 
-    /// How much larger than usual the letters on messages are.
+    /// Returns the magnification of message labels.
     pub fn letters(&self) -> f64 {
         self.cards.map_or(1.0, |cards| cards.scale)
     }
 
-    /// Where something is written below a card, if it is.
+    /// Returns the area of the caption below a card, if it has one.
     pub fn caption(&self, figure: (Point, Shape)) -> Option<Area> {
         self.cards()?.caption(figure)
     }
 
-    /// Whether there is room for words below the shapes.
+    /// Returns whether there is room for captions below the shapes.
     pub fn has_captions(&self) -> bool {
-        // A few processes are as far apart as their captions need.
+        // In a small cluster, the size already leaves room for captions.
         self.cards.is_some()
             || self.size()
                 > if self.processes <= FEW {
@@ -370,17 +373,17 @@ impl Frame {
                 }
     }
 
-    /// Whether messages between so many have room for what they say.
+    /// Returns whether the shapes are large enough to show their names.
     pub fn has_names(&self) -> bool {
         self.size() > 0.38
     }
 
-    /// Whether even names are written small.
+    /// Returns whether the shapes are so small that their names need a small font.
     pub fn is_small(&self) -> bool {
         self.cards.is_none() && self.size() < 0.6
     }
 
-    /// How many characters of a value are shown; half as many are of a ballot's owner.
+    /// Returns the most characters of a value that are shown. A ballot shows half as many of its proposer's name.
     pub fn shown(&self) -> usize {
         match self.compact() || self.size() < 1.0 {
             true => 12,
@@ -396,7 +399,7 @@ impl Frame {
         )
     }
 
-    /// Where on the stage a place of the plane is.
+    /// Converts a position on the plane to a point on the stage.
     pub fn point(&self, place: Place) -> Point {
         let part = parts(place, self.area, self.upright());
         let at = inside(self.edge, (self.width, self.height), part);
@@ -408,9 +411,9 @@ impl Frame {
         }
     }
 
-    /// The same point, or the nearest one at which a node with this outline is not cut off.
+    /// Returns the nearest point to `at` where a process with this outline is entirely on the stage.
     pub fn kept_inside(&self, at: Point, shape: Shape) -> Point {
-        // Whoever has zoomed in wants a part of the plane, and the rest may be cut off.
+        // In a zoomed view, processes may be off the stage.
         if self.view.scale > 1.0 {
             return at;
         }
@@ -421,7 +424,7 @@ impl Frame {
         }
     }
 
-    /// Which place of the plane is at a point of the stage, or the nearest one.
+    /// Converts a point on the stage to the nearest position on the plane.
     pub fn place(&self, point: Point) -> Place {
         let [top, _, _, left] = self.edge;
         let (width, height) = self.inner();
@@ -444,7 +447,7 @@ impl Frame {
         }
     }
 
-    /// A point of the stage as parts of its size.
+    /// Converts a point on the stage to fractions of its size.
     pub fn parts(&self, point: Point) -> Point {
         Point {
             x: point.x / self.width.max(1.0),
@@ -452,7 +455,7 @@ impl Frame {
         }
     }
 
-    /// The outline of a process with these roles.
+    /// Returns the outline of a process with these roles.
     pub fn shape(&self, roles: Roles) -> Shape {
         if let Some(cards) = self.cards() {
             return cards.shape_with(roles, self.extra_rows);
@@ -481,7 +484,7 @@ mod tests {
 
     const FRAME: Frame = Frame::new(1068.0, 620.0);
 
-    /// So many acceptors in their tidy places.
+    /// Returns the default positions of this many acceptors.
     fn crowd(count: usize) -> Vec<Place> {
         tidy(&acceptors(count))
     }
@@ -542,7 +545,7 @@ mod tests {
         let places = in_bow(&processes).into_iter();
         let points: Vec<Point> = places.map(|place| frame.point(place)).collect();
         let least = |of: fn(&Point) -> f64| points.iter().map(of).fold(f64::MAX, f64::min);
-        // That is the room for the outline of a quorum.
+        // The remaining margin is for the outline of a quorum.
         assert!(least(|at| at.x) - shape.half_width() < 20.0);
         assert!(least(|at| at.y) - shape.half_height() < 40.0);
         assert!(FRAME.of(&[], &[]).point(PLANE.1).x.is_finite());

@@ -1,4 +1,4 @@
-//! Where one more process has room.
+//! Finds a free position for a process that the user adds or drops.
 
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::Roles;
@@ -7,8 +7,8 @@ use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, length};
 
-/// A place for one more process with these roles: proposers to the left, acceptors in the middle,
-/// learners to the right, and as the stage is now away from all others and their captions.
+/// Returns a position for a new process with these roles: on the left for a proposer, in the middle for an acceptor, on
+/// the right for a learner, and clear of the `taken` positions and their captions.
 pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
     const ENOUGH: f64 = 150.0;
     let room = if frame.compact() { 104.0 } else { 110.0 };
@@ -31,12 +31,12 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
             let across = if frame.cards().is_some() { 0.5 } else { 1.0 };
             length((here.x - there.x) * across, here.y - there.y)
         };
-        // With nobody there every place is far enough from all others.
+        // On an empty stage, every position is far enough from the others.
         let nearest = taken.iter().map(distance).fold(f64::MAX, f64::min);
         let home = frame.point(Place { x: wanted, ..place });
         let aside = length(here.x - home.x, here.y - home.y);
-        // To touch another one is worse than to stand in another column.
-        // Beyond what is enough, more room is no reason to leave the column.
+        // Touching another process is worse than leaving the role's column. Distance beyond `ENOUGH` pixels earns
+        // nothing.
         nearest.min(ENOUGH) - 0.3 * aside - 4.0 * (room - nearest).max(0.0)
     };
     places
@@ -44,7 +44,8 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
         .expect("the grid has places")
 }
 
-/// Where a node lands when it is dropped at this point: right there, or beside the node that it was dropped on.
+/// Returns the position of a process that is dropped at this point: the point itself, or the nearest free position if
+/// it is on another process.
 pub fn landing(frame: Frame, (at, shape): (Point, Shape), others: &[(Point, Shape)]) -> Place {
     const STEP: f64 = 12.0;
     const DIRECTIONS: [(f64, f64); 8] = [

@@ -1,33 +1,34 @@
-//! Where things are drawn: pure functions of places, sizes and time, in CSS pixels.
+//! Basic geometry of the stage, in CSS pixels: points, the outlines of processes, the paths of messages and convex
+//! hulls.
 
 use std::fmt;
 
 use crate::base::hundredths;
 use crate::simulation::Envelope;
 
-/// A point of the stage.
+/// A point on the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Point {
-    /// From the left edge.
+    /// The distance from the left edge, in pixels.
     pub x: f64,
-    /// From the top edge.
+    /// The distance from the top edge, in pixels.
     pub y: f64,
 }
 
-/// As in a path: `12.5 40`.
+/// Formats the point as in SVG path data: `12.5 40`.
 impl fmt::Display for Point {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", hundredths(self.x), hundredths(self.y))
     }
 }
 
-/// The nearest number from `low` to `high`. The standard library's own would panic if they are the
-/// wrong way round, and only to word that it brings 20 KB along.
+/// Clamps a number to the range from `low` to `high`. Unlike `f64::clamp`, it does not panic if `low > high`;
+/// formatting that panic's message would add 20 KB to the page.
 pub fn within(number: f64, low: f64, high: f64) -> f64 {
     number.min(high).max(low)
 }
 
-/// A length as an attribute.
+/// Formats a length for an SVG attribute, rounded to hundredths.
 pub fn px(length: f64) -> String {
     hundredths(length).to_string()
 }
@@ -39,12 +40,12 @@ pub enum Shape {
     Circle(f64),
     /// A proposer, or a process with several roles: a box of this half width and half height.
     Box(f64, f64),
-    /// A learner: a square on its corner, of this half diagonal.
+    /// A learner: a square rotated by 45°, with this half diagonal.
     Diamond(f64),
 }
 
 impl Shape {
-    /// Half of the height.
+    /// Returns half of the height.
     pub fn half_height(&self) -> f64 {
         match *self {
             Shape::Circle(r) | Shape::Diamond(r) => r,
@@ -52,14 +53,14 @@ impl Shape {
         }
     }
 
-    /// Half of the width.
+    /// Returns half of the width.
     pub fn half_width(&self) -> f64 {
         match *self {
             Shape::Circle(half) | Shape::Diamond(half) | Shape::Box(half, _) => half,
         }
     }
 
-    /// How far from the centre the outline is in the direction `(dx, dy)` of length 1.
+    /// Returns the distance from the center to the outline along the unit vector `(dx, dy)`.
     fn reach(&self, dx: f64, dy: f64) -> f64 {
         match *self {
             Shape::Circle(radius) => radius,
@@ -69,24 +70,24 @@ impl Shape {
     }
 }
 
-/// The straight way of a message between the outlines of two processes.
+/// A line segment, such as the path of a message between the outlines of two processes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Way {
-    /// Where it leaves.
+    /// The start point.
     pub start: Point,
-    /// Where it arrives.
+    /// The end point.
     pub end: Point,
 }
 
 impl Way {
-    /// The way from one outline to another; the gap keeps a message off the outlines.
+    /// Returns the segment between two processes, which stops `gap` pixels short of each outline.
     pub fn between(from: (Point, Shape), to: (Point, Shape), gap: f64) -> Way {
         let (dx, dy) = (to.0.x - from.0.x, to.0.y - from.0.y);
         let length = length(dx, dy).max(1e-9);
         let (ux, uy) = (dx / length, dy / length);
         let first = from.1.reach(ux, uy) + gap;
         let last = length - to.1.reach(ux, uy) - gap;
-        // Shapes that touch leave no way: the message stays in the middle.
+        // If the shapes touch, the segment collapses to the point between them.
         let (first, last) = if first > last {
             (length / 2.0, length / 2.0)
         } else {
@@ -102,7 +103,7 @@ impl Way {
         }
     }
 
-    /// The point at this share of the way.
+    /// Returns the point at this fraction of the segment.
     pub fn at(&self, share: f64) -> Point {
         Point {
             x: self.start.x + (self.end.x - self.start.x) * share,
@@ -111,15 +112,15 @@ impl Way {
     }
 }
 
-/// How much of its way a message has made at a time, from 0 to 1.
+/// Returns the fraction of its path that a message has traveled at a time, from 0 to 1.
 pub fn share(envelope: &Envelope, time: f64) -> f64 {
     share_of(envelope, time)
 }
 
-/// The same for any kind of message.
+/// Like [`share`], for any protocol's message.
 pub(crate) fn share_of<M>(envelope: &Envelope<M>, time: f64) -> f64 {
     let moved = f64::from(envelope.moved) / 1e6;
-    // What is held does not move, however late it gets.
+    // A held message does not move.
     if envelope.held {
         return moved;
     }
@@ -127,17 +128,17 @@ pub(crate) fn share_of<M>(envelope: &Envelope<M>, time: f64) -> f64 {
     if arrives <= since {
         return 1.0;
     }
-    // Whoever was held or delayed goes on from where it was, over the rest of its way.
+    // A message that was held or delayed continues from where it was.
     let passed = within((time - since) / (arrives - since), 0.0, 1.0);
     moved + (1.0 - moved) * passed
 }
 
-/// How long a way is; nothing on the screen needs more than the plain formula.
+/// Returns the length of a vector. The plain formula is accurate enough for pixels.
 pub fn length(dx: f64, dy: f64) -> f64 {
     (dx * dx + dy * dy).sqrt()
 }
 
-/// An outline around some points with room around each: the path of their convex hull, rounded.
+/// Returns the SVG path data of the points' convex hull, expanded by `room` pixels and with round corners.
 pub fn hull_path(points: &[Point], room: f64) -> String {
     let hull = convex_hull(points);
     let (Some(&first), true) = (hull.first(), room > 0.0) else {
@@ -160,7 +161,7 @@ pub fn hull_path(points: &[Point], room: f64) -> String {
         let to = hull[(index + 1) % hull.len()];
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let long = length(dx, dy).max(1e-9);
-        // The hull runs clockwise on the screen, so this normal points outwards.
+        // The hull runs clockwise on the screen, so this normal points outward.
         let (nx, ny) = (dy / long * room, -dx / long * room);
         let command = if index == 0 {
             "M".to_string()
@@ -174,7 +175,7 @@ pub fn hull_path(points: &[Point], room: f64) -> String {
             hundredths(to.x + nx),
             hundredths(to.y + ny)
         );
-        // The path began behind its first corner, and the arc around that one closes it.
+        // The path began just after the first corner, so the arc around that corner closes it.
         if index + 1 == hull.len() {
             let next = hull[1 % hull.len()];
             let (dx, dy) = (next.x - first.x, next.y - first.y);
@@ -189,9 +190,9 @@ pub fn hull_path(points: &[Point], room: f64) -> String {
     path
 }
 
-/// The convex hull, clockwise on a screen whose y grows downwards (Andrew's monotone chain).
+/// Returns the convex hull, clockwise on a screen whose y grows downward (Andrew's monotone chain).
 fn convex_hull(points: &[Point]) -> Vec<Point> {
-    // They are few, and the library's sort for them would be one more on a first visit.
+    // Insertion sort: there are few points, and another instantiation of the library's sort would enlarge the download.
     let mut sorted: Vec<Point> = Vec::new();
     for &point in points {
         let at = sorted.partition_point(|other| (other.x, other.y) < (point.x, point.y));
@@ -208,7 +209,7 @@ fn convex_hull(points: &[Point]) -> Vec<Point> {
     let mut chain = |points: &mut dyn Iterator<Item = Point>| {
         let base = hull.len();
         for point in points {
-            // Points on a straight edge go too: they would be corners without a turn.
+            // Collinear points are removed too.
             while hull.len() >= base + 2
                 && cross(hull[hull.len() - 2], hull[hull.len() - 1], point) <= 0.0
             {
@@ -216,7 +217,7 @@ fn convex_hull(points: &[Point]) -> Vec<Point> {
             }
             hull.push(point);
         }
-        // The last point of each chain is the first one of the other.
+        // The last point of each chain is the first point of the other.
         hull.pop();
     };
     chain(&mut sorted.iter().copied());

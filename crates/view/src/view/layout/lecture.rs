@@ -1,4 +1,4 @@
-//! How large everything is in a hall, and the whole run as one strip.
+//! Presentation mode: the magnification for a projector, and the strip that shows the progress of the whole run.
 
 use crate::base::Ballot;
 
@@ -6,32 +6,32 @@ use crate::view::description::Described;
 use crate::view::diagram::{Diagram, Sign, phases};
 use crate::view::geometry::within;
 
-/// The window for which the stage is laid out: a larger one shows the same, magnified. In `style.css` it is
-/// the same.
+/// The window size in pixels for which presentation mode is laid out. A larger window shows the same, magnified.
+/// `style.css` has the same numbers.
 pub const LAYOUT: (f64, f64) = (1_040.0, 585.0);
-/// More phases than this are no help.
+/// The most phases that the strip shows. With more, it shows none.
 const MOST: usize = 12;
 
-/// How much larger than usual everything is in a window of this size.
+/// Returns the magnification for a window of this size, which is at least 1.
 pub fn magnification((width, height): (f64, f64)) -> f64 {
     (width / LAYOUT.0).min(height / LAYOUT.1).max(1.0)
 }
 
-/// A phase of a ballot, as a stretch of a strip that is as long as 1.
+/// One phase of a ballot in the progress strip. Positions are fractions of the strip, from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Phase {
     /// The ballot.
     pub ballot: Ballot,
-    /// Whether acceptors vote in it.
+    /// Whether it is phase 2, in which acceptors vote.
     pub votes: bool,
-    /// Where it begins.
+    /// The position of its start.
     pub start: f64,
-    /// Where it ends, or where the present is.
+    /// The position of its end, or of the current time if it is still in progress.
     pub end: f64,
 }
 
-/// What has happened, in a strip that is as long as 1: the phases, and where a value was chosen first. `now` and
-/// `end` are times in milliseconds.
+/// Returns the content of the progress strip up to `now`: the phases, and the position at which a value was first
+/// chosen. The strip ends at `end`. Both are times in milliseconds.
 pub fn strip<P: Described>(diagram: &Diagram<P>, now: f64, end: f64) -> (Vec<Phase>, Option<f64>) {
     let part = |time: f64| within(time / end.max(1.0), 0.0, 1.0);
     let begun = diagram.strokes().iter();
@@ -43,7 +43,7 @@ pub fn strip<P: Described>(diagram: &Diagram<P>, now: f64, end: f64) -> (Vec<Pha
             ballot: band.ballot,
             votes: band.votes,
             start: part(band.start as f64),
-            // When a message is going to arrive is of the future.
+            // Do not reveal the arrival times of messages that are still in flight.
             end: part((band.end as f64).min(now)),
         });
     let mut phases: Vec<Phase> = phases.collect();

@@ -1,20 +1,20 @@
-//! About how wide a text is, without a browser: rather too wide than too narrow, since fonts differ.
+//! Estimates the width of text without a browser. Fonts differ, so the estimates err on the wide side.
 //!
-//! The widths are those of DejaVu Sans, which is wider than the other fonts that the page asks for.
+//! The widths are those of DejaVu Sans, which is wider than the other fonts that the page uses.
 
 use crate::base::{Phrase, Token, shorten};
 
-/// The width of a text in letters of this size, in pixels.
+/// Returns the width of a text at this font size, in pixels.
 pub fn width(text: &str, size: f64) -> f64 {
     text.chars().map(letter).sum::<f64>() * size
 }
 
-/// The same for bold letters.
+/// Returns the width of a bold text at this font size, in pixels.
 pub fn bold_width(text: &str, size: f64) -> f64 {
     1.15 * width(text, size)
 }
 
-/// As much of a text as fits this width in bold letters.
+/// Shortens a text until it fits in `room` pixels in bold.
 pub(crate) fn fitting(text: &str, size: f64, room: f64) -> String {
     let mut shorter = (2..=text.chars().count())
         .rev()
@@ -23,7 +23,7 @@ pub(crate) fn fitting(text: &str, size: f64, room: f64) -> String {
     fits.unwrap_or_else(|| shorten(text, 1))
 }
 
-/// The width of a phrase, whose values are bold, and whose ballots have letters that are all of one width.
+/// Returns the width of a phrase, whose values are bold and whose ballots are monospaced.
 pub fn phrase_width(phrase: &Phrase, size: f64) -> f64 {
     let token = |token: &Token| match token {
         Token::Words(text) => width(text, size),
@@ -34,12 +34,12 @@ pub fn phrase_width(phrase: &Phrase, size: f64) -> f64 {
     phrase.0.iter().map(token).sum()
 }
 
-/// The width of a text in letters that are all of one width.
+/// Returns the width of a monospaced text.
 fn mono(text: &str, size: f64) -> f64 {
     text.chars().map(|c| letter(c).max(0.61)).sum::<f64>() * size
 }
 
-/// The width of a letter as a part of its size.
+/// Returns the width of a character, as a fraction of the font size.
 fn letter(c: char) -> f64 {
     match c {
         'i' | 'j' | 'l' | '\'' => 0.28,
@@ -49,10 +49,10 @@ fn letter(c: char) -> f64 {
         'm' | 'M' | 'w' | 'W' | '@' | '%' | '…' | '—' | '→' => 1.0,
         '“' | '”' => 0.55,
         'A'..='Z' => 0.79,
-        // They have no width of their own.
+        // Combining marks and invisible formatting characters.
         '\u{300}'..='\u{36f}' | '\u{200b}'..='\u{200f}' | '\u{2060}'..='\u{206f}' => 0.0,
         ' '..='\u{2fff}' => 0.65,
-        // Signs of East Asia, and pictures.
+        // East Asian characters and emoji.
         _ => 1.1,
     }
 }
@@ -63,7 +63,7 @@ mod tests {
 
     #[test]
     fn a_text_is_rather_too_wide_than_too_narrow() {
-        // As Chromium measures them in DejaVu Sans of 100 pixels.
+        // These widths were measured by Chromium, in DejaVu Sans at 100 pixels.
         for (text, plain, bold) in [
             ("Accepted", 465.8, 522.6),
             ("Tuesday", 406.8, 456.9),

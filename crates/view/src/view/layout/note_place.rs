@@ -1,4 +1,5 @@
-//! Where a floating caption would stand on the stage. The page does not use it; it remains for released programs.
+//! Finds a position on the stage for a floating note. The page does not use this module; it remains because it is
+//! released API. Lengths are pixels.
 
 use crate::base::ProcessId;
 use crate::scenario::{About, Beat, LESSONS, Scenario};
@@ -12,58 +13,63 @@ use crate::view::letters::{bold_width, width};
 use crate::view::partial_quorums::partial_quorums;
 use crate::view::wall::{Split, Wall};
 
-/// On a stage that is narrower the note stands on top of it.
+/// The narrowest stage on which a note floats. On a narrower one, it goes above the stage.
 pub const NARROWEST: f64 = 1_000.0;
-/// How much higher the last note is: a button leads on, and after a lesson it is said what was seen.
+/// The extra height of the last note, for the button that leads on.
 const LEADS: f64 = 58.0;
+/// The extra height of a lesson's last note, for its summary.
 const SEEN: f64 = 58.0;
-/// How wide the note may be, its favourite first: where there is little room it is narrow and high.
+/// The widths to try for a note, best first.
 const WIDTHS: [f64; 7] = [440.0, 400.0, 360.0, 320.0, 280.0, 250.0, 520.0];
-/// From one place that is tried to the next.
+/// The distance between the positions that are tried.
 const STEP: f64 = 12.0;
-/// How far it stays away from the edge of the stage, and from what is there.
+/// The gap between the note and the edge of the stage or anything on it.
 const GAP: f64 = 12.0;
-/// How far outlines of quorums are from their members.
+/// The distance from a quorum's outline to its members.
 const OUTLINE: f64 = 10.0;
-/// The letters of its text, how wide they are beside those that are measured, and a line.
+/// The font size of the note's text.
 const LETTERS: f64 = 21.0;
+/// The width of the note's serif font, relative to the measured font.
 const SERIF: f64 = 0.96;
+/// The height of a line of text.
 const LINE: f64 = 30.0;
-/// Those of its title, with a line of them.
+/// The font size of the note's title.
 const TITLE: f64 = 13.0;
+/// The height of a line of the title.
 const TITLE_LINE: f64 = 22.0;
-/// The line beside it, and the room between both.
+/// The width of the rule at the note's side, including its gap to the text.
 const MARGIN: f64 = 16.0;
-/// What it costs to drive away a message, and for a line to cross something.
+/// The cost of displacing a message.
 const MOVED: f64 = 1_500.0;
+/// The cost of each thing that the note's line crosses.
 const CROSSED: f64 = 90.0;
-/// What it costs to be written across an outline.
+/// The cost of overlapping an outline.
 const ACROSS: f64 = 150.0;
-/// What it costs to cover something that stays where it is, beside each square pixel of it.
+/// The cost of covering something that cannot move. Each covered square pixel adds 1.
 const COVERED: f64 = 10_000.0;
 
-/// What a note says, as far as its size follows from it.
+/// The content of a note, which determines its size.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NoteText {
     /// Its title.
     pub title: String,
     /// Its text.
     pub text: String,
-    /// How much higher it is because of what stands below the text.
+    /// The extra height for the elements below the text, in pixels.
     pub more: f64,
 }
 
-/// Where a note stands, in pixels of the stage.
+/// The position of a note, in pixels of the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NotePlace {
-    /// What it covers.
+    /// The note's rectangle.
     pub area: Area,
-    /// From its edge to what it speaks of, if there is something.
+    /// The line from the note's edge to its subject, if it has one.
     pub line: Option<(Point, Point)>,
 }
 
 impl NoteText {
-    /// What a beat of a scenario says.
+    /// Returns the content of the note at the lesson step `beats[index]`.
     pub fn of(scenario: &Scenario, index: usize, beats: &[Beat]) -> Self {
         let note = &scenario.notes[beats[index].note];
         let is_last = index + 1 == beats.len();
@@ -79,16 +85,16 @@ impl NoteText {
         }
     }
 
-    /// How high it is, if it is so wide.
+    /// Returns the note's height at this width.
     fn height(&self, wide: f64) -> f64 {
         let room = wide - MARGIN;
         let lines = |text: &str, of: &dyn Fn(&str) -> f64| {
-            // Full before it begins, so that the first word opens the first line.
+            // Start with a full line, so that the first word opens a new one.
             let (mut lines, mut at) = (0.0, f64::MAX);
             for word in text.split_whitespace() {
                 let word = of(word);
                 let space = of(" ");
-                // A word that is longer than a line goes on in the next ones.
+                // A word that is longer than a line continues on the next lines.
                 if at + space + word > room {
                     (lines, at) = (lines + (word / room).ceil().max(1.0), word);
                 } else {
@@ -103,10 +109,10 @@ impl NoteText {
     }
 }
 
-/// The messages at rest and the note that speaks of some of them, so that neither is over the other.
+/// Places a note and the paused messages so that they do not overlap.
 ///
-/// `rest` finds the messages a place where these areas are taken by what is written. The outlines are of
-/// quorums and of a wall, across which one reads badly.
+/// `rest` lays out the messages, avoiding the areas that it is given. The note also tries to avoid the `outlines` of
+/// quorums and partitions, which would make it hard to read.
 pub fn around_note(
     rest: impl Fn(&[Area]) -> Vec<Flight>,
     frame: Frame,
@@ -115,7 +121,7 @@ pub fn around_note(
     outlines: &[Area],
     (text, about): (&NoteText, &[About]),
 ) -> (Vec<Flight>, NotePlace) {
-    // First as if there were no note: its place depends on where these are, and theirs on the note.
+    // The positions of the note and the messages depend on each other, so first lay out the messages without the note.
     let before = rest(written);
     let size = (frame.width, frame.height);
     let labels = |flights: &[Flight]| -> (Vec<Area>, Vec<Area>) {
@@ -136,13 +142,13 @@ pub fn around_note(
         });
         meant.map(|(_, &figure)| Area::around(figure))
     };
-    // Also what the note speaks of must stay readable beside it.
+    // The note must not cover its own subject either.
     let taken: Vec<Area> = nodes(true)
         .chain(nodes(false))
         .chain(written.iter().copied())
         .collect();
     let subjects = |flights: &[Flight]| -> Vec<Area> {
-        // Of a process and its message the message is what has just happened.
+        // If the note is about both a process and a message, point at the message, which is the more recent event.
         let (meant, _) = labels(flights);
         match meant.is_empty() {
             true => nodes(true).collect(),
@@ -161,9 +167,9 @@ pub fn around_note(
     };
     let area = note_place(size, text, others);
     let mut written = written.to_vec();
-    // So far away that a line to it can be seen.
+    // Keep messages far enough away that the line to them is visible.
     written.push(area.grown(GAP));
-    // Finding places again may move all of them, so that is done only if the note is over one.
+    // Laying out the messages again may move all of them, so do that only if the note covers one.
     let after = match movable
         .iter()
         .any(|label| area.grown(GAP).covers(label) > 0.0)
@@ -175,20 +181,20 @@ pub fn around_note(
     (after, NotePlace { area, line })
 }
 
-/// What is on a stage beside a note.
+/// The other things on the stage, which decide where a note goes.
 #[derive(Clone, Copy)]
 struct Others<'a> {
-    /// What it speaks of.
+    /// The note's subjects.
     about: &'a [Area],
-    /// What stays where it is.
+    /// The processes and texts, which cannot move.
     taken: &'a [Area],
-    /// What quorums span, and a wall.
+    /// The bounding boxes of quorums and of a partition's wall.
     outlines: &'a [Area],
-    /// What can make room.
+    /// The messages, which can move out of the way.
     movable: &'a [Area],
 }
 
-/// The best place of a note on a stage of this size.
+/// Returns the position with the lowest cost for a note on a stage of this size.
 fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> Area {
     let Others {
         about,
@@ -196,7 +202,7 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
         outlines,
         movable,
     } = others;
-    // A wide stage has no more columns to try than a hundred: this runs at each still moment.
+    // Try at most a hundred columns, because this runs at every pause.
     let step = STEP.max(width / 100.0);
     let mut best: Option<(f64, Area)> = None;
     for (index, wide) in WIDTHS.into_iter().enumerate() {
@@ -205,7 +211,7 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
         let mut y = h + GAP;
         loop {
             let mut x = w + GAP;
-            // Half a pixel to spare: a note as wide as the stage must not fail for the rounding.
+            // Allow half a pixel, so that rounding does not reject a note that is as wide as the stage.
             while x + w + GAP <= width + 0.5 {
                 let at = Point { x, y };
                 let area = Area { at, w, h };
@@ -217,7 +223,8 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
                         covered => COVERED + covered,
                     };
                 }
-                // What follows takes longest, and is not asked where the place is worse already.
+                // The remaining costs are expensive to compute, so skip them if the position is already worse than the
+                // best.
                 let enough = best.map_or(f64::MAX, |(least, _)| least);
                 if cost < enough {
                     let among = |areas: &[Area]| {
@@ -227,7 +234,7 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
                     cost += MOVED * among(movable) + ACROSS * among(outlines);
                     cost += match line(area, about, taken) {
                         Some(line) => long(line) + CROSSED * crossed(line, taken, about),
-                        // What speaks of everything stands at the top, to the right.
+                        // A note without a subject prefers the top right corner.
                         None => y + (width - x) * 0.3,
                     };
                     if cost < enough {
@@ -237,7 +244,8 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
                 x += step;
             }
             y += step;
-            // Asked at the end: a note that is higher than the stage is tried once, at the top.
+            // Test at the end of the loop, so that a note that is higher than the stage is still tried once, at the
+            // top.
             if y + h + GAP > height {
                 break;
             }
@@ -257,7 +265,7 @@ fn long((from, to): (Point, Point)) -> f64 {
     length(to.x - from.x, to.y - from.y)
 }
 
-/// How many of these a line crosses, but for what it leads to.
+/// Counts the `taken` areas that a line crosses, apart from the note's subjects.
 fn crossed((from, to): (Point, Point), taken: &[Area], about: &[Area]) -> f64 {
     const STEPS: usize = 12;
     let point = |step: usize| {
@@ -272,13 +280,12 @@ fn crossed((from, to): (Point, Point), taken: &[Area], about: &[Area]) -> f64 {
         }
     };
     let others = taken.iter().filter(|area| !about.contains(area));
-    // Its two ends touch the note and the subject, and cross neither.
+    // Skip the two ends, which touch the note and its subject.
     let crosses = |area: &&Area| (1..STEPS).any(|step| point(step).covers(area) > 0.0);
     others.filter(crosses).count() as f64
 }
 
-/// The shortest line from the edge of a note to something that it speaks of, if possible across
-/// nothing else.
+/// Returns the shortest line from the edge of a note to one of its subjects, preferring one that crosses nothing.
 fn line(note: Area, about: &[Area], taken: &[Area]) -> Option<(Point, Point)> {
     let lines = about.iter().map(|area| {
         let near = |from: Point, to: &Area| Point {
@@ -292,7 +299,7 @@ fn line(note: Area, about: &[Area], taken: &[Area]) -> Option<(Point, Point)> {
     lines.min_by(|one, other| cost(one).total_cmp(&cost(other)))
 }
 
-/// The rectangles that the outlines of quorums span, and those of a wall.
+/// Returns the bounding boxes of the quorums' outlines, and rectangles that cover a partition's wall.
 pub fn spans(cluster: &Cluster, frame: Frame, figures: &[(Point, Shape)]) -> Vec<Area> {
     let span = |members: &[ProcessId]| {
         let areas = members

@@ -6,25 +6,25 @@ use crate::simulation::{ProcessSpec, Roles};
 use crate::view::cards::Edge;
 use crate::view::geometry::{Point, Shape, within};
 
-/// Room at the edges of the stage, for the leader's crown, the timers and the captions, and the largest size of a
-/// server for which that is enough.
+/// The margins of the stage, for the leader's crown, the timers and the captions, and the largest server size for which
+/// they suffice.
 const ROOMY: (Edge, f64) = ([52.0, 54.0, 68.0, 54.0], 1.1);
-/// The same on a stage that is lower than `LOW`, as in a comparison.
+/// Like `ROOMY`, for a stage that is lower than `LOW` pixels, as in a comparison.
 const COMPACT: (Edge, f64) = ([38.0, 38.0, 42.0, 38.0], 0.7);
 const LOW: f64 = 240.0;
-/// The width and height that a server needs at full size, with its captions.
+/// The width and height in pixels that a full-size server needs, with its captions.
 const SERVER: (f64, f64) = (104.0, 108.0);
-/// The same for a client.
+/// The width and height in pixels that a full-size client needs, with its captions.
 const CLIENT: (f64, f64) = (98.0, 66.0);
 /// The most clients in one column.
 const COLUMN: usize = 8;
 
-/// Returns the room at the edges of a stage of this height, and the largest size of a server on it.
+/// Returns the margins of a stage of this height, and the largest size of a server on it.
 pub(crate) fn room(height: f64) -> (Edge, f64) {
     if height < LOW { COMPACT } else { ROOMY }
 }
 
-/// How large servers and clients are, as parts of their full size. Many clients never make the servers smaller.
+/// The sizes of servers and clients, as fractions of their full size. Many clients never make the servers smaller.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Ring {
     pub(crate) server: f64,
@@ -50,7 +50,7 @@ impl Ring {
             }
             size
         };
-        // On a narrow stage, clients give way to the captions of the nearest server, and then servers do.
+        // On a narrow stage, clients shrink first to clear the captions of the nearest server, and then servers shrink.
         let across = |clients: bool| {
             let kind = nodes
                 .iter()
@@ -76,7 +76,7 @@ impl Ring {
     }
 }
 
-/// Returns where these processes stand unless they were moved. Together they span the whole plane.
+/// Returns the default positions of these processes, which together span the whole plane.
 pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
     let servers: Vec<ProcessSpec> = processes
         .iter()
@@ -132,7 +132,7 @@ pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
 /// Returns a ring with a gap on its left, so that a client's messages pass between the nearest servers.
 fn open_to_the_left(count: usize) -> Vec<Place> {
     let place = |index: usize| {
-        // The first server is on the right, beside the log.
+        // The first server is on the right, beside the table of the replicated log.
         let turn = (index as f64 - ((count + 1) % 2) as f64 / 2.0) / count as f64;
         Place {
             x: (PLANE_WIDTH * (1.0 + sine(turn + 0.25))).round(),

@@ -1,4 +1,6 @@
-//! The seats of a ring whose membership changes: a replacement takes its predecessor's, so the others stay in place.
+//! Positions the servers of a ring whose membership changes.
+//!
+//! A *seat* is a position in the ring. A replacement takes its predecessor's seat, so the other servers do not move.
 
 use crate::base::ProcessId;
 use crate::scenario::{Place, Scenario, tidy};
@@ -9,10 +11,10 @@ use crate::view::description::Described;
 use crate::view::frame::Frame;
 use crate::view::ring::in_ring;
 
-/// How far toward the middle of the ring a replacement waits, while its predecessor is still there.
+/// The fraction of the distance to the ring's center at which a replacement waits while its predecessor is still there.
 const WAITING: f64 = 0.58;
 
-/// The process whose seat this one has or waits for.
+/// Returns the original owner of the seat that this process has or waits for.
 fn first_holder<P: Described>(cluster: &Cluster<P>, id: ProcessId) -> ProcessId {
     let replacements = Vec::from_iter(
         cluster
@@ -24,7 +26,7 @@ fn first_holder<P: Described>(cluster: &Cluster<P>, id: ProcessId) -> ProcessId 
     replacements.iter().rev().fold(id, back)
 }
 
-/// The processes that a seat was made for, with their ids.
+/// Returns the ids and specifications of the seats' original owners.
 fn seats<P: Described>(
     scenario: &Scenario,
     cluster: &Cluster<P>,
@@ -36,7 +38,7 @@ fn seats<P: Described>(
         .unzip()
 }
 
-/// Where each process of a cluster is shown. One that the user has moved stays there.
+/// Returns the position of each process of a cluster. A process that the user has moved stays where it is.
 pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Place> {
     let mut places = arranged(scenario);
     if cluster.membership().is_none() {
@@ -78,7 +80,7 @@ pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Pl
     places
 }
 
-/// The stage of this size for a ring, whose servers are as large as its seats allow.
+/// Lays out a stage of this size for a ring, whose servers are as large as its number of seats allows.
 pub fn ring_frame<P: Described>(size: Frame, scenario: &Scenario, cluster: &Cluster<P>) -> Frame {
     match cluster.membership() {
         Some(_) => size.for_log(&seats(scenario, cluster).1),
@@ -86,7 +88,7 @@ pub fn ring_frame<P: Described>(size: Frame, scenario: &Scenario, cluster: &Clus
     }
 }
 
-/// The replacements whose seat is still taken, unless the user has moved them.
+/// Returns the replacements whose seat is still taken, except those that the user has moved.
 pub fn waiting<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<ProcessId> {
     let Some(membership) = cluster.membership() else {
         return Vec::new();

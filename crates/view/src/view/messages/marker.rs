@@ -15,7 +15,7 @@ pub fn outline(kind: Kind, heading: Heading) -> String {
     marker(Outline::of(kind), heading)
 }
 
-/// The same for a described message.
+/// Like [`outline`], for a message of any protocol.
 #[doc(hidden)]
 pub fn marker(outline: Outline, heading: Heading) -> String {
     let (x, y) = heading;
@@ -31,7 +31,7 @@ pub fn marker(outline: Outline, heading: Heading) -> String {
     format!("m{x} {y}l{side_x} {side_y} {back_x} {back_y}zm{home_x} {home_y}{body}")
 }
 
-/// Returns the heading of a message on this way.
+/// Returns the heading of a message on this path.
 pub fn heading(Way { start, end }: Way) -> Heading {
     let (dx, dy) = (end.x - start.x, end.y - start.y);
     let scale = (SIGN + 6.0) / length(dx, dy).max(1e-9);

@@ -1,5 +1,4 @@
-//! How fast time passes in a run that plays: so that each message can be followed, and nobody waits
-//! where nothing flies.
+//! Chooses the playback speed: slow enough to follow each message, and fast while no message is in flight.
 
 use crate::history::Run;
 use crate::protocol::Protocol;
@@ -8,32 +7,33 @@ use crate::view::description::Described;
 
 use crate::view::geometry::within;
 
-/// Virtual milliseconds that pass in a real one, where nothing is too quick or too slow for it: a
-/// message of 60 ms flies for 1.5 s.
+/// The default speed, in virtual milliseconds per real millisecond. A message with a delay of 60 ms takes 1.5 s.
 const USUAL: f64 = 0.04;
-/// No message flies for less, in real milliseconds: its label could not be read.
+/// The shortest time for which a message is shown in flight, in real milliseconds, so that its label can be read.
 pub const SHORTEST_FLIGHT: f64 = 800.0;
-/// None flies for longer, unless a quicker one has to be seen meanwhile.
+/// The longest time for which a message is shown in flight, in real milliseconds, unless a faster one slows playback
+/// down.
 pub const LONGEST_FLIGHT: f64 = 2_500.0;
-/// Nor do more than so many arrive in a real second, where that is possible at the usual pace: nobody could
-/// follow them, and each changes the picture.
+/// The most arrivals per real second, as far as the default speed allows. More would be impossible to follow, and each
+/// redraws the stage.
 const MOST_ARRIVALS: f64 = 40.0;
-/// Where nothing flies, the next event takes no longer than this to come.
+/// The longest wait for the next event while no message is in flight, in real milliseconds.
 const LONGEST_WAIT: f64 = 800.0;
 
-/// Virtual milliseconds that pass in a real one until something happens.
+/// Returns the playback speed until the next event, in virtual milliseconds per real millisecond.
 ///
-/// The quickest message in the air decides. What it passes at does not fall with its delay, so a
-/// slower one never flies for less than it would alone.
+/// The fastest message in flight decides. The speed never decreases as its delay grows, so a slower message is never
+/// shown for less time than it would be alone.
 pub fn pace<P: Described + 'static>(run: &Run<P>) -> f64 {
     pace_until(run, &|| run.next_beat().or(run.next_due()))
 }
 
-/// The same for any protocol. `next` says when playback has something to show, if no message is in flight.
+/// Like [`pace`], for any protocol. If no message is in flight, `next` returns the time at which there is something to
+/// show.
 #[doc(hidden)]
 pub fn pace_until<P: Protocol>(run: &Run<P>, next: &dyn Fn() -> Option<Millis>) -> f64 {
     let cluster = run.cluster();
-    // What a process tells itself arrives at once and is not seen flying.
+    // A message to oneself arrives at once, and is not animated.
     let flights = cluster.in_flight().filter(|its| !its.is_own());
     let delays = flights.map(|its| its.arrives.since(its.since).0);
     let delays = delays.filter(|&delay| delay > 0);
@@ -51,7 +51,7 @@ pub fn pace_until<P: Protocol>(run: &Run<P>, next: &dyn Fn() -> Option<Millis>) 
         }
         None => {
             let wait = next().map_or(0, |next| next.since(cluster.now()).0);
-            // Election timers are there to be watched.
+            // Leave time to watch the election timers run down.
             let longest = match run.scenario().setup.heartbeat {
                 Some(_) => LONGEST_FLIGHT,
                 None => LONGEST_WAIT,

@@ -1,27 +1,28 @@
-//! Where messages rest while playback is paused.
+//! Finds the *resting positions* of messages: where they are shown while playback is paused.
 //!
-//! A message never leaves its link. It slides along it just far enough to clear the nodes and the other messages. Every
-//! message gets a marker first. Each broadcast then gets one label, and a label for every copy if all of them fit.
+//! A message never leaves its link. It slides along it just far enough to clear the processes and the other messages.
+//! Every message gets a marker first. Each broadcast then gets one label, and a label for every copy if all of them
+//! fit.
 
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Way, within};
 
-/// A message that needs a place.
+/// A message that needs a resting position.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Resting {
     /// Its link.
     pub way: Way,
-    /// Half the width and height of its label.
+    /// Half the width and half the height of its label, in pixels.
     pub half: (f64, f64),
-    /// Messages with the same number say the same, so one label can stand for all of them.
+    /// A number that equal messages share. One label can stand for all of them.
     pub alike: usize,
-    /// Held messages choose first, so that they stay put while others come and go.
+    /// Whether it is held. Held messages are placed first, so that they stay put while others come and go.
     pub held: bool,
-    /// How far it has traveled, from 0 to 1.
+    /// The fraction of its link that it has traveled, from 0 to 1.
     pub share: f64,
 }
 
-/// Where a message rests.
+/// The resting position of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pose {
     /// Its center.
@@ -34,26 +35,27 @@ pub struct Pose {
 #[deprecated(note = "messages stay on their links and are no longer stacked")]
 pub const SHIFT: f64 = 4.0;
 
-/// Half the size of a marker.
+/// Half the size of a marker, in pixels.
 pub const SIGN: f64 = 8.0;
-/// A message that has just been sent rests this far along its link, where its siblings have fanned out.
+/// The fraction of its link at which a message that has just been sent rests. The copies of a broadcast have fanned out
+/// by there.
 const SENT: f64 = 0.4;
 /// The number of positions tried on a link.
 const STEPS: i32 = 32;
-/// A resting message stays this share of its link away from both ends.
+/// The preferred position is at least this fraction of the link away from both ends.
 const ENDS: f64 = 0.08;
-/// The clearance around a message, which includes its arrowhead.
+/// The clearance around a message in pixels, which includes its arrowhead.
 const GAP: f64 = 5.0;
 
 struct Layout<'a> {
     messages: &'a [Resting],
     taken: &'a [Area],
     size: (f64, f64),
-    /// What each message covers, and whether that is its label.
+    /// The area of each placed message, and whether that is its label instead of its marker.
     placed: Vec<Option<(Area, bool)>>,
 }
 
-/// Finds a place for each message on a stage of this size, clear of the `taken` areas where possible.
+/// Finds a position for each message on a stage of this size, avoiding the `taken` areas where possible.
 pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose> {
     let mut layout = Layout {
         messages,
@@ -123,7 +125,7 @@ impl Layout<'_> {
         false
     }
 
-    /// How many square pixels of other things this message would cover.
+    /// Returns how many square pixels of other things this message would cover.
     fn covered(&self, index: usize, area: Area) -> f64 {
         let others = self.placed.iter().enumerate();
         let others = others

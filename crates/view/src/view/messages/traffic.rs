@@ -1,18 +1,19 @@
-//! Which moving messages show their label in one frame. The others are markers.
+//! Chooses which moving messages show their labels in one frame. The others are drawn as markers.
 
 use crate::view::area::Area;
 
-/// A label appears only with this much clearance, so that it does not flicker at the edge of an obstacle.
+/// The clearance in pixels that a label needs to appear. It is larger than `KEPT`, so that labels do not flicker at the
+/// edge of an obstacle.
 const CLEARANCE: f64 = 8.0;
-/// It stays while it has this much, which keeps two outlines apart.
+/// The clearance in pixels that a label needs to stay, which keeps two outlines apart.
 const KEPT: f64 = 4.0;
 
-/// The label of a message where that message is now.
+/// The label of a message at its current position.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Label {
-    /// What it would cover.
+    /// The area that it would cover.
     pub area: Area,
-    /// The same for all copies of a broadcast.
+    /// A number that all copies of a broadcast share.
     pub group: usize,
     /// Whether it is shown: in the previous frame before [`choose`], and in this one after it.
     pub shown: bool,

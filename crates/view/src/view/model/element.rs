@@ -1,4 +1,5 @@
-//! The display list's unit: an SVG element as data, which each back end turns into its own nodes or text.
+//! An SVG element as data. Pictures are drawn as these, and then converted to DOM nodes by the page or to text by the
+//! exports.
 
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Shape, px};
@@ -10,16 +11,16 @@ pub struct Element {
     pub tag: &'static str,
     /// The attributes, unescaped.
     pub attributes: Vec<(&'static str, String)>,
-    /// The text, unescaped, if it is one.
+    /// The unescaped content of a text node.
     pub text: String,
     /// The children.
     pub children: Vec<Element>,
-    /// Whether only the page draws it, because it is there for the pointer or needs an id.
+    /// Whether exports omit it, because it serves the pointer or needs an id.
     pub is_page_only: bool,
 }
 
 impl Element {
-    /// An element with these classes. Empty ones are skipped.
+    /// Creates an element with these classes. Empty class names are skipped.
     #[inline(never)]
     pub fn new(tag: &'static str, classes: &[&str]) -> Self {
         let element = Self {
@@ -33,7 +34,7 @@ impl Element {
         }
     }
 
-    /// A text.
+    /// Creates a text node.
     pub fn text(text: impl Into<String>) -> Self {
         Self {
             text: text.into(),
@@ -41,13 +42,13 @@ impl Element {
         }
     }
 
-    /// A path.
+    /// Creates a path.
     #[inline(never)]
     pub fn path(classes: &[&str], data: &str) -> Self {
         Self::new("path", classes).set("d", data)
     }
 
-    /// A rectangle with round corners.
+    /// Creates a rectangle with round corners.
     #[inline(never)]
     pub fn rectangle(classes: &[&str], Area { at, w, h }: Area, radius: f64) -> Self {
         Self::new("rect", classes)
@@ -58,7 +59,7 @@ impl Element {
             .length("rx", radius)
     }
 
-    /// A circle.
+    /// Creates a circle.
     #[inline(never)]
     pub fn circle(classes: &[&str], at: Point, radius: f64) -> Self {
         let circle = Self::new("circle", classes).length("r", radius);
@@ -68,7 +69,7 @@ impl Element {
         }
     }
 
-    /// The outline of a process, around the origin.
+    /// Creates the outline of a process, centered on the origin.
     #[inline(never)]
     pub fn shape(classes: &[&str], shape: Shape) -> Self {
         let around = |w, h| Area { at: ORIGIN, w, h };
@@ -94,7 +95,7 @@ impl Element {
         self.set(name, px(value))
     }
 
-    /// Moves it to a point, and magnifies it there.
+    /// Adds a transform that scales the element and moves its origin to `at`.
     #[inline(never)]
     pub fn placed(self, at: Point, scale: f64) -> Self {
         let moved = (at != ORIGIN).then(|| format!("translate({at})"));
@@ -122,7 +123,7 @@ impl Element {
         children.into_iter().fold(self, Self::with)
     }
 
-    /// Leaves it out of exports.
+    /// Excludes the element from exports.
     pub fn page_only(mut self) -> Self {
         self.is_page_only = true;
         self
@@ -132,7 +133,7 @@ impl Element {
 /// The origin of an element's own coordinates.
 pub const ORIGIN: Point = Point { x: 0.0, y: 0.0 };
 
-/// A class that applies on a condition.
+/// Returns `class` if the condition holds, and otherwise an empty class name.
 pub fn class_if(condition: bool, class: &'static str) -> &'static str {
     if condition { class } else { "" }
 }

@@ -6,30 +6,30 @@ use crate::base::{Phrase, phrase};
 
 use crate::view::face::parts::Tint;
 
-/// A process. Where there are several texts for one thing, the layout takes the first that fits.
+/// The description of a process. A list of phrases holds alternatives, and the layout takes the first that fits.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Node {
     /// Its current role, such as `leader`, if roles change during a run.
     pub role: Option<&'static str>,
-    /// What it is doing, such as "prepare 1.P".
+    /// Its current activity, such as "prepare 1.P".
     pub activity: Vec<Phrase>,
     /// The colors of the ring around its name and of the disc inside that.
     pub emblem: Option<(Tint, Tint)>,
-    /// What it holds.
+    /// Its state, as named fields.
     pub fields: Vec<Field>,
-    /// How many answers it has, and how many it needs.
+    /// The number of promises or votes that it has, and the number that it needs.
     pub meter: Option<(u16, u16)>,
     /// Conditions that change its look.
     pub badges: Vec<Badge>,
 }
 
 impl Node {
-    /// Whether it has this badge.
+    /// Returns whether it has this badge.
     pub fn has(&self, badge: Badge) -> bool {
         self.badges.contains(&badge)
     }
 
-    /// A line for each field that is not empty, after one that says if the process is down.
+    /// Returns a line for each field that is not empty, preceded by "down" if the process has crashed.
     pub fn lines(self, is_up: bool) -> Vec<Phrase> {
         let line =
             |mut field: Field| Some(phrase![field.name.into_owned(), " "].and(field.texts.pop()?));
@@ -47,19 +47,19 @@ pub struct Field {
     pub name: Cow<'static, str>,
     /// Its color.
     pub tint: Tint,
-    /// Its value. There is no text if the field is empty.
+    /// Alternative texts for its value, longest first. There are none if the field is empty.
     pub texts: Vec<Phrase>,
-    /// The value that the current one has displaced, which is shown struck out.
+    /// The value that the current one has replaced, which is shown struck out.
     pub displaced: Option<String>,
 }
 
 impl Field {
-    /// Whether its name comes from a user's code.
+    /// Returns whether the field is a variable of a user's program.
     pub(crate) fn is_variable(&self) -> bool {
         matches!(self.name, Cow::Owned(_))
     }
 
-    /// A field that holds something in this color, or else is empty.
+    /// Creates a field with this color and these texts, or an empty one.
     pub fn new(name: &'static str, content: Option<(Tint, Vec<Phrase>)>) -> Self {
         let (tint, texts) = content.unwrap_or((Tint::Nobody, Vec::new()));
         Self {
@@ -74,23 +74,23 @@ impl Field {
 /// A condition of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Badge {
-    /// It knows the outcome.
+    /// It has learned the chosen value.
     Learned,
-    /// It leads, and wears a crown.
+    /// It is the leader, and is drawn with a crown.
     Crown,
-    /// It cannot do what its role needs.
+    /// It cannot fulfill its role, like a leader that cannot reach a quorum.
     Stale,
     /// Its first field names a fault, which matters more than its activity.
     Fault,
 }
 
-/// A deadline that is drawn as a ring that runs down.
+/// A deadline, drawn as a ring that shrinks as time runs out.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Countdown {
     /// Its CSS class: `timeout`, `lease` or `grant`.
     pub kind: &'static str,
-    /// When it expires, in the run's time.
+    /// The time at which it expires, in virtual milliseconds.
     pub due: f64,
-    /// The time that a full ring stands for.
+    /// The duration that a full ring stands for, in virtual milliseconds.
     pub full: f64,
 }

@@ -1,4 +1,5 @@
-//! What a protocol offers in the page, as lists and texts that do not depend on the state of a run.
+//! The static description of a protocol for the page: its roles, settings, pseudocode and legend. None of it depends on
+//! the state of a run.
 
 use crate::protocol::Extensions;
 use crate::simulation::{Backoff, Millis, Roles, Setup};
@@ -17,13 +18,13 @@ pub struct Profile {
     pub starter: Option<&'static str>,
     /// A lesson in which breaking a rule changes the outcome.
     pub example: &'static str,
-    /// How processes are arranged until the user moves them.
+    /// The arrangement of processes until the user moves them.
     pub arrangement: Arrangement,
     /// Whether the page shows the replicated log and its clients beside the stage.
     pub has_panel: bool,
     /// The kinds of process that the user can add.
     pub palette: &'static [(Roles, &'static str)],
-    /// What the user types for a process to propose.
+    /// The input field in which the user types a proposal.
     pub input: Input,
     /// The settings of a cluster, besides its quorums and its network.
     pub settings: fn(&Setup) -> Vec<Setting>,
@@ -35,22 +36,22 @@ pub struct Profile {
     pub extensions: [&'static [CodeLine]; 2],
     /// The bounds that the model checker takes.
     pub bounds: &'static [Bound],
-    /// What its liveness property says.
+    /// The description of its liveness property.
     pub liveness: &'static str,
     /// The retry policy that replaces "none" when a lesson's cluster becomes the user's own.
     pub backoff: Backoff,
-    /// Why a change of the acceptors starts a new run.
+    /// The explanation shown when a change of the acceptors starts a new run.
     pub why_fixed: &'static str,
 }
 
 impl Profile {
-    /// Whether the user can add a process with exactly these roles.
+    /// Returns whether the user can add a process with exactly these roles.
     pub fn offers(&self, roles: Roles) -> bool {
         self.palette.iter().any(|(offered, _)| *offered == roles)
     }
 }
 
-/// How processes are arranged.
+/// The default arrangement of processes on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
     /// Cards, in a column for each role.
@@ -59,14 +60,14 @@ pub enum Arrangement {
     Ring,
 }
 
-/// What the user types for a process to propose.
+/// The input field in which the user types a value or command to propose.
 #[derive(Clone, Copy)]
 pub struct Input {
     /// The field's accessible name.
     pub label: &'static str,
     /// Its placeholder.
     pub placeholder: &'static str,
-    /// What the status line says before the first proposal.
+    /// The text of the status line before the first proposal.
     pub prompt: &'static str,
     /// The error for an empty field.
     pub missing: &'static str,
@@ -88,7 +89,7 @@ pub enum Bound {
 /// A symbol in the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symbol {
-    /// A ring that runs down, with its CSS class.
+    /// The ring of a countdown, with its CSS class.
     Countdown(&'static str),
     /// A circle, with its CSS class and radius.
     Circle(&'static str, u8),
@@ -103,12 +104,12 @@ pub struct Timing {
     pub heartbeat: Option<Millis>,
     /// The election or retry timeout.
     pub timeout: Millis,
-    /// How long clients wait between commands, unless they are paused.
+    /// The time that clients wait between commands, unless they are paused.
     pub workload: Option<Millis>,
 }
 
 impl Timing {
-    /// The timers of a setup.
+    /// Returns the timers of a setup.
     pub fn of(setup: &Setup) -> Self {
         Self {
             heartbeat: setup.heartbeat,
@@ -118,7 +119,7 @@ impl Timing {
     }
 }
 
-/// A choice between numbers.
+/// A numeric setting with a fixed list of choices.
 #[derive(Clone, Copy)]
 pub struct Setting {
     /// Its label.
@@ -127,11 +128,11 @@ pub struct Setting {
     pub value: Option<u32>,
     /// The values to choose from.
     pub offered: &'static [u32],
-    /// What follows each number.
+    /// The unit that is shown after each number.
     pub unit: &'static str,
     /// The text of the option that switches it off, if there is one.
     pub off: Option<&'static str>,
-    /// What a choice changes.
+    /// The part of the setup that it changes.
     pub target: Target,
 }
 
@@ -145,7 +146,7 @@ pub enum Target {
 }
 
 impl Setting {
-    /// A duration that cannot be switched off.
+    /// Creates a setting for a duration that cannot be switched off.
     pub(crate) fn millis(
         label: &'static str,
         value: Option<Millis>,
@@ -162,7 +163,7 @@ impl Setting {
         }
     }
 
-    /// How long clients wait between commands, if there are clients.
+    /// Returns the setting for the time that clients wait between commands, if there are clients.
     pub fn workload(setup: &Setup) -> Option<Self> {
         let target = Target::Timing(|it, chosen| it.workload = chosen);
         let has_clients = setup.processes.iter().any(|spec| spec.roles.client);
@@ -177,7 +178,7 @@ impl Setting {
         })
     }
 
-    /// The election or retry timeout, if the cluster has one.
+    /// Returns the setting for the election or retry timeout, if the cluster has one.
     pub(crate) fn timeout(setup: &Setup) -> Option<Self> {
         let label = match (setup.heartbeat, setup.retry.backoff) {
             (Some(_), _) => "Election timeout",

@@ -1,4 +1,4 @@
-//! How a protocol wants its messages and steps to look.
+//! The look of a protocol's messages, and the prominence of its steps in the event list.
 
 use crate::base::ProcessId;
 use crate::protocol::Kind;
@@ -18,7 +18,8 @@ pub enum Outline {
 }
 
 impl Outline {
-    /// The outline of a built-in kind: round for phase 1 and for heartbeats.
+    /// Returns the outline of a built-in kind: round for phase 1, heartbeats and grants, pointed for a `Nack`, and
+    /// otherwise square.
     pub fn of(kind: Kind) -> Self {
         match kind {
             Kind::Prepare | Kind::Promise | Kind::Heartbeat | Kind::Grant => Outline::Round,
@@ -28,14 +29,14 @@ impl Outline {
     }
 }
 
-/// What a message looks like.
+/// The look of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Style {
     /// Its kind in lower case, which is also a CSS class.
     pub kind: &'static str,
     /// Its outline.
     pub outline: Outline,
-    /// Its color, below [`HUES`](crate::view::hues::HUES).
+    /// Its color, as an index below [`HUES`](crate::view::hues::HUES).
     pub hue: usize,
     /// Whether it is filled with that color.
     pub is_filled: bool,
@@ -48,7 +49,8 @@ pub struct Style {
 }
 
 impl Style {
-    /// The look of a message in a user's protocol. It has its sender's color, and is hollow if that is a proposer.
+    /// Returns the look of a message in a user's protocol. It has its sender's color, and is hollow if that is a
+    /// proposer.
     pub fn of_sender(setup: &Setup, from: ProcessId) -> Self {
         let is_answer = !setup.spec(from).roles.proposer;
         Self {
@@ -63,12 +65,12 @@ impl Style {
     }
 }
 
-/// How prominent a step is in the event list.
+/// The prominence of a step in the event list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Weight {
     /// It has no row.
     Hidden,
-    /// It changed nothing, and is folded.
+    /// It changed nothing, so its row is collapsed.
     Routine,
     /// It has a row of its own.
     Notable,

@@ -2,10 +2,10 @@
 
 use crate::base::{Phrase, ProcessId};
 
-/// More acceptors than this are counted, and not listed.
+/// The most acceptors that get a row. The rest are only counted.
 pub const MOST_ROWS: usize = 14;
 
-/// The content of a table. Its back end shortens the texts to fit.
+/// The content of a table. The code that draws it shortens the texts to fit.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Table {
     /// The columns, from the left.
@@ -14,14 +14,14 @@ pub struct Table {
     pub rows: Vec<Row>,
     /// The marks in its cells, with their meanings.
     pub legend: &'static [(Mark, &'static str)],
-    /// Why a vote is marked as a source.
+    /// The explanation of the highlighted vote (see [`Cell::is_source`]).
     pub source: Option<String>,
 }
 
-/// A ballot or a slot.
+/// The column of a ballot or a slot.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Column {
-    /// Identifies it while other columns come and go.
+    /// An id that stays the same while other columns are added and removed.
     pub key: usize,
     /// Its name.
     pub title: Phrase,
@@ -35,7 +35,7 @@ pub struct Column {
     pub tone: Tone,
 }
 
-/// How a column or a status line is emphasized.
+/// The emphasis of a column or a status line.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tone {
     /// Nothing is decided.
@@ -47,7 +47,7 @@ pub enum Tone {
     Violation,
 }
 
-/// An acceptor.
+/// The row of an acceptor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     /// Its process.
@@ -58,12 +58,12 @@ pub struct Row {
     pub cells: Vec<Cell>,
 }
 
-/// What an acceptor did in a ballot, or what it holds in a slot.
+/// An acceptor's promise or vote in a ballot, or its content of a slot.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cell {
     /// Its shape.
     pub mark: Mark,
-    /// Its color, below [`HUES`](crate::view::hues::HUES).
+    /// Its color, as an index below [`HUES`](crate::view::hues::HUES).
     pub hue: Option<usize>,
     /// The value or command.
     pub text: String,

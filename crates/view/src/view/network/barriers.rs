@@ -1,30 +1,31 @@
-//! Which links there are, and what shows that nothing gets through one of them.
+//! Decides which processes have a link, and draws the bar across a link that is cut.
 
 use crate::simulation::Roles;
 
 use crate::view::geometry::{Point, Way, length};
 
-/// Half the length of the bar across a link that is cut.
+/// Half the length of the bar across a cut link, in pixels.
 const BAR: f64 = 9.0;
 
-/// Whether messages of Paxos go between two processes with these roles.
+/// Returns whether processes with these roles exchange Paxos messages.
 pub fn talk(a: Roles, b: Roles) -> bool {
     let asks =
         |a: Roles, b: Roles| a.acceptor && (b.proposer || b.learner) || a.client && b.proposer;
     asks(a, b) || asks(b, a)
 }
 
-/// How it is shown that a link is cut there, back, or both.
+/// Returns the SVG path data that marks a cut link. `there` says whether it is cut from `start` to `end`, and `back`
+/// whether it is cut in the other direction.
 pub fn barred((start, end, there, back): (Point, Point, bool, bool)) -> String {
     match (there, back) {
         (true, true) => bar(start, end, 0.5),
-        // Cut one way: the bar is before the one that does not hear.
+        // If only one direction is cut, the bar is in front of the process that cannot receive.
         (true, false) => bar(start, end, 0.82) + &arrow(end, start, 0.6),
         _ => bar(start, end, 0.18) + &arrow(start, end, 0.6),
     }
 }
 
-/// A bar across a way, at this share of it.
+/// Returns a bar across a link, at this fraction of its length.
 fn bar(start: Point, end: Point, share: f64) -> String {
     let (ux, uy) = direction(start, end);
     let at = Way { start, end }.at(share);
@@ -35,7 +36,7 @@ fn bar(start: Point, end: Point, share: f64) -> String {
     format!("M{}L{}", tip(1.0), tip(-1.0))
 }
 
-/// The head of an arrow along a way, at this share of it: messages still go there.
+/// Returns an arrowhead at this fraction of a link, which shows the direction that still works.
 fn arrow(start: Point, end: Point, share: f64) -> String {
     let (ux, uy) = direction(start, end);
     let tip = Way { start, end }.at(share);

@@ -1,4 +1,5 @@
-//! One closed boundary around a side of a partition, whose members may stand on opposite sides of a ring.
+//! Draws one closed boundary around a side of a partition, whose members may be on opposite sides of a ring. Lengths
+//! are pixels.
 
 use crate::view::area::Area;
 use crate::view::face::round::{TIMER_GAP, caption_area};
@@ -7,20 +8,20 @@ use crate::view::geometry::{Point, Shape, Way, length, within};
 
 /// The distance from the boundary to what it encloses, and to everything else.
 const MARGIN: f64 = 7.0;
-/// The least distance from the boundary to the edge of the stage.
+/// The minimum distance from the boundary to the edge of the stage.
 const EDGE: f64 = 4.0;
 /// The side of a grid cell on which the boundary is traced.
 const CELL: f64 = 6.0;
 /// Half the width of the corridor that joins members.
 const CORRIDOR: f64 = 11.0;
 
-/// A process with its timer and its captions.
+/// Returns the bounding box of a process with its timer and its captions.
 pub(crate) fn extent(figure: &(Point, Shape)) -> Area {
     let area = Area::around(*figure).grown(TIMER_GAP);
     area.with(&caption_area(figure))
 }
 
-/// The distance from a point to a rectangle with round corners. It is negative inside.
+/// Returns the distance from a point to a rectangle with round corners. It is negative inside.
 fn distance_to(area: &Area, at: Point) -> f64 {
     let radius = area.w.min(area.h).min(14.0);
     let dx = (at.x - area.at.x).abs() - area.w + radius;
@@ -44,8 +45,8 @@ pub(crate) fn enclosure(
     around(one, other, frame).or_else(|| around(other, one, frame))
 }
 
-/// Returns the path around `inside`: each member has a pocket, and corridors join them through the middle of the ring.
-/// `None` if it is the larger side, or if that would touch a process of the other side.
+/// Returns the path around `inside`: each member has a rounded box, and corridors join those through the middle of the
+/// ring. Returns `None` if it is the larger side, or if the path would touch a process of the other side.
 fn around(inside: &[(Point, Shape)], outside: &[(Point, Shape)], frame: Frame) -> Option<String> {
     let is_server = |(_, shape): &&(Point, Shape)| matches!(shape, Shape::Circle(_));
     let servers = |side: &[(Point, Shape)]| side.iter().filter(is_server).count();
@@ -90,7 +91,7 @@ fn around(inside: &[(Point, Shape)], outside: &[(Point, Shape)], frame: Frame) -
 fn contour(bounds: Area, depth: &dyn Fn(Point) -> f64) -> String {
     const CORNERS: [(i32, i32); 4] = [(0, 0), (1, 0), (1, 1), (0, 1)];
     const NEIGHBORS: [(i32, i32); 4] = [(0, -1), (1, 0), (0, 1), (-1, 0)];
-    // The point where the line leaves a cell, and the cell that it enters.
+    // Returns the point where the line leaves a cell, and the cell that it enters.
     let exit = |(column, row): (i32, i32)| {
         let corners = CORNERS.map(|(dx, dy)| {
             let at = Point {

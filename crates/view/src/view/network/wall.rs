@@ -1,4 +1,4 @@
-//! The two sides of a split network, and the wall that stands between them.
+//! Finds the sides of a network partition, and draws the wall between them. Lengths are pixels.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -11,34 +11,35 @@ use crate::view::face::round::caption_area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, length};
 
-/// A wall needs so much room to be seen, and has no more than that, in pixels.
+/// The minimum thickness of a straight wall.
 const LEAST: f64 = 4.0;
+/// The maximum thickness of a straight wall.
 const MOST: f64 = 20.0;
-/// The thickness of a wall that winds.
+/// The thickness of a wall that follows Voronoi edges.
 const WINDING: f64 = 10.0;
 /// The thickness of a wall around one side.
 const ENCLOSING: f64 = 7.0;
-/// It keeps so far away from processes.
+/// The gap between a straight wall and the processes.
 const GAP: f64 = 1.5;
-/// So many directions are tried, of which two are along the edges of the stage.
+/// The number of directions that are tried for a straight wall, including horizontal and vertical.
 const DIRECTIONS: u32 = 12;
-/// A wall that leans must have more room than one that does not.
+/// The factor by which the room for a slanted wall is discounted, so that horizontal and vertical walls are preferred.
 const LEANS: f64 = 0.7;
 
-/// What is written across a wall covers so many pieces of it at the most.
+/// The number of rectangles that approximate a wall's area.
 const PIECES: u32 = 12;
 
-/// How a network is split, and what of it is seen.
+/// The sides of a network partition, and the wall between them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Split {
-    /// The groups of processes that no message leaves or reaches.
+    /// The groups of processes between which no message can pass. A network without a partition has one.
     pub sides: Vec<Vec<ProcessId>>,
-    /// What stands between two of them, if there is room for it.
+    /// The straight wall, if there are two sides and there is room for it.
     pub wall: Option<Wall>,
 }
 
 impl Split {
-    /// How the network is split, where processes are drawn like this.
+    /// Finds the sides and the wall. `figure` returns the center and outline of each process.
     pub fn of<P: Protocol>(
         cluster: &Cluster<P>,
         figure: impl Fn(ProcessId) -> (Point, Shape),
@@ -48,7 +49,7 @@ impl Split {
         Self::among(cluster, &ids, figure, frame)
     }
 
-    /// The same, if only these processes are on the stage.
+    /// Like [`Split::of`], but only for these processes.
     pub(crate) fn among<P: Protocol>(
         cluster: &Cluster<P>,
         ids: &[ProcessId],
@@ -58,14 +59,14 @@ impl Split {
         let sides = sides(cluster, ids);
         let figures = |side: &Vec<ProcessId>| side.iter().map(|&id| figure(id)).collect::<Vec<_>>();
         let wall = match &sides[..] {
-            // Three sides or more cannot be told apart by one straight wall.
+            // One straight wall cannot separate three or more sides.
             [one, other] => straight_wall(&figures(one), &figures(other), frame),
             _ => None,
         };
         Self { sides, wall }
     }
 
-    /// Whether the wall stands between these two.
+    /// Returns whether two processes are on different sides.
     pub fn parts(&self, one: ProcessId, other: ProcessId) -> bool {
         let side = self.sides.iter().find(|side| side.contains(&one));
         side.is_some_and(|side| !side.contains(&other))
@@ -113,34 +114,34 @@ impl Split {
         (self.sides.len() > 1).then_some((path, WINDING))
     }
 
-    /// At which share of a way it meets the wall, if it does.
+    /// Returns the fraction of a segment at which it crosses the straight wall, if it does.
     pub fn crosses(&self, way: &Way) -> Option<f64> {
         self.wall?.crosses(way)
     }
 }
 
-/// A wall: a straight line through the stage.
+/// A straight wall across the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Wall {
-    /// Where it begins.
+    /// Its start, on an edge of the stage.
     pub start: Point,
-    /// Where it ends.
+    /// Its end, on an edge of the stage.
     pub end: Point,
-    /// How thick it is.
+    /// Its thickness, in pixels.
     pub thick: f64,
 }
 
 impl Wall {
-    /// Returns at which share of a way it meets the wall, if it does.
+    /// Returns the fraction of a segment at which it crosses the wall, if it does.
     pub fn crosses(&self, way: &Way) -> Option<f64> {
         let (dx, dy) = (self.end.x - self.start.x, self.end.y - self.start.y);
-        // On which side of the wall a point is, and how far away, in some unit.
+        // The cross product is proportional to a point's signed distance from the wall.
         let side = |at: Point| (at.x - self.start.x) * dy - (at.y - self.start.y) * dx;
         let (from, to) = (side(way.start), side(way.end));
         (from * to < 0.0).then(|| from / (from - to))
     }
 
-    /// What it covers, in pieces.
+    /// Returns rectangles that together cover the wall.
     pub fn areas(&self) -> impl Iterator<Item = Area> {
         let Self { start, end, thick } = *self;
         let step = |from: f64, to: f64| (to - from) / f64::from(PIECES);
@@ -160,7 +161,7 @@ impl Wall {
     }
 }
 
-/// A straight wall that passes all captions. Only if no enclosure fits either may it cross one.
+/// Returns a straight wall that avoids all captions. It may cross a caption only if no enclosure fits either.
 fn straight_wall(one: &[(Point, Shape)], other: &[(Point, Shape)], frame: Frame) -> Option<Wall> {
     let size = (frame.width, frame.height);
     let with_captions = |side: &[(Point, Shape)]| {
@@ -178,7 +179,7 @@ fn straight_wall(one: &[(Point, Shape)], other: &[(Point, Shape)], frame: Frame)
     })
 }
 
-/// The edge between two cells of the Voronoi diagram of these sites, if they are neighbors, cut off at `far`.
+/// Returns the edge between two cells of the Voronoi diagram of these sites, if they are neighbors, cut off at `far`.
 fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Option<[Point; 2]> {
     let middle = Way {
         start: one,
@@ -210,9 +211,9 @@ fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Optio
 }
 
 fn sides<P: Protocol>(cluster: &Cluster<P>, ids: &[ProcessId]) -> Vec<Vec<ProcessId>> {
-    // Where one direction still works, messages come through, and there is no wall.
+    // A link that still works in one direction keeps its ends on the same side.
     let is_open = |a, b| !(cluster.is_cut(a, b) && cluster.is_cut(b, a));
-    // A client forwards nothing, so it joins no sides. One that reaches every server is on neither.
+    // A client forwards nothing, so it does not connect two sides. One that reaches every server belongs to neither.
     let is_client = |id| cluster.roles(id).client;
     let joined = |a, b| is_open(a, b) && (!is_client(a) || is_client(b));
     let (clients, mut left): (Vec<ProcessId>, Vec<ProcessId>) =
@@ -227,7 +228,7 @@ fn sides<P: Protocol>(cluster: &Cluster<P>, ids: &[ProcessId]) -> Vec<Vec<Proces
     while let Some(first) = left.first().copied() {
         let mut side = vec![first];
         left.remove(0);
-        // All that can be reached from the first, by way of the others as well.
+        // Collect all processes that are reachable from the first, by breadth-first search.
         let mut done = 0;
         while let Some(&next) = side.get(done) {
             let (more, rest) = left.iter().partition(|&&other| joined(next, other));
@@ -240,19 +241,18 @@ fn sides<P: Protocol>(cluster: &Cluster<P>, ids: &[ProcessId]) -> Vec<Vec<Proces
     sides
 }
 
-/// The wall between two sides on a stage of this size, where there is room for one. It stands where they are
-/// furthest apart.
+/// Returns the straight wall in the widest gap between two sides, if there is room for one.
 fn wall(
     one: &[(Point, Shape)],
     other: &[(Point, Shape)],
     (width, height): (f64, f64),
 ) -> Option<Wall> {
     let walls = (0..DIRECTIONS).filter_map(|index| {
-        // Half a turn has all directions: the other half would give the same lines again.
+        // Half a turn covers all directions, since the other half gives the same lines.
         let turn = f64::from(index) / 2.0 / f64::from(DIRECTIONS);
         let (cos, sin) = (sine(turn + 0.25), sine(turn));
         let (across, along) = ((cos, sin), (-sin, cos));
-        // Which part of the way across the stage a side takes.
+        // Returns the interval that a side covers on the axis perpendicular to the wall.
         let span = |side: &[(Point, Shape)]| {
             let parts = side.iter().map(|(at, shape)| {
                 let middle = at.x * across.0 + at.y * across.1;
@@ -265,8 +265,7 @@ fn wall(
             })
         };
         let (one, other) = (span(one), span(other));
-        // Where the sides overlap, this comes out below zero, and there is no wall in this
-        // direction.
+        // If the intervals overlap, `room` is negative, and there is no wall in this direction.
         let (from, to) = match one.1 <= other.0 {
             true => (one.1, other.0),
             false => (other.1, one.0),
@@ -287,7 +286,7 @@ fn wall(
     best.map(|(_, wall)| wall)
 }
 
-/// Where a line enters and leaves the stage.
+/// Returns the points where a line through `foot` enters and leaves the stage.
 fn through(
     foot: Point,
     (dx, dy): (f64, f64),
@@ -295,7 +294,7 @@ fn through(
 ) -> Option<(Point, Point)> {
     let (mut from, mut to) = (f64::MIN, f64::MAX);
     for (at, by, size) in [(foot.x, dx, width), (foot.y, dy, height)] {
-        // The line runs along these two edges and never meets them.
+        // The line is parallel to this pair of edges.
         if by.abs() < 1e-9 {
             if !(0.0..=size).contains(&at) {
                 return None;
@@ -321,7 +320,7 @@ mod tests {
     use crate::view::arrange::arranged;
     use crate::view::frame::Frame;
 
-    /// The stage in windows of 1280 by 800, 1440 by 900, 1920 by 1080 and 390 by 844.
+    /// The size of the stage in windows of 1280 by 800, 1440 by 900, 1920 by 1080 and 390 by 844.
     const STAGES: [(f64, f64); 4] = [
         (1280.0, 420.0),
         (1440.0, 500.0),

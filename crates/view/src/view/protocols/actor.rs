@@ -8,8 +8,9 @@ use crate::view::face::parts::Tint;
 use crate::view::node::{Field, Node};
 use crate::view::style::Style;
 
-/// The most characters of a field or a label, in full and in brief.
+/// The most characters of a field or a full label.
 const LONG: usize = 40;
+/// The most characters of a brief label.
 const BRIEF: usize = 12;
 
 impl<A: Actor> Described for Actors<A> {

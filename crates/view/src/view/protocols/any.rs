@@ -1,4 +1,4 @@
-//! Forwards each question to the description of the built-in protocol that a run has.
+//! Implements `Described` for the built-in protocols, by dispatching to `single` or `multi`.
 
 use crate::base::{Ballot, Phrase, ProcessId, Value, phrase};
 use crate::protocol::{Any, AnyMessage, AnyStep, Invariant, Kind, Unfinished};
@@ -103,7 +103,8 @@ impl Described for Any {
                 ..
             } => (*process, &["P12"]),
             Fact::TimedOut { process, .. } | Fact::BacksOff { process, .. } => (*process, &["P9"]),
-            // Only a crash shows whether the state was on disk.
+            // A crash highlights the line about durable state, because only a crash shows whether the state was on
+            // disk.
             Fact::Crashed { process, .. } => (*process, &["A1"]),
             _ => return None,
         })
@@ -137,7 +138,8 @@ impl Described for Any {
 
     fn floor<'a>(moment: &Moment<Self>, it: Placement<'a>) -> Floor<'a> {
         let Moment { cluster, names, .. } = moment;
-        // A log has a quorum in every slot, which its table shows. A thread is the only emphasis while it is drawn.
+        // A replicated log has a quorum in every slot, which its table shows. The line from an adopted vote replaces
+        // the outlines while it is drawn.
         let all = match it.frame.has_ring() || has_threads(moment, it) {
             true => Vec::new(),
             false if it.subject.is_empty() => single::quorums::around(cluster, moment.key_ballot),
@@ -204,7 +206,7 @@ impl Described for Any {
     }
 }
 
-/// Whether a line leads from a vote to the proposer that adopts it.
+/// Returns whether to draw a line from a vote to the proposer that adopts it.
 fn has_threads(moment: &Moment<Any>, it: Placement) -> bool {
     let is_subject = |its: &GivesWay| {
         it.subject.is_empty() || it.subject.contains(&About::Process(its.proposer))

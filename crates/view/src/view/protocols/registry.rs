@@ -8,7 +8,7 @@ use super::{multi, single};
 /// The protocols that the sandbox can switch between.
 pub const SANDBOXES: [ProtocolName; 2] = [ProtocolName::Paxos, ProtocolName::MultiPaxos];
 
-/// What a protocol offers in the page.
+/// Returns the profile of a protocol.
 pub fn profile(protocol: ProtocolName) -> &'static Profile {
     match protocol {
         ProtocolName::Paxos => &single::PAXOS,

@@ -1,4 +1,5 @@
-//! What is on the floor of the stage at one moment: the quorums that grow there, and what is written.
+//! The quorum outlines that the stage draws behind its processes at one moment, and the areas that text already
+//! occupies.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -13,26 +14,26 @@ use crate::view::outlines::{self, CAPTIONS, Outline, OutlineKind, Tag};
 use crate::view::partial_quorums::{PartialQuorum, in_both, partial_quorums};
 use crate::view::protocols::multi::crowns;
 
-/// The floor of a stage.
+/// The quorum outlines of a stage, their labels, and the areas that have text.
 pub struct Floor<'a> {
-    /// Where each process is drawn.
+    /// The center and outline of each process.
     pub figures: &'a [(Point, Shape)],
-    /// Those who gather around a ballot.
+    /// The groups of acceptors that have promised or voted in a ballot.
     pub partial_quorums: Vec<PartialQuorum>,
-    /// Who stands where two quorums meet.
+    /// The acceptors that are in two quorums; see [`in_both`].
     pub in_both: Vec<ProcessId>,
-    /// Where something is written already: messages make room for it.
+    /// The areas that have text, which messages avoid.
     pub written: Vec<Area>,
-    /// Goes through those who voted for two values that are both chosen.
+    /// The SVG path data of a zigzag line through the voters, if two different values are chosen.
     pub crack: Option<String>,
     /// The outlines around the quorums.
     pub outlines: Vec<Outline>,
-    /// What is written at them.
+    /// The labels of the outlines.
     pub tags: Vec<Tag>,
 }
 
 impl<'a> Floor<'a> {
-    /// The floor with all quorums. The stage itself outlines only one.
+    /// Outlines all quorums. The page itself outlines only one.
     pub fn new(
         cluster: &Cluster,
         names: &Names,
@@ -52,7 +53,7 @@ impl<'a> Floor<'a> {
         floor
     }
 
-    /// The floor of a protocol that has no quorums to show.
+    /// Collects only the areas with text, for a protocol that has no quorums to show.
     #[doc(hidden)]
     pub fn without_quorums<P: Protocol>(
         cluster: &Cluster<P>,
@@ -79,7 +80,7 @@ impl<'a> Floor<'a> {
         }
     }
 
-    /// The floor with at most one quorum.
+    /// Outlines at most one quorum.
     pub(crate) fn with_quorum(
         cluster: &Cluster,
         names: &Names,
@@ -112,7 +113,8 @@ impl<'a> Floor<'a> {
         floor
     }
 
-    /// Adds an outline around the processes behind a decision. Its label avoids those that are `shared` with another.
+    /// Adds a labeled outline around the processes that made a decision. The label avoids the processes that are
+    /// `shared` with another outline.
     #[doc(hidden)]
     pub fn mark(
         &mut self,
@@ -134,7 +136,7 @@ impl<'a> Floor<'a> {
         self.partial_quorums.push(quorum);
     }
 
-    /// The areas of the processes and of all text.
+    /// Returns the areas of the processes and of all text.
     pub(crate) fn taken(&self) -> Vec<Area> {
         taken(self.figures, &self.written)
     }
@@ -145,7 +147,7 @@ pub(crate) fn taken(figures: &[(Point, Shape)], written: &[Area]) -> Vec<Area> {
     nodes.chain(written.iter().copied()).collect()
 }
 
-/// The first two lines below a process. It seldom has more.
+/// Returns the area of the first two caption lines below a process. It seldom has more.
 fn captions_of(&(at, shape): &(Point, Shape)) -> Area {
     let y = at.y + shape.half_height() + CAPTIONS * 0.8;
     Area {

@@ -1,4 +1,4 @@
-//! Outlines around the quorums that form, and what is written at them.
+//! Draws outlines around quorums, and places their labels. Lengths are pixels.
 
 use crate::base::ProcessId;
 use crate::simulation::Names;
@@ -9,56 +9,57 @@ use crate::view::geometry::{Point, Shape, Way, hull_path, length, within};
 use crate::view::letters::width;
 use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 
-/// Room around the members of a quorum, beyond their shapes.
+/// The gap between the members of a quorum and its outline.
 const ROOM: f64 = 9.0;
-/// Half the width of the band that joins members around a process that is not one.
+/// Half the width of the band that joins two groups of members, passing the processes that are not members.
 const BAND: f64 = 6.0;
-/// A card is so much less at its corners, which are round.
+/// The radius of a card's corners, as its outline follows them.
 const CORNER: f64 = 14.0;
-/// An outline keeps so far away from the sides of the stage.
+/// The minimum distance from an outline to the sides of the stage.
 const EDGE: f64 = 2.0;
-/// How far the captions of an acceptor without a card reach below its shape.
+/// The height in pixels of the captions below an acceptor that has no card.
 pub const CAPTIONS: f64 = 30.0;
-/// A quorum of more members than this is told by their marks alone.
+/// The most members that get an outline. A larger quorum is shown only by marks on its members.
 const MANY: usize = 12;
-/// The size of the letters, and half of the height of what is written.
+/// The font size of a label.
 const LETTERS: f64 = 12.0;
+/// Half the height of a label.
 const HALF_HEIGHT: f64 = 9.0;
 
-/// What is written at a quorum, and where.
+/// The label of a quorum's outline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tag {
     /// Its rectangle.
     pub area: Area,
-    /// Its words.
+    /// Its text.
     pub text: String,
-    /// Of which quorum it is, by its position.
+    /// The index of its quorum.
     pub quorum: usize,
 }
 
 /// An outline around the members of a quorum.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Outline {
-    /// Its path.
+    /// Its SVG path data.
     pub path: String,
-    /// Of which quorum it is, by its position.
+    /// The index of its quorum.
     pub quorum: usize,
-    /// What it is.
+    /// The state of its quorum.
     pub kind: OutlineKind,
 }
 
-/// What an outline says.
+/// The state of an outlined quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OutlineKind {
-    /// A quorum forms.
+    /// It has not chosen a value.
     Forming,
-    /// It made a value chosen.
+    /// It has chosen a value.
     Chosen,
-    /// It did, and another one made another value chosen: that must never happen.
+    /// It has chosen a value, and another quorum has chosen a different one, which violates agreement.
     Rival,
 }
 
-/// The outlines around these quorums and what is written at them, where these areas are taken.
+/// Returns the outlines of these quorums, and their labels, which avoid the `taken` areas.
 pub fn outlines(
     names: &Names,
     all: &[PartialQuorum],
@@ -66,7 +67,7 @@ pub fn outlines(
     frame: Frame,
     taken: &[Area],
 ) -> (Vec<Outline>, Vec<Tag>) {
-    // By their values, not by their ballots: a value may be chosen again.
+    // Compare values, not ballots, because a later ballot may choose the same value again.
     let chosen = || all.iter().filter(|quorum| quorum.chosen);
     let first = chosen().next().and_then(|quorum| quorum.value);
     let has_rivals = chosen().any(|quorum| quorum.value != first);
@@ -91,7 +92,8 @@ pub fn outlines(
     (drawn, tags)
 }
 
-/// The outline of one quorum, and its label if that has room. The path's parts overlap, and their union is one shape.
+/// Returns the outline of one quorum, and its label if that has room. The path's parts overlap, and their union is one
+/// shape.
 pub(crate) fn outline(
     tag: Tag,
     (quorum, kind): (&PartialQuorum, OutlineKind),
@@ -100,7 +102,7 @@ pub(crate) fn outline(
     taken: &[Area],
 ) -> (Option<Outline>, Option<Tag>) {
     if !(1..=MANY).contains(&quorum.members.len()) {
-        // No outline could be followed around so many: its proposer carries the count.
+        // An outline around this many members would be unreadable, so show the count at the proposer instead.
         let has_count = !quorum.chosen && !quorum.members.is_empty();
         let at = has_count.then(|| above_proposer(quorum, figures, tag.area.w, frame));
         return (None, at.map(|at| tag.at(at)));
@@ -118,11 +120,11 @@ pub(crate) fn outline(
         kind,
     };
     let free = tag.beside(&members, frame, taken);
-    // The status line names the value that is chosen.
+    // A chosen quorum needs no label, because the status line names its value.
     (Some(outline), free.filter(|_| kind != OutlineKind::Chosen))
 }
 
-/// A band between the nearest members of two groups. It bends as little as it must to pass the `others`.
+/// Returns a band between the nearest members of two groups. It bends as little as it must to pass the `others`.
 fn band(one: &[(Point, Shape)], other: &[(Point, Shape)], others: &[Area], frame: Frame) -> String {
     let long = |way: &Way| length(way.end.x - way.start.x, way.end.y - way.start.y);
     let ways = one
@@ -162,7 +164,7 @@ fn band(one: &[(Point, Shape)], other: &[(Point, Shape)], others: &[Area], frame
 }
 
 impl Tag {
-    /// What is written at this quorum, in the corner of the stage.
+    /// Creates the label of a quorum, not yet positioned.
     pub(crate) fn new(names: &Names, quorum: &PartialQuorum, index: usize) -> Self {
         let text = match quorum.value.filter(|_| quorum.chosen) {
             Some(value) => format!("{} is chosen", names.value_text(value)),
@@ -184,7 +186,7 @@ impl Tag {
         }
     }
 
-    /// The tag at a free place above or below these processes, if there is one.
+    /// Returns this label at a free position above or below these processes, if there is one.
     pub(crate) fn beside(
         &self,
         members: &[(Point, Shape)],
@@ -201,7 +203,7 @@ impl Tag {
     }
 }
 
-/// Where something of this half width can be written above who asks a quorum.
+/// Returns the position above a quorum's proposer for a label of this half width.
 fn above_proposer(
     quorum: &PartialQuorum,
     figures: &[(Point, Shape)],
@@ -209,7 +211,7 @@ fn above_proposer(
     frame: Frame,
 ) -> Point {
     let owner = match quorum.ballot.is_none() {
-        // Without a ballot nobody is known to have asked them: the first of them carries the count.
+        // Without a ballot the proposer is unknown, so use the first member.
         true => quorum.members[0],
         false => quorum.ballot.proposer,
     };
@@ -246,7 +248,8 @@ pub fn islands(members: &[ProcessId], figures: &[(Point, Shape)]) -> Vec<Vec<(Po
     islands
 }
 
-/// Whether a line separates a rectangle from the convex hull of some others. A doubtful case counts as inside.
+/// Returns whether a line separates a rectangle from the convex hull of some others. It tries only a few slopes, so a
+/// close case counts as inside.
 fn is_outside(other: &Area, hull: &[Area]) -> bool {
     let separates = |(dx, dy): (f64, f64)| {
         let middle = |area: &Area| (area.at.x - other.at.x) * dx + (area.at.y - other.at.y) * dy;
@@ -260,7 +263,7 @@ fn is_outside(other: &Area, hull: &[Area]) -> bool {
         .any(|slope| separates((1.0, slope)) || separates((slope, 1.0)))
 }
 
-/// The outline around these nodes.
+/// Returns the path data of the outline around these processes.
 fn around(members: &[(Point, Shape)], frame: Frame) -> String {
     let cards = frame.cards().is_some();
     let below = match frame.has_captions() && !cards {
@@ -268,8 +271,8 @@ fn around(members: &[(Point, Shape)], frame: Frame) -> String {
         false => 0.0,
     };
     let corners = members.iter().flat_map(|&(Point { x, y }, shape)| {
-        // The path runs around these points at a distance, which makes the round corners: so they
-        // are the centres of a card's corners, and for a circle its own.
+        // The path runs around these points at a fixed radius, so they are the centers of a card's round corners, or
+        // the center of any other shape.
         let (w, h) = match cards {
             true => (shape.half_width() - CORNER, shape.half_height() - CORNER),
             false => (0.0, 0.0),
@@ -288,7 +291,7 @@ fn around(members: &[(Point, Shape)], frame: Frame) -> String {
             .fold(0.0, f64::max),
     };
     let radius = radius + ROOM;
-    // On a narrow stage the cards reach its edges, and the line would run outside.
+    // On a narrow stage the cards reach the edges, so keep the outline from running off.
     let inside = |at: &Point| Point {
         x: within(at.x, radius + EDGE, frame.width - radius - EDGE),
         ..*at
@@ -297,8 +300,8 @@ fn around(members: &[(Point, Shape)], frame: Frame) -> String {
     hull_path(&corners, radius)
 }
 
-/// Where something can be written at an outline: above its highest member or below its lowest, or
-/// beside that.
+/// Returns the candidate positions of a label: above the highest member or below the lowest, and shifted to either
+/// side.
 fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<Item = Point> {
     let by_height = |a: &&(Point, Shape), b: &&(Point, Shape)| a.0.y.total_cmp(&b.0.y);
     let top = members.iter().min_by(by_height).copied();
@@ -320,7 +323,8 @@ fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<
     })
 }
 
-/// A crack between what two quorums chose, from top to bottom of both.
+/// Returns the SVG path data of a vertical zigzag line through two quorums that chose different values, if there are
+/// any.
 pub fn crack(all: &[PartialQuorum], figures: &[(Point, Shape)]) -> Option<String> {
     let mut chosen = all.iter().filter(|quorum| quorum.chosen);
     let first = chosen.next()?;
@@ -347,8 +351,9 @@ pub fn crack(all: &[PartialQuorum], figures: &[(Point, Shape)]) -> Option<String
     Some(points.collect())
 }
 
+/// Returns the label of a quorum that has not chosen a value, such as "1.P awaits 1 promise".
 fn words(names: &Names, quorum: &PartialQuorum) -> String {
-    // Without ballots the value tells it from others.
+    // Without ballots, the value identifies the quorum.
     let ballot = match quorum.value.filter(|_| quorum.ballot.is_none()) {
         Some(value) => names.value_text(value),
         None => names.ballot_text(quorum.ballot),

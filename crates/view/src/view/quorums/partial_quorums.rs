@@ -1,47 +1,48 @@
-//! The quorums that form, as an onlooker sees them, and where two of them meet.
+//! Quorums that are forming or complete: the acceptors that have promised or voted in a ballot, as an outside observer
+//! sees them.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value};
 use crate::simulation::Cluster;
 
 pub use crate::view::protocols::single::quorums::{in_both, partial_quorums};
 
-/// What the members of a quorum do for its ballot.
+/// The phase that a quorum belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuorumKind {
-    /// They have promised it.
+    /// Its members have promised the ballot.
     Promise,
-    /// They have voted in it.
+    /// Its members have voted in the ballot.
     Vote,
 }
 
-/// Acceptors that gather around a ballot.
+/// The acceptors that have promised or voted in a ballot. They may be fewer than a quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartialQuorum {
     /// The ballot.
     pub ballot: Ballot,
-    /// The value that it made chosen; where there are no ballots, the one that tells it from others.
+    /// The value that they have chosen. In a protocol without ballots, the value that they voted for.
     pub value: Option<Value>,
-    /// What they did.
+    /// Whether they have promised or voted.
     pub kind: QuorumKind,
-    /// Who, in the order of their ids.
+    /// The acceptors, sorted by id.
     pub members: Vec<ProcessId>,
-    /// How much of a quorum they are, and how much it takes: acceptors, or what they weigh.
+    /// The number of members, or their total weight if acceptors are weighted.
     pub have: u16,
-    /// See there.
+    /// The number or weight that a quorum needs.
     pub need: u16,
-    /// Whether this is what made the value chosen.
+    /// Whether these votes have chosen the value.
     pub chosen: bool,
 }
 
 impl PartialQuorum {
-    /// Whether the two share a member. Their outlines can overlap even if they do not.
+    /// Returns whether the two share a member. Their outlines can overlap even if they do not.
     pub fn meets(&self, other: &Self) -> bool {
         self.members
             .iter()
             .any(|member| other.members.contains(member))
     }
 
-    /// These have done so in a ballot that has not chosen yet.
+    /// Creates the group of these members, in a ballot that has not chosen a value yet.
     pub(crate) fn of(
         cluster: &Cluster,
         kind: QuorumKind,
@@ -64,7 +65,7 @@ impl PartialQuorum {
         }
     }
 
-    /// How many are missing.
+    /// Returns the number or weight that is still missing for a quorum.
     pub fn missing(&self) -> usize {
         usize::from(self.need.saturating_sub(self.have))
     }
@@ -76,10 +77,10 @@ mod tests {
     use crate::scenario::built_in;
     use crate::simulation::Cluster;
 
-    /// What gathers, who is in it, how many are missing; and who is in both.
+    /// The kind, members and missing count of each quorum, and the acceptors that are in two quorums.
     type Moment = (Vec<(QuorumKind, String, usize)>, String);
 
-    /// The gatherings after each step of a built-in scenario, with names.
+    /// Returns the quorums after each step of a built-in scenario that changes them.
     fn story(id: &str) -> Vec<Moment> {
         let scenario = built_in(id).unwrap();
         let name = |id: &ProcessId| scenario.setup.spec(*id).name.to_string();

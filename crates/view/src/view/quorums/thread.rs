@@ -1,5 +1,5 @@
-//! The thread of the argument: a proposer came to ask for its own value and must ask for another one,
-//! because an acceptor that has promised it something had voted before.
+//! The labeled line from an acceptor to a proposer that adopts its vote. It shows why the proposer must propose another
+//! value than its own: an acceptor that promised its ballot had already voted.
 
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::simulation::{Cluster, Names};
@@ -11,25 +11,28 @@ use crate::view::letters::phrase_width;
 
 pub use crate::view::protocols::single::quorums::{GivesWay, gives_way};
 
-/// The size of the letters, half of the height of the words, and room at their ends.
+/// The font size of the label, in pixels.
 const LETTERS: f64 = 13.0;
+/// Half the height of the label, in pixels.
 const HALF_HEIGHT: f64 = 14.0;
+/// The padding at each end of the label, in pixels.
 const ENDS: f64 = 12.0;
 
-/// The thread from the vote to the proposer, with words on it.
+/// A labeled line from an acceptor's vote to the proposer that adopts it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Thread {
-    /// Its path.
+    /// Its SVG path data.
     pub path: String,
-    /// Where it begins: at the vote.
+    /// Its start, at the acceptor.
     pub start: Point,
-    /// Where its words are.
+    /// The area of its label.
     pub area: Area,
-    /// What they are.
+    /// The text of its label, such as "A voted Hello in 1.P".
     pub says: Phrase,
 }
 
-/// The nearest place for an area where it is on the stage and covers nothing, or else its own place.
+/// Moves an area to the nearest position where it is on the stage and covers nothing. Returns it unchanged if there is
+/// none.
 fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
     const STEP: f64 = 8.0;
     let is_free = |area: &Area| {
@@ -38,7 +41,7 @@ fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
                 .iter()
                 .all(|other| area.grown(2.0).covers(other) == 0.0)
     };
-    // Diamonds of growing size around it.
+    // Search in rings of growing Manhattan distance.
     let ring =
         |far: i32| (-far..=far).flat_map(move |dx| [(dx, far - dx.abs()), (dx, dx.abs() - far)]);
     let moved = |(dx, dy): (i32, i32)| Area {
@@ -55,7 +58,8 @@ fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
         .unwrap_or(home)
 }
 
-/// The threads, where these areas are taken; words are found room for before messages are.
+/// Returns a line for each proposer that adopts a vote. The labels avoid the `taken` areas, and are placed before
+/// messages are.
 pub fn threads(
     names: &Names,
     cluster: &Cluster,
@@ -95,7 +99,7 @@ pub fn threads(
             taken,
             frame,
         );
-        // From the side of the vote that looks towards the proposer, through the words, to its value.
+        // The line runs from the acceptor's side that faces the proposer, through the label, to the proposer's value.
         let side = |(at, shape): (Point, Shape), towards: Point| {
             let (w, h) = (shape.half_width(), shape.half_height());
             match frame.upright() {

@@ -1,4 +1,5 @@
-//! Draws what the stage adds to processes: quorum outlines, threads and timers.
+//! Draws the annotations of the stage: quorum outlines, timers, and *threads*, which are the lines from a vote to the
+//! proposer that adopts it.
 
 use crate::view::area::Area;
 use crate::view::element::{Element, ORIGIN};
@@ -11,24 +12,24 @@ use crate::view::thread::Thread;
 
 use super::text::{line, spans};
 
-/// A ring that runs down around or inside a process.
+/// A ring around or inside a process, which shrinks as a deadline approaches.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Timer {
-    /// The square around the ring.
+    /// The bounding box of the ring.
     pub area: Area,
-    /// What runs down.
+    /// The deadline.
     pub countdown: Countdown,
 }
 
 impl Timer {
-    /// The ring's `stroke-dasharray` at an instant, rounded up to a multiple of `step` percent.
+    /// Returns the ring's `stroke-dasharray` at an instant, rounded up to a multiple of `step` percent.
     pub fn dashes(&self, instant: f64, step: f64) -> String {
         let Countdown { due, full, .. } = self.countdown;
         let percent = (due - instant).max(0.0) * 100.0 / full;
         format!("{} 100", px((percent / step).ceil() * step))
     }
 
-    /// The full ring.
+    /// Draws the full ring.
     pub fn draw(&self) -> Element {
         Element::circle(&[self.countdown.kind], ORIGIN, self.area.w)
             .set("pathLength", "100")
@@ -39,7 +40,7 @@ impl Timer {
     }
 }
 
-/// The outline of the quorum. Its fill is painted over its stroke, which hides the lines between the path's parts.
+/// Draws the quorum outlines. Their fill is painted over their stroke, which hides the lines between a path's parts.
 #[inline(never)]
 pub fn outlines(hues: Hues, floor: &Floor) -> Element {
     Element::default().with_all(floor.outlines.iter().map(|outline| {
@@ -53,7 +54,7 @@ pub fn outlines(hues: Hues, floor: &Floor) -> Element {
     }))
 }
 
-/// The labels of the outlines.
+/// Draws the labels of the outlines.
 #[inline(never)]
 pub fn tags(hues: Hues, floor: &Floor) -> Element {
     Element::default().with_all(floor.tags.iter().map(|tag| {
@@ -68,7 +69,7 @@ pub fn tags(hues: Hues, floor: &Floor) -> Element {
     }))
 }
 
-/// The threads, each with its label.
+/// Draws the lines of the threads.
 #[inline(never)]
 pub fn threads(threads: &[Thread]) -> Element {
     Element::default().with_all(threads.iter().flat_map(|thread| {
@@ -80,10 +81,10 @@ pub fn threads(threads: &[Thread]) -> Element {
     }))
 }
 
-/// The words on the threads.
+/// Draws the labels of the threads.
 pub fn thread_labels(hues: Hues, threads: &[Thread]) -> Element {
     Element::default().with_all(threads.iter().map(|thread| {
-        // Its words are as large as those on messages.
+        // The label is magnified like those of messages.
         let scale = thread.area.h / 14.0;
         let plate = Area {
             at: ORIGIN,

@@ -1,4 +1,5 @@
-//! Draws a process that has no card: a shape, and as many words as there is room for.
+//! Draws a process in a *crowd*: a cluster whose cards do not fit on the stage. It is a small shape with its name
+//! inside, and as many caption lines below it as fit. Lengths are pixels.
 
 use crate::base::{Phrase, ProcessId, Token, shorten, shorten_name};
 use crate::simulation::ProcessSpec;
@@ -14,13 +15,15 @@ use crate::view::node::Node;
 
 use super::text::{line, meter, spans, tint};
 
-/// About the width of a character of a caption, of a name, and of a name in small letters.
+/// The approximate width of a character in a caption.
 const CHARACTER: f64 = 6.9;
+/// The approximate width of a character in a name.
 const LETTER: f64 = 9.2;
+/// The approximate width of a character in a name in the small font.
 const SMALL: f64 = 7.4;
-/// How much wider than its words the plate of a caption is.
+/// The total horizontal padding of a caption's background.
 const PLATE: f64 = 8.0;
-/// A name in small letters has so many in any case.
+/// The fewest characters to which a name is shortened.
 const SHORTEST: usize = 3;
 
 /// Everything that the drawing of a process depends on, besides its description.
@@ -29,19 +32,19 @@ pub struct Marks {
     pub at: Point,
     pub shape: Shape,
     pub is_selected: bool,
-    /// Whether its vote is one of those that made the value chosen.
+    /// Whether it gets a check mark, because its vote helped to choose the value.
     pub is_chooser: bool,
-    /// Whether it is drawn as another process knows it.
+    /// Whether it is drawn from another process's point of view.
     pub is_remote: bool,
-    /// Whether the caption is about other processes.
+    /// Whether it is dimmed, because the current note is about other processes.
     pub is_dim: bool,
-    /// How many lines of captions have room below it.
+    /// The number of caption lines that fit below it.
     pub room: usize,
-    /// How far the first of them reach to either side.
+    /// The distance that each caption line may extend to either side.
     pub reach: [f64; SIDES],
 }
 
-/// A described process in its place.
+/// A process with its description and its position, ready to be drawn.
 pub struct Figure<'a> {
     pub id: ProcessId,
     pub spec: &'a ProcessSpec,
@@ -54,7 +57,7 @@ pub struct Figure<'a> {
 }
 
 impl Figure<'_> {
-    /// The figure, and the lines of its caption, which messages fly under.
+    /// Draws the process. The caption lines are returned separately, because they are painted over messages.
     pub fn draw(&self) -> (Element, Vec<Element>) {
         let (plates, lines): (Vec<_>, _) = self.caption().unzip();
         let parts = [self.outline(), self.inscription()];
@@ -93,7 +96,7 @@ impl Figure<'_> {
             Shape::Box(..) => 8,
             _ => 6,
         };
-        // A crowd has small letters, and short names.
+        // Shorten the name to the width of the shape.
         let fits = match self.frame.has_captions() {
             true if self.frame.is_small() => fits.min(self.room_inside(4.0, SMALL).max(SHORTEST)),
             true => fits.min(self.room_inside(10.0, LETTER).max(SHORTEST)),
@@ -103,7 +106,7 @@ impl Figure<'_> {
             shorten_name(&self.spec.name, fits),
             2.0 * self.marks.shape.half_width(),
         );
-        // Small shapes stand close together. A word is still known by its first letters, and a numbered name is not.
+        // Small shapes are close together, so shorten a word further. A numbered name would no longer be recognizable.
         let is_word = self.spec.name.chars().all(char::is_alphabetic)
             && self.spec.name.chars().count() > SHORTEST;
         match self.frame.is_small() && is_word && bold_width(&name, 12.0) > room {
@@ -112,25 +115,25 @@ impl Figure<'_> {
         }
     }
 
-    /// How many characters of this width its shape has room for.
+    /// Returns how many characters of this width fit in its shape.
     fn room_inside(&self, margin: f64, character: f64) -> usize {
         ((2.0 * self.marks.shape.half_width() - margin) / character) as usize
     }
 
-    /// What it does, or else which roles it has.
+    /// Returns its activity, or else its roles.
     fn doing(&self) -> Phrase {
         let activity = self.node.activity.first().cloned();
         activity.unwrap_or_else(|| Phrase(vec![self.role_names().into()]))
     }
 
-    /// The same, as far as there is room: without it the ballot alone, and how full the meter is.
+    /// Returns `doing` if it fits, and otherwise only its ballot.
     fn shown_doing(&self) -> Phrase {
         let doing = self.doing();
         let fits = doing.to_string().chars().count() <= self.room_inside(4.0, CHARACTER);
         if fits { doing } else { main_token(&doing) }
     }
 
-    /// Whether there is room for that, below the name.
+    /// Returns whether there is room for the activity below the name.
     fn has_doing(&self) -> bool {
         self.frame.has_captions() && !self.frame.is_small()
     }
@@ -161,8 +164,9 @@ impl Figure<'_> {
         texts.with_all(x.filter(|_| self.marks.is_chooser).map(mark))
     }
 
-    /// What is seen, in the order in which it is seen, and then what only colour and shape tell, and
-    /// what there was no room for. In a crowd nothing of that is seen, and the card has it.
+    /// Returns the accessible name: the visible text in order, followed by the roles, which only color and shape show,
+    /// and by the text that did not fit. If the stage has no captions, the state is left to the card that opens on
+    /// selection.
     pub fn label(&self) -> String {
         let mut parts = vec![self.shown_name()];
         let mut whole = Vec::new();
@@ -196,7 +200,7 @@ impl Figure<'_> {
         let many = match roles.as_slice() {
             [one] => return one.to_string(),
             [_, _, _] => "all three roles".into(),
-            // As they are abbreviated: prop. acc. learn.
+            // Two roles are abbreviated.
             many => {
                 let short = many.iter().map(|role| match *role {
                     "proposer" => "prop.",
@@ -212,7 +216,7 @@ impl Figure<'_> {
         many
     }
 
-    /// The lines below the shape: what the process holds, or else what it is.
+    /// Returns the caption lines: the state of the process, or else its roles.
     fn all_lines(&self) -> Vec<Phrase> {
         match self.marks.shape {
             Shape::Circle(_) | Shape::Diamond(_) if self.lines.is_empty() => {
@@ -222,16 +226,16 @@ impl Figure<'_> {
         }
     }
 
-    /// The lines that have room, shortened to fit.
+    /// Returns the caption lines that fit, shortened to their width.
     fn shown_lines(&self) -> Vec<Phrase> {
         let mut lines = self.all_lines();
-        // What it holds last tells most; the ring and the disc tell the rest.
-        // That it is down is the first line, and is never left out.
+        // Keep the last lines, which matter most, since the ring and the disc show the rest. The first line of a
+        // crashed process says "down", and is always kept.
         let first = usize::from(!self.is_up);
         let room = self.marks.room.max(first);
         lines.drain(first..first + lines.len().saturating_sub(room));
         for (line, reach) in lines.iter_mut().zip(self.marks.reach) {
-            // A proposer's line has a value in bold letters, and its neighbors' lines are as long.
+            // A proposer's line has a bold value, and its neighbors' lines are as long, so measure it more exactly.
             let is_proposer = !self.spec.roles.acceptor && self.spec.roles.proposer;
             let has_value = is_proposer && line.0.iter().any(|it| matches!(it, Token::Value(_)));
             let is_wide = |line: &Phrase| {
@@ -239,12 +243,13 @@ impl Figure<'_> {
                     || has_value && phrase_width(line, 12.5) > 2.0 * reach
             };
             if is_wide(line) {
-                // The ballot of a vote gives way first: its colour is there as well.
+                // First drop the ballot of a vote, which its color also shows.
                 let end = line.0.iter().position(|part| *part == " in ".into());
                 line.0.truncate(end.unwrap_or(line.0.len()));
             }
             if is_wide(line) {
-                // The ring of an acceptor tells a promise from a vote, and nothing else does.
+                // Then keep only the ballot or value of an acceptor or a proposer, and drop any other line. An
+                // acceptor's ring still distinguishes a promise from a vote.
                 let circle = matches!(self.marks.shape, Shape::Circle(_));
                 *line = if circle || has_value {
                     main_token(line)
@@ -260,7 +265,7 @@ impl Figure<'_> {
         lines
     }
 
-    /// Each line of the caption, with the plate that keeps links off its words.
+    /// Returns the background and the text of each caption line. The background hides the links behind the text.
     fn caption(&self) -> impl Iterator<Item = (Element, Element)> {
         let (has_captions, shape) = (self.frame.has_captions(), self.marks.shape);
         let is_shown = has_captions || !self.is_up && self.frame.has_names();
@@ -270,7 +275,7 @@ impl Figure<'_> {
             .flatten()
             .zip(0..)
             .map(move |(words, row)| {
-                // In a column without room below it, a process that is down says so beside itself.
+                // In a column without room for captions, "down" goes beside the process.
                 let at = match self.marks.room {
                     0 if !self.frame.upright() => Point {
                         x: shape.half_width() + width(&words) / 2.0,
@@ -298,8 +303,7 @@ impl Figure<'_> {
     }
 }
 
-/// The first thing in a phrase that is more than words: the ballot that is promised, the value that
-/// is voted for.
+/// Returns the first token of a phrase that is not plain words, such as the promised ballot or the voted value.
 fn main_token(phrase: &Phrase) -> Phrase {
     let is_thing = |part: &&Token| !matches!(part, Token::Words(_));
     match phrase.0.iter().find(is_thing) {
@@ -308,7 +312,7 @@ fn main_token(phrase: &Phrase) -> Phrase {
     }
 }
 
-/// About how wide a caption is.
+/// Estimates the width of a caption line, including its padding.
 fn width(line: &Phrase) -> f64 {
     line.to_string().chars().count() as f64 * CHARACTER + PLATE
 }

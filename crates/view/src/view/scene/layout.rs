@@ -1,4 +1,4 @@
-//! Where the processes of a run are drawn on a stage of some size.
+//! Positions the processes of a run on a stage of a given size.
 
 use crate::base::ProcessId;
 use crate::scenario::{About, Place, Scenario};
@@ -12,23 +12,24 @@ use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 use crate::view::seats::{places, ring_frame, waiting};
 
-/// On an upright stage that is lower than this, more rows for proposers would leave no room for the labels of messages.
+/// The height in pixels below which an upright stage gives proposers no extra rows, which would leave no room for the
+/// labels of messages.
 const LOW: f64 = 450.0;
 
-/// Which part of the plane a stage with cards spans.
+/// The part of the plane that a stage with cards spans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Extent {
     /// The part that the processes occupy.
     Processes,
-    /// All of it, so that adding a process moves no other.
+    /// The whole plane, so that adding a process moves no other.
     Plane,
 }
 
-/// A stage with the processes on it.
+/// A stage, and the positions of the processes on it.
 pub struct Layout {
     /// The stage.
     pub frame: Frame,
-    /// The place of each process in the plane.
+    /// The position of each process on the plane.
     pub places: Vec<Place>,
     figures: Vec<(Point, Shape)>,
 }
@@ -101,7 +102,7 @@ impl Layout {
         }
     }
 
-    /// Draws a process elsewhere while it is dragged. Its place stays.
+    /// Draws a process elsewhere while it is dragged. Its entry in `places` does not change.
     pub fn drag(&mut self, id: ProcessId, to: Place) {
         let figure = self.figures.get_mut(usize::from(id.0));
         if let Some((at, shape)) = figure.filter(|(at, _)| *at != NOWHERE) {
@@ -109,7 +110,7 @@ impl Layout {
         }
     }
 
-    /// What a scene needs of it, under a caption with this subject.
+    /// Returns the input for a scene, with a caption about `subject`.
     pub fn placement<'a>(&'a self, subject: &'a [About]) -> Placement<'a> {
         Placement {
             frame: self.frame,
@@ -119,7 +120,7 @@ impl Layout {
     }
 }
 
-/// The nearest point at which a server and its caption cover the least of the others.
+/// Returns a nearby point at which a server and its caption overlap the other processes least.
 fn make_way(frame: Frame, figures: &[(Point, Shape)], index: usize) -> Point {
     const STEP: f64 = 12.0;
     let (home, shape) = figures[index];

@@ -1,4 +1,4 @@
-//! Where lost messages end, and the crosses that mark those places.
+//! Computes where lost messages end, and draws the crosses that mark those points.
 
 use crate::history::Run;
 use crate::protocol::Protocol;
@@ -10,14 +10,16 @@ use crate::view::geometry::{Point, Way};
 
 use super::stage::Scene;
 
-/// How long a cross stays, in virtual milliseconds, and how many are drawn at most.
+/// The time for which a cross stays, in virtual milliseconds.
 const STAYS: u64 = 60;
+/// The most crosses that are drawn.
 const MOST: usize = 40;
-/// Half the width of a cross, and of one in a crowd.
+/// Half the width of a cross, in pixels.
 const SIZE: u8 = 9;
+/// Half the width of a cross on a stage without captions, in pixels.
 const SMALL: u8 = 5;
 
-/// The cross where a message was lost.
+/// Draws the cross that marks a lost message.
 pub fn cross(at: Point, placement: Placement) -> Element {
     let size = size(placement);
     let data = format!("M-{size}-{size}L{size} {size}M{size}-{size}L-{size} {size}");
@@ -34,9 +36,9 @@ fn size(placement: Placement) -> u8 {
 }
 
 impl Scene {
-    /// The point of a way that is nearest to this share of it, among those where a cross covers no process or text.
+    /// Returns the point of a path nearest to the fraction `share` at which a cross covers no process or text.
     pub fn clear_point(&self, placement: Placement, way: Way, share: f64) -> Option<Point> {
-        // A crowd has no text.
+        // A crowd without captions has no text to avoid.
         if !placement.frame.has_captions() && !placement.frame.has_ring() {
             return Some(way.at(share));
         }
@@ -52,8 +54,8 @@ impl Scene {
         shares.map(|share| way.at(share)).find(is_clear)
     }
 
-    /// The part of its way that a message made before it was lost at this time. `None` if an end is not on the stage,
-    /// or if the way has no room for a cross.
+    /// Returns the part of its path that a message traveled before it was lost at this time. Returns `None` if its
+    /// sender or receiver is not on the stage, or if the path has no room for a cross.
     pub fn way_until_lost<M>(
         &self,
         placement: Placement,
@@ -67,7 +69,7 @@ impl Scene {
         let [from, to] = ends.map(|id| placement.figures[usize::from(id.0)]);
         let way = Way::between(from, to, 14.0);
         let share = match why {
-            // It never left: without a straight wall to end at, the cross is where its link begins.
+            // The link was already cut, so the cross is at the straight wall, or else near the sender.
             LossReason::CutWhenSent => self.wall.and_then(|it| it.crosses(&way)).unwrap_or(0.12),
             LossReason::Chance => 0.5,
             _ => f64::from(envelope.progress(at)) / 1e6,
@@ -76,7 +78,7 @@ impl Scene {
         Some(Way { end, ..way })
     }
 
-    /// A cross for each message that was just lost.
+    /// Draws a cross for each message that was just lost.
     pub fn crosses<P: Protocol>(&self, placement: Placement, run: &Run<P>) -> Element {
         let recent = run.events().iter().rev();
         let recent = recent.take_while(|event| run.cluster().now().since(event.at).0 < STAYS);

@@ -1,4 +1,4 @@
-//! Draws a message around its own center. A back end moves it.
+//! Draws a message, centered on the origin. The page or the animation then moves it.
 
 use std::rc::Rc;
 
@@ -18,20 +18,20 @@ use super::text::spans;
 /// Everything that the drawing of a message shows, except its direction.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Appearance {
-    /// What its protocol says about it.
+    /// The look that its protocol gives it.
     pub style: Style,
     /// Whether it is a duplicate.
     pub is_copy: bool,
-    /// Whether it is held while others go on.
+    /// Whether it is held in the network.
     pub is_held: bool,
-    /// Whether its card is open.
+    /// Whether the user has selected it.
     pub is_selected: bool,
     /// Its label, with half of its width and height.
     pub label: Option<(Rc<Phrase>, (f64, f64))>,
 }
 
 impl Appearance {
-    /// The appearance of a message that is not selected.
+    /// Returns the appearance of a message that is not selected.
     pub fn of(flight: &Flight<Style>, has_label: bool) -> Self {
         Self {
             style: flight.envelope.message,
@@ -42,7 +42,7 @@ impl Appearance {
         }
     }
 
-    /// The group around its parts.
+    /// Returns an empty group with the message's CSS classes, to hold its parts.
     pub fn group(&self) -> Element {
         let classes = [
             "flight",
@@ -57,7 +57,7 @@ impl Appearance {
         Element::new("g", &classes)
     }
 
-    /// The message as an export shows it: with its label if it has one, and otherwise as a marker.
+    /// Draws the message for an export: with its label if it has one, and otherwise as a marker.
     pub fn draw(&self, way: Way) -> Element {
         let (mut parts, mut headings) = (self.parts(), self.headings(way));
         let part = parts.pop().zip(headings.pop()).map(|(mut part, heading)| {
@@ -68,14 +68,14 @@ impl Appearance {
         self.group().placed(ORIGIN, scale).with_all(part)
     }
 
-    /// The marker, and the label if there is one. Each begins with an arrowhead that points right.
+    /// Draws the marker, and the label if there is one. The first child of each is an arrowhead that points right.
     #[inline(never)]
     pub fn parts(&self) -> Vec<Element> {
         let mut parts = vec![self.part("sign", SIGN, SIGN)];
         if let Some((label, (w, h))) = &self.label {
             let scale = h / HALF_HEIGHT;
             let (w, h) = (w / scale, HALF_HEIGHT);
-            // The line inside a filled message carries its ballot's pattern.
+            // A filled message has an inner line that shows its ballot's dash pattern.
             let inlay = self
                 .style
                 .is_filled
@@ -93,7 +93,7 @@ impl Appearance {
         parts
     }
 
-    /// For each part, the transform that puts its arrowhead where the link leaves it.
+    /// Returns the transform for each part's arrowhead, which moves it to where the link leaves that part.
     pub fn headings(&self, Way { start, end }: Way) -> Vec<String> {
         let long = length(end.x - start.x, end.y - start.y).max(1e-9);
         let (dx, dy) = ((end.x - start.x) / long, (end.y - start.y) / long);
@@ -102,7 +102,7 @@ impl Appearance {
             .iter()
             .map(|(_, (w, h))| (w * HALF_HEIGHT / h, HALF_HEIGHT));
         let heading = |(w, h): (f64, f64)| {
-            // On a wide label it sits at the end, unless the link is steep.
+            // On a wide label the arrowhead is at the end, unless the link is steep.
             let reach = (h + 1.0) / dx.abs().max(dy.abs()).max(0.8);
             let (x, y) = match w > h && dx.abs() > 0.6 {
                 true => (w.copysign(dx) - 2.0 * dx, h * dy),
@@ -119,7 +119,7 @@ impl Appearance {
     }
 
     fn part(&self, class: &str, w: f64, h: f64) -> Element {
-        // A duplicate looks like two sheets, and a held message has the two bars of a pause.
+        // A duplicate is drawn as two stacked shapes, and a held message has a pause symbol.
         let behind = self.is_copy.then(|| {
             let group = Element::new("g", &[]).set("transform", "translate(4 -4)");
             group.with(self.body("body", w, h))
@@ -149,7 +149,7 @@ impl Appearance {
     }
 }
 
-/// A message that is no longer in flight, halfway along its highlighted link.
+/// Draws a message that is no longer in flight, halfway along its highlighted link.
 pub fn recalled<P: Described>(
     moment: &Moment<P>,
     placement: Placement,

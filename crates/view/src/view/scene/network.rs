@@ -9,19 +9,19 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way};
 use crate::view::wall::{Split, Wall};
 
-/// From so many links on they are drawn as one, and are reached through the cards alone.
+/// The number of links from which they are no longer clickable, and can be reached only through a process's card.
 const MANY: usize = 80;
 
-/// With more links than this, only those are drawn that are cut or of the selected process: a path
-/// of a million lines keeps a browser busy for a minute.
+/// With more links than this, only the cut ones or those of the selected process are drawn. A path of a million lines
+/// would keep a browser busy for a minute.
 const MOST: usize = 5_000;
 
 /// The most clients whose links are drawn during a partition.
 const LINKED_CLIENTS: usize = 4;
 
-/// Whether only some links are drawn.
+/// Returns whether a cluster has so many links that only some are drawn.
 pub fn has_too_many_links(setup: &Setup) -> bool {
-    // There are few kinds of processes, however many processes there are.
+    // Count by combination of roles, of which there are few, instead of by pair of processes.
     let mut kinds: Vec<(Roles, usize)> = Vec::new();
     let mut links = 0;
     for spec in &setup.processes {
@@ -35,7 +35,7 @@ pub fn has_too_many_links(setup: &Setup) -> bool {
     links > MOST
 }
 
-/// The boundary of a partition and the links, among processes that the caller has placed.
+/// Draws the boundary of a partition and the links, between processes that the caller has placed.
 #[doc(hidden)]
 pub fn network<P: Protocol>(
     setup: &Setup,
@@ -53,7 +53,7 @@ pub fn network<P: Protocol>(
     network.draw(setup, cluster, frame).0
 }
 
-/// What the drawing of the network depends on, besides the scenario, the frame and the cuts.
+/// Everything that the drawing of the network depends on, besides the scenario, the frame and the cuts.
 #[derive(Clone, PartialEq)]
 pub struct Network {
     pub figures: Vec<(Point, Shape)>,
@@ -68,7 +68,7 @@ pub struct Network {
 }
 
 impl Network {
-    /// The boundary and the links, and the wall if the boundary is straight.
+    /// Draws the boundary and the links. Also returns the wall if the boundary is straight.
     pub fn draw<P: Protocol>(
         &self,
         setup: &Setup,
@@ -89,7 +89,7 @@ impl Network {
         ([boundary, links], split.wall)
     }
 
-    /// The links that are drawn, wherever messages can go.
+    /// Returns the pairs of processes whose links are drawn.
     fn pairs(
         &self,
         setup: &Setup,
@@ -98,7 +98,8 @@ impl Network {
     ) -> Vec<(ProcessId, ProcessId)> {
         let roles = |id: ProcessId| setup.spec(id).roles;
         let many = has_too_many_links(setup);
-        // Every client has a link to every server, and those would hide the cluster. In a partition they show its side.
+        // Every client has a link to every server, and those would hide the cluster. They are drawn during a partition,
+        // to show the client's side.
         let clients = self.ids.iter().filter(|&&id| roles(id).client).count();
         let shows_clients = split.sides.len() > 1 && clients <= LINKED_CLIENTS;
         let is_drawn = |from, to| match self.inspected {
@@ -115,7 +116,7 @@ impl Network {
             let others = self.ids[index + 1..].iter();
             let others =
                 others.filter(|&&to| is_linked(roles(from), roles(to)) && is_drawn(from, to));
-            // A partition of a crowd cuts more links than can be drawn.
+            // A partition of a large cluster can cut more links than can be drawn.
             pairs.extend(others.map(|&to| (from, to)).take(MOST - pairs.len()));
         }
         pairs
@@ -137,14 +138,14 @@ impl Network {
             let data = format!("M{start}L{end}");
             match (is_cut(from, to), is_cut(to, from)) {
                 (false, false) => whole += &data,
-                // The boundary says so.
+                // The partition's boundary already shows that this link is cut.
                 _ if split.parts(from, to) => {}
                 (there, back) => {
                     severed += &data;
                     bars += &barred((start, end, there, back));
                 }
             }
-            // A line is too thin to hit, so a broad invisible one takes the pointer.
+            // A line is too thin to click, so add a wide invisible one.
             if pairs.len() < MANY {
                 let [one, other] = [from, to].map(|id| shorten_name(&setup.spec(id).name, 20));
                 let title = Element::text(format!("Link between {one} and {other}"));

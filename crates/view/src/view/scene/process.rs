@@ -1,4 +1,4 @@
-//! Draws one process: as a card, in a ring, or as one of a crowd.
+//! Draws one process: as a card, as a server or client in a ring, or as a small shape in a crowd.
 
 use crate::base::{Phrase, shorten_name};
 use crate::view::area::Area;
@@ -14,8 +14,10 @@ use crate::view::node::Badge;
 use super::crowd::Figure;
 use super::text;
 
-/// The process as a button. The words of a card stand beside it, because its accessible name has them as sentences.
-/// Words that have no card behind them are returned separately, because messages fly under them.
+/// Draws the process as a button, and returns it with the text that is painted over messages.
+///
+/// A card's text is a sibling of the button, because the button's accessible name already has that content. Only text
+/// without a card behind it goes in the second element.
 #[inline(never)]
 pub fn draw(figure: &Figure) -> [Element; 2] {
     let Figure {
@@ -55,7 +57,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         )
         .set("data-state", state)
         .set("transform", format!("translate({})", marks.at))
-        // The name on the card may be shortened.
+        // A tooltip, because the name on the card may be shortened.
         .with(
             Element::new("title", &[])
                 .with(Element::text(shorten_name(&spec.name, 40)))
@@ -108,7 +110,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
     }
 }
 
-/// The word "down" on the card of a crashed process, whose darker color alone is hard to see in the dark theme.
+/// Draws the word "down" on the card of a crashed process, whose darker color alone is hard to see in the dark theme.
 fn down_label(cards: Cards, at: Point, shape: Shape) -> Element {
     let Area { at, w, h } = cards.down_label((at, shape));
     let plate = Area {
@@ -134,19 +136,19 @@ fn card_face(figure: &Figure, cards: Cards) -> Face {
     }
 }
 
-/// The ring that shows focus and selection, and makes small shapes easier to touch.
+/// Draws the ring that shows focus and selection, and makes small shapes easier to touch.
 fn halo(figure: &Figure) -> Element {
     let shape = match figure.marks.shape {
         Shape::Circle(r) if figure.frame.has_ring() => Shape::Circle(r + TIMER_GAP + 4.0),
         Shape::Circle(r) => Shape::Circle(r + 7.0),
         Shape::Box(w, h) => Shape::Box(w + 7.0, h + 7.0),
-        // Its sides move out as far as those of the others, which takes its corners further.
+        // Moving a diamond's sides out by 7 pixels moves its corners by 7 × √2.
         Shape::Diamond(half) => Shape::Diamond(half + 9.8),
     };
     Element::shape(&["halo"], shape).page_only()
 }
 
-/// The accessible name, which begins with the name as it is seen.
+/// Returns the accessible name, which begins with the visible name.
 fn label(figure: &Figure, face: &Face) -> String {
     let Figure { spec, node, .. } = figure;
     let name = face.texts.iter().find(|text| text.kind == "who");

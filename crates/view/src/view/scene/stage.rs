@@ -1,4 +1,4 @@
-//! Builds the scene of a moment, and keeps the drawings that have not changed since the last one.
+//! Builds the scene of a moment, and reuses the drawings that have not changed since the previous one.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -25,7 +25,7 @@ use super::crowd::{Figure, Marks};
 use super::network::{Network, has_too_many_links};
 use super::process;
 
-/// The layers of a scene, from the bottom up. Timers and messages lie below the last two.
+/// The layers of a scene, from the bottom up. Timers and messages are painted below the last two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
     /// The outlines of quorums.
@@ -34,18 +34,18 @@ pub enum Layer {
     Boundary,
     /// The links.
     Links,
-    /// The threads, which pass behind cards.
+    /// The lines from adopted votes, which pass behind cards.
     Threads,
     /// The processes.
     Processes,
     /// The labels of quorums.
     Tags,
-    /// The words of threads, and of processes that have no card.
+    /// The labels of those lines, and the captions of processes that have no card.
     Words,
 }
 
 impl Layer {
-    /// The class of the group that holds its items.
+    /// Returns the CSS class of the group that holds its items.
     pub fn class(self) -> &'static str {
         match self {
             Layer::Quorums => "quorum",
@@ -66,15 +66,15 @@ pub struct Item {
     pub layer: Layer,
     /// The id of a process, or another number that is unique in its layer.
     pub index: u16,
-    /// Its drawing. A process or the network keeps its address while it does not change.
+    /// Its drawing. For a process or the network, this is the same `Rc` for as long as the drawing does not change.
     pub drawing: Rc<Element>,
 }
 
 /// The stage at one moment.
 pub struct Scene {
-    /// What stands still between events, in painting order.
+    /// Everything that does not move between events, in painting order.
     pub items: Vec<Item>,
-    /// The rings that run down.
+    /// The rings of timers and leases.
     pub timers: Vec<Timer>,
     /// The areas that have text, which messages keep clear of.
     pub written: Vec<Area>,
@@ -86,12 +86,12 @@ pub struct Scene {
 }
 
 impl Scene {
-    /// The areas of the processes and of all text, which labels must not cover.
+    /// Returns the areas of the processes and of all text, which labels must not cover.
     pub fn taken(&self, placement: Placement) -> Vec<Area> {
         taken(placement.figures, &self.written)
     }
 
-    /// Lays out the first `most` messages. While time passes, only held ones get a place to rest.
+    /// Lays out the first `most` messages. During playback, only held ones get a resting position.
     pub fn flights<P: Described>(
         &self,
         moment: &Moment<P>,
@@ -103,7 +103,7 @@ impl Scene {
     }
 }
 
-/// What the user has singled out.
+/// The user's selection, and the subject of the current note.
 #[derive(Clone, Copy, Default)]
 pub struct Focus<'a> {
     /// The process whose card is open.
@@ -112,20 +112,21 @@ pub struct Focus<'a> {
     pub picked: &'a [ProcessId],
     /// The selected link.
     pub link: Option<(ProcessId, ProcessId)>,
-    /// If it is not empty, all other processes are dimmed.
+    /// The things to highlight. If there are any, all other processes are dimmed.
     pub spotlight: &'a [About],
 }
 
-/// What the drawing of a process was made from.
+/// The input from which a process was drawn, which is the key of its cached drawing.
 enum Source<P: Described> {
-    /// Comparing states is quicker than describing a crowd.
+    /// Its state and planned value. In a large cluster, comparing these is faster than describing each process.
     State(Process<P>, Option<Arc<str>>),
-    /// The description of a server also depends on the others.
+    /// Its description. That of a Multi-Paxos server also depends on the other servers.
     Description(Node),
 }
 
-/// The drawing of a process, and those of the boundary and the links, each with what it was made from.
+/// The cached drawing of a process, with its key.
 type CachedProcess<P> = ((Source<P>, Marks), [Rc<Element>; 2]);
+/// The cached drawings of the boundary and the links, with their key.
 type CachedNetwork = ((Network, Vec<Arc<ProcessSet>>), DrawnNetwork);
 type DrawnNetwork = ([Rc<Element>; 2], Option<Wall>);
 
@@ -148,16 +149,17 @@ impl<P: Described> Default for Stage<P> {
 }
 
 impl<P: Described> Stage<P> {
-    /// The scene of a moment.
+    /// Builds the scene of a moment.
     pub fn scene(&mut self, moment: &Moment<P>, placement: Placement, focus: Focus) -> Scene {
         let Placement { frame, figures, .. } = placement;
-        // A description has its values as text, and a replicated log has too many to compare.
+        // A ring is cached by its descriptions, which contain their values as text. A replicated log has too many
+        // values to compare.
         let values = if frame.has_ring() {
             &[]
         } else {
             moment.cluster.values()
         };
-        // A new value changes no drawing that was made before it.
+        // Adding a value changes no existing drawing, so the cache stays valid.
         match &mut self.shared {
             Some((known, texts)) if *known == frame && values.starts_with(texts) => {
                 texts.extend_from_slice(&values[texts.len()..]);
@@ -174,7 +176,7 @@ impl<P: Described> Stage<P> {
         let floor = P::floor(moment, placement);
         let taken = floor.taken();
         let threads = P::threads(moment, placement, &taken);
-        // The ballot table says the same, so a label without room is left out.
+        // A label without room is left out, since the ballot table shows the same.
         let mut labeled = threads.clone();
         labeled.retain(|thread| taken.iter().all(|it| thread.area.covers(it) == 0.0));
         let hues = Hues(moment.setup);
@@ -234,7 +236,8 @@ impl<P: Described> Stage<P> {
             figures: figures.to_vec(),
             ids: ids.to_vec(),
             roles: P::links(cluster).to_vec(),
-            // Otherwise every click would draw a thousand links again.
+            // Ignore the selection unless it changes which links are drawn. Otherwise every click would redraw all
+            // links.
             inspected: focus
                 .inspected
                 .filter(|&id| setup.spec(id).roles.client || has_too_many_links(setup)),
@@ -322,7 +325,7 @@ fn marks(id: ProcessId, is_remote: bool, frame: Frame, floor: &Floor, focus: Foc
     }
 }
 
-/// The timeout around each server in a ring, and any other countdown inside it.
+/// Returns the timeout ring around each Multi-Paxos server, and any other countdown inside it.
 fn timers<P: Described>(moment: &Moment<P>, placement: Placement, ids: &[ProcessId]) -> Vec<Timer> {
     let mut timers = Vec::new();
     for &id in ids.iter().filter(|_| placement.frame.has_ring()) {

@@ -7,12 +7,12 @@ use crate::view::face::parts::{Anchor, Face, Meter, Text, Tint};
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
 
-/// With more members than this, a quorum's meter is one bar.
+/// The most segments of a quorum's meter. A larger quorum has one continuous bar.
 const PIPS: u16 = 7;
-/// The kind of the text that is the name of a process.
+/// The `kind` of the text that holds a process's name.
 const NAME: &str = "who";
 
-/// The class of a color on the card of a process.
+/// Returns the CSS class of a color on the card of a process.
 pub fn tint(hues: Hues, id: ProcessId, tint: Tint) -> &'static str {
     match tint {
         Tint::Nobody => "none",
@@ -24,7 +24,7 @@ pub fn tint(hues: Hues, id: ProcessId, tint: Tint) -> &'static str {
     }
 }
 
-/// The content of a `text`. Ballots have their colors if there are hues.
+/// Draws the content of a `text` element. Ballots are colored if `hues` is given.
 #[inline(never)]
 pub fn spans(hues: Option<Hues>, phrase: &Phrase) -> Element {
     let span = |token: &Token| {
@@ -43,7 +43,7 @@ pub fn spans(hues: Option<Hues>, phrase: &Phrase) -> Element {
     Element::default().with_all(phrase.0.iter().map(span))
 }
 
-/// A `text` with a space after it, so that words do not run together when the drawing is read as one text.
+/// Draws a `text` element followed by a space, so that words do not run together in the drawing's text content.
 #[inline(never)]
 pub fn line(class: &str, at: Point, content: Element) -> Element {
     let mut text = Element::new("text", &[class]);
@@ -54,7 +54,7 @@ pub fn line(class: &str, at: Point, content: Element) -> Element {
     Element::default().with(text).with(Element::text(" "))
 }
 
-/// A text that a layout has placed.
+/// Draws a text that a layout has placed.
 #[inline(never)]
 pub fn text(hues: Hues, text: &Text) -> Element {
     let mut drawn = line(text.kind, text.at, spans(Some(hues), &text.says));
@@ -68,7 +68,7 @@ pub fn text(hues: Hues, text: &Text) -> Element {
     drawn
 }
 
-/// The shapes of a card and its name, and then its other texts.
+/// Draws the content of a card. Returns its shapes and name, and separately its other texts.
 #[inline(never)]
 pub fn face(hues: Hues, id: ProcessId, face: &Face) -> [Vec<Element>; 2] {
     let (mut shapes, mut words) = (Vec::new(), Vec::new());
@@ -97,7 +97,7 @@ pub fn face(hues: Hues, id: ProcessId, face: &Face) -> [Vec<Element>; 2] {
     [shapes, words]
 }
 
-/// A bar with a piece for each member that the quorum needs, or one piece if it needs more than `most`.
+/// Draws a bar with a segment for each member that the quorum needs, or with one segment if it needs more than `most`.
 #[inline(never)]
 pub fn meter(hue: &str, Meter { area, have, need }: Meter, most: u16) -> Element {
     const GAP: f64 = 4.0;

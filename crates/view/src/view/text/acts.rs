@@ -1,4 +1,4 @@
-//! What somebody who has the network in hand may do next, and what would come of it.
+//! The actions that the user can take next in manual delivery, and a preview of what each would do.
 
 use crate::base::{ProcessId, phrase};
 use crate::history::Run;
@@ -8,23 +8,23 @@ use crate::view::description::Described;
 
 use crate::view::events::has_row;
 
-/// One thing that may happen next.
+/// A possible next action in manual delivery.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Act<M = AnyMessage> {
-    /// What does it.
+    /// The command that performs it.
     pub command: Command,
-    /// The message that would arrive, if one would.
+    /// The message that it would deliver, if any.
     pub envelope: Option<Envelope<M>>,
-    /// What it is, in a few words.
+    /// A short description, such as "Prepare P → A".
     pub says: Phrase,
-    /// Whether a value would be chosen by it.
+    /// Whether it would cause a value to be chosen.
     pub chooses: bool,
 }
 
-/// Of more acts than this nobody is told which one chooses: each is tried for that.
+/// The most actions for which [`Act::chooses`] is computed, since each has to be simulated.
 const TRIED: usize = 40;
 
-/// All that may happen next in a run whose network is in hand.
+/// Returns all possible next actions of a run in manual delivery.
 pub fn acts<P: Described + 'static>(run: &Run<P>) -> Vec<Act<P::Message>> {
     let cluster = run.cluster();
     let names = Names::new(&run.scenario().setup, cluster);
@@ -57,14 +57,14 @@ pub fn acts<P: Described + 'static>(run: &Run<P>) -> Vec<Act<P::Message>> {
     all.into_iter().map(act).collect()
 }
 
-/// Whether a process leads, and others wait to hear from it.
+/// Returns whether a process is a leader whose timer sends heartbeats.
 fn sends_heartbeats<P: Described + 'static>(cluster: &Cluster<P>, id: ProcessId) -> bool {
     let process = cluster.process(id);
     let unfinished = process.and_then(|process| P::unfinished(&process.node));
     unfinished == Some(Unfinished::Heartbeat)
 }
 
-/// The message that a command lets arrive.
+/// Returns the message that a command delivers.
 fn arrives<'a, P: Described + 'static>(
     cluster: &'a Cluster<P>,
     command: &Command,
@@ -84,13 +84,13 @@ fn chooses<P: Described + 'static>(events: &[Event<P>]) -> bool {
         .any(|event| matches!(event.fact, Fact::Chosen { .. }))
 }
 
-/// What would come of a command if it were given now, in sentences.
+/// Describes in sentences what a command would do if it were given now.
 pub fn foreseen<P: Described + 'static>(run: &Run<P>, command: &Command) -> String {
     let (after, events) = run.cluster().foresee(command.clone());
     told(run, &after, events.iter())
 }
 
-/// What came of the last act, in sentences.
+/// Describes in sentences what the last action did.
 pub fn just_done<P: Described + 'static>(run: &Run<P>) -> String {
     let last = run.events().iter().skip(run.last_step());
     told(run, run.cluster(), last)
@@ -109,26 +109,27 @@ fn told<'a, P: Described + 'static>(
     sentences.join(" ")
 }
 
-/// Messages that wait while all others arrive: those of a kind from one sender, or those on one way.
+/// A filter for the messages that the user holds back while all others are delivered: those from one sender, of one
+/// kind or to one receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HeldBack {
     /// The sender.
     pub from: ProcessId,
-    /// Of which kind, if only one is meant.
+    /// The kind of message, or `None` for any.
     pub kind: Option<Kind>,
-    /// To whom, if only one is meant.
+    /// The receiver, or `None` for any.
     pub to: Option<ProcessId>,
 }
 
 impl HeldBack {
-    /// Whether this message waits.
+    /// Returns whether this message is held back.
     pub fn holds(&self, envelope: &Envelope<impl HasKind>) -> bool {
         self.from == envelope.from
             && self.kind.is_none_or(|kind| kind == envelope.message.kind())
             && self.to.is_none_or(|to| to == envelope.to)
     }
 
-    /// Which messages these are, in words.
+    /// Describes the filter, such as "every Accept of P".
     pub fn says<P: Described + 'static>(&self, names: &Names<P>) -> Phrase {
         let from = names.process(self.from);
         match (self.kind, self.to) {
@@ -139,8 +140,8 @@ impl HeldBack {
     }
 }
 
-/// What happens next if nobody chooses: the oldest message arrives that is not held back, or else the script gets what
-/// it wants. Nobody loses patience by themselves.
+/// Returns the default next action: delivering the oldest message that is not held back, or else the script's next
+/// command. It is never a timeout.
 pub fn next_act<P: Described + 'static>(
     cluster: &Cluster<P>,
     held_back: Option<HeldBack>,
@@ -153,7 +154,7 @@ pub fn next_act<P: Described + 'static>(
     })
 }
 
-/// Whether nothing is left to happen in a run unless somebody asks for it.
+/// Returns whether nothing more will happen in a run until the user acts.
 pub fn is_at_rest<P: Described + 'static>(run: &Run<P>, held_back: Option<HeldBack>) -> bool {
     let cluster = run.cluster();
     let acts = cluster.is_in_hand() && next_act(cluster, held_back).is_some();

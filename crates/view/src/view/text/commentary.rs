@@ -1,4 +1,4 @@
-//! The captions with which a run narrates itself before and between its notes.
+//! The automatic captions that describe a run before and between its notes.
 
 use crate::history::{Run, Stops};
 use crate::simulation::Fact;
@@ -6,7 +6,7 @@ use crate::simulation::Fact;
 use crate::view::description::Described;
 use crate::view::style::Weight;
 
-/// The caption at the cursor, if the run has moved on from the last of the `passed` stops.
+/// Returns the caption at the cursor, if the run has moved on from the last of the `passed` stops.
 pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> Option<String> {
     let has_notes = match run.narration() {
         Some(narration) if narration.notes_only && run.has_notes() => return None,

@@ -1,33 +1,34 @@
-//! What a run has cost: messages, bytes, and how long the longest chain of messages was.
+//! The cost of a run: its messages, their bytes, and the number of message delays until a value is chosen and learned.
 
 use crate::base::{Value, Vote};
 use crate::protocol::{AnyMessage, Kind, Milestone};
 use crate::simulation::{Cluster, Event, Fact};
 
-/// The counts up to a moment.
+/// The counts from the start of a run up to some event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// How many messages were sent, in the order of [`Kind::ALL`].
+    /// The number of sent messages of each kind, in the order of [`Kind::ALL`].
     pub sent: [u32; Kind::ALL.len()],
-    /// How many arrived.
+    /// The number of delivered messages.
     pub delivered: u32,
-    /// How many were lost.
+    /// The number of lost messages.
     pub lost: u32,
-    /// How many were doubled.
+    /// The number of duplicated messages.
     pub doubled: u32,
-    /// What was sent, in bytes.
+    /// The total size of the sent messages, in bytes.
     pub bytes: u64,
-    /// The longest chain of messages, each sent because of the one before, up to the first choice.
+    /// The number of message delays until a value was first chosen: the length of the longest causal chain of messages
+    /// to its voters.
     pub to_choice: Option<u32>,
-    /// The same up to the first learner that knew.
+    /// The number of message delays until a value was first learned.
     pub to_knowledge: Option<u32>,
 }
 
 impl Counts {
-    /// The counts of these events, all from the start of a run.
+    /// Counts these events, which must begin at the start of a run.
     pub fn of<'a>(cluster: &Cluster, events: impl Iterator<Item = &'a Event>) -> Self {
         let mut counts = Self::default();
-        // How long the chain is that led to each process, and to each message.
+        // The length of the longest causal chain that led to each process, and to each message.
         let last = cluster.processes().last();
         let mut known = vec![0_u32; last.map_or(0, |(id, _)| usize::from(id.0) + 1)];
         let mut chains: Vec<u32> = Vec::new();
@@ -36,15 +37,14 @@ impl Counts {
                 Fact::Sent(envelope) => {
                     counts.sent[envelope.message.kind() as usize] += 1;
                     counts.bytes += bytes(cluster, &envelope.message);
-                    // What a process tells itself is no message on the network.
+                    // A message to oneself does not cross the network, so it adds no delay.
                     let step = u32::from(!envelope.is_own());
                     let chain = known[usize::from(envelope.from.0)] + step;
                     set(&mut chains, envelope.id.0, chain);
                 }
                 Fact::Duplicated { envelope, of, .. } => {
                     counts.doubled += 1;
-                    // The network made the copy: it is no further in the chain than the message
-                    // that it is of.
+                    // A duplicate has the same chain as its original.
                     let chain = chains.get(of.0 as usize).copied().unwrap_or_default();
                     set(&mut chains, envelope.id.0, chain);
                 }
@@ -55,8 +55,8 @@ impl Counts {
                     *mine = chain.unwrap_or_default().max(*mine);
                 }
                 Fact::Lost { .. } => counts.lost += 1,
-                // The last vote decides, before any message tells of it: so what counts is what led
-                // to the voters.
+                // A value is chosen when the last vote is cast, before any `Accepted` arrives, so count the chains to
+                // the voters.
                 Fact::Chosen { voted_by, .. } => {
                     let chains = voted_by.iter().map(|id| known[usize::from(id.0)]);
                     counts.to_choice = counts.to_choice.or(chains.max());
@@ -80,9 +80,8 @@ fn set(chains: &mut Vec<u32>, id: u64, chain: u32) {
     chains[index] = chain;
 }
 
-/// The size of a message in a plain encoding: one byte for its kind, ten for a ballot (eight for
-/// the round, two for the proposer), one that says whether a vote follows, and a value as its
-/// UTF-8 text behind four bytes for its length.
+/// Returns the size of a message in a plain encoding: one byte for its kind, ten for a ballot (eight for the round, two
+/// for the proposer), one that says whether a vote follows, and for a value, four for its length plus its UTF-8 text.
 fn bytes(cluster: &Cluster, message: &AnyMessage) -> u64 {
     const BALLOT: u64 = 10;
     let text = |value: Value| 4 + cluster.text(value).len() as u64;
@@ -118,7 +117,7 @@ mod tests {
         assert_eq!(&counts.sent[..3], [3, 3, 3]);
         assert_eq!(counts.lost + counts.doubled, 0);
         assert_eq!(counts.delivered, counts.sent.iter().sum::<u32>());
-        // Three Prepare of 11, Promise of 12, Accept of 11 + 4 + 5, and the Accepted likewise.
+        // A Prepare has 11 bytes, a Promise 12, and an Accept or Accepted 11 + 4 + 5.
         let accepted = u64::from(counts.sent[Kind::Accepted as usize]);
         assert_eq!(counts.bytes, 3 * (11 + 12 + 20) + accepted * 20);
     }

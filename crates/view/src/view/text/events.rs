@@ -1,4 +1,4 @@
-//! Which events have a row in the log, what it says, and which of those changed nothing.
+//! The rows of the event list: which events have one, their text, and which are collapsed because they changed nothing.
 
 use crate::base::{Phrase, phrase};
 use crate::history::Run;
@@ -7,8 +7,8 @@ use crate::simulation::{Command, Event, Fact, LossReason, MessageId, Millis, Nam
 use crate::view::description::Described;
 use crate::view::style::Weight;
 
-/// Whether an event has a row: that a message left or came is told by what it led to, a heartbeat by who hears it, and
-/// that a command of the script waits for its message by what it does to it.
+/// Returns whether an event has a row. Sending, delivery, a sent heartbeat and a waiting script command have none,
+/// because the rows of their effects describe them.
 pub fn has_row<P: Described + 'static>(fact: &Fact<P>) -> bool {
     match fact {
         Fact::Step { step, .. } => P::weight(step) != Weight::Hidden,
@@ -19,8 +19,8 @@ pub fn has_row<P: Described + 'static>(fact: &Fact<P>) -> bool {
     }
 }
 
-/// The sentence of an event for whoever plays: what the reader did is not said as if the script had
-/// done it.
+/// Returns the sentence for an event. If the user dropped a message, it says so instead of using the wording for the
+/// script's drops.
 pub fn sentence<P: Described + 'static>(
     names: &Names<P>,
     run: &Run<P>,
@@ -39,16 +39,16 @@ pub fn sentence<P: Described + 'static>(
 
 fn reader_dropped<P: Described + 'static>(run: &Run<P>, event: &Event<P>, id: MessageId) -> bool {
     let message = Selector::Id(id);
-    // With the network in hand an act takes time, and has been done when that is over.
+    // In manual delivery, an action takes one unit of time, and its event comes at the end of that.
     let takes = Millis(u64::from(run.cluster().is_in_hand()));
-    // Only what a reader did is among these: the commands of the script are in the scenario.
+    // These are only the user's commands. Those of the script are in the scenario.
     run.commands().any(|(at, command)| {
         at.time.after(takes) == event.at && *command == Command::Drop { message }
     })
 }
 
-/// Whether a message arrived and nothing came of it: what it says was known, or came too late. The log
-/// folds these.
+/// Returns whether a message arrived without effect, because it was already known or came too late. The event list
+/// collapses these.
 pub fn changed_nothing<P: Described + 'static>(fact: &Fact<P>) -> bool {
     matches!(fact, Fact::Step { step, .. } if P::weight(step) == Weight::Routine)
 }
@@ -99,7 +99,7 @@ mod tests {
                 }
             })
             .unwrap();
-        // Two are a quorum: the third promise and the third vote come too late for P, and that for L too.
+        // A quorum is two, so the third promise and the third vote come too late for P, and the third vote also for L.
         assert_eq!(idle, 3, "of {rows}");
     }
 }

@@ -1,4 +1,4 @@
-//! What a lesson says once the user has changed its run: what they did, and what has followed from it.
+//! The caption of a lesson after the user has changed its run: what they did, and what followed from it.
 
 use crate::history::Run;
 use crate::simulation::{Command, Event, Fact, Names};
@@ -25,11 +25,11 @@ pub fn narrate<P: Described + 'static>(run: &Run<P>) -> String {
     };
     let events = run.events();
     let recent = events.iter().rev().take(RECENT).take_while(|event| {
-        // What happened in the same millisecond before a crash or restart does not follow from it.
+        // Stop at the user's crash or restart: what came before it in the same millisecond is not a consequence.
         let is_action = matches!(event.fact, Fact::Crashed { .. } | Fact::Restarted { .. });
         event.at > since || event.at == since && !is_action
     });
-    // The latest comes first.
+    // The latest event comes first.
     let told: Vec<&Event<P>> = recent
         .filter(|event| has_row(&event.fact) && !changed_nothing(&event.fact))
         .collect();
@@ -70,7 +70,7 @@ fn action<P: Described + 'static>(names: &Names<P>, command: &Command) -> String
             crate::simulation::shorten_value(value)
         ),
         Command::Partition { .. } => "You partitioned the network. ".into(),
-        // The loss says that the user dropped it.
+        // The sentence of the loss already says that the user dropped the message.
         Command::Drop { .. } => String::new(),
         _ => format!("Your move: {}. ", names.command(command)),
     }

@@ -11,13 +11,13 @@ use crate::view::registry::profile;
 /// A line of the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// Its name: the role's letter and a number.
+    /// Its id: a letter for the role and a number, such as "P4".
     pub id: &'static str,
-    /// How deep it stands.
+    /// Its indentation level.
     pub indent: u8,
-    /// What it says.
+    /// Its text.
     pub text: &'static str,
-    /// What breaks the rules that are in it.
+    /// The mutations that change this line.
     pub mutations: Vec<Mutation>,
 }
 
@@ -33,7 +33,7 @@ fn lines(protocol: ProtocolName, code: &[CodeLine]) -> Vec<Line> {
     code.iter().map(line).collect()
 }
 
-/// Returns the roles of a protocol with what each of them does.
+/// Returns the name and pseudocode of each role of a protocol.
 pub fn of(protocol: ProtocolName) -> Vec<(&'static str, Vec<Line>)> {
     let roles = profile(protocol).code.iter();
     roles
@@ -49,7 +49,7 @@ pub fn of_extensions() -> [Vec<Line>; 2] {
     })
 }
 
-/// Who ran which lines in an event; nobody, if it ran none.
+/// Returns the process that ran pseudocode in an event, and the ids of those lines. Returns `None` if it ran none.
 pub fn ran(fact: &Fact) -> Option<(ProcessId, &'static [&'static str])> {
     Any::lines_run(fact).filter(|(_, lines)| !lines.is_empty())
 }

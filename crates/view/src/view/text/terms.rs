@@ -1,6 +1,6 @@
-//! What the page calls the things that the checker names by their options.
+//! Rewords the model checker's errors for the page, by replacing option names with the page's labels.
 
-/// The options of a check, and what the page calls them. Of a cluster the processes are meant.
+/// Each field that an error can start with, and the page's term for it.
 const TERMS: [(&str, &str); 8] = [
     ("processes", "This cluster"),
     ("options.acceptors", "The number of acceptors"),
@@ -12,10 +12,10 @@ const TERMS: [(&str, &str); 8] = [
     ("options.property", "The property"),
 ];
 
-/// An error of the checker as the page says it: about what is on the page.
+/// Rewords an error of the model checker in the page's terms.
 pub fn of_check(error: &str) -> String {
     for (option, term) in TERMS {
-        // Not the beginning of a longer name.
+        // Do not match the prefix of a longer name.
         let rest = error.strip_prefix(option);
         let whole = rest.filter(|rest| !rest.starts_with(char::is_alphanumeric));
         if let Some(rest) = whole {
@@ -25,7 +25,7 @@ pub fn of_check(error: &str) -> String {
     ended(error.replace("options.", ""))
 }
 
-/// A sentence has an end.
+/// Adds a period, unless the text already ends a sentence.
 fn ended(mut text: String) -> String {
     if !text.ends_with(['.', '!', '?']) {
         text.push('.');
@@ -39,13 +39,13 @@ mod tests {
     use crate::question::Question;
     use crate::scenario::built_in;
 
-    /// As the module says it.
+    /// Returns the page's error for checking a scenario with 100 more acceptors.
     fn says(question: &Question, scenario: &str) -> String {
         let mut scenario = built_in(scenario).unwrap();
         for _ in 0..100 {
             scenario.add(crate::simulation::Roles::ACCEPTOR, scenario.places[0]);
         }
-        // What a scenario says is no option.
+        // This error is about the scenario's processes, not about an option.
         of_check(&question.model(Some(&scenario)).unwrap_err().to_string())
     }
 

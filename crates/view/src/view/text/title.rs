@@ -1,16 +1,16 @@
-//! What names a run: the title of the document, its branch, and its changed rules.
+//! The titles of a run: that of the document, that of its branch, and the list of its changed rules.
 
 use crate::history::{Branch, Session};
 use crate::simulation::Setup;
 use crate::view::description::Described;
 
-/// Says what a branch is called: as its reader has named it, or by its number.
+/// Returns the name that the user gave a branch, or else "Branch" and its number.
 pub fn of_branch(branch: &Branch) -> String {
     let number = || format!("Branch {}", branch.id().0 + 1);
     branch.name().map_or_else(number, String::from)
 }
 
-/// Says which scenario is shown, and which run of several.
+/// Returns the document's title: the shown scenario, and the run's number if there are several.
 pub fn title<P: Described + 'static>(session: &Session<P>) -> String {
     let name = match session.run().scenario().title.as_str() {
         "" => "Your own cluster",
@@ -23,7 +23,7 @@ pub fn title<P: Described + 'static>(session: &Session<P>) -> String {
     format!("{name}{run} – Paxos Playground")
 }
 
-/// A heading and a list of the safe variants, or else the broken rules, that a cluster has.
+/// Returns a heading and a list of a cluster's safe variants, or of its broken rules if `are_variants` is false.
 #[doc(hidden)]
 pub fn changed_rules(setup: &Setup, are_variants: bool) -> Option<(String, String)> {
     let rules = setup.rules();

@@ -1,4 +1,4 @@
-//! The line of a log that is no step of Paxos, in the run that plays the log.
+//! Finds the first line of a validated trace that violates Paxos, in the run that replays that trace.
 
 use crate::base::ProcessId;
 use crate::history::Run;
@@ -8,15 +8,15 @@ use crate::simulation::{Event, Fact};
 
 use crate::view::diagram::{Mark, Sign};
 
-/// Where the line is in its run.
+/// The event at which a trace violates Paxos.
 pub struct WrongLine<'r> {
-    /// What happened there, as a mark of the diagram.
+    /// The event, as a mark for the space-time diagram.
     pub mark: Mark,
-    /// What is said of it.
+    /// The title of the note that explains the violation.
     pub title: &'r str,
 }
 
-/// The line of a log that is none, once it has been played; nothing in any other run.
+/// Returns the violating event of a replayed trace, once it has been recorded. Returns `None` for any other run.
 pub fn wrong_line(run: &Run) -> Option<WrongLine<'_>> {
     let scenario = run.scenario();
     if scenario.id != TRACE || run.narration().is_some() {
@@ -28,7 +28,7 @@ pub fn wrong_line(run: &Run) -> Option<WrongLine<'_>> {
         About::Message(_) => None,
     });
     let all = run.recorded();
-    // The note stands where that has just happened.
+    // The note comes right after the violating step, so search backward from it.
     let mut before = (0..run.events_before(beat)?).rev();
     let event = before.find(|index| of(&all[*index], process).is_some())?;
     Some(WrongLine {
@@ -42,7 +42,7 @@ pub fn wrong_line(run: &Run) -> Option<WrongLine<'_>> {
     })
 }
 
-/// Whose step an event is, if it is one of this process, or of any.
+/// Returns the process that took a step in this event, if it is `process` or if that is `None`.
 fn of(event: &Event, process: Option<ProcessId>) -> Option<ProcessId> {
     match event.fact {
         Fact::Step { process: its, .. } if process.is_none_or(|id| id == its) => Some(its),

@@ -1,4 +1,7 @@
-//! Two futures from one trunk: where the times and lanes of two runs are that are the same up to a moment.
+//! Lays out the space-time diagram that compares two runs.
+//!
+//! The runs are identical until they diverge. That shared part is the *trunk*, on the left. It forks into two
+//! *futures*, one above the other. Lengths are pixels.
 
 use crate::base::ProcessId;
 use crate::simulation::Millis;
@@ -7,43 +10,44 @@ use crate::view::diagram::{Fate, Stroke, end_of, lane};
 use crate::view::geometry::{Point, within};
 use crate::view::time_scale::TimeScale;
 
-/// Room above the lanes of a future for its name.
+/// The space above a future's lanes for its name.
 const NAME: f64 = 24.0;
-/// Room between the two futures.
+/// The gap between the two futures.
 const BETWEEN: f64 = 12.0;
-/// The lowest and the highest lane.
+/// The minimum and maximum height of a lane.
 const LANES: (f64, f64) = (7.0, 26.0);
-/// What the trunk has of the width: enough to be read, and no more than the futures.
+/// The trunk's minimum and maximum fraction of the width: enough to be readable, and no more than the futures.
 const TRUNK: (f64, f64) = (0.25, 0.5);
-/// What it has if there is no time before the parting: its lanes are still to be seen.
+/// The trunk's fraction of the width if the runs diverge at time 0, so that its lanes are still visible.
 const STUMP: f64 = 0.06;
 
-/// Where the two are.
+/// The time scales of two compared runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rails {
-    /// What is the same in both.
+    /// The scale of the part that both runs share.
     pub trunk: TimeScale,
-    /// What comes after it in each; nothing if they never part.
+    /// The scale of each run after they diverge, or `None` if they never do.
     pub futures: Option<[TimeScale; 2]>,
-    /// How high all of it is, in pixels.
+    /// The total height, in pixels.
     pub height: f64,
-    /// When the last thing happens.
+    /// The time of the last event, in milliseconds.
     pub end: f64,
 }
 
-/// The area for them, in pixels.
+/// The area that is available for the diagram, in pixels.
 #[derive(Clone, Copy, Debug)]
 pub struct Room {
-    /// Where time begins and ends.
+    /// The x coordinates of the start and the end of the time axis.
     pub sides: (f64, f64),
-    /// Where the first thing can be.
+    /// The y coordinate of the top.
     pub top: f64,
-    /// Where the last should end. Lanes that would be too low there go on below it.
+    /// The preferred y coordinate of the bottom. The diagram extends below it if its lanes would otherwise be too
+    /// narrow.
     pub bottom: f64,
 }
 
 impl Rails {
-    /// For two runs with so many processes, which part at this time, if they do.
+    /// Lays out two runs with these numbers of processes. `parting` is the time at which they diverge, if they do.
     pub fn new(room: Room, lanes: [usize; 2], parting: Option<Millis>, end: Millis) -> Self {
         let (left, right) = room.sides;
         let end = (end.0 as f64).max(1.0);
@@ -68,7 +72,7 @@ impl Rails {
         };
         let free = room.bottom - room.top - 2.0 * NAME - BETWEEN;
         let down = high(free, lanes[0] + lanes[1]);
-        // As wide as rails need to part without a kink.
+        // The width of the curves that join the trunk's lanes to the futures'.
         let fork = within((right - left) * 0.07, 24.0, 90.0);
         let share = match parting > 0.0 {
             true => within(parting / end, TRUNK.0, TRUNK.1),
@@ -88,14 +92,14 @@ impl Rails {
         }
     }
 
-    /// Returns where time ends.
+    /// Returns the x coordinate of the end of the time axis.
     pub fn right(&self) -> f64 {
         self.futures
             .as_ref()
             .map_or(self.trunk.right, |[future, _]| future.right)
     }
 
-    /// Returns where a time is: what happens at the parting is after it.
+    /// Returns the x coordinate of a time. The time at which the runs diverge belongs to the futures.
     pub fn x(&self, time: f64) -> f64 {
         match &self.futures {
             Some([future, _]) if time >= future.start => future.x(time).min(future.right),
@@ -103,7 +107,7 @@ impl Rails {
         }
     }
 
-    /// Returns which time is there.
+    /// Returns the time at an x coordinate.
     pub fn time(&self, x: f64) -> f64 {
         let time = match &self.futures {
             Some([future, _]) if x > self.trunk.right => future.time(x).max(future.start),
@@ -112,8 +116,8 @@ impl Rails {
         time.min(self.end)
     }
 
-    /// Returns the two ends of a message in one of the runs, of whose events so many are the same in both.
-    /// `known` is the lane of its sender in the trunk, in lanes.
+    /// Returns the start and end of a message's line in the run `side`, which is 0 or 1. `same` is the number of events
+    /// that the runs share, and `known` is the sender's y coordinate in the trunk, in lanes.
     pub fn ends<M>(
         &self,
         side: usize,
@@ -139,7 +143,7 @@ impl Rails {
         (start, end)
     }
 
-    /// Returns the path of the lane of a process from the trunk to its place in a future.
+    /// Returns the SVG path data of the curve that joins a process's lane in the trunk to its lane in a future.
     pub fn branching(&self, side: usize, known: f64, id: ProcessId) -> String {
         let Some(futures) = &self.futures else {
             return String::new();
@@ -158,12 +162,14 @@ impl Rails {
     }
 }
 
-/// Whether a message ended before the runs part, or was held then and stays so.
+/// Returns whether a message ended before the runs diverge, or was held then and stays held. `same` is the number of
+/// events that they share.
 pub fn ends_in_trunk<M>(stroke: &Stroke<M>, same: usize) -> bool {
     stroke.fate != Fate::Open && stroke.event < same
 }
 
-/// A place in lanes and milliseconds, not beyond the right edge: what is lost may seem to end later.
+/// Converts a time and a lane to pixels. The point is clamped to the right edge, since a lost message's line may end
+/// later.
 fn at(scale: &TimeScale, time: f64, lane: f64) -> Point {
     Point {
         x: scale.x(time).min(scale.right),

@@ -1,44 +1,44 @@
-//! Where times and lanes of the space-time diagram are on the screen.
+//! Converts the times and lanes of the space-time diagram to pixels.
 
-/// From times and lanes to pixels, and back.
+/// A linear mapping from times and lanes to pixels, and back.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct TimeScale {
-    /// The left edge of time, in pixels.
+    /// The x coordinate of the left edge, in pixels.
     pub left: f64,
-    /// Its right edge, in pixels.
+    /// The x coordinate of the right edge, in pixels.
     pub right: f64,
-    /// The first millisecond that is seen.
+    /// The time at the left edge, in milliseconds.
     pub start: f64,
-    /// Pixels for a millisecond.
+    /// Pixels per millisecond.
     pub across: f64,
-    /// Where the lanes begin, in pixels.
+    /// The y coordinate of the top of the first lane, in pixels.
     pub top: f64,
-    /// Pixels for a lane.
+    /// Pixels per lane.
     pub down: f64,
 }
 
 impl TimeScale {
-    /// Returns where a time is.
+    /// Returns the x coordinate of a time.
     pub fn x(&self, time: f64) -> f64 {
         self.left + (time - self.start) * self.across
     }
 
-    /// Returns where a place between lanes is.
+    /// Returns the y coordinate of a position that is given in lanes.
     pub fn y(&self, lane: f64) -> f64 {
         self.top + lane * self.down
     }
 
-    /// Returns all that the lanes depend on.
+    /// Returns the fields that the drawing of the lanes depends on, as a cache key.
     pub fn lanes(&self) -> [f64; 4] {
         [self.left, self.right, self.top, self.down]
     }
 
-    /// Returns which time is there. None is before the beginning.
+    /// Returns the time at an x coordinate, which is never negative.
     pub fn time(&self, x: f64) -> f64 {
         ((x - self.left) / self.across + self.start).max(0.0)
     }
 
-    /// Whether a time is seen.
+    /// Returns whether a time is between the edges.
     pub fn shows(&self, time: f64) -> bool {
         (self.left..=self.right).contains(&self.x(time))
     }
@@ -62,7 +62,7 @@ mod tests {
         assert_eq!(SCALE.x(100.0), 80.0);
         assert_eq!(SCALE.x(150.0), 180.0);
         assert_eq!(SCALE.time(SCALE.x(150.0)), 150.0);
-        // Left of the lanes, before anything could happen.
+        // A point far to the left is clamped to time 0.
         assert_eq!(SCALE.time(-1_000.0), 0.0);
     }
 

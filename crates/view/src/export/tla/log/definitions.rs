@@ -1,11 +1,11 @@
-//! The steps of a log's module, with the definitions that broken rules change.
+//! The TLA+ actions and properties of Multi-Paxos: templates, and the fragments that each mutation puts into them.
 
 use crate::checker::LogModel;
 use crate::protocol::multi::{Mutation, Style};
 
 use super::super::module::fill;
 
-/// What leaders and acceptors do.
+/// Returns the actions of leaders and acceptors.
 pub(super) fn steps(model: &LogModel) -> String {
     let has = |mutation| model.mutations.has(mutation);
     let reported = if has(Mutation::PromiseReportsLastSlot) {
@@ -110,7 +110,7 @@ pub(super) fn steps(model: &LogModel) -> String {
     )
 }
 
-/// The actions in which an acceptor `a` loses durable state.
+/// Returns the actions in which an acceptor `a` loses durable state.
 pub(super) fn crashes(model: &LogModel) -> Vec<String> {
     let all = [
         (Mutation::Amnesia, "NoBallot, NoVotes"),
@@ -131,7 +131,7 @@ pub(super) fn crashes(model: &LogModel) -> Vec<String> {
         .collect()
 }
 
-/// What a leader may put into a slot that nothing binds.
+/// Returns the definition of `Fresh`: the values that a leader may propose in a slot without a reported vote.
 fn fresh(model: &LogModel) -> String {
     let has = |mutation| model.mutations.has(mutation);
     if model.style == Style::Free {
@@ -158,7 +158,7 @@ fn fresh(model: &LogModel) -> String {
     )
 }
 
-/// What replicas and clients do beside them. The first two commands are of one client, where their order counts.
+/// Returns the actions of replicas and clients. In a sequential model, one client sends `first` and then `second`.
 pub(super) fn execution(model: &LogModel, [first, second]: [&str; 2]) -> String {
     let has = |mutation| model.mutations.has(mutation);
     let issued = match model.is_sequential() {
@@ -194,7 +194,7 @@ pub(super) fn execution(model: &LogModel, [first, second]: [&str; 2]) -> String 
     text
 }
 
-/// The properties of replicas and clients.
+/// Returns the properties of replicas and clients.
 pub(super) fn execution_properties(model: &LogModel) -> String {
     let skips = match model.mutations.has(Mutation::NoSessions) {
         true => "",
@@ -369,7 +369,8 @@ const VOTES_BEHIND_FIRST: &str = r"\* The promise protects only slot 1. In later
 MayVote(a, b, s) == b %order% maxBal[a] \/ (s > 1 /\ b >= vote[a][s].bal)
 ";
 
-/// All that may happen to the log itself. Where somebody executes it, that is not all.
+/// The next-state relation of leaders and acceptors. In a model with replicas it is named `NextLog`, and is a part of
+/// `Next`.
 const NEXT: &str = r"Next%log% ==
     \/ \E b \in Ballots : Phase1a(b)
     \/ \E b \in Ballots, s \in Slots, v \in Values : Phase2a(b, s, v)
@@ -430,7 +431,7 @@ const REAL_TIME_ORDER: &str = r#"
 RealTimeOrder == \A s \in Slots : Second \in Chosen(s) => \E t \in 1..(s - 1) : First \in Chosen(t)
 "#;
 
-/// What is to hold of the log itself.
+/// The safety properties of the replicated log.
 pub(super) const PROPERTIES: &str = r"\* In each slot at most one value is ever chosen.
 Agreement == \A s \in Slots : Cardinality(Chosen(s)) <= 1
 
@@ -438,7 +439,7 @@ Agreement == \A s \in Slots : Cardinality(Chosen(s)) <= 1
 CommandsOnce == \A s, t \in Slots : s # t => Chosen(s) \cap Chosen(t) \cap Commands = {}
 ";
 
-/// What is to be so once nobody who goes on can do anything more.
+/// The liveness property, which must hold in every terminal state.
 pub(super) const DECIDES: &str = r"
 \* Eventually slot 1 is chosen and every gap is filled.
 Decides == Rests =>

@@ -1,4 +1,7 @@
-//! Lays out a described node on a card.
+//! Lays out a process on a card, or a learner on a diamond.
+//!
+//! A card has the process's name and a *slot* for each field: a colored box with the field's name and value. Lengths
+//! are pixels from the card's center, before magnification.
 
 use crate::base::{Phrase, Roles, Token, phrase, shorten, shorten_name};
 use crate::simulation::ProcessSpec;
@@ -10,21 +13,24 @@ use crate::view::node::{Field, Node};
 
 use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
 
-/// The least gap between a slot's label and its content.
+/// The minimum gap between a slot's label and its value.
 const BETWEEN: f64 = 3.0;
-/// The size of a label's letters.
+/// The font size of a slot's label.
 const LABEL: f64 = 12.0;
 /// The width of the arrow from a displaced value to the current one.
 const ARROW: f64 = 15.0;
-/// A slot that is narrower than this has two lines.
+/// The width below which a slot has its label and its value on separate lines.
 const STACKED: f64 = 70.0;
 
-/// Where the parts of an acceptor's card are: the sign's centre and radius from the left edge and the
-/// top, the first slot with its size, and how far the next one is.
+/// The positions on an acceptor's card, measured from its top left corner.
 struct Plan {
+    /// The x, y and radius of the circle around the name.
     badge: (f64, f64, f64),
+    /// The x, y, width and height of the first slot.
     slot: (f64, f64, f64, f64),
+    /// The offset from the first slot to the second.
     next: (f64, f64),
+    /// The font size of values.
     letters: f64,
 }
 
@@ -71,7 +77,7 @@ impl Form {
     }
 }
 
-/// The card of one process while it is written.
+/// Builds the `Face` of one process.
 struct Writer {
     form: Form,
     letters: f64,
@@ -102,7 +108,8 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
         writer.count_hidden(corner, hidden);
     }
     for (index, (field, area)) in node.fields.iter().zip(slots).enumerate() {
-        // The two fields of an acceptor look alike, as do a program's, so their values give way to their names.
+        // An acceptor's two fields look alike, as do a program's variables, so their names must be shown even if that
+        // shortens their values.
         writer.field(
             area,
             field,
@@ -127,7 +134,7 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
     writer.face
 }
 
-/// Lays out the diamond of a learner, and a line below it that reaches so far to either side.
+/// Lays out the diamond of a learner, and a caption below it that extends at most `reach` pixels to either side.
 pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Face {
     let mut writer = Writer {
         form: cards.form,
@@ -135,7 +142,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
         face: Face::default(),
     };
     let (half, _) = cards.natural(spec.roles);
-    // Enlarged with the card, this is never less than 12 pixels, which can still be read.
+    // After magnification, the font size is at least 12 pixels, which is still readable.
     let size = (half * 0.42).max(12.0 / cards.scale);
     let (size, room) = match bold_width(&spec.name, size) <= half * 1.1 {
         true => (size, half * 1.1),
@@ -166,7 +173,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     writer.face
 }
 
-/// As much of a field's name as has room. Every slot has room for the built-in names.
+/// Shortens a field's name to fit. The built-in names are never shortened.
 fn fitting_label(name: &str, room: f64) -> String {
     let room = room
         .max(width("promised", LABEL))
@@ -174,7 +181,7 @@ fn fitting_label(name: &str, room: f64) -> String {
     shortened_label(name, 2, room)
 }
 
-/// As much of a name as has room, but at least so many characters.
+/// Shortens a name to fit in `room` pixels, but not below `least` characters.
 fn shortened_label(name: &str, least: usize, room: f64) -> String {
     let mut shorter = (least..=name.chars().count())
         .rev()
@@ -183,7 +190,8 @@ fn shortened_label(name: &str, least: usize, room: f64) -> String {
     fitting.unwrap_or_else(|| abbreviated(name, least))
 }
 
-/// A name in so many characters. Its last word stays, which tells `acceptedValue` from `acceptedBallot`.
+/// Shortens a name to `length` characters. It keeps the last word, which distinguishes `acceptedValue` from
+/// `acceptedBallot`.
 fn abbreviated(name: &str, length: usize) -> String {
     let starts_word = |&(at, letter): &(usize, char)| {
         name[..at].ends_with(['.', '_'])
@@ -199,7 +207,7 @@ fn abbreviated(name: &str, length: usize) -> String {
     }
 }
 
-/// So many slots below each other.
+/// Returns `count` slots in a column, `step` pixels apart.
 fn column(first: Area, count: usize, step: f64) -> impl Iterator<Item = Area> {
     (0..count).map(move |row| Area {
         at: Point {
@@ -210,7 +218,7 @@ fn column(first: Area, count: usize, step: f64) -> impl Iterator<Item = Area> {
     })
 }
 
-/// The rows that a card has for being a proposer and a learner.
+/// Returns the number of rows that the proposer and learner roles add to a card.
 fn rows(roles: Roles) -> usize {
     usize::from(roles.proposer) + usize::from(roles.learner)
 }
@@ -226,7 +234,7 @@ impl Writer {
         });
     }
 
-    /// Writes the name inside its ring, and returns the slots.
+    /// Adds an acceptor's name inside its ring, and returns the areas of the slots.
     fn emblem(
         &mut self,
         plan: &Plan,
@@ -241,7 +249,7 @@ impl Writer {
             y: corner.y + y,
         };
         let size = (radius * 0.68).max(12.0);
-        // A long name has small letters, and takes the place of its ring if that is still too narrow.
+        // A long name gets a small font, and replaces the ring if it still does not fit.
         let (size, room) = match bold_width(&spec.name, size) <= radius * 1.5 {
             true => (size, radius * 1.5),
             false => (12.0, 2.0 * x - 2.0),
@@ -280,7 +288,7 @@ impl Writer {
         }
     }
 
-    /// Writes into a free corner of an acceptor's card how many variables have no slot.
+    /// Adds the number of variables that have no slot, in a free corner of an acceptor's card.
     fn count_hidden(&mut self, corner: Point, count: usize) {
         let (x, y, anchor) = match self.form {
             Form::Wide | Form::Compact => (corner.x + 6.0, -corner.y - 6.0, Anchor::Start),
@@ -291,7 +299,8 @@ impl Writer {
         self.text(Point { x, y }, anchor, LABEL, "label", says);
     }
 
-    /// Writes the name and the activity, or else the number of `hidden` variables, in one line. Returns the slots.
+    /// Adds a proposer's heading: its name, and its activity or else the number of `hidden` variables. Returns the
+    /// areas of the slots.
     fn heading(
         &mut self,
         corner: Point,
@@ -342,7 +351,7 @@ impl Writer {
         column(first, more, (high + 4.0).min(self.form.row())).collect()
     }
 
-    /// Writes a field into a slot. Its name is left out if it has no room, unless it is required.
+    /// Adds a field in a slot. Its name is left out if it does not fit, unless `requires_name` is set.
     fn field(&mut self, area: Area, field: &Field, requires_name: bool) {
         // A program may have fewer variables than its card has rows.
         if field.name.is_empty() {
@@ -363,7 +372,8 @@ impl Writer {
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
         });
         if 2.0 * area.w < STACKED || needs_two_lines {
-            // Widths are overestimated, and the card is wider than its slot.
+            // The text may be a little wider than the slot, because widths are overestimated and the card is wider
+            // still.
             let room = 2.0 * area.w + 2.0;
             let (kind, above, below) = match changed {
                 Some((old, new)) => {
@@ -384,7 +394,7 @@ impl Writer {
             return self.text(line(0.0, 7.0), Anchor::Middle, size, "says", below);
         }
         if let Some((old, new)) = changed {
-            // Each value has half of the room, and what the other one leaves of its half.
+            // Each value gets half of the width, plus whatever the other does not use.
             let room = 2.0 * reach - ARROW;
             let wide = |text: &str| bold_width(text, size);
             let new = self.fitting(&new, (room / 2.0).max(room - wide(old)));
@@ -408,7 +418,8 @@ impl Writer {
         }
         // A long name leaves room for a few letters of the value.
         let mut name = fitting_label(&field.name, 2.0 * reach - 48.0);
-        // A cut ballot would read as another ballot, and a cut `null` as nothing, so the name is cut instead.
+        // A truncated ballot would look like another ballot, and a truncated `null` would be unreadable, so shorten the
+        // name instead.
         if let Some(text @ Phrase(tokens)) = field.texts.last()
             && (matches!(tokens[..], [Token::Ballot(..)])
                 || field.is_variable() && text.to_string().chars().count() <= "false".len())
@@ -433,7 +444,7 @@ impl Writer {
         self.text(line(reach, 0.0), Anchor::End, size, "says", says);
     }
 
-    /// The first text of a field that fits, or else the beginning of the last.
+    /// Returns the first text of a field that fits, or else the last one, shortened.
     fn value(&self, field: &Field, room: f64) -> Phrase {
         let Some(shortest) = field.texts.last() else {
             return phrase!["–"];
@@ -444,7 +455,7 @@ impl Writer {
             .unwrap_or_else(|| phrase![Token::Value(self.fitting(&shortest.to_string(), room))])
     }
 
-    /// As much of a text as has room. One that is cut in its middle keeps its end, which tells it from others.
+    /// Shortens a text to fit. A text that already has an ellipsis keeps its end, which distinguishes it from others.
     fn fitting(&self, text: &str, room: f64) -> String {
         let end = text.split_once('…').map_or("", |(_, end)| end);
         let ends = end.char_indices().map(|(at, _)| format!("…{}", &end[at..]));
@@ -453,13 +464,14 @@ impl Writer {
         found.unwrap_or_else(|| fitting(text, self.letters, room))
     }
 
-    /// As much of a name as has room.
+    /// Shortens a process's name to fit.
     fn name(&self, name: &str, size: f64, room: f64) -> String {
         let count = name.chars().count();
         let short = (count.min(4)..=count)
             .rev()
             .map(|length| shorten_name(name, length));
-        // Where there is hardly any room, the end of a name like node-1a tells it apart. The end of a word does not.
+        // With room for only two or three characters, keep the end of a name like node-1a, but the start of a plain
+        // word.
         let is_word = name.chars().all(char::is_alphabetic) || shorten_name(name, count) != name;
         let last = [3, 2].into_iter().map(|length| match is_word {
             true => shorten(name, length),

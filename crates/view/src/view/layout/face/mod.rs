@@ -1,7 +1,13 @@
-//! What is on the card of a process: its name, its fields and how full its quorum is. All of it fits: a text that would
-//! not is shortened.
+//! Lays out the content of a process's card: its name, its fields and its progress toward a quorum. Text that does not
+//! fit is shortened.
 //!
-//! Lengths are in the card's own pixels, from its centre: it is magnified as a whole.
+//! Lengths are pixels from the card's center, before the card is magnified as a whole.
+//!
+//! | file | purpose |
+//! |---|---|
+//! | `parts` | the result of the layout: a [`Face`] and its parts |
+//! | `card` | the cards of acceptors and proposers, and the diamonds of learners |
+//! | `round` | Multi-Paxos servers and clients |
 
 pub(crate) mod card;
 pub(crate) mod parts;

@@ -1,55 +1,56 @@
-//! What a card consists of.
+//! The parts of a laid-out card: texts, slots, a quorum meter and an acceptor's badge.
 
 use crate::base::{Ballot, Phrase, Vote};
 use crate::view::area::Area;
 use crate::view::geometry::Point;
 use crate::view::letters::phrase_width;
 
-/// Whose colour something has.
+/// The source of a part's color.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tint {
-    /// Nobody's: there is nothing yet.
+    /// A neutral color, for an empty field.
     Nobody,
-    /// That of a ballot.
+    /// The color of this ballot's proposer.
     Ballot(Ballot),
-    /// That of a vote.
+    /// The color of this vote's ballot, or of its value if there are no ballots.
     Vote(Vote),
-    /// That of the process itself.
+    /// The color of the process itself.
     Own,
-    /// That of what is learned.
+    /// The color of a learned value.
     Learned,
-    /// That of what somebody must do although it wants something else.
+    /// The color of a value that a proposer has adopted instead of its own.
     GivesWay,
 }
 
-/// Where a text begins, ends, or has its middle.
+/// The horizontal alignment of a text, like SVG's `text-anchor`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
-    /// It begins there.
+    /// The text starts at its position.
     Start,
-    /// It has its middle there.
+    /// The text is centered on its position.
     Middle,
-    /// It ends there.
+    /// The text ends at its position.
     End,
 }
 
 /// A text on the card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {
-    /// Where it is, on its line.
+    /// Its position, on the baseline.
     pub at: Point,
-    /// What of it is there.
+    /// Its alignment at that position.
     pub anchor: Anchor,
-    /// The size of its letters.
+    /// Its font size, in pixels.
     pub size: f64,
-    /// What it is: `who`, `doing`, `label`, `says`, or `old` for what is no longer wanted.
+    /// Its CSS class: `who` for the name, `doing` for the activity, `label` for a field's name, `says` for its value,
+    /// `old` for a replaced value, or `caption`.
     pub kind: &'static str,
-    /// What it says.
+    /// Its content.
     pub says: Phrase,
 }
 
 impl Text {
-    /// Its rectangle, rather too large than too small.
+    /// Estimates its bounding box, erring on the large side.
     pub fn area(&self) -> Area {
         let w = phrase_width(&self.says, self.size) / 2.0;
         let x = match self.anchor {
@@ -66,48 +67,48 @@ impl Text {
     }
 }
 
-/// A slot of a card.
+/// The colored box behind one field of a card.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Slot {
     /// Its rectangle.
     pub area: Area,
-    /// Whose colour it has.
+    /// Its color.
     pub tint: Tint,
 }
 
-/// How full a quorum is.
+/// A bar that shows a proposer's progress toward a quorum.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Meter {
     /// Its rectangle.
     pub area: Area,
-    /// How many have answered.
+    /// The number of promises or votes received.
     pub have: u16,
-    /// How many it takes.
+    /// The number that a quorum needs.
     pub need: u16,
 }
 
-/// The sign of an acceptor: the ring is its promise, the disc inside it its vote.
+/// The circle around an acceptor's name. Its ring has the color of the promise, and the disc inside that of the vote.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Badge {
-    /// Its centre.
+    /// Its center.
     pub at: Point,
     /// Its radius.
     pub radius: f64,
-    /// Whose colour the ring has.
+    /// The color of the ring.
     pub promise: Tint,
-    /// Whose colour the disc has.
+    /// The color of the disc.
     pub vote: Tint,
 }
 
-/// All that is on a card.
+/// The laid-out content of a card.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Face {
-    /// The sign, if it is an acceptor.
+    /// The circle around the name, for an acceptor.
     pub badge: Option<Badge>,
-    /// The slots.
+    /// The boxes behind the fields.
     pub slots: Vec<Slot>,
-    /// The quorum that its proposer waits for.
+    /// The progress toward a quorum, for a proposer.
     pub meter: Option<Meter>,
-    /// The texts, in the order in which they are read.
+    /// The texts, in reading order.
     pub texts: Vec<Text>,
 }

@@ -1,4 +1,4 @@
-//! Lays out a described node in a ring: the name inside a small outline, and its status below.
+//! Lays out a Multi-Paxos server or client: its name inside a small outline, and its status below.
 
 use crate::base::{Phrase, phrase, shorten_name};
 use crate::view::area::Area;
@@ -10,13 +10,14 @@ use super::parts::{Anchor, Badge, Face, Text};
 
 /// The leader's crown, as a path whose base is centered on the origin.
 pub const CROWN: &str = "M-10 0l-2-12l7 5l5-8l5 8l7-5l-2 12z";
-/// The distance from a server's outline to its election timer.
+/// The distance in pixels from a server's outline to the arc of its election timer.
 pub const TIMER_GAP: f64 = 6.0;
-/// The size of a caption's letters, and the height of its lines.
+/// The font size of a caption, in pixels.
 const LETTERS: f64 = 12.5;
+/// The height of a caption line, in pixels.
 const LINE: f64 = 15.0;
 
-/// Lays out the name inside an outline of this shape, and as much of the activity and the first field as has room.
+/// Lays out the name inside an outline of this shape, and as much of the activity and the first field as fits below it.
 pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
     let (w, h) = (shape.half_width(), shape.half_height());
     let origin = Point { x: 0.0, y: 0.0 };
@@ -55,7 +56,7 @@ pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
     };
     let field = node.fields.first();
     let detail = field.and_then(|field| fitting(&field.texts));
-    // A client's command says more than its role. So does a fault, if there is room for only one line.
+    // A client's command matters more than its role. So does a fault, if only one line fits.
     let room = (2.0 * area.h / LINE) as usize;
     let yields = matches!(shape, Shape::Box(..)) && field.is_some()
         || node.has(node::Badge::Fault) && room < 2 && detail.is_some();
@@ -70,7 +71,7 @@ pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
     face
 }
 
-/// Returns what the crown of a leader covers.
+/// Returns the area of a leader's crown.
 pub fn crown_area(&(at, shape): &(Point, Shape)) -> Area {
     let y = at.y - shape.half_height() - TIMER_GAP - 8.0;
     Area {
@@ -80,7 +81,7 @@ pub fn crown_area(&(at, shape): &(Point, Shape)) -> Area {
     }
 }
 
-/// Returns the room for the captions below a process. It shrinks with the process, down to nothing.
+/// Returns the area for the captions below a process. It shrinks with the process, down to zero height.
 pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
     let (w, lines, gap) = match shape {
         Shape::Circle(radius) => (

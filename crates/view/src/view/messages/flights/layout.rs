@@ -1,4 +1,4 @@
-//! Lays out described messages.
+//! Lays out the messages in flight for any protocol: their paths, labels and resting positions. Lengths are pixels.
 
 use std::rc::Rc;
 
@@ -14,40 +14,40 @@ use crate::view::letters::phrase_width;
 use crate::view::pose::{Pose, Resting, SIGN, poses};
 use crate::view::style::Style;
 
-/// How far above its process a message to oneself is.
+/// The distance between a process and a message that it sends to itself.
 const OWN: f64 = 22.0;
-/// Room between the outline of a process and a message that arrives.
+/// The gap between the outline of a process and the end of a message's path.
 const GAP: f64 = 12.0;
-/// The size of the letters on a message.
+/// The font size of a label.
 const LETTERS: f64 = 13.0;
-/// Half of the height of a label.
+/// Half the height of a label, in pixels.
 pub const HALF_HEIGHT: f64 = 13.0;
-/// The share of the stage's width that a label may take: between columns of nodes, and between rows.
+/// The largest fraction of the stage's width that a label may take: normally, and on an upright stage.
 const WIDEST: (f64, f64) = (0.22, 0.6);
-/// A label that is wider has its names and values cut to this many letters.
+/// The number of characters to which names and values are shortened if a label is too wide.
 const SHORT: usize = 5;
-/// Of more messages than this only one of those that say the same has a label.
+/// With more messages than this, only one of each group of equal messages has a label.
 pub const CROWD: usize = 60;
 
-/// A message on the stage.
+/// A message in flight, as drawn on the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight<M = AnyMessage> {
     /// The message.
     pub envelope: Envelope<M>,
-    /// Its way.
+    /// Its path from the sender to the receiver.
     pub way: Way,
-    /// What is written on it.
+    /// The text of its label.
     pub label: Rc<Phrase>,
-    /// Whether it shows its label at rest, and may show it while it moves. Otherwise it is a marker.
+    /// Whether it shows its label during a pause, and may show it while it moves. Otherwise it is a marker.
     pub labelled: bool,
-    /// Half of the width and of the height of its label.
+    /// Half the width and half the height of its label, in pixels.
     pub half: (f64, f64),
-    /// Where it rests while time stands still.
+    /// Its position while playback is paused.
     pub pose: Pose,
 }
 
 impl<M> Flight<M> {
-    /// What its label, or its marker, covers if this is its centre.
+    /// Returns the area of its label or marker when centered on `at`.
     pub fn label_area(&self, at: Point) -> Area {
         let (w, h) = if self.labelled {
             self.half
@@ -62,14 +62,15 @@ impl<M> Flight<M> {
         Rc::as_ptr(&self.label) as usize
     }
 
-    /// Whether another message is in the same place all the way, as pipelined ones are on a link with a fixed delay.
+    /// Returns whether another message is always at the same position, as pipelined messages are on a link with a fixed
+    /// delay.
     pub fn travels_with(&self, other: &Self) -> bool {
         let trip = |it: &Envelope<M>| (it.from, it.to, it.since, it.arrives, it.held);
         trip(&self.envelope) == trip(&other.envelope)
     }
 
-    /// Where it is at an instant while time passes, in virtual milliseconds: on its way, which leads
-    /// through the place where it was seen at rest, if it was, and when.
+    /// Returns its position during playback, at a time in virtual milliseconds. If it was shown at a resting position,
+    /// `from` has that time and position, and the path leads through it.
     pub fn at(&self, instant: f64, from: Option<(f64, Point)>) -> Point {
         let Some((since, start)) = from else {
             return self.way.at(share_of(&self.envelope, instant));
@@ -78,8 +79,7 @@ impl<M> Flight<M> {
             let whole = (ends - begins).max(1e-9);
             within((instant - begins) / whole, 0.0, 1.0)
         };
-        // Time can also run back, to before the moment of rest: there it was on its way to that
-        // place.
+        // After seeking back to before the pause, the message is still approaching its resting position.
         let (before, after) = match instant < since {
             true => (self.way.start, start),
             false => (start, self.way.end),
@@ -95,7 +95,7 @@ impl<M> Flight<M> {
     }
 }
 
-/// Lays out the first `most` messages, clear of the `written` areas, while time stands still or passes.
+/// Lays out the first `most` messages, avoiding the `written` areas. `still` says whether playback is paused.
 pub(crate) fn lay_out<P: Described>(
     moment: &Moment<P>,
     most: usize,
@@ -109,7 +109,7 @@ pub(crate) fn lay_out<P: Described>(
     envelopes.retain(|its| placement.is_on_stage(its.from) && placement.is_on_stage(its.to));
     envelopes.retain(|its| P::is_drawn(cluster, its));
     let crowded = envelopes.len() > CROWD;
-    // What is said, and by whom or to whom: a question goes to many, and answers come to one.
+    // The groups of equal messages, with their labels. Requests are grouped by sender, and replies by receiver.
     let mut known: Vec<(ProcessId, &P::Message, Rc<Phrase>)> = Vec::new();
     let mut alike = Vec::with_capacity(envelopes.len());
     let mut flights = Vec::with_capacity(envelopes.len());
@@ -130,7 +130,7 @@ pub(crate) fn lay_out<P: Described>(
         });
         let label = known[group].2.clone();
         alike.push(group);
-        // In a crowd one label speaks for all that say the same.
+        // With many messages, one label stands for its whole group.
         let labelled = !(crowded && before.is_some() || style.is_quiet);
         let way = way(envelope, figure, frame);
         flights.push(Flight {
@@ -146,7 +146,7 @@ pub(crate) fn lay_out<P: Described>(
         });
     }
     if !crowded {
-        // At rest messages keep off the processes and off all that is written already.
+        // Resting messages avoid the processes and all existing text.
         let nodes = figures.iter().map(|&figure| Area::around(figure));
         let taken: Vec<Area> = nodes.chain(written.iter().copied()).collect();
         rest(&mut flights, &alike, cluster.now(), still, &taken, frame);
@@ -154,7 +154,7 @@ pub(crate) fn lay_out<P: Described>(
     flights
 }
 
-/// Finds the places where messages rest; while time passes only for those that are held.
+/// Finds the resting positions of all messages, or during playback only of the held ones.
 fn rest(
     flights: &mut [Flight<Style>],
     alike: &[usize],
@@ -188,7 +188,7 @@ fn rest(
     }
 }
 
-/// The longest label that fits between the nodes.
+/// Returns the longest label that fits between the processes.
 fn fitting_label<P: Described>(
     names: &Names<P>,
     message: &P::Message,
@@ -209,7 +209,7 @@ fn fitting_label<P: Described>(
     })
 }
 
-/// Half of the width and of the height of a label.
+/// Returns half the width and half the height of a label.
 pub(crate) fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
     let wide = phrase_width(label, LETTERS) / 2.0 + 9.0;
     (wide * frame.letters(), HALF_HEIGHT * frame.letters())
@@ -221,7 +221,7 @@ fn way<M>(
     frame: Frame,
 ) -> Way {
     if envelope.is_own() {
-        // It waits above its process until its turn comes, or beside one at the top of the stage.
+        // A message to oneself waits above its process, or beside it if the process is at the top of the stage.
         let (Point { x, y }, shape) = figure(envelope.from);
         let (above, aside) = (y - shape.half_height() - OWN, shape.half_width() + OWN);
         let at = match above >= SIGN {

@@ -1,4 +1,6 @@
-//! The messages on the stage: what is written on each, its way, and where it rests.
+//! The messages in flight, as drawn on the stage: each one's label, its path, and its position during a pause.
+//!
+//! The file `layout` computes them, and this one adds the deprecated functions.
 
 pub(crate) mod layout;
 

@@ -1,10 +1,11 @@
-//! The text on a message.
+//! The labels of Multi-Paxos messages.
 
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::{HasKind as _, multi};
 use crate::simulation::Names;
 
-/// Heartbeats never stop, and most votes go from one follower to another.
+/// Returns whether a message is drawn small and without a label. That applies to heartbeats and grants, which never
+/// stop, and to the many votes that are not sent to the leader.
 pub fn is_quiet(message: &multi::Message, to: ProcessId) -> bool {
     use multi::Message as M;
     match message {
@@ -14,7 +15,7 @@ pub fn is_quiet(message: &multi::Message, to: ProcessId) -> bool {
     }
 }
 
-/// A brief label has only the kind and the slot.
+/// Returns the label of a message. A brief label has only the kind and the slot.
 pub fn label(names: &Names, message: &multi::Message, brief: bool) -> Phrase {
     if let Some(slot) = message.slot().filter(|_| brief) {
         return phrase![format!("{} {slot}", message.kind().title())];

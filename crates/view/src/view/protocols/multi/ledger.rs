@@ -1,4 +1,4 @@
-//! What clients have experienced and what replicas have computed, kept up to date event by event.
+//! Tracks the clients' operations and the replicas' key-value stores in a Multi-Paxos run, event by event.
 
 use std::ops::Range;
 
@@ -12,26 +12,26 @@ use crate::protocol::{AnyStep, Protocol};
 use crate::simulation::{Cluster, Event, Fact, Millis};
 use crate::view::event_reader::EventReader;
 
-/// One command of a client, from its first request to its end.
+/// One command of a client, from its first request to its reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Operation {
-    /// Whose it is.
+    /// The client that sent it.
     pub client: ProcessId,
     /// The command.
     pub command: Value,
-    /// When the client first sent it.
+    /// The time at which the client first sent it.
     pub asked: Millis,
-    /// When the client last sent it. Every attempt before that timed out.
+    /// The time at which the client last sent it. Every earlier attempt timed out.
     pub last_asked: Millis,
-    /// When the client received a reply or crashed. `None` while it waits.
+    /// The time at which the client received a reply or crashed, or `None` while it waits.
     pub ended: Option<Millis>,
     /// The reply. An operation that ended without one has failed, and may or may not take effect.
     pub answer: Option<Answer>,
 }
 
 impl Operation {
-    /// One that has just been sent.
+    /// Creates an operation that has just been sent.
     #[doc(hidden)]
     pub fn new(client: ProcessId, command: Value, asked: Millis) -> Self {
         Self {
@@ -50,10 +50,10 @@ impl Operation {
 pub struct Ledger {
     reader: EventReader,
     stores: Vec<Store>,
-    /// By command: when a server first worked on it, and its place in `operations`.
+    /// For each command, indexed by value: the time at which a server first handled it, and its index in `operations`.
     commands: Vec<(Option<Millis>, Option<usize>)>,
-    /// In the order of their first requests. A command that was proposed directly to a server, which stands in for its
-    /// client, is added when it is answered.
+    /// The operations, in the order of their first requests. A command that was proposed directly to a server is added
+    /// when it is answered, with that server as its client.
     pub operations: Vec<Operation>,
     /// The commands that had no effect because a sum was out of range.
     pub overflows: Vec<Value>,
@@ -61,7 +61,8 @@ pub struct Ledger {
     pub verdict: Linearizability,
     /// Whether any reply says only "done", which the verdict cannot check.
     pub has_bare_replies: bool,
-    /// For a violation: the index of the first reply that no order explains, and then those that it conflicts with.
+    /// If the replies are not linearizable: the index in `operations` of the first reply that no order explains,
+    /// followed by those that it conflicts with.
     pub conflict: Vec<usize>,
 }
 
@@ -126,7 +127,8 @@ impl Ledger {
         });
     }
 
-    /// A server answers a command. Returns whether that is the first answer to one that no client process has sent.
+    /// Records a server's answer. Returns whether it is the first answer to a command that was proposed directly to a
+    /// server.
     fn see_answer(&mut self, command: Value, at: Millis, cluster: &Cluster) -> bool {
         let (asked, None) = self.commands[command.0 as usize] else {
             return false;
@@ -148,7 +150,7 @@ impl Ledger {
             .flat_map(Store::all)
     }
 
-    /// Returns whether the event completes an operation.
+    /// Records an event, and returns whether it completes an operation.
     fn see(&mut self, Event { at, fact }: &Event, cluster: &Cluster) -> bool {
         let (process, step) = match fact {
             Fact::Step {
@@ -212,7 +214,7 @@ impl Ledger {
     }
 }
 
-/// The same as [`conflicting`], for the built-in protocol.
+/// Like [`conflicting`], for the operations of built-in Multi-Paxos.
 fn conflict(cluster: &Cluster, all: &[&multi::Operation], wrong: usize) -> Vec<usize> {
     let span = |it: &&multi::Operation| {
         let end = it.told.map_or(u32::MAX, |told| told.at);
@@ -221,8 +223,9 @@ fn conflict(cluster: &Cluster, all: &[&multi::Operation], wrong: usize) -> Vec<u
     conflicting(&Vec::from_iter(all.iter().map(span)), wrong)
 }
 
-/// Returns a wrong reply and the operations that limit what it may say: the writes to its key that overlap it, and the
-/// last one that ended before it began. Each operation is its request, and the ranks of its start and its answer.
+/// Returns the index of a wrong reply, followed by the operations that constrain its result: the last operation on its
+/// key that ended before it began, and the writes to that key that overlap it. Each entry of `all` is a request with
+/// the logical times of its start and its reply.
 #[doc(hidden)]
 pub fn conflicting(all: &[(Option<Request>, Range<u32>)], wrong: usize) -> Vec<usize> {
     let key = |index: usize| all[index].0.as_ref().map(Request::key);
@@ -237,18 +240,19 @@ pub fn conflicting(all: &[(Option<Request>, Range<u32>)], wrong: usize) -> Vec<u
     [wrong].into_iter().chain(last).chain(overlapping).collect()
 }
 
-/// Returns the times that the clients' timeline shows. It advances in steps, so that its bars stand still.
+/// Returns the range of milliseconds that the clients' timeline shows. It advances in steps, so that its bars do not
+/// scroll continuously.
 pub fn window(run: &Run) -> Range<u64> {
     window_of(run)
 }
 
-/// The same for any protocol.
+/// Like [`window`], for any protocol.
 #[doc(hidden)]
 pub fn window_of<P: Protocol + 'static>(run: &Run<P>) -> Range<u64> {
     let (timeout, until) = (run.scenario().setup.retry.timeout, run.scenario().until);
     let step = match run.cluster().is_in_hand() {
         true => 20,
-        // A counterexample puts its timeouts beyond its end.
+        // A counterexample sets its timeout beyond its end, so scale by the run's length instead.
         false if timeout > until && run.scenario().setup.extensions.lease.is_some() => {
             until.0 / 4 + 1
         }

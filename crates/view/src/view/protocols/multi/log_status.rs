@@ -6,7 +6,7 @@ use crate::simulation::{Cluster, Names, Refusal};
 use super::log_table::{progress, slots_in_use};
 use super::server::{Role, Status, shortfall};
 
-/// Returns how far the log is chosen.
+/// Returns a sentence that says which slots are chosen.
 pub fn chosen_slots(cluster: &Cluster) -> String {
     progress((1..=slots_in_use(cluster)).map(|slot| (slot, cluster.chosen_in(slot).is_some())))
 }
@@ -35,7 +35,8 @@ pub fn leader(cluster: &Cluster) -> Option<ProcessId> {
     Some(leaders.max_by_key(|(_, status)| status.ballot)?.0)
 }
 
-/// Returns who leads. This changes less often than the log, so it suits a cluster that never stops.
+/// Returns a sentence that says which server leads. This changes less often than the log, so it suits a cluster that
+/// never stops.
 pub fn leadership(cluster: &Cluster, names: &Names) -> String {
     if let Some(id) = leader(cluster) {
         return format!("{} is the leader.", names.name(id));
@@ -73,7 +74,8 @@ fn contenders(cluster: &Cluster) -> impl Iterator<Item = (ProcessId, Status)> {
     all.filter(|(_, status)| matches!(status.role, Role::Leader | Role::Candidate))
 }
 
-/// Says how far a membership change is, or that a new server waits in vain. Empty if neither applies.
+/// Describes the progress of a membership change, or a new server that has not become a member. Empty if neither
+/// applies.
 pub fn upcoming_change(cluster: &Cluster, names: &Names) -> String {
     let Some(all) = cluster.membership() else {
         return String::new();

@@ -1,4 +1,4 @@
-//! A log as a table: a slot is a column, and a server a row.
+//! The replicated log as a table, with a column for each slot and a row for each server.
 
 use std::sync::Arc;
 
@@ -7,90 +7,90 @@ use crate::protocol::multi::{NOOP, Node, Phase, Replica, Request, Slot, Store};
 use crate::protocol::{AnyMessage, Invariant, Kind};
 use crate::simulation::{Cluster, Envelope, MessageId};
 
-/// The table of a log at an instant.
+/// The table of a replicated log at one moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LogTable {
-    /// Its columns: slots from 1, the last ones if there are more than fit.
+    /// The columns, one per slot. If there are too many, only the last ones are included.
     pub slots: Vec<Column>,
-    /// Its rows.
+    /// The rows, one per server.
     pub rows: Vec<Row>,
-    /// Who is no server, and only asks them.
+    /// The clients.
     pub clients: Vec<Client>,
 }
 
 /// A client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Client {
-    /// Who.
+    /// The client's id.
     pub id: ProcessId,
-    /// Whether it runs.
+    /// Whether it is running.
     pub up: bool,
-    /// Messages from it and to it.
+    /// The messages in flight from it and to it.
     pub messages: Vec<Chip>,
 }
 
-/// A slot.
+/// The column of a slot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Its number, from 1.
+    /// The slot's number, from 1.
     pub slot: u32,
-    /// What is chosen there, whether anybody knows it or not.
+    /// The command that is chosen in it, whether or not any server knows that.
     pub chosen: Option<Value>,
-    /// Whether nothing is chosen there, and something is behind it.
+    /// Whether nothing is chosen in it although a later slot is chosen.
     pub is_gap: bool,
 }
 
-/// A server.
+/// The row of a server.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// Who.
+    /// The server's id.
     pub id: ProcessId,
-    /// Whether it runs.
+    /// Whether it is running.
     pub up: bool,
-    /// The ballot in which it leads, or wants to, and whether it has its promises. Nothing once it has heard of a
-    /// higher one.
+    /// The ballot in which it leads or is a candidate, and whether it has a quorum of promises. This is `None` once it
+    /// has heard of a higher ballot.
     pub leads: Option<(Ballot, bool)>,
-    /// What it has promised, for all slots.
+    /// The ballot that it has promised, which covers all slots.
     pub promised: Option<Ballot>,
-    /// What it knows of each slot that is shown.
+    /// Its state of each slot that is shown.
     pub cells: Vec<Cell>,
-    /// The numbers that its commands have come to.
+    /// The keys and values of its store.
     pub numbers: Vec<(String, i64)>,
-    /// How many slots it has executed; nothing if it executes none, and only votes.
+    /// The number of slots that it has executed, or `None` if it is not a replica.
     pub executed: Option<u32>,
-    /// The first slot that it waits for, if it knows what is behind it.
+    /// The first slot that it does not know to be chosen, if it knows that a later one is.
     pub waits_for: Option<u32>,
-    /// Messages to it or from it that are about no slot.
+    /// The messages in flight that concern no slot: requests to it and replies from it.
     pub messages: Vec<Chip>,
 }
 
-/// What a server knows of a slot.
+/// One server's state of one slot.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Cell {
-    /// How far it is.
+    /// The slot's progress at this server.
     pub state: State,
-    /// What is there.
+    /// The vote that it knows to be chosen, or else its own vote.
     pub vote: Option<Vote>,
-    /// Messages under way about it that this server has sent as an answer, or is going to get.
+    /// The messages in flight about this slot: requests to this server and replies from it.
     pub messages: Vec<Chip>,
 }
 
-/// How far a slot is, as a server knows it.
+/// The progress of a slot at one server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum State {
-    /// It knows nothing.
+    /// The server has neither voted nor learned a command.
     #[default]
     Empty,
-    /// It has voted.
+    /// The server has voted.
     Voted,
-    /// It knows what is chosen.
+    /// The server knows the chosen command.
     Chosen,
-    /// It has executed that.
+    /// The server has executed the chosen command.
     Executed,
 }
 
 impl State {
-    /// Its symbol in a cell.
+    /// Returns its symbol in a cell.
     pub fn sign(self) -> &'static str {
         match self {
             State::Empty => "",
@@ -100,7 +100,7 @@ impl State {
         }
     }
 
-    /// Its name, which is also its class.
+    /// Returns its name, which is also its CSS class.
     pub fn name(self) -> &'static str {
         match self {
             State::Empty => "empty",
@@ -111,23 +111,23 @@ impl State {
     }
 }
 
-/// A message under way, and how many like it go to others.
+/// A small label in the table for the messages in flight that have the same kind, ballot and sender.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
-    /// The first of them.
+    /// The id of the first of these messages.
     pub id: MessageId,
-    /// What it is.
+    /// Their kind.
     pub kind: Kind,
-    /// Its ballot.
+    /// Their ballot.
     pub ballot: Option<Ballot>,
-    /// Whom it comes from.
+    /// Their sender.
     pub from: ProcessId,
-    /// To whom they go.
+    /// Their receivers.
     pub to: Vec<ProcessId>,
 }
 
-/// A command as a cell shows it, and the number that tells equal commands apart, which has no room there.
-/// A membership change is abbreviated: "A → D", "+ D" or "− A".
+/// Splits a command into the text that a cell shows, and the " #n" suffix that distinguishes equal commands. A
+/// membership change is abbreviated: "A → D", "+ D" or "− A".
 #[doc(hidden)]
 pub fn in_cell(cluster: &Cluster, value: Value) -> (String, &str) {
     const SHORT: [(&str, &str); 4] = [
@@ -147,9 +147,9 @@ pub fn in_cell(cluster: &Cluster, value: Value) -> (String, &str) {
 }
 
 impl LogTable {
-    /// The table with so many columns at most; nothing if the cluster has no log.
+    /// Builds the table with at most `most` columns. Returns `None` if the cluster has no replicated log.
     pub fn of(cluster: &Cluster, most: usize) -> Option<Self> {
-        // One more than anybody has heard of: that is where the next command goes.
+        // Include the first unused slot, where the next command will go.
         let mut table = Self::of_slots(cluster, ending(slots_in_use(cluster) + 1, most))?;
         let done = table.rows.iter().map(|row| {
             let node = cluster.process(row.id).and_then(|its| its.node.multi());
@@ -163,8 +163,8 @@ impl LogTable {
         Some(table)
     }
 
-    /// The newest slots, with every [`Row::numbers`] empty. The first slot that is not chosen stays in view, because
-    /// everything after it waits. So does a slot with two chosen commands.
+    /// Builds the table of the newest slots, with every [`Row::numbers`] empty. The first slot that is not chosen stays
+    /// in view, because all later slots wait for it. So does a slot with two chosen commands.
     pub fn newest(cluster: &Cluster, most: usize) -> Option<Self> {
         // A narrow table has no room for an empty column, unless that shows a new configuration.
         let used = slots_in_use(cluster);
@@ -228,7 +228,8 @@ impl LogTable {
 }
 
 impl LogTable {
-    /// Whether a cell shows a violation: a command that its replica executed twice, or a slot that has two commands.
+    /// Returns whether a cell shows a violation: a command that its replica executed twice, or a slot that has two
+    /// commands.
     pub fn is_wrong(&self, row: &Row, place: usize, cluster: &Cluster) -> bool {
         if cluster.has_conflict_in(self.slots[place].slot) {
             return row.cells[place].vote.is_some();
@@ -250,7 +251,7 @@ impl LogTable {
             || self.slots[place].chosen.is_some_and(|first| first != own)
     }
 
-    /// How far the log is, in a sentence or two.
+    /// Returns one or two sentences that say which slots are chosen.
     pub fn says(&self) -> String {
         progress(
             self.slots
@@ -353,8 +354,8 @@ fn cell(node: &Node, slot: u32) -> Cell {
     }
 }
 
-/// What the commands that replicas have carried out come to, in the order of the replicas. As a rule one has done what
-/// another has and some more, so that each command is carried out once for all of them.
+/// Returns each replica's store, given the commands that it has executed. One replica's commands are usually a prefix
+/// of another's, so each command is applied only once for all of them.
 fn numbers(values: &[Arc<str>], done: &[&[Value]]) -> Vec<Vec<(String, i64)>> {
     let mut by_length: Vec<usize> = (0..done.len()).collect();
     by_length.sort_by_cached_key(|place| done[*place].len() as u64);
@@ -367,7 +368,7 @@ fn numbers(values: &[Arc<str>], done: &[&[Value]]) -> Vec<Vec<(String, i64)>> {
         });
         for value in rest {
             let text = values.get(value.0 as usize);
-            // What is no command does nothing.
+            // A value that is not a valid command has no effect.
             if let Some(Ok(request)) = text.map(|text| Request::parse(text)) {
                 store.apply(&request);
             }
@@ -379,7 +380,7 @@ fn numbers(values: &[Arc<str>], done: &[&[Value]]) -> Vec<Vec<(String, i64)>> {
     numbers
 }
 
-/// Puts a message to the server that it concerns: who is asked, or who answers.
+/// Adds a message to the row of the server that it concerns: the receiver of a request, or the sender of a reply.
 fn place(rows: &mut [Row], envelope: &Envelope, slots: &[Column]) {
     let answers = envelope.message.kind().is_answer();
     let one = if answers { envelope.from } else { envelope.to };
@@ -396,7 +397,7 @@ fn place(rows: &mut [Row], envelope: &Envelope, slots: &[Column]) {
     put(chips, envelope);
 }
 
-/// Puts a message to those like it.
+/// Adds a message to the chip with the same kind, ballot and sender, or to a new one.
 fn put(chips: &mut Vec<Chip>, envelope: &Envelope) {
     let ballot = AnyMessage::ballot(&envelope.message);
     let kind = envelope.message.kind();

@@ -1,4 +1,16 @@
-//! Describes Multi-Paxos.
+//! Describes Multi-Paxos to the drawing code.
+//!
+//! | file | purpose |
+//! |---|---|
+//! | `server` | the role, ballot and status of a server or client |
+//! | `nodes` | that status as a `Node` to draw |
+//! | `labels` | the labels of messages |
+//! | `steps` | the pseudocode, and the lines that each step runs |
+//! | `profile` | the roles, settings and legend that the page offers |
+//! | `log_table` | the replicated log as a table of servers and slots |
+//! | `table` | that table in the generic form that exports draw |
+//! | `log_status` | the sentences of the status line |
+//! | `ledger` | the clients' operations and the replicas' stores |
 
 mod labels;
 pub mod ledger;

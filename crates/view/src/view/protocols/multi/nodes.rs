@@ -1,4 +1,4 @@
-//! Servers and clients.
+//! Describes Multi-Paxos servers and clients as `Node`s for the stage.
 
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::multi::{self, Phase};
@@ -53,7 +53,8 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
         ..Node::default()
     };
     if !status.waits.is_empty() {
-        // "1 of 3 promises" can do without its noun, and a command without its number.
+        // Also offer a short form without the last word: "1 of 3" for "1 of 3 promises", or a command without its
+        // number.
         let brief = status.waits.rsplit_once(' ');
         let brief = brief.map(|(brief, _)| brief.trim_end_matches(','));
         let texts = [&*status.waits].into_iter().chain(brief);
@@ -64,7 +65,7 @@ pub fn of_status(names: &Names, status: &Status) -> Node {
     node
 }
 
-/// What a client waits for, and how far a replica is.
+/// Returns a line for each command that a client waits for, and one for the slots that a replica has executed.
 pub fn lines(names: &Names, node: &multi::Node) -> Vec<Phrase> {
     let waits = node.client.iter().flat_map(|client| client.wanted());
     let mut lines: Vec<_> = waits
@@ -77,7 +78,7 @@ pub fn lines(names: &Names, node: &multi::Node) -> Vec<Phrase> {
     lines
 }
 
-/// A server's lease, or else its grant.
+/// Returns the countdown of a server's lease, or else of its grant.
 pub fn countdown(cluster: &Cluster, id: ProcessId) -> Option<Countdown> {
     let ring = lease_ring(cluster, id)?;
     Some(Countdown {
@@ -87,7 +88,8 @@ pub fn countdown(cluster: &Cluster, id: ProcessId) -> Option<Countdown> {
     })
 }
 
-/// Whether a former member plays no part any more. Under a broken rule, or while it believes that it leads, it may.
+/// Returns whether a former member no longer takes part. It still may under a broken rule, or while it believes that it
+/// leads.
 pub fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
     let is_idle = |status: Status| matches!(status.role, Role::Removed | Role::Down);
     cluster.is_retired(id)
@@ -95,7 +97,7 @@ pub fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
         && Status::of(cluster, id, None).is_some_and(is_idle)
 }
 
-/// The areas of the leaders' crowns.
+/// Returns the areas of the leaders' crowns.
 pub fn crowns(cluster: &Cluster, figures: &[(Point, Shape)]) -> Vec<Area> {
     let leads = |id| Status::of(cluster, id, None).is_some_and(|it| it.role == Role::Leader);
     let leaders = cluster.processes().filter(|&(id, _)| leads(id));
@@ -104,7 +106,7 @@ pub fn crowns(cluster: &Cluster, figures: &[(Point, Shape)]) -> Vec<Area> {
         .collect()
 }
 
-/// What a timeout makes a server do, if leaders send heartbeats.
+/// Returns the label of the button that fires a server's timer, if leaders send heartbeats.
 pub fn timeout_label(node: &multi::Node) -> Option<&'static str> {
     let leader = node.leader.as_ref().filter(|it| it.has_heartbeats())?;
     Some(match leader.leads() {

@@ -1,4 +1,4 @@
-//! What Multi-Paxos offers in the page.
+//! The roles, settings, pseudocode and legend that the page offers for Multi-Paxos.
 
 use crate::protocol::LeaseTerms;
 use crate::protocol::multi::Request;
@@ -66,7 +66,7 @@ fn settings(setup: &Setup) -> Vec<Setting> {
     let lease = setup.extensions.lease;
     let term = |read: fn(LeaseTerms) -> u32| lease.map(|terms| Millis(read(terms).into()));
     let heartbeat = Setting {
-        // Heartbeats renew a lease.
+        // Heartbeats renew a lease, so they cannot be switched off while leases are on.
         off: lease.is_none().then_some("off"),
         ..Setting::millis(
             "Heartbeat",

@@ -1,4 +1,4 @@
-//! What the stage shows of a Multi-Paxos process: its role, its ballot and what it is waiting for.
+//! The status that the stage shows for a Multi-Paxos process: its role, its ballot and what it is waiting for.
 
 use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase};
 use crate::protocol::multi::{Node, Phase, Slot};
@@ -6,13 +6,14 @@ use crate::simulation::{Cluster, Names};
 
 pub use crate::view::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
 
-/// The caption of a leader that cannot reach a quorum. It is never shortened to its first word.
+/// The caption of a leader that cannot reach a quorum. The no-break space keeps it from being shortened to its first
+/// word.
 const NO_QUORUM: &str = "no\u{a0}quorum";
 const SLOW_CLOCK: &str = "slow\u{a0}clock";
 const DISK_LOST: &str = "disk\u{a0}lost";
 const STILL_NEEDED: &str = "needed";
 
-/// What a process is doing.
+/// The current role of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Role {
@@ -22,7 +23,7 @@ pub enum Role {
     Candidate,
     /// It could lead, but does not.
     Follower,
-    /// It cannot lead, and votes.
+    /// It votes, but cannot lead.
     Acceptor,
     /// It only executes the log.
     Replica,
@@ -36,12 +37,12 @@ pub enum Role {
     Removed,
     /// It has crashed.
     Down,
-    /// The stage shows another process's knowledge, which does not include this one's role.
+    /// Its role is unknown to the process whose point of view the stage shows.
     Unknown,
 }
 
 impl Role {
-    /// Its name, which is also its CSS class.
+    /// Returns its name, which is also its CSS class.
     pub fn name(self) -> &'static str {
         match self {
             Role::Leader => "leader",
@@ -63,11 +64,11 @@ impl Role {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Status {
-    /// What it is doing.
+    /// Its current role.
     pub role: Role,
     /// Its own ballot, or else the highest one that it has heard of.
     pub ballot: Option<Ballot>,
-    /// What it is waiting for, such as "2 of 3 promises". Empty if it is not waiting.
+    /// The thing that it is waiting for, such as "2 of 3 promises", or a fault. Empty if there is neither.
     pub waits: String,
 }
 
@@ -135,7 +136,7 @@ impl Status {
                 let promises = count(quorums.promises().count(promised_by), "promises");
                 return status(Role::Candidate, Some(*ballot), promises);
             }
-            // The leader itself cannot tell.
+            // A leader cannot tell that it has lost its quorum, so this is not shown from its own point of view.
             Some(Phase::Leading { ballot, .. })
                 if viewer.is_none() && shortfall(cluster, id, Role::Leader).is_some() =>
             {
@@ -163,7 +164,7 @@ impl Status {
         status(role, heard(node), String::new())
     }
 
-    /// Whether it believes that it leads, but cannot reach a quorum.
+    /// Returns whether it believes that it leads, but cannot reach a quorum.
     pub fn is_stale(&self) -> bool {
         self.waits.ends_with(NO_QUORUM)
     }
@@ -176,13 +177,13 @@ impl Status {
         }
     }
 
-    /// Whether it has a fault that its role does not show.
+    /// Returns whether it has a fault that its role does not show.
     pub(crate) fn has_fault(&self) -> bool {
         self.waits == DISK_LOST || self.waits.starts_with(SLOW_CLOCK)
     }
 }
 
-/// Returns how much of its quorum a server can reach and how much it needs, if that is too little.
+/// If a server cannot reach a quorum, returns the number of acceptors that it can reach and the number that it needs.
 pub fn shortfall(cluster: &Cluster, id: ProcessId, role: Role) -> Option<(u16, u16)> {
     let is_linked = |other| !cluster.is_cut(id, other) && !cluster.is_cut(other, id);
     let reached = cluster
@@ -196,15 +197,15 @@ pub fn shortfall(cluster: &Cluster, id: ProcessId, role: Role) -> Option<(u16, u
     (!quorum.is_filled_by(&reached)).then(|| quorum.count(&reached))
 }
 
-/// A lease or a grant that is running down.
+/// The remaining time of a lease or a grant, which is drawn as a ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct LeaseRing {
     /// Whether it is the server's own lease rather than its grant.
     pub is_held: bool,
-    /// When it expires, in the run's time.
+    /// The time at which it expires, in virtual milliseconds.
     pub due: f64,
-    /// How long a full lease lasts on this server's clock, in the run's time.
+    /// The duration of a full lease on this server's clock, in virtual milliseconds.
     pub full: f64,
 }
 
@@ -215,7 +216,7 @@ pub fn lease_ring(cluster: &Cluster, id: ProcessId) -> Option<LeaseRing> {
         .grant_of(id)
         .filter(|grant| grant.holder != id)
         .map(|grant| grant.left))?;
-    // The ring of a stopped clock moves too slowly to see.
+    // Avoid dividing by zero for a stopped clock. Its ring then moves too slowly to see.
     let stretch = 100.0 / f64::from(cluster.clock_speed(id)).max(0.001);
     let (due, full) = (
         cluster.now().0 as f64 + left as f64 * stretch,

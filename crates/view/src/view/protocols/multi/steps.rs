@@ -1,4 +1,4 @@
-//! The pseudocode of Multi-Paxos, and what each step means for it and for the event list.
+//! The pseudocode of Multi-Paxos, the lines that each step runs, and each step's prominence in the event list.
 
 use crate::protocol::multi::{
     AcceptorStep, ClientStep, LeaderStep, LeaseStep, MemberStep, ReplicaStep, Source, Step,
@@ -6,7 +6,7 @@ use crate::protocol::multi::{
 use crate::view::profile::CodeLine;
 use crate::view::style::Weight;
 
-/// What a leader does.
+/// The pseudocode of a leader.
 pub(super) const LEADER: [CodeLine; 12] = [
     ("P1", 0, "On a command, if leader: put it in the next slot"),
     ("P2", 1, "otherwise, n ← own ballot, higher than any seen"),
@@ -46,7 +46,7 @@ pub(super) const LEADER: [CodeLine; 12] = [
     ),
 ];
 
-/// What a client does.
+/// The pseudocode of a client.
 pub(super) const CLIENT: [CodeLine; 3] = [
     (
         "C1",
@@ -65,7 +65,7 @@ pub(super) const CLIENT: [CodeLine; 3] = [
     ),
 ];
 
-/// What an acceptor does.
+/// The pseudocode of an acceptor.
 pub(super) const ACCEPTOR: [CodeLine; 7] = [
     (
         "A1",
@@ -88,7 +88,7 @@ pub(super) const ACCEPTOR: [CodeLine; 7] = [
     ("A7", 1, "otherwise, answer Nack(n, promised)"),
 ];
 
-/// What a replica does.
+/// The pseudocode of a replica.
 pub(super) const REPLICA: [CodeLine; 4] = [
     (
         "L1",
@@ -108,7 +108,7 @@ pub(super) const REPLICA: [CodeLine; 4] = [
     ("L4", 0, "Ask other servers for missing slots"),
 ];
 
-/// What changes when the membership can change.
+/// The lines that membership changes add.
 pub(super) const MEMBERSHIP: [CodeLine; 4] = [
     (
         "M1",
@@ -132,7 +132,7 @@ pub(super) const MEMBERSHIP: [CodeLine; 4] = [
     ),
 ];
 
-/// What changes with leases.
+/// The lines that leases add.
 pub(super) const LEASE: [CodeLine; 5] = [
     (
         "R1",
@@ -161,7 +161,7 @@ pub(super) const LEASE: [CodeLine; 5] = [
     ),
 ];
 
-/// The lines that a step ran.
+/// Returns the ids of the lines that a step ran.
 pub fn ran(step: &Step) -> &'static [&'static str] {
     match step {
         Step::Leader(step) => match step {
@@ -226,7 +226,8 @@ pub fn ran(step: &Step) -> &'static [&'static str] {
     }
 }
 
-/// A heartbeat is reported by those who hear it, and is routine from the second one on.
+/// Returns the prominence of a step. A heartbeat is listed when it is received, not when it is sent, and is routine
+/// after the first one.
 pub fn weight(step: &Step) -> Weight {
     match step {
         Step::Lease(step) if step.is_routine() => Weight::Hidden,

@@ -1,4 +1,4 @@
-//! The end of the replicated log, for exports.
+//! Converts the newest slots of the replicated log to the generic `Table` that exports draw.
 
 use crate::base::phrase;
 use crate::protocol::Any;
@@ -9,7 +9,7 @@ use crate::view::table::{Cell, Column, Mark, Row, Table};
 
 const LEGEND: [(Mark, &str); 2] = [(Mark::Pale, "voted"), (Mark::Framed, "known to be chosen")];
 
-/// The log is part of the cluster's state, so this needs no events.
+/// Builds the table of the replicated log. It records no events, because the log is part of the cluster's state.
 pub struct Log;
 
 impl Tabulator<Any> for Log {

@@ -13,7 +13,7 @@ const LEGEND: [(Mark, &str); 3] = [
     (Mark::Pale, "earlier vote"),
 ];
 
-/// Values that share this many letters at their start could look alike in a cell.
+/// The length of a common prefix from which two values could look alike in a cell.
 const SHARED: usize = 5;
 
 /// One use of a ballot. With a broken rule, a ballot can be used twice.
@@ -23,7 +23,7 @@ struct Attempt {
     own_value: Value,
     /// The value of phase 2, once that has begun.
     proposal: Option<Value>,
-    /// The highest vote in the promises that the proposer counted, and who reported it.
+    /// The highest vote in the promises that the proposer counted, and the acceptor that reported it.
     highest: Option<(ProcessId, Vote)>,
     promised_by: ProcessSet,
     voted_by: ProcessSet,
@@ -31,19 +31,20 @@ struct Attempt {
     events: Vec<(ProcessId, usize)>,
     /// The first acceptor that voted in it after promising a higher ballot, and that ballot.
     breach: Option<(ProcessId, Ballot)>,
-    /// The acceptors that have since lost its promise, and its vote, in a crash.
+    /// The acceptors that have since lost their promise for this ballot in a crash.
     promise_lost_by: ProcessSet,
+    /// The acceptors that have since lost their vote in this ballot in a crash.
     vote_lost_by: ProcessSet,
     /// The first acceptor whose counted promise left out an earlier vote, and the index of that vote's attempt.
     omitted: Option<(ProcessId, usize)>,
 }
 
-/// The vote that the table marks.
+/// The vote that the table highlights, because it explains a ballot's value or a violation.
 struct Source {
     acceptor: ProcessId,
     /// The index of its attempt.
     attempt: usize,
-    /// The event in which it was reported.
+    /// The index of the event in which it was reported.
     report: Option<usize>,
     reason: String,
 }
@@ -54,7 +55,7 @@ impl Attempt {
         Some(Vote { ballot, value })
     }
 
-    /// The highest reported vote, if the proposer gave up its own value or ignored that vote.
+    /// Returns the highest reported vote, if the proposer gave up its own value or ignored that vote.
     fn source(&self) -> Option<(ProcessId, Vote)> {
         let proposal = self.proposal?;
         self.highest
@@ -81,7 +82,7 @@ pub struct Ballots {
     attempts: Vec<Attempt>,
     /// The sender of the latest delivered message, and the vote that it reports.
     delivered: Option<(ProcessId, Option<Vote>)>,
-    /// How many events are recorded.
+    /// The number of recorded events.
     recorded: usize,
 }
 
@@ -156,7 +157,7 @@ impl Ballots {
         }
     }
 
-    /// The latest attempt in which an acceptor voted before it promised a ballot.
+    /// Returns the index of the latest attempt in which an acceptor voted before it promised a ballot.
     fn vote_before_promise(&self, acceptor: ProcessId, ballot: Ballot) -> Option<usize> {
         let events = |it: &Attempt| {
             Vec::from_iter(
@@ -172,7 +173,7 @@ impl Ballots {
             .rposition(|it| it.voted_by.contains(acceptor) && events(it).last() < Some(&promised))
     }
 
-    /// The vote that a promise to an attempt left out, unless the attempt proposes that value anyway.
+    /// Returns the vote that a promise to an attempt left out, unless the attempt proposes that value anyway.
     fn omission(&self, attempt: &Attempt, names: &Names) -> Option<Source> {
         let (acceptor, index) = attempt.omitted?;
         let (voted, ballot) = (&self.attempts[index], names.ballot_text(attempt.ballot));
@@ -187,10 +188,10 @@ impl Ballots {
         })
     }
 
-    /// The reported vote that an attempt adopted or ignored.
+    /// Returns the reported vote that an attempt adopted or ignored.
     fn source_of(&self, attempt: &Attempt, names: &Names) -> Option<Source> {
         let (acceptor, vote) = attempt.source()?;
-        // With a broken rule, an acceptor reports a higher ballot than it voted in.
+        // With a broken rule, an acceptor can report a higher ballot than it voted in.
         let was_cast = |it: &Attempt| {
             it.proposal == Some(vote.value)
                 && it.ballot <= vote.ballot
@@ -216,7 +217,7 @@ impl Ballots {
         })
     }
 
-    /// The latest vote that broke a promise.
+    /// Returns the latest vote that broke a promise.
     fn breach(&self, names: &Names) -> Option<Source> {
         let attempt = self.attempts.iter().rposition(|it| it.breach.is_some())?;
         let (acceptor, promised) = self.attempts[attempt].breach?;
@@ -273,7 +274,7 @@ impl Tabulator<Any> for Ballots {
                 .or_else(|| self.source_of(&all[index], &moment.names))
         });
         let source = source.or_else(|| self.breach(&moment.names));
-        // The columns that matter stay in view, and the newest ballots take the other places.
+        // The important columns stay in view, and the newest ballots fill the rest.
         let newest = all.len().checked_sub(1);
         let pinned = [
             chosen,
@@ -324,7 +325,7 @@ impl Tabulator<Any> for Ballots {
     }
 }
 
-/// A value without the beginning that it shares with another, since a narrow cell cuts the end off.
+/// Returns a value's text without the prefix that it shares with another value, since a narrow cell cuts off the end.
 fn distinct_text(Moment { cluster, names, .. }: &Moment<Any>, value: Value) -> String {
     let (values, index) = (cluster.values(), value.0 as usize);
     let others = values.iter().filter(|it| Some(*it) != values.get(index));
@@ -377,7 +378,7 @@ fn column(moment: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
     }
 }
 
-/// What an acceptor did in an attempt. `stored` is the vote that it holds now.
+/// Returns the cell for an acceptor's promise or vote in an attempt. `stored` is the vote that it holds now.
 fn cell(moment: &Moment<Any>, attempt: &Attempt, id: ProcessId, stored: Option<Vote>) -> Cell {
     let vote = attempt.vote().filter(|_| attempt.voted_by.contains(id));
     let event = attempt.events.iter().rfind(|(acceptor, _)| *acceptor == id);
@@ -401,7 +402,7 @@ mod tests {
     use crate::scenario::{BUILT_IN, built_in};
     use crate::view::frame::Frame;
 
-    /// The table after each step of a built-in scenario.
+    /// Calls `check` with the table after each step of a built-in scenario.
     fn tables(id: &str, most: usize, mut check: impl FnMut(&Cluster, Table)) {
         let (scenario, mut ballots) = (built_in(id).unwrap(), Ballots::default());
         let played = scenario.play(|cluster, events| {
@@ -412,7 +413,7 @@ mod tests {
         played.unwrap();
     }
 
-    /// The last table as text: the heads, a row for each acceptor, and the summaries.
+    /// Returns the last table as text: the headers, a row for each acceptor, and the summaries.
     fn last(id: &str) -> Vec<String> {
         let mut last = Table::default();
         tables(id, 3, |_, table| last = table);

@@ -1,10 +1,10 @@
-//! The text on a message.
+//! The labels of the messages of single-decree Paxos and first-vote-wins.
 
 use crate::base::{Phrase, Token, phrase};
 use crate::protocol::{naive, single};
 use crate::simulation::Names;
 
-/// A brief promise leaves out the ballot of the vote that it reports.
+/// Returns the label of a message. A brief promise leaves out the ballot of the vote that it reports.
 pub fn label(names: &Names, message: &single::Message, brief: bool) -> Phrase {
     let value = |value| Token::Words(names.value_text(value).into());
     let ballot = names.ballot(message.ballot());

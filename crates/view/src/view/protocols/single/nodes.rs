@@ -1,4 +1,4 @@
-//! Proposers, acceptors and learners.
+//! Describes the proposers, acceptors and learners of single-decree Paxos as `Node`s for the stage.
 
 use crate::base::{Ballot, Phrase, Quorums, Roles, Token, Value, Vote, phrase, shorten};
 use crate::protocol::Tally;
@@ -7,7 +7,7 @@ use crate::simulation::{Names, Process};
 use crate::view::face::parts::Tint;
 use crate::view::node::{Badge, Field, Node};
 
-/// Describes a process. `planned` is the value that the script is going to give it.
+/// Describes a process. `planned` is the value that the scenario's script will tell it to propose.
 pub fn node(
     names: &Names,
     quorums: &Quorums,
@@ -65,7 +65,7 @@ pub fn node(
     node
 }
 
-/// A ballot in full, and with only the initial of a long name.
+/// Returns a ballot in full, and with only the initial of a long name.
 fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
     let name = names.name(ballot.proposer);
     let initial =
@@ -79,7 +79,7 @@ fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
     texts
 }
 
-/// What a proposer wants, or what it proposes instead.
+/// Returns the field with a proposer's own value, or with the value that it proposes instead.
 fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
     let own = process.node.proposer().and_then(Proposer::own_value);
     let own = own.or(process.node.naive().and_then(|node| node.own_value));
@@ -107,7 +107,8 @@ fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
     }
 }
 
-/// A line for each thing that a process holds. Another process cannot know how many have answered it.
+/// Returns the state of a process as lines of text. From another process's point of view, its count of replies is left
+/// out.
 pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: bool) -> Vec<Phrase> {
     let mut lines = Vec::new();
     let is_done = matches!(phase(process), Some(Phase::Done { .. }));
@@ -134,7 +135,7 @@ pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: boo
         );
         if let Some(vote) = stored.vote() {
             let mut line = phrase!["voted ", names.value(vote.value)];
-            // It is usually the promised ballot, which the line before has named.
+            // Omit the vote's ballot if it is the promised one, which the previous line shows.
             if !vote.ballot.is_none() && stored.promised() != Some(vote.ballot) {
                 line.0.extend([" in ".into(), names.ballot(vote.ballot)]);
             }
@@ -162,7 +163,7 @@ fn phase(process: &Process) -> Option<&Phase> {
     process.node.proposer().map(Proposer::phase)
 }
 
-/// How many answers a proposer has and needs, and what they are.
+/// Returns the number of replies that a proposer has and needs, and whether they are "promises" or "votes".
 fn answers(quorums: &Quorums, process: &Process) -> Option<((u16, u16), &'static str)> {
     match phase(process)? {
         Phase::Idle => None,
@@ -183,7 +184,8 @@ fn learned(process: &Process) -> Option<Vote> {
     process.node.learner()?.learned()
 }
 
-/// A learner counts the votes of several ballots at once. The highest one is still in progress.
+/// Returns a learner's tally of the highest ballot. It counts several ballots at once, and the highest is the one in
+/// progress.
 fn latest_tally(process: &Process) -> Option<&Tally> {
     let tallies = process.node.learner()?.tallies();
     tallies.iter().max_by_key(|tally| tally.vote.ballot)

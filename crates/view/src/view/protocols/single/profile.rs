@@ -1,4 +1,4 @@
-//! What single-decree Paxos and first-vote-wins offer in the page.
+//! The roles, settings, pseudocode and legend that the page offers for single-decree Paxos and first-vote-wins.
 
 use crate::simulation::{Backoff, Roles};
 use crate::view::profile::{Arrangement, Bound, Input, Profile, Setting, Symbol};
@@ -6,7 +6,7 @@ use crate::view::style::Outline;
 
 use super::steps;
 
-/// The messages of both phases, which Multi-Paxos has too.
+/// The legend of the messages of both phases, which Multi-Paxos has too.
 pub const MESSAGES: [(Symbol, &str); 4] = [
     (Symbol::Message(Outline::Round, false), "Prepare"),
     (Symbol::Message(Outline::Round, true), "Promise"),
@@ -14,7 +14,7 @@ pub const MESSAGES: [(Symbol, &str); 4] = [
     (Symbol::Message(Outline::Square, true), "Accepted"),
 ];
 
-/// The ring and the disc around an acceptor's name.
+/// The legend of the ring and the disc around an acceptor's name.
 const EMBLEM: [(Symbol, &str); 2] = [
     (Symbol::Circle("asks", 4), "promised"),
     (Symbol::Circle("answers", 4), "voted"),

@@ -1,4 +1,4 @@
-//! The quorums that are forming, and the votes that proposers adopt.
+//! Finds the quorums that are forming in single-decree Paxos, and the votes that proposers adopt.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote};
 use crate::protocol::Kind;
@@ -7,8 +7,8 @@ use crate::scenario::About;
 use crate::simulation::Cluster;
 use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 
-/// The quorum that chose first, if there is one, and those that gather around the ballots that
-/// proposers work on.
+/// Returns the quorums that have chosen a value, followed by the promises or votes of each ballot that a proposer is
+/// still working on.
 pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
     let mut votes = cluster.votes_cast().iter();
     if votes.any(|tally| tally.vote.ballot.is_none()) {
@@ -24,11 +24,11 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
                 promised_by,
                 ..
             }) => PartialQuorum::of(cluster, QuorumKind::Promise, *ballot, promised_by),
-            // Until there is a vote, the promises are what it has.
+            // Until the first vote is cast, show the ballot's promises.
             Some(&Phase::Accepting { ballot, .. }) if voters(cluster, ballot).is_empty() => {
                 match promises(cluster, ballot) {
                     quorum if quorum.missing() == 0 => quorum,
-                    // An acceptor has since replaced or lost its promise, which the proposer does not await.
+                    // An acceptor has since replaced or lost its promise. Do not show the proposer as waiting for it.
                     _ => continue,
                 }
             }
@@ -37,7 +37,7 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
             }
             _ => continue,
         };
-        // A ballot may have chosen already, while its proposer still waits to hear of the votes.
+        // A ballot may have chosen a value already, while its proposer still waits for the votes.
         let known = all.iter().any(|other| other.ballot == quorum.ballot);
         if !quorum.members.is_empty() && !known {
             all.push(quorum);
@@ -46,7 +46,7 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
     all
 }
 
-/// The same, but if this ballot has chosen the value again, with its quorum in place of the first.
+/// Like [`partial_quorums`], but if `ballot` has chosen the same value again, its quorum replaces the first.
 pub fn around(cluster: &Cluster, ballot: Option<Ballot>) -> Vec<PartialQuorum> {
     let mut all = partial_quorums(cluster);
     if let Some(first) = all.first_mut().filter(|it| it.chosen)
@@ -61,7 +61,8 @@ pub fn around(cluster: &Cluster, ballot: Option<Ballot>) -> Vec<PartialQuorum> {
     all
 }
 
-/// The one quorum that the stage outlines: the one that the caption is about, or else the one that chose last.
+/// Returns the one quorum that the stage outlines, among those within the caption's subject: that of the key ballot
+/// unless agreement is violated, or else the one that chose last, or else the only one.
 pub fn marked<'a>(
     all: &'a [PartialQuorum],
     subject: &[About],
@@ -79,26 +80,26 @@ pub fn marked<'a>(
     current.filter(|_| !is_violated).or(chosen).or(only)
 }
 
-/// A chosen value other than the first, which violates agreement.
+/// Returns a chosen value other than the first, which violates agreement.
 pub fn rival(cluster: &Cluster) -> Option<Value> {
     chosen(cluster).get(1)?.value
 }
 
-/// The acceptors whose promise for a ballot has reached its proposer.
+/// Returns the acceptors whose promise for a ballot has reached its proposer.
 fn promises(cluster: &Cluster, ballot: Ballot) -> PartialQuorum {
     let members = promised(cluster, ballot).into_iter();
     let members = members.filter(|id| !is_promise_in_flight(cluster, *id, ballot.proposer));
     PartialQuorum::of(cluster, QuorumKind::Promise, ballot, &members.collect())
 }
 
-/// Whether an acceptor's promise has yet to reach the proposer. A duplicate tells it nothing new.
+/// Returns whether an acceptor's promise has yet to reach the proposer. Duplicates do not count.
 fn is_promise_in_flight(cluster: &Cluster, from: ProcessId, to: ProcessId) -> bool {
     cluster.under_way().any(|its| {
         (its.from, its.to) == (from, to) && !its.copy && its.message.kind() == Kind::Promise
     })
 }
 
-/// Who has voted in a ballot.
+/// Returns the acceptors that have voted in a ballot.
 fn voters(cluster: &Cluster, ballot: Ballot) -> ProcessSet {
     let tallies = cluster.votes_cast().iter();
     tallies
@@ -115,13 +116,13 @@ fn chosen_by(cluster: &Cluster, vote: Vote, voted_by: &ProcessSet) -> PartialQuo
     }
 }
 
-/// The quorums that have chosen a value.
+/// Returns the quorums that have chosen a value.
 fn chosen(cluster: &Cluster) -> Vec<PartialQuorum> {
     let quorums = cluster.quorums();
     let of = |vote, voted_by: &ProcessSet| chosen_by(cluster, vote, voted_by);
     let chosen = cluster.chosen();
     let chosen = chosen.map(|vote| of(vote, &voters(cluster, vote.ballot)));
-    // Where agreement is broken, what was chosen beside it.
+    // If agreement is violated, add the quorums that chose other values.
     let first = cluster.chosen().map(|vote| vote.value);
     let others = cluster.votes_cast().iter().filter(|tally| {
         quorums.votes().is_filled_by(&tally.voted_by) && Some(tally.vote.value) != first
@@ -130,7 +131,7 @@ fn chosen(cluster: &Cluster) -> Vec<PartialQuorum> {
     chosen.into_iter().chain(others).collect()
 }
 
-/// The same of a protocol without ballots: who has voted for each value.
+/// Returns the voters of each value, for a protocol without ballots.
 fn without_ballots(cluster: &Cluster) -> Vec<PartialQuorum> {
     let votes = cluster.votes_cast().iter();
     let votes = votes.map(|tally| PartialQuorum {
@@ -146,7 +147,7 @@ fn without_ballots(cluster: &Cluster) -> Vec<PartialQuorum> {
     votes.collect()
 }
 
-/// Whose last promise is this ballot.
+/// Returns the acceptors whose latest promise is for this ballot.
 fn promised(cluster: &Cluster, ballot: Ballot) -> Vec<ProcessId> {
     let acceptors = cluster
         .processes()
@@ -157,8 +158,8 @@ fn promised(cluster: &Cluster, ballot: Ballot) -> Vec<ProcessId> {
         .collect()
 }
 
-/// Who has voted in one of these ballots and is in the quorum of a higher one: through them the
-/// higher one learns of the vote, which is why Paxos works.
+/// Returns the acceptors that have voted in one of these ballots and belong to the quorum of a higher one. The higher
+/// ballot learns of the vote through them, which is why Paxos is safe.
 pub fn in_both(cluster: &Cluster, partial_quorums: &[PartialQuorum]) -> Vec<ProcessId> {
     let voted = |id: ProcessId, below: Ballot| {
         partial_quorums.iter().any(|other| {
@@ -167,7 +168,7 @@ pub fn in_both(cluster: &Cluster, partial_quorums: &[PartialQuorum]) -> Vec<Proc
     };
     let mut both = Vec::new();
     for quorum in partial_quorums {
-        // Also a quorum whose ballot has gone on to its second phase.
+        // Also include the acceptors that promised a ballot that has since moved on to phase 2.
         let members = promised(cluster, quorum.ballot);
         for id in quorum.members.iter().copied().chain(members) {
             if voted(id, quorum.ballot) && !both.contains(&id) {
@@ -178,18 +179,18 @@ pub fn in_both(cluster: &Cluster, partial_quorums: &[PartialQuorum]) -> Vec<Proc
     both
 }
 
-/// A proposer that adopts a value, and the vote that it adopts.
+/// A proposer that adopts another value than its own, and the vote that it adopts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GivesWay {
     /// The proposer.
     pub proposer: ProcessId,
-    /// The acceptor.
+    /// The acceptor that reported the vote.
     pub acceptor: ProcessId,
-    /// Its vote.
+    /// The reported vote.
     pub vote: Vote,
 }
 
-/// The proposers that have adopted a value other than their own, until an acceptor votes for it.
+/// Returns the proposers that have adopted a value other than their own, until an acceptor votes in their ballot.
 pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
     let found = cluster.processes().filter_map(|(proposer, process)| {
         let role = process.node.proposer()?;
@@ -202,11 +203,11 @@ pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
         if !voters(cluster, *ballot).is_empty() {
             return None;
         }
-        // Of those that have promised, the vote of the highest ballot decides.
+        // Among the acceptors that have promised, the vote with the highest ballot decides.
         let votes = cluster.processes().filter_map(|(acceptor, process)| {
             let role = process.node.acceptor()?;
             let vote = role.vote().filter(|vote| vote.value == *value)?;
-            // A promise that is still on its way has told the proposer nothing.
+            // A promise that is still in flight cannot have influenced the proposer.
             let heard = role.promised() == Some(*ballot)
                 && !is_promise_in_flight(cluster, acceptor, proposer);
             heard.then_some(GivesWay {

@@ -1,11 +1,12 @@
-//! The pseudocode of single-decree Paxos, and what each step means for it and for the event list.
+//! The pseudocode of single-decree Paxos and first-vote-wins, the lines that each step runs, and each step's prominence
+//! in the event list.
 
 use crate::protocol::naive;
 use crate::protocol::single::{AcceptorStep, LearnerStep, ProposerStep, Step, ValueSource};
 use crate::view::profile::CodeLine;
 use crate::view::style::Weight;
 
-/// What a proposer of Paxos does.
+/// The pseudocode of a proposer.
 pub const PROPOSER: [CodeLine; 9] = [
     ("P1", 0, "To propose v:"),
     ("P2", 1, "n ← own ballot, higher than any seen"),
@@ -22,7 +23,7 @@ pub const PROPOSER: [CodeLine; 9] = [
     ("P9", 0, "On timeout: retry with a higher n"),
 ];
 
-/// What an acceptor of Paxos does.
+/// The pseudocode of an acceptor.
 pub const ACCEPTOR: [CodeLine; 8] = [
     (
         "A1",
@@ -42,30 +43,30 @@ pub const ACCEPTOR: [CodeLine; 8] = [
     ("A8", 1, "otherwise, answer Nack(n, promised)"),
 ];
 
-/// What a learner of Paxos does.
+/// The pseudocode of a learner.
 pub const LEARNER: [CodeLine; 2] = [
     ("L1", 0, "On Accepted(n, v): count its sender once, for n"),
     ("L2", 0, "Once a quorum has voted in n: v is learned"),
 ];
 
-/// What a proposer does where the first vote wins.
+/// The pseudocode of a proposer in first-vote-wins.
 pub const FIRST_VOTE_PROPOSER: [CodeLine; 1] =
     [("P1", 0, "To propose v: send Suggest(v) to the acceptors")];
 
-/// What an acceptor does there.
+/// The pseudocode of an acceptor in first-vote-wins.
 pub const FIRST_VOTE_ACCEPTOR: [CodeLine; 3] = [
     ("A1", 0, "Store the vote on disk: it survives a crash"),
     ("A2", 0, "On Suggest(v), if it has not voted: vote ← v"),
     ("A3", 1, "either way, tell the learners Voted(vote)"),
 ];
 
-/// What a learner does there.
+/// The pseudocode of a learner in first-vote-wins.
 pub const FIRST_VOTE_LEARNER: [CodeLine; 2] = [
     ("L1", 0, "On Voted(v): count its sender once, for v"),
     ("L2", 0, "Once a quorum has voted for v: v is learned"),
 ];
 
-/// The lines that a step has run.
+/// Returns the ids of the lines that a step ran.
 pub fn ran(step: &Step) -> &'static [&'static str] {
     match step {
         Step::Proposer(step) => proposer(step),
@@ -94,7 +95,7 @@ fn proposer(step: &ProposerStep) -> &'static [&'static str] {
     }
 }
 
-/// The lines that a step of first-vote-wins has run.
+/// Returns the ids of the lines that a step of first-vote-wins ran.
 pub fn first_vote_ran(step: &naive::Step) -> &'static [&'static str] {
     match step {
         naive::Step::Suggested { .. } => &["P1"],
@@ -117,7 +118,7 @@ fn acceptor(step: &AcceptorStep) -> &'static [&'static str] {
     }
 }
 
-/// A step is routine if its message was already known, or came too late.
+/// Returns the prominence of a step. It is routine if its message was already known, or came too late.
 pub fn weight(step: &Step) -> Weight {
     match step {
         Step::Acceptor(AcceptorStep::AlreadyPromised { .. } | AcceptorStep::VotedAgain { .. })
