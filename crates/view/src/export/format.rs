@@ -77,12 +77,12 @@ impl Format {
     pub(super) fn check(self, played: &Played) -> Result<(), ExportError> {
         match self.speaks_of(played.scenario().setup.protocol) {
             true => Ok(()),
-            false => Err(self.refusal(played)),
+            false => Err(self.unsupported(played)),
         }
     }
 
     /// Returns the error for a run whose protocol this format does not support.
-    pub(super) fn refusal(self, played: &Played) -> ExportError {
+    pub(super) fn unsupported(self, played: &Played) -> ExportError {
         ExportError::Protocol {
             format: self.name(),
             protocol: played.scenario().setup.protocol,

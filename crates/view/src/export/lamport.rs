@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn a_promise_takes_its_own_message_along_and_no_other() {
+    fn promise_step_adds_only_its_own_message() {
         let (cluster, id, events) = promised("A");
         let mut state = State::at_start(&cluster);
         assert!(state.apply(&events, Mutations::NONE));
@@ -204,14 +204,14 @@ mod tests {
             ..
         } = events[0].fact
         else {
-            panic!("the first is the promise");
+            panic!("the first event is the promise");
         };
         let own = Message::P1b(id, ballot, None);
         assert_eq!(state.msgs, BTreeSet::from([own]));
         assert_eq!(state.acceptors[&id].max_bal, Some(ballot));
         assert!(
             !state.apply(&events[1..], Mutations::NONE),
-            "it is there already"
+            "the message is already in msgs"
         );
 
         // Insert another acceptor's promise before this acceptor's.
@@ -234,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn a_promise_whose_message_never_left_is_a_change_too() {
+    fn promise_without_a_sent_message_still_changes_the_state() {
         let (cluster, id, events) = promised("B");
         let mut state = State::at_start(&cluster);
         assert!(state.apply(&events[..1], Mutations::NONE));
@@ -242,7 +242,7 @@ mod tests {
         assert!(state.acceptors[&id].max_bal.is_some());
         assert!(
             !state.apply(&events[..1], Mutations::NONE),
-            "a second time it is none"
+            "repeating the step changes nothing"
         );
         let at = Millis(0);
         let fact = Fact::Healed { link: None };

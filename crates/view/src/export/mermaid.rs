@@ -44,7 +44,7 @@ fn diagram<P: Described>(played: &Transcript<P>) -> String {
         played,
         text: String::from("sequenceDiagram\n"),
         all: match setup.processes.len() {
-            0 | 1 => one(ProcessId(0)),
+            0 | 1 => participant(ProcessId(0)),
             count => format!("p0,p{}", count - 1),
         },
     };
@@ -69,13 +69,13 @@ fn diagram<P: Described>(played: &Transcript<P>) -> String {
         let message = played.message(&envelope.message);
         let to = visible(&setup.spec(envelope.to).name);
         let says = format!("{message} to {to} is {held} at the end");
-        out.note(&one(envelope.from), &says);
+        out.note(&participant(envelope.from), &says);
     }
     out.text
 }
 
 /// Returns the id of a process in the diagram.
-fn one(id: ProcessId) -> String {
+fn participant(id: ProcessId) -> String {
     format!("p{}", id.0)
 }
 
@@ -147,14 +147,14 @@ impl<P: Described> Diagram<'_, P> {
             | Fact::ClockChanged { process, .. }
             | Fact::Joined { process }
             | Fact::TimedOut { process, .. }
-            | Fact::BacksOff { process, .. } => self.note(&one(*process), &says()),
+            | Fact::BacksOff { process, .. } => self.note(&participant(*process), &says()),
             Fact::Step { process, step }
                 if matches!(
                     P::summary(step).milestone,
                     Some(Milestone::Learned | Milestone::Contradicted)
                 ) =>
             {
-                self.note(&one(*process), &says());
+                self.note(&participant(*process), &says());
             }
             Fact::Chosen { .. }
             | Fact::Violated { .. }

@@ -14,9 +14,9 @@ mod names;
 mod shiviz;
 mod specified;
 mod style;
+mod summary;
 mod svg;
 mod tla;
-mod told;
 mod transcript;
 
 use paxos_sim::with_protocol;
@@ -163,7 +163,7 @@ mod tests {
     use crate::simulation::{Command, Millis};
 
     #[test]
-    fn each_format_has_a_name_and_a_meaning() {
+    fn each_format_has_a_name_and_a_description() {
         for format in Format::ALL {
             assert_eq!(Format::named(format.name()), Some(format));
             assert!(format.meaning().split(' ').count() > 4, "{format:?}");
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn what_could_not_be_read_again_is_refused() {
+    fn scenario_that_could_not_be_parsed_again_is_rejected() {
         let mut long = built_in("hello").unwrap();
         let asked = |count: usize| {
             (0..count).map(|_| Asked {
@@ -189,7 +189,7 @@ mod tests {
             })
         };
         long.asked = asked(limits::SCRIPT).collect();
-        let text = scenario(&long, None).expect("as long as it may be");
+        let text = scenario(&long, None).expect("the scenario is exactly at the limit");
         assert_eq!(Scenario::parse(&text), Ok(long.clone()));
         long.asked.extend(asked(1));
         assert_eq!(
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_may_have_as_many_bytes_as_a_reader_takes() {
+    fn scenario_may_be_exactly_as_large_as_the_parser_allows() {
         let mut large = built_in("hello").unwrap();
         let process = large.setup.id_of("P").unwrap();
         let propose = |length: usize| {

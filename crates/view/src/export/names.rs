@@ -100,18 +100,18 @@ mod tests {
     }
 
     #[test]
-    fn names_that_would_be_alike_get_numbers() {
+    fn repeated_names_get_numbers() {
         let names = ["A", "A", "A_2", "B"].map(String::from).into_iter();
         assert_eq!(unique(names), ["A", "A_2", "A_2_2", "B"]);
     }
 
     #[test]
-    fn a_line_stays_one() {
+    fn one_line_replaces_line_breaks_and_control_characters() {
         assert_eq!(one_line("a\nb\u{2028}c\u{ffff}\0"), "a b c\u{fffd} ");
     }
 
     #[test]
-    fn what_would_not_be_seen_has_a_sign() {
+    fn invisible_characters_are_escaped() {
         assert_eq!(visible("A\u{202e}evil"), "A\\u{202e}evil");
         let family = "👩\u{200d}🚀";
         assert_eq!(visible(family), family);

@@ -44,7 +44,7 @@ fn write<P: Described>(
     let mut sent: Vec<Clock> = Vec::new();
     let mut log = format!("{PARSER}\n\n");
     // The total size of the clocks in `sent`, in bytes.
-    let mut kept = 0;
+    let mut clock_bytes = 0;
     // The format has no header, so the configuration that `paxos conform` needs is appended to the next events.
     let mut headers: VecDeque<String> = first.iter().map(Configuration::to_json).collect();
     for event in played.events {
@@ -52,12 +52,12 @@ fn write<P: Described>(
             Fact::Duplicated { envelope, of, .. } => {
                 // A duplicate carries the original's clock, not the sender's current one.
                 let clock = known(&mut sent, *of).clone();
-                kept += size(&clock);
+                clock_bytes += size(&clock);
                 *known(&mut sent, envelope.id) = clock;
             }
             Fact::Lost { envelope, .. } => {
                 // A lost message is never delivered, so free its clock.
-                kept -= size(&std::mem::take(known(&mut sent, envelope.id)));
+                clock_bytes -= size(&std::mem::take(known(&mut sent, envelope.id)));
             }
             Fact::Reconfigured { from, members } => {
                 headers.push_back(Configuration::change_json(setup, *from, members));
@@ -72,17 +72,17 @@ fn write<P: Described>(
             continue;
         };
         // Each event increments its process's own entry, and a delivery merges the message's clock.
-        learn(clock, who, |count| count + 1);
+        update_entry(clock, who, |count| count + 1);
         match &event.fact {
             Fact::Sent(Envelope { id, .. }) => {
-                kept += size(clock);
+                clock_bytes += size(clock);
                 known(&mut sent, *id).clone_from(clock);
             }
             Fact::Delivered(Envelope { id, .. }) => {
                 let came = std::mem::take(known(&mut sent, *id));
-                kept -= size(&came);
+                clock_bytes -= size(&came);
                 for (process, count) in came {
-                    learn(clock, process, |own| own.max(count));
+                    update_entry(clock, process, |own| own.max(count));
                 }
             }
             _ => {}
@@ -100,7 +100,7 @@ fn write<P: Described>(
             header.unwrap_or_default()
         );
         // Each event has a clock with up to one entry per process, so the log grows with events times processes.
-        if log.len() + kept > LIMIT {
+        if log.len() + clock_bytes > LIMIT {
             return Err(ExportError::TooLong {
                 format: "shiviz",
                 limit: LIMIT,
@@ -125,7 +125,7 @@ fn known(sent: &mut Vec<Clock>, id: MessageId) -> &mut Clock {
 }
 
 /// Changes one entry of a vector clock. A missing entry counts as 0.
-fn learn(clock: &mut Clock, process: ProcessId, change: impl Fn(u64) -> u64) {
+fn update_entry(clock: &mut Clock, process: ProcessId, change: impl Fn(u64) -> u64) {
     let place = clock.partition_point(|&(known, _)| known < process);
     if clock.get(place).is_none_or(|&(known, _)| known != process) {
         clock.insert(place, (process, 0));
@@ -178,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_host_is_one_word_for_javascript() {
+    fn host_name_has_no_whitespace_and_is_not_an_inherited_key() {
         assert_eq!(host("a\u{feff}b c\u{a0}d{<}"), "a_b_c_d___");
         assert_eq!(
             ["__proto__", "toString"].map(host),

@@ -31,11 +31,11 @@ impl Specified for Single {
 
 impl Specified for Naive {
     fn module(played: &Played, _: &Question) -> Result<tla::Module, ExportError> {
-        Err(Format::Tla.refusal(played))
+        Err(Format::Tla.unsupported(played))
     }
 
     fn trace(played: &Played) -> Result<String, ExportError> {
-        Err(Format::Itf.refusal(played))
+        Err(Format::Itf.unsupported(played))
     }
 }
 

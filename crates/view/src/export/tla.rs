@@ -271,7 +271,7 @@ mod tests {
     use crate::protocol::Mutations;
 
     #[test]
-    fn whoever_shares_a_ballot_may_propose_what_any_of_them_wants() {
+    fn shared_ballot_allows_the_value_of_every_proposer() {
         let mut model = Model::new(3, 3, 3);
         let values = ["a", "b", "c"].map(String::from);
         assert_eq!(own_values(&model, &values), "Values");

@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_asked_for_is_hello_at_rest() {
+    fn url_without_parameters_opens_hello_paused() {
         let wanted = parameters(&[]);
         assert_eq!(wanted.scenario.id, "hello");
         assert!(!wanted.autoplay);
@@ -240,14 +240,14 @@ mod tests {
     }
 
     #[test]
-    fn what_follows_the_number_sign_is_a_link() {
+    fn fragment_is_read_as_a_link() {
         assert_eq!(link(""), None);
         assert_eq!(link("#"), None);
         assert_eq!(link("#1abc").as_deref(), Some("1abc"));
     }
 
     #[test]
-    fn a_theme_is_one_of_three() {
+    fn unknown_theme_is_reported() {
         assert_eq!(parameters(&[("theme", "dark")]).theme, Some("dark"));
         let wrong = parameters(&[("theme", "pink")]);
         assert_eq!(wrong.theme, None);
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn an_embedded_page_says_how_much_is_shown_and_opens_no_session() {
+    fn embed_sets_the_controls_and_uses_no_saved_session() {
         assert_eq!(parameters(&[]).embed, None);
         let plain = parameters(&[("embed", "")]);
         assert_eq!(plain.embed, Some(Controls::Minimal));
@@ -272,7 +272,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_compared_is_a_broken_rule_and_a_wrong_name_is_told_all() {
+    fn compare_takes_a_rule_and_its_error_lists_all_rules() {
         let wanted = parameters(&[("compare", "promise-hides-vote")]);
         assert_eq!(wanted.compare, Some(Mutation::PromiseHidesVote));
         assert!(!wanted.keeps, "whoever follows it must see that");
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn in_a_frame_nothing_is_kept_with_embed_or_without() {
+    fn page_in_a_frame_never_uses_the_saved_session() {
         for list in [&[][..], &[("speed", "2")], &[("embed", "")]] {
             let wanted = parameters(list);
             let framed = wanted.clone().in_frame();
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn sound_parameters_are_followed_and_foreign_ones_left_alone() {
+    fn valid_parameters_are_applied_and_unknown_ones_ignored() {
         let wanted = parameters(&[
             ("scenario", "hello"),
             ("autoplay", ""),
@@ -308,7 +308,7 @@ mod tests {
     }
 
     #[test]
-    fn a_class_is_asked_and_shown_what_the_address_says() {
+    fn predict_and_present_set_quiz_and_presentation_mode() {
         let plain = parameters(&[]);
         assert_eq!((plain.asks, plain.presents), (None, false));
         let asked = parameters(&[("predict", "")]);
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_parameters_are_named_and_change_nothing() {
+    fn invalid_parameters_are_reported_and_change_nothing() {
         for speed in ["abc", "", "-1", "0", "NaN", "inf", "1e9"] {
             let wanted = parameters(&[("speed", speed)]);
             assert_eq!(wanted.speed, 1.0);

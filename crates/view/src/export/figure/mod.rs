@@ -12,7 +12,7 @@ use crate::history::{LINK_LIMIT, Run};
 use crate::scenario::{Played, Scenario, built_in};
 use crate::view::description::Described;
 
-use super::film::{BEGINS, DARK, STYLE, Script, Shot, Size, animate};
+use super::film::{DARK, DEFAULT_OPENING, Recording, STYLE, Script, Size, animate};
 use super::format::{ExportError, ExportFile};
 use super::markup::escape;
 use super::names::{put, stem_of};
@@ -131,14 +131,18 @@ fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
 fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
     // If the author wants only notes, the opening caption stays until the first note, so it shows the title.
     let stays = script.run.narration().is_some_and(|it| it.notes_only) && !title.trim().is_empty();
-    let opening = [String::new(), if stays { title } else { BEGINS }.into()];
+    let opening = [
+        String::new(),
+        if stays { title } else { DEFAULT_OPENING }.into(),
+    ];
     let title = text(title);
-    let (mut stages, mut keyframes, mut shot) = (String::new(), Vec::new(), Shot::default());
+    let (mut stages, mut keyframes, mut recording) =
+        (String::new(), Vec::new(), Recording::default());
     for (class, size) in LAYOUTS {
-        shot = script.shoot(size, opening.clone(), 0);
+        recording = script.record(size, opening.clone(), 0);
         let ((width, height), body) = (
-            shot.size,
-            animate(&shot.pieces, shot.duration, &mut keyframes),
+            recording.size,
+            animate(&recording.pieces, recording.duration, &mut keyframes),
         );
         let _ = write!(
             stages,
@@ -146,7 +150,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
              aria-label=\"The processes and messages of the run\">{body}</svg>"
         );
     }
-    let duration = shot.duration;
+    let duration = recording.duration;
     let mut style = format!(
         "{BASE}{STYLE}{}.live .f,.live .s{{animation-duration:{duration}ms}}",
         compact(include_str!("figure.css"))
@@ -155,7 +159,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
         let _ = write!(style, "@keyframes k{name:x}{{{keys}}}");
     }
     let mut captions = String::new();
-    for cue in &shot.cues {
+    for cue in &recording.cues {
         let [heading, says] = script.stops.captions[cue.note]
             .each_ref()
             .map(|it| text(it));
@@ -170,7 +174,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
         put(&mut captions, &[&says, "</li>"]);
     }
     let mut remarks = String::new();
-    for (from, [_, says]) in &shot.remarks {
+    for (from, [_, says]) in &recording.remarks {
         let _ = write!(remarks, "<span data-from=\"{from}\">{}</span>", text(says));
     }
     let (dark, controller) = (

@@ -8,27 +8,29 @@ use crate::history::Caption;
 use crate::view::letters::{bold_width, width};
 
 /// The font size of a caption's title, in pixels.
-const TITLE: f64 = 15.0;
+const TITLE_FONT_SIZE: f64 = 15.0;
 /// The font size of a caption's text, in pixels.
-const LETTERS: f64 = 17.0;
+const FONT_SIZE: f64 = 17.0;
 /// The height of a line, in pixels.
-const LINE: f64 = 24.0;
+const LINE_HEIGHT: f64 = 24.0;
 /// The number of lines on a page, besides the title.
-const LINES: usize = 3;
+const LINES_PER_PAGE: usize = 3;
 
 /// Draws a caption at `(x, y)`, wrapped to `room` pixels. Returns the markup of each page; a long caption has several.
 #[inline(never)]
 pub fn pages([title, text]: &Caption, (x, y): (f64, f64), room: f64) -> Vec<String> {
-    let titles = lines(title, room, &|text| bold_width(text, TITLE));
-    let texts = lines(text, room, &|text| width(text, LETTERS));
-    let titles = titles.iter().map(|line| ("who prose", TITLE, line));
+    let titles = lines(title, room, &|text| bold_width(text, TITLE_FONT_SIZE));
+    let texts = lines(text, room, &|text| width(text, FONT_SIZE));
+    let titles = titles
+        .iter()
+        .map(|line| ("who prose", TITLE_FONT_SIZE, line));
     let all: Vec<_> = titles
-        .chain(texts.iter().map(|line| ("prose", LETTERS, line)))
+        .chain(texts.iter().map(|line| ("prose", FONT_SIZE, line)))
         .collect();
     let page = |lines: &[(&str, f64, &String)]| {
         let mut svg = String::new();
         for (row, (class, size, says)) in (0..).zip(lines) {
-            let (x, y) = (hundredths(x), hundredths(y + LINE * f64::from(row)));
+            let (x, y) = (hundredths(x), hundredths(y + LINE_HEIGHT * f64::from(row)));
             let (size, says) = (hundredths(*size), escape(says));
             let _ = write!(
                 svg,
@@ -37,7 +39,7 @@ pub fn pages([title, text]: &Caption, (x, y): (f64, f64), room: f64) -> Vec<Stri
         }
         svg
     };
-    let per_page = LINES + usize::from(!title.is_empty());
+    let per_page = LINES_PER_PAGE + usize::from(!title.is_empty());
     all.chunks(per_page).map(page).collect()
 }
 
@@ -74,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_broken_where_its_room_ends() {
+    fn text_wraps_at_the_given_width() {
         let broken = |text| lines(text, 7.0, &|text| text.chars().count() as f64);
         assert_eq!(broken("one two three"), ["one two", "three"]);
         assert_eq!(broken("incomprehensible"), ["incompr", "ehensib", "le"]);

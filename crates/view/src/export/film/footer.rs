@@ -11,11 +11,11 @@ use crate::view::table::Tone;
 use crate::view::title::changed_rules;
 
 /// The height of a legend, in pixels.
-pub const LEGEND: f64 = 20.0;
+pub const LEGEND_HEIGHT: f64 = 20.0;
 /// The height of the status line, in pixels.
-pub const STATUS: f64 = 28.0;
+pub const STATUS_HEIGHT: f64 = 28.0;
 /// The font size of legends and warnings, in pixels.
-const LETTERS: f64 = 11.5;
+const FONT_SIZE: f64 = 11.5;
 
 /// Returns the CSS class of a tone.
 pub fn tone_class(tone: Tone) -> &'static str {
@@ -41,7 +41,7 @@ pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
     const GAP: f64 = 10.0;
     let whole: f64 = entries
         .iter()
-        .map(|(_, means)| SYMBOL + width(means, LETTERS) + GAP)
+        .map(|(_, means)| SYMBOL + width(means, FONT_SIZE) + GAP)
         .sum();
     let (mut x, mut row) = (at.x - (whole - GAP) / 2.0, Element::default());
     for (symbol, means) in entries {
@@ -54,10 +54,10 @@ pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
                 x: x + SYMBOL,
                 ..at
             },
-            LETTERS,
+            FONT_SIZE,
             means,
         ));
-        x += SYMBOL + width(means, LETTERS) + GAP;
+        x += SYMBOL + width(means, FONT_SIZE) + GAP;
     }
     row
 }
@@ -98,8 +98,8 @@ pub fn warning(text: &str, at: Point, room: f64) -> Element {
     line(
         &["note", "bad"],
         at,
-        LETTERS,
-        &fitting(text, LETTERS / 1.15, room - 8.0),
+        FONT_SIZE,
+        &fitting(text, FONT_SIZE / 1.15, room - 8.0),
     )
 }
 
@@ -111,7 +111,7 @@ pub fn status(text: &str, tone: Tone, at: Point, room: f64) -> Element {
     let ground = Area {
         at,
         w: bold_width(&text, size) / 2.0 + 6.0,
-        h: STATUS / 2.0 - 3.0,
+        h: STATUS_HEIGHT / 2.0 - 3.0,
     };
     let class = tone_class(tone);
     Element::default()

@@ -95,7 +95,7 @@ fn moves(trip: &Trip) -> Vec<(u32, String)> {
     if !stays {
         keys.extend([opacity(trip.end, true), opacity(trip.end + FADE, false)]);
     }
-    for (at, place) in &trip.way {
+    for (at, place) in &trip.waypoints {
         let place = rounded(*place);
         let (x, y) = (px(place.x), px(place.y));
         keys.push((*at, format!("transform:translate({x}px,{y}px)")));

@@ -10,7 +10,7 @@ use super::piece::{FOREVER, Piece, Trip};
 /// The interval at which labels are chosen, in milliseconds.
 const INTERVAL: usize = 40;
 /// The shortest time for which a label is shown, in milliseconds. Anything shorter would flicker.
-const BRIEFEST: u32 = 280;
+const MIN_LABEL_TIME: u32 = 280;
 
 /// The label of a message, which is shown whenever it has room.
 pub struct Candidate {
@@ -82,7 +82,7 @@ pub fn labels(messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Pi
         }
     }
     let piece = |((candidate, trip), mut spans): ((Candidate, Trip), Vec<Range<u32>>)| {
-        spans.retain(|span| span.end - span.start >= BRIEFEST);
+        spans.retain(|span| span.end - span.start >= MIN_LABEL_TIME);
         (!spans.is_empty()).then(|| Piece {
             spans,
             ..Piece::moving(candidate.markup, trip)

@@ -1,7 +1,7 @@
 //! Animates a run: the stage with its moving messages, a caption below it, and a progress bar.
 //!
 //! A [`Film`] is exported either as one SVG that animates itself with CSS, or as a still SVG for each instant, from
-//! which a browser encodes a GIF or a video. `script` selects the events and captions, `shooting` assigns their times,
+//! which a browser encodes a GIF or a video. `script` selects the events and captions, `recorder` assigns their times,
 //! and `stage` draws them. The result is a list of [`Piece`](piece::Piece)s: fragments of SVG with the times at which
 //! they are shown.
 //!
@@ -12,8 +12,8 @@ mod footer;
 mod keyframes;
 mod labels;
 mod piece;
+mod recorder;
 mod script;
-mod shooting;
 mod stage;
 mod style;
 mod table;
@@ -31,14 +31,14 @@ use crate::view::description::Described;
 use super::format::ExportError;
 use super::markup::escape;
 use super::style::{BASE, BASE_DARK};
-use super::told::told;
+use super::summary::key_sentences;
 use piece::Timeline;
 use stage::Part;
 
 pub(super) use footer::broken_rules;
 pub(super) use keyframes::animate;
+pub(super) use recorder::Recording;
 pub(super) use script::Script;
-pub(super) use shooting::Shot;
 pub(super) use stage::Size;
 pub(super) use style::{DARK, STYLE, TABLE, TABLE_DARK};
 pub(super) use table::final_table;
@@ -48,25 +48,26 @@ const WIDTH: u32 = 960;
 /// The height of the picture, for an aspect ratio of 16:9.
 const HEIGHT: u32 = 540;
 /// The height of the part above the progress bar, which has the stage, the table and the legends.
-const STAGE: f64 = 424.0;
+const STAGE_HEIGHT: f64 = 424.0;
 /// The margin to the left and right of the captions.
 const MARGIN: f64 = 24.0;
 /// The size of the part above the progress bar.
-const SIZE: Size = Size::beside(WIDTH as f64, STAGE);
+const SIZE: Size = Size::beside(WIDTH as f64, STAGE_HEIGHT);
 /// The position of the captions' first line, and their width.
-const BELOW: ((f64, f64), f64) = ((MARGIN, STAGE + 32.0), WIDTH as f64 - 2.0 * MARGIN);
+const CAPTION_AREA: ((f64, f64), f64) =
+    ((MARGIN, STAGE_HEIGHT + 32.0), WIDTH as f64 - 2.0 * MARGIN);
 /// The first caption of a run that has no title and does not start with a note.
-pub(super) const BEGINS: &str = "The run begins.";
+pub(super) const DEFAULT_OPENING: &str = "The run begins.";
 const DESCRIPTION: &str = "An animation of the run's processes and their messages.";
 
 /// The interval at which the progress bar grows in still frames.
-const TICK: u32 = 240;
+const PROGRESS_INTERVAL: u32 = 240;
 
 /// An animation of a run, which can be written as an animated SVG or as still frames.
 pub struct Film {
     title: String,
     description: String,
-    shot: Shot,
+    recording: Recording,
 }
 
 impl Film {
@@ -78,15 +79,15 @@ impl Film {
         let script = Script::of(format, played, events)?;
         let mut description = String::from(DESCRIPTION);
         if played.narration().is_some() {
-            for beat in &script.stops.story.beats {
+            for stop in &script.stops.story.beats {
                 let _ = write!(
                     description,
                     " {}",
-                    visible(&script.stops.captions[beat.note][1])
+                    visible(&script.stops.captions[stop.note][1])
                 );
             }
         } else {
-            for (_, says) in told(played, events) {
+            for (_, says) in key_sentences(played, events) {
                 let _ = write!(description, " {says}");
             }
         }
@@ -112,16 +113,16 @@ impl Film {
 
     fn of_script<P: Described>(script: &Script<P>, title: &str, description: String) -> Self {
         let opening = match title.trim() {
-            "" => [String::new(), BEGINS.into()],
+            "" => [String::new(), DEFAULT_OPENING.into()],
             _ => [title.to_owned(), String::new()],
         };
         let lead = reading(&opening).as_millis() as u32;
-        let mut shot = script.shoot(SIZE, opening, lead);
-        write_below(&mut shot, &script.stops.captions);
+        let mut recording = script.record(SIZE, opening, lead);
+        add_captions(&mut recording, &script.stops.captions);
         Self {
             title: visible(title),
             description,
-            shot,
+            recording,
         }
     }
 
@@ -132,7 +133,7 @@ impl Film {
 
     /// Returns the length of the animation, in milliseconds.
     pub fn duration(&self) -> u32 {
-        self.shot.duration
+        self.recording.duration
     }
 
     /// Returns an SVG that plays in a loop. It shows the last frame if the viewer does not support animation or the
@@ -140,8 +141,8 @@ impl Film {
     #[inline(never)]
     pub fn animated(&self) -> String {
         let mut moves = Vec::new();
-        let body = animate(&self.shot.pieces, self.shot.duration, &mut moves);
-        let seconds = hundredths(f64::from(self.shot.duration) / 1_000.0);
+        let body = animate(&self.recording.pieces, self.recording.duration, &mut moves);
+        let seconds = hundredths(f64::from(self.recording.duration) / 1_000.0);
         let mut rules = format!(
             ".f,.s,.past{{animation:{seconds}s linear infinite}}.s{{animation-timing-function:step-end}}.past{{animation-name:past}}\n\
              @keyframes past{{0%{{transform:scaleX(0)}}}}\n"
@@ -162,34 +163,37 @@ impl Film {
     /// Returns the frame at this time, in milliseconds, as an SVG in the light theme.
     #[inline(never)]
     pub fn still(&self, at: u32) -> String {
-        let body = frame(&self.shot, at);
+        let body = frame(&self.recording, at);
         // The progress bar grows in steps, so that consecutive frames are equal while nothing else moves, and need to
         // be drawn only once.
-        let past = f64::from(at - at % TICK) / f64::from(self.shot.duration);
-        self.drawing(STYLE, &body, past.min(1.0))
+        let progress = f64::from(at - at % PROGRESS_INTERVAL) / f64::from(self.recording.duration);
+        self.drawing(STYLE, &body, progress.min(1.0))
     }
 
-    /// Wraps `body` in an SVG document, whose progress bar is filled to the fraction `past`.
+    /// Wraps `body` in an SVG document, whose progress bar is filled to the fraction `progress`.
     #[inline(never)]
-    fn drawing(&self, style: &str, body: &str, past: f64) -> String {
+    fn drawing(&self, style: &str, body: &str, progress: f64) -> String {
         let (title, description) = (escape(&self.title), escape(&self.description));
-        let (stage, past) = (hundredths(STAGE), hundredths(past * f64::from(WIDTH)));
+        let (stage, progress) = (
+            hundredths(STAGE_HEIGHT),
+            hundredths(progress * f64::from(WIDTH)),
+        );
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{WIDTH}\" height=\"{HEIGHT}\" \
              viewBox=\"0 0 {WIDTH} {HEIGHT}\" role=\"img\" aria-labelledby=\"t d\">\n\
              <title id=\"t\">{title}</title>\n<desc id=\"d\">{description}</desc>\n\
              <style>\n{BASE}{style}</style>\n\
              <rect class=\"paper\" width=\"{WIDTH}\" height=\"{HEIGHT}\"/>\n{body}\
-             <path class=\"time\" d=\"M0 {stage}h{WIDTH}v3H0z\"/><path class=\"past\" d=\"M0 {stage}h{past}v3H0z\"/>\n\
+             <path class=\"time\" d=\"M0 {stage}h{WIDTH}v3H0z\"/><path class=\"past\" d=\"M0 {stage}h{progress}v3H0z\"/>\n\
              </svg>\n"
         )
     }
 }
 
 /// Returns the markup of the pieces that are visible at this time.
-fn frame(shot: &Shot, at: u32) -> String {
+fn frame(recording: &Recording, at: u32) -> String {
     let mut body = String::new();
-    for piece in &shot.pieces {
+    for piece in &recording.pieces {
         let opacity = piece.opacity(at);
         if opacity <= 0.0 {
             continue;
@@ -207,17 +211,17 @@ fn frame(shot: &Shot, at: u32) -> String {
 }
 
 /// Adds the captions below the stage. A long one is shown in pages.
-fn write_below(shot: &mut Shot, captions: &[Caption]) {
-    let cues = shot
+fn add_captions(recording: &mut Recording, captions: &[Caption]) {
+    let cues = recording
         .cues
         .iter()
         .map(|cue| (cue.from, cue.until, &captions[cue.note]));
     let mut all = Vec::from_iter(cues);
-    for (from, caption) in &shot.remarks {
+    for (from, caption) in &recording.remarks {
         let index = all.partition_point(|(other, ..)| other < from);
-        all.insert(index, (*from, shot.duration, caption));
+        all.insert(index, (*from, recording.duration, caption));
     }
-    let (mut timeline, (corner, room)) = (Timeline::new(), BELOW);
+    let (mut timeline, (corner, room)) = (Timeline::new(), CAPTION_AREA);
     for (index, &(from, until, caption)) in all.iter().enumerate() {
         let until = all
             .get(index + 1)
@@ -228,6 +232,7 @@ fn write_below(shot: &mut Shot, captions: &[Caption]) {
             timeline.show(from + index * each, vec![(Part::Annotation, page)]);
         }
     }
-    shot.pieces
+    recording
+        .pieces
         .extend(timeline.pieces().map(|(_, piece)| piece));
 }

@@ -16,7 +16,7 @@ pub const FOREVER: u32 = u32::MAX;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trip {
     /// The times and positions between which the message moves linearly, in order. It fades in at the first.
-    pub way: Vec<(u32, Point)>,
+    pub waypoints: Vec<(u32, Point)>,
     /// The time at which it starts to fade out.
     pub end: u32,
 }
@@ -24,7 +24,7 @@ pub struct Trip {
 impl Trip {
     /// Returns the time at which the message appears.
     pub fn start(&self) -> u32 {
-        self.way.first().map_or(0, |(time, _)| *time)
+        self.waypoints.first().map_or(0, |(time, _)| *time)
     }
 
     /// Returns the opacity at this time, from 0 to 1.
@@ -38,9 +38,10 @@ impl Trip {
 
     /// Returns the position at this time.
     pub fn place(&self, at: u32) -> Point {
-        let next = self.way.partition_point(|(time, _)| *time <= at);
+        let next = self.waypoints.partition_point(|(time, _)| *time <= at);
         let [(from, start), (until, end)] =
-            [next.saturating_sub(1), next.min(self.way.len() - 1)].map(|index| self.way[index]);
+            [next.saturating_sub(1), next.min(self.waypoints.len() - 1)]
+                .map(|index| self.waypoints[index]);
         let share = f64::from(at.saturating_sub(from)) / f64::from((until - from).max(1));
         Way { start, end }.at(share.min(1.0))
     }
@@ -134,12 +135,15 @@ mod tests {
     #[test]
     fn a_message_fades_in_moves_and_fades_out() {
         let point = |x| Point { x, y: 0.0 };
-        let way = vec![
+        let waypoints = vec![
             (1_000, point(0.0)),
             (2_000, point(10.0)),
             (3_000, point(10.0)),
         ];
-        let trip = Trip { way, end: 3_000 };
+        let trip = Trip {
+            waypoints,
+            end: 3_000,
+        };
         let opacities = [0, 1_000, 1_100, 1_200, 3_000, 3_200].map(|at| trip.opacity(at));
         assert_eq!(opacities, [0.0, 0.0, 0.5, 1.0, 1.0, 0.0]);
         let places = [0, 1_000, 1_500, 2_000, 2_500, 9_000].map(|at| trip.place(at).x);

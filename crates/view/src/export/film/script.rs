@@ -11,13 +11,13 @@ use crate::scenario::{Played, ScenarioError, When, reading};
 use crate::view::commentary::commentary;
 use crate::view::description::Described;
 
-use super::shooting::{Shooting, Shot};
+use super::recorder::{Recorder, Recording};
 use super::stage::Size;
 
 /// The most events in an animation. A longer one is tedious to watch, and browsers render it badly.
-const EVENTS: usize = 1_500;
+const MAX_EVENTS: usize = 1_500;
 /// The length in bytes above which commentary takes longer to read than a message takes to arrive.
-const LONG: usize = 100;
+const LONG_COMMENTARY: usize = 100;
 
 /// A recorded run and its stops.
 pub struct Script<P: Described = Any> {
@@ -90,28 +90,29 @@ impl<P: Described> Script<P> {
 
     /// Replays the run and records it on a stage of this size. Unless it starts with a note, the `opening` caption
     /// comes first, and the picture pauses for `lead` milliseconds.
-    pub fn shoot(&self, size: Size, opening: Caption, lead: u32) -> Shot {
+    pub fn record(&self, size: Size, opening: Caption, lead: u32) -> Recording {
         let has_opening = !self.opens_with_caption();
-        let mut shooting = Shooting::new(&self.run, size, if has_opening { lead } else { 0 });
+        let mut recorder = Recorder::new(&self.run, size, if has_opening { lead } else { 0 });
         if has_opening {
-            shooting.remark(opening);
+            recorder.remark(opening);
         }
         let (mut replay, end) = (self.run.clone(), self.run.cursor().steps);
         replay.seek_to(self.stops.start.unwrap_or_default());
-        let (mut beats, mut events) = (&self.stops.story.beats[..], Vec::new());
+        let (mut upcoming, mut events) = (&self.stops.story.beats[..], Vec::new());
         let mut previous = None;
         loop {
             let steps = replay.cursor().steps;
             let due;
-            (due, beats) = beats.split_at(beats.partition_point(|beat| beat.steps <= steps));
-            shooting.see(&replay, &events, due);
-            let passed = self.stops.story.beats.len() - beats.len();
+            (due, upcoming) =
+                upcoming.split_at(upcoming.partition_point(|stop| stop.steps <= steps));
+            recorder.record_step(&replay, &events, due);
+            let passed = self.stops.story.beats.len() - upcoming.len();
             let text = commentary(&replay, &self.stops, passed);
             if let Some(new) = text.clone().filter(|_| text != previous) {
                 let has_fault = events.iter().any(|it| is_fault(&it.fact) && it.at.0 > 0);
                 // A lesson's notes explain everything important. Between an author's notes the commentary may have to,
                 // so a long one gets time to be read.
-                let is_long = self.run.narration().is_some() && new.len() > LONG;
+                let is_long = self.run.narration().is_some() && new.len() > LONG_COMMENTARY;
                 let caption = [String::new(), new];
                 let wait = if is_long {
                     reading(&caption).as_millis() as u32 * 3 / 4
@@ -119,13 +120,13 @@ impl<P: Described> Script<P> {
                     0
                 };
                 match has_fault || is_long {
-                    true => shooting.announce(caption, wait),
-                    false => shooting.remark(caption),
+                    true => recorder.announce(caption, wait),
+                    false => recorder.remark(caption),
                 }
             }
             previous = text;
             if steps >= end || !replay.step() {
-                return shooting.end();
+                return recorder.finish();
             }
             let step = replay.last_step()..usize::MAX;
             events = replay.events().range(step).to_vec();
@@ -148,15 +149,15 @@ impl<P: Described> Script<P> {
     /// Returns whether the first stop comes before the first step.
     fn opens_with_caption(&self) -> bool {
         let first = self.stops.story.beats.first();
-        first.is_some_and(|beat| beat.steps == self.stops.start.unwrap_or_default().steps)
+        first.is_some_and(|stop| stop.steps == self.stops.start.unwrap_or_default().steps)
     }
 }
 
 fn check_length(format: &'static str, events: usize) -> Result<(), ExportError> {
-    match events > EVENTS {
+    match events > MAX_EVENTS {
         true => Err(ExportError::TooLong {
             format,
-            limit: EVENTS,
+            limit: MAX_EVENTS,
             unit: "events",
         }),
         false => Ok(()),

@@ -21,7 +21,7 @@ use crate::view::scene::message::Appearance;
 use crate::view::scene::{self, Extent, Focus, Layer, Layout, Scene, cross};
 use crate::view::style::Style;
 
-use super::footer::{self, LEGEND, STATUS};
+use super::footer::{self, LEGEND_HEIGHT, STATUS_HEIGHT};
 use super::table::{self, Grid};
 
 /// The step in which a timer's ring runs down, in percent. It is coarse, because each step is a separate piece.
@@ -35,7 +35,7 @@ pub enum Part {
     /// The ring of a timer.
     Timer,
     /// The background of a table's column.
-    Ground,
+    Background,
     /// Any other part of the table, a legend or the status line.
     Annotation,
 }
@@ -68,9 +68,9 @@ impl Size {
 }
 
 /// The minimum width of a stage beside a table.
-const NARROWEST: f64 = 360.0;
+const MIN_STAGE_WIDTH: f64 = 360.0;
 /// The height of a stage above a table, without and with a row of learners.
-const STACKED: (f64, f64) = (300.0, 380.0);
+const STACKED_HEIGHTS: (f64, f64) = (300.0, 380.0);
 
 /// A table, its position, and the number of events that it has recorded.
 struct Panel<P: Described> {
@@ -91,7 +91,7 @@ pub struct Stage<'a, P: Described> {
     /// The latest scene.
     shown: Option<(Layout, Scene)>,
     /// The cached markup of each item, with the drawing that it was generated from.
-    written: BTreeMap<Part, (Rc<Element>, String)>,
+    markup_cache: BTreeMap<Part, (Rc<Element>, String)>,
 }
 
 /// Returns whether a run, up to its cursor, has more to show than the cards on this stage can.
@@ -108,7 +108,7 @@ fn needs_table<P: Described>(run: &Run<P>, stage: Frame) -> bool {
 }
 
 /// Returns whether this stage has one-line cards, and a name that is too long for them.
-fn cuts_names<P: Described>(run: &Run<P>, stage: Frame) -> bool {
+fn truncates_names<P: Described>(run: &Run<P>, stage: Frame) -> bool {
     let scenario = run.scenario();
     let layout = Layout::of(
         scenario,
@@ -127,8 +127,9 @@ impl<'a, P: Described> Stage<'a, P> {
     /// moves later.
     pub fn new(run: &'a Run<P>, size: Size) -> Self {
         let (scenario, Size { width, height, .. }) = (&**run.scenario(), size);
-        let footer = STATUS + footer::broken_rules(&scenario.setup).map_or(0.0, |_| LEGEND);
-        let mut stage = Frame::new(width, height - LEGEND - footer);
+        let footer =
+            STATUS_HEIGHT + footer::broken_rules(&scenario.setup).map_or(0.0, |_| LEGEND_HEIGHT);
+        let mut stage = Frame::new(width, height - LEGEND_HEIGHT - footer);
         let mut bottom = height - footer;
         let tabulator = P::tabulator(&scenario.setup).filter(|_| needs_table(run, stage));
         let panel = tabulator.map(|tabulator| {
@@ -140,16 +141,23 @@ impl<'a, P: Described> Stage<'a, P> {
                     .filter(|it| it.roles.acceptor);
                 let mut roles = scenario.setup.processes.iter().map(|it| it.roles);
                 let has_learners = roles.any(|it| it == Roles::LEARNER);
-                stage = Frame::new(width, if has_learners { STACKED.1 } else { STACKED.0 });
-                bottom = stage.height + LEGEND + table::height_for(acceptors.count());
+                stage = Frame::new(
+                    width,
+                    if has_learners {
+                        STACKED_HEIGHTS.1
+                    } else {
+                        STACKED_HEIGHTS.0
+                    },
+                );
+                bottom = stage.height + LEGEND_HEIGHT + table::height_for(acceptors.count());
                 Point {
                     x: 0.0,
-                    y: stage.height + LEGEND,
+                    y: stage.height + LEGEND_HEIGHT,
                 }
             } else {
                 let rest = width - table::width_for(&scenario.setup, tabulator.columns());
-                stage = Frame::new(rest.max(NARROWEST), stage.height);
-                if cuts_names(run, stage) {
+                stage = Frame::new(rest.max(MIN_STAGE_WIDTH), stage.height);
+                if truncates_names(run, stage) {
                     // An upright stage has taller cards.
                     stage = Frame::new((stage.height / UPRIGHT).ceil() - 1.0, stage.height);
                 }
@@ -177,14 +185,14 @@ impl<'a, P: Described> Stage<'a, P> {
             panel,
             scenes: scene::Stage::default(),
             shown: None,
-            written: BTreeMap::new(),
+            markup_cache: BTreeMap::new(),
         }
     }
 
     /// Draws the stage at a run's cursor, for a caption about `subject`. If `wants_flights` is set, it also returns the
     /// messages at their resting positions, which are the most expensive part to compute.
     #[inline(never)]
-    pub fn see(
+    pub fn draw(
         &mut self,
         run: &Run<P>,
         subject: &[About],
@@ -199,7 +207,7 @@ impl<'a, P: Described> Stage<'a, P> {
         let mut parts = Vec::new();
         for item in &scene.items {
             let part = Part::Item(item.layer, item.index);
-            let known = self.written.remove(&part);
+            let known = self.markup_cache.remove(&part);
             let known = known.filter(|(drawing, _)| Rc::ptr_eq(drawing, &item.drawing));
             let grouped =
                 |class| markup(&Element::new("g", &[class]).with((*item.drawing).clone()));
@@ -222,7 +230,8 @@ impl<'a, P: Described> Stage<'a, P> {
                 true => (part, format!(r#"<g class="split">{drawn}</g>"#)),
                 false => (part, drawn.clone()),
             });
-            self.written.insert(part, (item.drawing.clone(), drawn));
+            self.markup_cache
+                .insert(part, (item.drawing.clone(), drawn));
         }
         for timer in &scene.timers {
             let dashes = timer.dashes(cluster.now().0 as f64, RING_STEP);
@@ -244,7 +253,7 @@ impl<'a, P: Described> Stage<'a, P> {
     fn annotations(&mut self, run: &Run<P>) -> Vec<(Part, String)> {
         // These parts shorten their own texts, so use a frame that does not shorten them for a small stage.
         let moment = &Moment::new(&self.scenario.setup, run.cluster(), Frame::UNMEASURED);
-        let (mut grounds, mut others) = (Vec::new(), Vec::new());
+        let (mut backgrounds, mut others) = (Vec::new(), Vec::new());
         if let Some(Panel {
             tabulator,
             grid,
@@ -257,20 +266,20 @@ impl<'a, P: Described> Stage<'a, P> {
                 .iter()
                 .for_each(|event| tabulator.record(event));
             *recorded = events.len();
-            [grounds, others] = grid.draw(&tabulator.table(moment, grid.columns), moment.setup);
+            [backgrounds, others] = grid.draw(&tabulator.table(moment, grid.columns), moment.setup);
         }
         let ((width, height), stage) = (self.whole, self.size);
         let below = Point {
             x: stage.width / 2.0,
-            y: stage.height + LEGEND / 2.0,
+            y: stage.height + LEGEND_HEIGHT / 2.0,
         };
         others.push(footer::messages(&P::legend(moment.setup), below));
         let last = Point {
             x: width / 2.0,
-            y: height - STATUS / 2.0,
+            y: height - STATUS_HEIGHT / 2.0,
         };
         let rules = Point {
-            y: height - STATUS - LEGEND / 2.0,
+            y: height - STATUS_HEIGHT - LEGEND_HEIGHT / 2.0,
             ..last
         };
         others.extend(
@@ -278,8 +287,8 @@ impl<'a, P: Described> Stage<'a, P> {
         );
         others
             .extend(P::status(moment).map(|(text, tone)| footer::status(&text, tone, last, width)));
-        let grounds = grounds.iter().map(|it| (Part::Ground, markup(it)));
-        grounds
+        let backgrounds = backgrounds.iter().map(|it| (Part::Background, markup(it)));
+        backgrounds
             .chain(others.iter().map(|it| (Part::Annotation, markup(it))))
             .collect()
     }

@@ -11,28 +11,28 @@ use crate::view::letters::{bold_width, fitting, width};
 use crate::view::scene::text::spans;
 use crate::view::table::{Cell, Column, MOST_ROWS, Mark, Table, Tone};
 
-use super::footer::{self, LEGEND, line, tone_class};
+use super::footer::{self, LEGEND_HEIGHT, line, tone_class};
 
 /// The minimum and maximum width of the column of acceptors' names.
-const NAMES: (f64, f64) = (34.0, 78.0);
+const NAME_WIDTHS: (f64, f64) = (34.0, 78.0);
 /// The margin after the last column.
 const MARGIN: f64 = 4.0;
 /// The height of a column's header.
-const HEAD: f64 = 38.0;
+const HEADER_HEIGHT: f64 = 38.0;
 /// The height of the summary below a column.
-const FOOT: f64 = 20.0;
+const SUMMARY_HEIGHT: f64 = 20.0;
 /// The height of the legend, whose second line explains the marked vote.
-const LEGENDS: f64 = LEGEND + 16.0;
+const TWO_LINE_LEGEND: f64 = LEGEND_HEIGHT + 16.0;
 /// The height of a row with one line of text, and with two.
-const ROW: (f64, f64) = (24.0, 42.0);
+const ROW_HEIGHTS: (f64, f64) = (24.0, 42.0);
 /// The font size.
-const LETTERS: f64 = 12.0;
+const FONT_SIZE: f64 = 12.0;
 
 /// Returns the width of the column of names.
 fn names_width(setup: &Setup) -> f64 {
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
-    let widths = acceptors.map(|spec| bold_width(&spec.name, LETTERS) + 8.0);
-    widths.fold(NAMES.0, f64::max).min(NAMES.1)
+    let widths = acceptors.map(|spec| bold_width(&spec.name, FONT_SIZE) + 8.0);
+    widths.fold(NAME_WIDTHS.0, f64::max).min(NAME_WIDTHS.1)
 }
 
 /// Returns the width of a table with `count` columns of the width `column`.
@@ -42,7 +42,10 @@ pub fn width_for(setup: &Setup, (column, count): (f64, usize)) -> f64 {
 
 /// Returns the height of a table with this many one-line rows.
 pub fn height_for(rows: usize) -> f64 {
-    HEAD + ROW.0 * rows.min(MOST_ROWS + 1) as f64 + FOOT + LEGENDS
+    HEADER_HEIGHT
+        + ROW_HEIGHTS.0 * rows.min(MOST_ROWS + 1) as f64
+        + SUMMARY_HEIGHT
+        + TWO_LINE_LEGEND
 }
 
 /// The area of a table, and its division into columns.
@@ -73,24 +76,24 @@ impl Grid {
         let left_out = table.rows.len().saturating_sub(MOST_ROWS);
         let rows = &table.rows[..table.rows.len() - left_out];
         let count = (rows.len() + usize::from(left_out > 0)) as f64;
-        let room = 2.0 * h - HEAD - FOOT - LEGENDS;
+        let room = 2.0 * h - HEADER_HEIGHT - SUMMARY_HEIGHT - TWO_LINE_LEGEND;
         let wide = (2.0 * w - self.names - MARGIN) / self.columns as f64;
-        let high = (room / count.max(1.0)).min(ROW.1).floor();
-        let top = at.y - h + HEAD + (room - high * count) / 2.0;
+        let high = (room / count.max(1.0)).min(ROW_HEIGHTS.1).floor();
+        let top = at.y - h + HEADER_HEIGHT + (room - high * count) / 2.0;
         let x = |column: usize| at.x - w + self.names + wide * (column as f64 + 0.5);
         let y = |row: usize| top + high * (row as f64 + 0.5);
-        let (mut grounds, mut parts) = (Vec::new(), Vec::new());
+        let (mut backgrounds, mut parts) = (Vec::new(), Vec::new());
         for (index, column) in table.columns.iter().enumerate() {
             let area = Area {
                 at: Point {
                     x: x(index),
-                    y: top + (high * count + FOOT - HEAD) / 2.0,
+                    y: top + (high * count + SUMMARY_HEIGHT - HEADER_HEIGHT) / 2.0,
                 },
                 w: wide / 2.0 - 0.5,
-                h: (HEAD + high * count + FOOT) / 2.0,
+                h: (HEADER_HEIGHT + high * count + SUMMARY_HEIGHT) / 2.0,
             };
             let tone = tone_class(column.tone);
-            grounds.extend(
+            backgrounds.extend(
                 (column.tone != Tone::Plain)
                     .then(|| Element::rectangle(&["ground", tone], area, 8.0)),
             );
@@ -99,16 +102,16 @@ impl Grid {
                 ..area.at
             };
             parts.extend([
-                head(hues, column, area),
+                header(hues, column, area),
                 line(&["note", tone], summary, 11.0, &column.summary),
             ]);
         }
         if table.columns.is_empty() {
             let at = Point {
                 x: at.x,
-                y: top - HEAD / 2.0,
+                y: top - HEADER_HEIGHT / 2.0,
             };
-            parts.push(line(&["note"], at, LETTERS, "No ballot has started."));
+            parts.push(line(&["note"], at, FONT_SIZE, "No ballot has started."));
         }
         let name = |row: usize| Point {
             x: at.x - w + self.names / 2.0,
@@ -117,13 +120,13 @@ impl Grid {
         for (index, row) in rows.iter().enumerate() {
             // A long name is not bold, so that more of it fits.
             let text = short_name(&setup.spec(row.id).name);
-            let is_bold = bold_width(&text, LETTERS) <= self.names - 4.0;
+            let is_bold = bold_width(&text, FONT_SIZE) <= self.names - 4.0;
             let class = if row.is_up {
                 class_if(is_bold, "who")
             } else {
                 "old"
             };
-            parts.push(line(&[class], name(index), LETTERS, &text));
+            parts.push(line(&[class], name(index), FONT_SIZE, &text));
             parts.extend(row.cells.iter().enumerate().map(|(column, it)| {
                 let at = Point {
                     x: x(column),
@@ -132,7 +135,7 @@ impl Grid {
                 let h = if it.detail.0.is_empty() && it.mark != Mark::Empty {
                     12.0
                 } else {
-                    ROW.1
+                    ROW_HEIGHTS.1
                 };
                 cell(
                     hues,
@@ -149,16 +152,16 @@ impl Grid {
             line(
                 &["note"],
                 name(rows.len()),
-                LETTERS,
+                FONT_SIZE,
                 &format!("+{left_out}"),
             )
         }));
         let below = Point {
             x: at.x,
-            y: top + high * count + FOOT + LEGEND / 2.0 + 1.0,
+            y: top + high * count + SUMMARY_HEIGHT + LEGEND_HEIGHT / 2.0 + 1.0,
         };
         parts.extend(legends(hues, table, below));
-        [grounds, parts]
+        [backgrounds, parts]
     }
 }
 
@@ -180,7 +183,7 @@ fn legends(hues: Hues, table: &Table, at: Point) -> Vec<Element> {
         at,
     )];
     lines.extend(table.source.as_deref().map(|means| {
-        let y = at.y + LEGENDS - LEGEND;
+        let y = at.y + TWO_LINE_LEGEND - LEGEND_HEIGHT;
         footer::legend(
             vec![(Element::rectangle(&["source"], area, 4.0), means)],
             Point { y, ..at },
@@ -201,7 +204,7 @@ pub fn final_table<P: Described>(
     let mut tabulator = P::tabulator(moment.setup).filter(|_| P::has_table(moment.cluster))?;
     events.iter().for_each(|event| tabulator.record(event));
     tabulator.is_needed().then_some(())?;
-    let table = tabulator.table(moment, ((width - NAMES.1 - MARGIN) / COLUMN) as usize);
+    let table = tabulator.table(moment, ((width - NAME_WIDTHS.1 - MARGIN) / COLUMN) as usize);
     let w = width_for(moment.setup, (COLUMN, table.columns.len().max(3))) / 2.0;
     let h = height_for(table.rows.len()) / 2.0;
     let at = Point {
@@ -214,16 +217,16 @@ pub fn final_table<P: Described>(
 
 fn short_name(name: &str) -> String {
     let mut shorter = (3..=12).rev().map(|length| shorten_name(name, length));
-    let fits = shorter.find(|it| width(it, LETTERS) <= NAMES.1);
+    let fits = shorter.find(|it| width(it, FONT_SIZE) <= NAME_WIDTHS.1);
     fits.unwrap_or_else(|| shorten_name(name, 2))
 }
 
 fn phrase_line(hues: Hues, class: &str, at: Point, says: &Phrase) -> Element {
-    line(&[class], at, LETTERS, "").with(spans(Some(hues), says))
+    line(&[class], at, FONT_SIZE, "").with(spans(Some(hues), says))
 }
 
 /// Draws a column's header: its title, and below it the proposed value, after the proposer's own if that was replaced.
-fn head(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
+fn header(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
     let row = |y: f64| Point {
         y: at.y - h + y,
         ..at
@@ -232,15 +235,15 @@ fn head(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
         return phrase_line(hues, "note", row(28.0), &column.title);
     };
     // `fitting` measures bold text, which is 1.15 times as wide as this.
-    let fit = |text: &str, room: f64| fitting(text, LETTERS / 1.15, room);
+    let fit = |text: &str, room: f64| fitting(text, FONT_SIZE / 1.15, room);
     let room = 2.0 * w - 2.0;
     let old = column
         .displaced
         .as_ref()
-        .map(|it| fit(it, (room / 3.0).max(room - width(value, LETTERS) - 4.0)));
+        .map(|it| fit(it, (room / 3.0).max(room - width(value, FONT_SIZE) - 4.0)));
     let new = fit(
         value,
-        room - old.as_ref().map_or(0.0, |it| width(it, LETTERS) + 4.0),
+        room - old.as_ref().map_or(0.0, |it| width(it, FONT_SIZE) + 4.0),
     );
     let old = old.map(|it| {
         [
@@ -248,7 +251,7 @@ fn head(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
             Element::text(" "),
         ]
     });
-    let values = line(&[], row(27.0), LETTERS, "").with_all(old.into_iter().flatten());
+    let values = line(&[], row(27.0), FONT_SIZE, "").with_all(old.into_iter().flatten());
     Element::default()
         .with(phrase_line(hues, "who", row(12.0), &column.title))
         .with(values.with(spans(None, &phrase![new])))
@@ -268,7 +271,7 @@ fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
         Mark::Framed => ["slot", hue, "framed"],
         Mark::Wrong => ["slot", "bad", "framed"],
     };
-    let text = fitting(&cell.text, LETTERS / 1.15, 2.0 * w - 2.0);
+    let text = fitting(&cell.text, FONT_SIZE / 1.15, 2.0 * w - 2.0);
     let class = if cell.mark == Mark::Filled {
         "inverse"
     } else {
@@ -289,7 +292,7 @@ fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
         .with(line(
             &[class],
             row(if has_detail { -8.0 } else { 0.0 }),
-            LETTERS,
+            FONT_SIZE,
             &text,
         ))
         .with_all(has_detail.then(|| phrase_line(hues, "note", row(8.0), &cell.detail)))

@@ -21,7 +21,7 @@ use crate::view::style::Style;
 use crate::view::traffic::{Label, choose};
 
 use super::stage::message;
-use super::{BEGINS, SIZE, Script, Shot, frame};
+use super::{DEFAULT_OPENING, Recording, SIZE, Script, frame};
 
 const FRAMES: u32 = 60;
 /// The seed for which `seeded` gives the acceptors long names.
@@ -59,10 +59,10 @@ fn seeded(acceptors: usize, seed: usize) -> Scenario {
 }
 
 /// Records the animated SVG and both layouts of the figure.
-fn shots(scenario: Scenario) -> [Shot; 3] {
+fn recordings(scenario: Scenario) -> [Recording; 3] {
     let script = Script::of("html", &Played::of(scenario).unwrap(), usize::MAX).unwrap();
     [SIZE, LAYOUTS[0].1, LAYOUTS[1].1]
-        .map(|size| script.shoot(size, [String::new(), BEGINS.into()], 0))
+        .map(|size| script.record(size, [String::new(), DEFAULT_OPENING.into()], 0))
 }
 
 fn has_class(node: Node, wanted: &str) -> bool {
@@ -267,17 +267,19 @@ fn at_most_one_exported_frame_in_a_hundred_has_text_over_text_and_none_lacks_a_c
     let (mut frames, mut faults) = (0, Vec::new());
     for scenario in lessons_and_clusters() {
         let id = scenario.id.clone();
-        for shot in shots(scenario) {
+        for recording in recordings(scenario) {
             // A caption stays until the next one, so only the first can be missing.
-            let starts = shot.cues.iter().map(|cue| cue.from);
+            let starts = recording.cues.iter().map(|cue| cue.from);
             let first = starts
-                .chain(shot.remarks.iter().map(|(from, _)| *from))
+                .chain(recording.remarks.iter().map(|(from, _)| *from))
                 .min();
             assert_eq!(first, Some(0), "{id}");
-            for at in (0..FRAMES).map(|index| shot.duration * index / FRAMES) {
+            for at in (0..FRAMES).map(|index| recording.duration * index / FRAMES) {
                 frames += 1;
-                let fault = first_overlap(&texts(&frame(&shot, at)));
-                faults.extend(fault.map(|it| format!("{id} at {} px, {at} ms: {it}", shot.size.0)));
+                let fault = first_overlap(&texts(&frame(&recording, at)));
+                faults.extend(
+                    fault.map(|it| format!("{id} at {} px, {at} ms: {it}", recording.size.0)),
+                );
             }
         }
     }
@@ -295,7 +297,7 @@ fn a_phone_shows_every_vote_and_uses_the_whole_stage() {
             .iter()
             .find(|it| it.vote == chosen)
             .unwrap();
-        let [.., phone] = shots(scenario);
+        let [.., phone] = recordings(scenario);
         let texts = texts(&frame(&phone, phone.duration));
         let find = |wanted: &str| texts.iter().find(|(text, _)| text == wanted).unwrap().1.at;
         let column = find("◆ chosen");
@@ -322,9 +324,9 @@ fn a_phone_shows_every_vote_and_uses_the_whole_stage() {
 }
 
 #[test]
-fn a_violation_ends_in_red_and_in_words() {
-    for shot in shots(built_in("own-value-always").unwrap()) {
-        let last = frame(&shot, shot.duration);
+fn last_frame_shows_a_violation_in_red_and_in_text() {
+    for recording in recordings(built_in("own-value-always").unwrap()) {
+        let last = frame(&recording, recording.duration);
         assert!(
             last.contains("class=\"note status bad\"") && last.contains("✗ Two values are chosen")
         );
@@ -343,8 +345,8 @@ fn a_violation_ends_in_red_and_in_words() {
 fn every_fault_has_a_caption_and_a_violation_has_the_last_one() {
     let captions = |mut scenario: Scenario| {
         scenario.notes.truncate(1);
-        let [shot, ..] = shots(scenario);
-        Vec::from_iter(shot.remarks.into_iter().map(|(_, [_, text])| text))
+        let [recording, ..] = recordings(scenario);
+        Vec::from_iter(recording.remarks.into_iter().map(|(_, [_, text])| text))
     };
     let mut scenario = seeded(5, 2);
     scenario.notes = built_in("hello").unwrap().notes;
@@ -393,7 +395,7 @@ fn a_lost_message_has_no_caption_after_a_violation() {
 }
 
 #[test]
-fn five_cards_on_a_phone_tell_values_apart_that_begin_alike() {
+fn five_cards_on_a_phone_distinguish_values_with_a_common_prefix() {
     let mut scenario = seeded(5, 1);
     for width in [326.0, 341.0, 356.0, 388.0] {
         let frame =
@@ -405,8 +407,8 @@ fn five_cards_on_a_phone_tell_values_apart_that_begin_alike() {
             *value = format!("leader=node-{}", process.0).into();
         }
     }
-    for shot in shots(scenario) {
-        let texts = texts(&frame(&shot, shot.duration));
+    for recording in recordings(scenario) {
+        let texts = texts(&frame(&recording, recording.duration));
         assert!(
             texts.iter().all(|(text, _)| !text.ends_with("leader…")),
             "{texts:?}"
@@ -416,10 +418,10 @@ fn five_cards_on_a_phone_tell_values_apart_that_begin_alike() {
 
 #[test]
 fn cards_in_an_animation_have_room_for_ordinary_names() {
-    for shot in shots(seeded(5, NAMED)) {
-        let texts = texts(&frame(&shot, 0));
+    for recording in recordings(seeded(5, NAMED)) {
+        let texts = texts(&frame(&recording, 0));
         // Once on its card, and once in the table.
         let count = texts.iter().filter(|(text, _)| text == "Lisbon").count();
-        assert_eq!(count, 2, "at {} px", shot.size.0);
+        assert_eq!(count, 2, "at {} px", recording.size.0);
     }
 }

@@ -67,7 +67,7 @@ impl<'a> Log<'a> {
             }
             AcceptorStep::Voted { slot, vote, .. } => {
                 acceptor.on_accept(slot, vote.ballot, vote.value, mutations);
-                self.send(self.about("2b", Some(who), vote.ballot, slot, vote.value));
+                self.send(self.slot_message("2b", Some(who), vote.ballot, slot, vote.value));
                 true
             }
             _ => false,
@@ -98,7 +98,7 @@ impl<'a> Log<'a> {
                 if let Some(quorum) = self.elected.remove(&ballot) {
                     self.view.insert(ballot, quorum);
                 }
-                self.send(self.about("2a", None, ballot, slot, value))
+                self.send(self.slot_message("2a", None, ballot, slot, value))
             }
             _ => false,
         }
@@ -111,7 +111,7 @@ impl<'a> Log<'a> {
     }
 
     /// Returns the JSON of a message about a slot, without the closing brace.
-    fn about(
+    fn slot_message(
         &self,
         kind: &str,
         from: Option<ProcessId>,

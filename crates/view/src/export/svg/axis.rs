@@ -9,25 +9,25 @@ use crate::view::diagram::{Fate, Stroke, tick};
 use super::moments::{Moment, Moments};
 
 /// The width of a message with the median delay.
-const MESSAGE: f64 = 150.0;
+const MESSAGE_WIDTH: f64 = 150.0;
 /// The area that a label needs with its margins, in square pixels.
-const LABEL: f64 = 4_700.0;
+const LABEL_AREA: f64 = 4_700.0;
 /// The widest idle period that is drawn to scale.
-const LONG: f64 = 280.0;
+const MAX_IDLE_WIDTH: f64 = 280.0;
 /// The width to which a longer idle period is shortened.
-const CUT: f64 = 72.0;
+const CUT_WIDTH: f64 = 72.0;
 /// The target width of a strip.
-const STRIP: f64 = 1_600.0;
+const STRIP_WIDTH: f64 = 1_600.0;
 /// The maximum width of the last or only strip.
-const ALONE: f64 = 1_900.0;
+const MAX_STRIP_WIDTH: f64 = 1_900.0;
 /// The minimum width of the axis.
-pub const LEAST: f64 = 640.0;
+pub const MIN_WIDTH: f64 = 640.0;
 /// The width up to which the axis is never compressed, even if it must stay in one strip.
-const MOST: f64 = 6_000.0;
+const MAX_UNWRAPPED_WIDTH: f64 = 6_000.0;
 /// The maximum height of all strips together.
-const HIGHEST: f64 = 24_000.0;
+const MAX_TOTAL_HEIGHT: f64 = 24_000.0;
 /// The height above which a strip is not wrapped.
-const HIGH: f64 = 1_500.0;
+const MAX_WRAPPED_HEIGHT: f64 = 1_500.0;
 
 /// A range of the axis, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -56,7 +56,7 @@ pub struct Axis {
 }
 
 impl Axis {
-    /// Lays out the axis for these moments. A strip has `lanes` lanes of the height `lane`, and strips are `more`
+    /// Lays out the axis for these moments. A strip has `lanes` lanes of the height `lane`, and strips are `gap`
     /// pixels apart.
     #[inline(never)]
     pub fn of<M>(
@@ -64,7 +64,7 @@ impl Axis {
         moments: &Moments,
         lanes: usize,
         lane: f64,
-        more: f64,
+        gap: f64,
     ) -> Self {
         // The axis begins at time 0, even if nothing happens then.
         let mut all = vec![Moment::default()];
@@ -83,19 +83,19 @@ impl Axis {
         };
         axis.lay_out(&all);
         let high = lanes as f64 * lane;
-        let strips = match high > HIGH {
+        let strips = match high > MAX_WRAPPED_HEIGHT {
             true => 1,
-            false => (HIGHEST / (high + more)) as usize,
+            false => (MAX_TOTAL_HEIGHT / (high + gap)) as usize,
         };
-        let most = (strips as f64 * STRIP).max(MOST);
+        let most = (strips as f64 * STRIP_WIDTH).max(MAX_UNWRAPPED_WIDTH);
         let width = axis.width();
         // If the run is too long, compress the whole axis instead of leaving a part out.
         if width > most {
             axis.stretch(most / width);
-        } else if width > 0.0 && width < LEAST {
-            axis.stretch(LEAST / width);
+        } else if width > 0.0 && width < MIN_WIDTH {
+            axis.stretch(MIN_WIDTH / width);
         }
-        axis.strips = axis.divided(moments, strips);
+        axis.strips = axis.split_into_strips(moments, strips);
         axis
     }
 
@@ -109,11 +109,11 @@ impl Axis {
                 let wide = (moment.at - last.at) as f64 * self.scale;
                 let from = place;
                 place += match moment.at == last.at {
-                    true => MESSAGE,
-                    false if wide > LONG => CUT,
+                    true => MESSAGE_WIDTH,
+                    false if wide > MAX_IDLE_WIDTH => CUT_WIDTH,
                     false => wide,
                 };
-                if moment.at != last.at && wide > LONG {
+                if moment.at != last.at && wide > MAX_IDLE_WIDTH {
                     self.cuts.push(Cut {
                         stretch: Stretch { from, to: place },
                         time: moment.at - last.at,
@@ -154,9 +154,9 @@ impl Axis {
     }
 
     /// Splits the axis into strips, breaking it where few messages are in flight and no event is near.
-    fn divided(&self, moments: &Moments, most: usize) -> Vec<Stretch> {
+    fn split_into_strips(&self, moments: &Moments, most: usize) -> Vec<Stretch> {
         let width = self.width();
-        if width <= ALONE || most < 2 {
+        if width <= MAX_STRIP_WIDTH || most < 2 {
             return vec![Stretch {
                 from: 0.0,
                 to: width,
@@ -175,17 +175,17 @@ impl Axis {
         }
         let mut strips = Vec::new();
         let mut from = 0.0;
-        while width - from > ALONE {
+        while width - from > MAX_STRIP_WIDTH {
             // Divide the remaining width evenly among the strips that it needs.
-            let usual = (width - from) / ((width - from) / STRIP).ceil();
+            let usual = (width - from) / ((width - from) / STRIP_WIDTH).ceil();
             let within = |place: f64| place > from + 0.8 * usual && place <= from + 1.1 * usual;
             let mut best = (f64::INFINITY, from + usual);
             for (pair, &count) in self.places.windows(2).zip(&under_way) {
                 let middle = (pair[0].1 + pair[1].1) / 2.0;
                 // Prefer a break that cuts few messages and lies in a wide gap between events.
-                let price = 20.0 * count as f64 - (pair[1].1 - pair[0].1);
-                if within(middle) && price < best.0 {
-                    best = (price, middle);
+                let cost = 20.0 * count as f64 - (pair[1].1 - pair[0].1);
+                if within(middle) && cost < best.0 {
+                    best = (cost, middle);
                 }
             }
             let to = best.1;
@@ -275,14 +275,14 @@ fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
     // Use the median, so that a few slow links do not make all other messages narrow.
     let Some(&Moment { at: usual, .. }) = taken.get(taken.len() / 2) else {
         // Without messages, choose a scale at which no idle period is shortened.
-        return LONG / last;
+        return MAX_IDLE_WIDTH / last;
     };
     // Widen the messages of a high diagram, whose lines would otherwise be too steep.
-    let by_message = MESSAGE * (height / HIGH).clamp(1.0, 3.0) / usual as f64;
+    let by_message = MESSAGE_WIDTH * (height / MAX_WRAPPED_HEIGHT).clamp(1.0, 3.0) / usual as f64;
     let between = all.windows(2).map(|pair| pair[1].at - pair[0].at);
     // Count only busy time, because labels can be placed only where messages are.
     let busy: u64 = between.filter(|&time| time <= 2 * usual).sum();
-    let by_label = taken.len() as f64 * LABEL / (busy.max(1) as f64 * height);
+    let by_label = taken.len() as f64 * LABEL_AREA / (busy.max(1) as f64 * height);
     by_message.max(by_label.min(3.0 * by_message))
 }
 
@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn what_takes_no_time_is_still_drawn_from_left_to_right() {
+    fn messages_without_delay_are_drawn_from_left_to_right() {
         let axis = axis((0, 0), &[0]);
         let steps: Vec<u32> = axis.places.iter().map(|(moment, _)| moment.step).collect();
         assert_eq!(steps, [0, 1, 2, 3, 4]);
@@ -340,11 +340,11 @@ mod tests {
                 0
             )]
         );
-        assert_eq!(axis.ticks(), [], "the instant has its time");
+        assert_eq!(axis.ticks(), [], "a widened instant has its own label");
     }
 
     #[test]
-    fn a_stretch_in_which_nothing_happens_is_cut_short_and_said() {
+    fn idle_period_is_shortened_and_followed_by_a_tick() {
         let axis = axis((1, 3), &[0, 400]);
         let [cut] = &*axis.cuts else {
             panic!("{:?}", axis.cuts)
@@ -360,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_has_hardly_begun_is_not_cut_short() {
+    fn run_without_delivered_messages_is_not_shortened() {
         let mut scenario = built_in("hello").unwrap();
         let crash = scenario.setup.id_of("A").unwrap();
         let amnesia = crate::base::Amnesia::NONE;
@@ -381,12 +381,12 @@ mod tests {
             scenario.until = Millis(until);
             let axis = of(scenario.clone());
             assert_eq!(axis.cuts, [], "{until}");
-            assert!((axis.width() - LEAST).abs() < 1e-6, "{until}");
+            assert!((axis.width() - MIN_WIDTH).abs() < 1e-6, "{until}");
         }
     }
 
     #[test]
-    fn a_long_run_goes_on_below_in_strips_that_are_alike() {
+    fn long_run_wraps_into_strips_of_similar_width() {
         let times: Vec<u64> = (0..40).map(|round| 300 * round).collect();
         let axis = axis((40, 80), &times);
         assert!(axis.strips.len() > 5, "{:?}", axis.strips);
@@ -403,7 +403,7 @@ mod tests {
     }
 
     #[test]
-    fn places_rise_with_time_and_ticks_are_round() {
+    fn positions_and_ticks_increase_with_time() {
         for delay in [(0, 2), (40, 80), (1_000, 60_000)] {
             let axis = axis(delay, &[0, 500]);
             let rises = axis
@@ -429,10 +429,13 @@ mod tests {
     }
 
     #[test]
-    fn the_largest_drawing_has_a_size_too() {
+    fn height_of_a_very_long_run_is_bounded() {
         let times: Vec<u64> = (0..3_000).map(|round| 300 * round).collect();
         let axis = axis((40, 80), &times);
         let high = axis.strips.len() as f64 * (5.0 * 56.0 + 84.0);
-        assert!(high < 1.3 * HIGHEST && axis.strips.len() > 50, "{high}");
+        assert!(
+            high < 1.3 * MAX_TOTAL_HEIGHT && axis.strips.len() > 50,
+            "{high}"
+        );
     }
 }

@@ -25,8 +25,8 @@ use crate::view::time_scale::TimeScale;
 use super::film::{TABLE, TABLE_DARK, broken_rules, final_table};
 use super::markup::{escape, markup};
 use super::style::{BASE, BASE_DARK};
-use super::told::told;
-use axis::{Axis, LEAST, Stretch};
+use super::summary::key_sentences;
+use axis::{Axis, MIN_WIDTH, Stretch};
 use legend::legend;
 use moments::Moments;
 use style::{DARK, STYLE};
@@ -36,26 +36,26 @@ const LEFT: f64 = 190.0;
 /// The y coordinate where the first strip begins, below the title.
 const TOP: f64 = 76.0;
 /// The height of a lane.
-const LANE: f64 = 56.0;
-/// The height of a lane if there are more than `MANY` processes.
-const NARROW: f64 = 38.0;
-const MANY: usize = 24;
+const LANE_HEIGHT: f64 = 56.0;
+/// The height of a lane if there are more than `MANY_PROCESSES` processes.
+const NARROW_LANE: f64 = 38.0;
+const MANY_PROCESSES: usize = 24;
 /// The margin after the last event.
-const RIGHT: f64 = 40.0;
+const RIGHT_MARGIN: f64 = 40.0;
 /// The vertical gap between two strips.
-const MORE: f64 = 84.0;
+const STRIP_GAP: f64 = 84.0;
 /// The width of an entry in the legend.
-const ENTRY: f64 = 420.0;
+const LEGEND_ENTRY_WIDTH: f64 = 420.0;
 /// The most characters of a process name beside its lane.
-const NAME: usize = 22;
+const MAX_NAME_LENGTH: usize = 22;
 /// A `Strip` needs a linear scale, so each event's time is replaced with its position on the axis, in this many units
 /// per pixel.
-const UNITS: f64 = 100.0;
+const UNITS_PER_PIXEL: f64 = 100.0;
 
 #[inline(never)]
 pub fn write(played: &Played) -> String {
     let mut summary = String::new();
-    for (at, says) in told(played, usize::MAX) {
+    for (at, says) in key_sentences(played, usize::MAX) {
         let _ = write!(summary, " {}: {says}", played.moment(at.0));
     }
     draw(
@@ -92,10 +92,14 @@ fn draw<P: Described>(
     let (setup, diagram) = (names.setup(), Diagram::of_events(events));
     let count = setup.processes.len();
     let moments = Moments::of(events, &diagram, count);
-    let down = if count > MANY { NARROW } else { LANE };
-    let axis = Axis::of(diagram.strokes(), &moments, count, down, MORE);
+    let down = if count > MANY_PROCESSES {
+        NARROW_LANE
+    } else {
+        LANE_HEIGHT
+    };
+    let axis = Axis::of(diagram.strokes(), &moments, count, down, STRIP_GAP);
     let sheet = Sheet::new(&axis, count, down);
-    let place = |moment| (axis.place(moment) * UNITS) as u64;
+    let place = |moment| (axis.place(moment) * UNITS_PER_PIXEL) as u64;
     let strokes = diagram.strokes().iter().zip(&moments.strokes);
     let strokes = Vec::from_iter(strokes.map(|(stroke, &(start, end))| Stroke {
         start: place(start),
@@ -122,7 +126,8 @@ fn draw<P: Described>(
         parts.extend(setup.ids().map(|id| {
             let roles = Vec::from_iter(setup.spec(id).roles.names()).join(", ");
             let roles = text("roles", LEFT - 10.0, scale.y(lane(id)) + 19.0, roles);
-            Element::default().with_all([strip::lane_name(setup, scale, id, NAME), roles])
+            Element::default()
+                .with_all([strip::lane_name(setup, scale, id, MAX_NAME_LENGTH), roles])
         }));
     }
     parts.extend(strips.iter().map(Strip::phases));
@@ -180,7 +185,7 @@ fn draw<P: Described>(
 
     let (title, summary) = (escape(&visible(title)), escape(summary));
     let (w, h, messages) = (px(sheet.width), px(height), strokes.len());
-    let class = class_if(count > MANY, " class=\"many\"");
+    let class = class_if(count > MANY_PROCESSES, " class=\"many\"");
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{w}\" height=\"{h}\" \
          viewBox=\"0 0 {w} {h}\" role=\"img\" aria-labelledby=\"t d\"{class}>\n<title id=\"t\">{title}</title>\n\
@@ -211,23 +216,23 @@ impl<'a> Sheet<'a> {
         let scale = |(index, strip): (usize, &Stretch)| TimeScale {
             left: LEFT,
             right: LEFT + strip.to - strip.from,
-            start: strip.from * UNITS,
-            across: 1.0 / UNITS,
-            top: TOP + index as f64 * (height + MORE),
+            start: strip.from * UNITS_PER_PIXEL,
+            across: 1.0 / UNITS_PER_PIXEL,
+            top: TOP + index as f64 * (height + STRIP_GAP),
             down,
         };
         let mut scales = Vec::from_iter(axis.strips.iter().enumerate().map(scale));
         let widest = scales
             .iter()
             .map(|it| it.right)
-            .fold(LEFT + LEAST, f64::max);
+            .fold(LEFT + MIN_WIDTH, f64::max);
         if let Some(last) = scales.last_mut() {
-            last.right += RIGHT / 2.0;
+            last.right += RIGHT_MARGIN / 2.0;
         }
         Self {
             axis,
             scales,
-            width: widest + RIGHT,
+            width: widest + RIGHT_MARGIN,
             height,
         }
     }
@@ -235,8 +240,8 @@ impl<'a> Sheet<'a> {
     /// Returns the strips that a range of the axis touches, each with the left and right end of that range in it.
     fn parts(&self, Stretch { from, to }: Stretch) -> impl Iterator<Item = (&TimeScale, f64, f64)> {
         let parts = self.scales.iter().map(move |scale| {
-            let left = scale.x(from * UNITS).max(scale.left);
-            (scale, left, scale.x(to * UNITS).min(scale.right))
+            let left = scale.x(from * UNITS_PER_PIXEL).max(scale.left);
+            (scale, left, scale.x(to * UNITS_PER_PIXEL).min(scale.right))
         });
         parts.filter(|(_, left, right)| left <= right)
     }
@@ -264,7 +269,7 @@ impl<'a> Sheet<'a> {
             for (scale, left, right) in self.parts(stretch) {
                 let (says, x) = (moment(time), (left + right) / 2.0);
                 let (place, half) = (
-                    scale.time(x) / UNITS,
+                    scale.time(x) / UNITS_PER_PIXEL,
                     3.6 * says.chars().count() as f64 + 4.0,
                 );
                 let (from, to) = (place - half, place + half);
@@ -286,11 +291,11 @@ impl<'a> Sheet<'a> {
     /// Lays out the legend below the strips, in as many columns as fit. Also returns the height of the whole drawing.
     fn legend(&self, entries: Vec<(Element, String)>) -> (Vec<Element>, f64) {
         let bottom = self.scales.last().map_or(TOP, |it| it.top) + self.height;
-        let columns = ((self.width - 20.0) / ENTRY).max(1.0) as usize;
+        let columns = ((self.width - 20.0) / LEGEND_ENTRY_WIDTH).max(1.0) as usize;
         let height = bottom + 46.0 + 24.0 * entries.len().div_ceil(columns) as f64;
         let entry = |(index, (sample, says))| {
             let at = Point {
-                x: 20.0 + ENTRY * (index % columns) as f64,
+                x: 20.0 + LEGEND_ENTRY_WIDTH * (index % columns) as f64,
                 y: bottom + 54.0 + 24.0 * (index / columns) as f64,
             };
             let entry = Element::new("g", &["legend"]).placed(at, 1.0);
@@ -314,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn a_description_has_values_as_they_are() {
+    fn description_keeps_the_punctuation_of_values() {
         let mut scenario = built_in("hello").unwrap();
         let process = scenario.setup.id_of("P").unwrap();
         let value = "wait... what..?".into();

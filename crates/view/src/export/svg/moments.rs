@@ -51,7 +51,7 @@ impl Moments {
                         let (start, last) = &mut moments.strokes[index];
                         *last = match lost {
                             // A lost message does not advance its receiver's step.
-                            true => unfollowed(*start, end, envelope),
+                            true => end_of_lost(*start, end, envelope),
                             false => steps.arrive(*start, at, envelope),
                         };
                     }
@@ -83,7 +83,7 @@ impl Moments {
 }
 
 /// Returns the moment at which a lost message ends.
-fn unfollowed<M>(start: Moment, end: u64, envelope: &Envelope<M>) -> Moment {
+fn end_of_lost<M>(start: Moment, end: u64, envelope: &Envelope<M>) -> Moment {
     let step = match end == start.at {
         true => start.step + u32::from(envelope.from != envelope.to),
         false => 0,
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn every_message_goes_on_in_time_or_in_steps() {
+    fn every_message_ends_at_a_later_time_or_step() {
         for most in [0, 1, 2, 80] {
             let (moments, diagram) = moments(0, most);
             assert_eq!(moments.strokes.len(), diagram.strokes().len());
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn what_takes_time_has_one_step() {
+    fn messages_with_a_delay_need_no_extra_steps() {
         let (moments, _) = moments(40, 80);
         let all = moments.strokes.iter().flat_map(|(start, end)| [start, end]);
         assert!(all.chain(&moments.marks).all(|moment| moment.step == 0));

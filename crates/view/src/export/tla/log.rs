@@ -33,8 +33,8 @@ pub fn write(played: &Played, question: &LogQuestion) -> Result<Module, ModelErr
     let values = known.iter().chain(others).cloned();
     let values: Vec<Arc<str>> = values.take(1 + posed.model.commands as usize).collect();
     let cfg = cfg(&name, &posed.model);
-    let says = module(&posed.model, &posed.names.acceptors, &values);
-    Ok(Module::of(name, &says, cfg, posed.model.vacuous()))
+    let body = module(&posed.model, &posed.names.acceptors, &values);
+    Ok(Module::of(name, &body, cfg, posed.model.vacuous()))
 }
 
 /// Returns the name of a property in the module.
@@ -150,7 +150,12 @@ fn module(model: &LogModel, acceptors: &[Arc<str>], values: &[Arc<str>]) -> Stri
     }
     say(PROPERTIES);
     if model.property == Property::Decides {
-        say(&wanted::rests(model.fair, &acceptors, model.ballots, true));
+        say(&wanted::terminal_state(
+            model.fair,
+            &acceptors,
+            model.ballots,
+            true,
+        ));
         say(DECIDES);
     }
     if model.property == Property::Reach {

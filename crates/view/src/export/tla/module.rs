@@ -20,14 +20,14 @@ pub struct Module {
 
 impl Module {
     /// Creates the files by wrapping a module's body in its first and last line.
-    pub(super) fn of(name: String, says: &str, mut cfg: String, vacuous: Option<String>) -> Self {
+    pub(super) fn of(name: String, body: &str, mut cfg: String, vacuous: Option<String>) -> Self {
         let warning =
             vacuous.map(|why| format!("if TLC finds no error, that proves nothing: {why}"));
         if let Some(warning) = &warning {
             let _ = writeln!(cfg, "\\* Warning: {warning}.");
         }
         let (dashes, end) = ("-".repeat(24), "=".repeat(64));
-        let module = format!("{dashes} MODULE {name} {dashes}\n{says}{end}\n");
+        let module = format!("{dashes} MODULE {name} {dashes}\n{body}{end}\n");
         Self {
             // An empty fragment leaves an extra blank line.
             module: module.replace("\n\n\n", "\n\n"),
@@ -190,7 +190,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_that_are_no_strings_of_tla_become_letters_and_numbers() {
+    fn names_that_are_invalid_tla_strings_are_replaced() {
         let long = "x".repeat(41);
         let names = [
             "A",

@@ -27,7 +27,7 @@ pub(super) fn definition(
                 );
             }
             Wanted::Rest(fair) => {
-                let rests = rests(*fair, acceptors, ballots, slot.is_some());
+                let rests = terminal_state(*fair, acceptors, ballots, slot.is_some());
                 return format!(
                     "{rests}{NAME} == Rests => \\E v \\in Values : {}",
                     is_chosen("v", slot)
@@ -89,7 +89,12 @@ fn holds(term: Term, slot: Option<u32>, acceptors: &[String], values: &[String])
 }
 
 /// Defines a terminal state. Every run of a bounded model reaches one, so liveness can be checked there.
-pub(super) fn rests(fair: Fair, acceptors: &[String], ballots: u32, has_slots: bool) -> String {
+pub(super) fn terminal_state(
+    fair: Fair,
+    acceptors: &[String],
+    ballots: u32,
+    has_slots: bool,
+) -> String {
     let proposes = match has_slots {
         true => r"\A s \in Slots, v \in Values : ~ ENABLED <<Phase2a(b, s, v)>>_vars",
         false => r"\A v \in Values : ~ ENABLED <<Phase2a(b, v)>>_vars",

@@ -182,7 +182,7 @@ pub struct Diagram<P: Protocol = Any> {
     /// The acceptor that voted most recently.
     voter: Option<ProcessId>,
     /// The first process that sent each value, indexed by value. It is used for messages without a ballot.
-    askers: Vec<Option<ProcessId>>,
+    first_senders: Vec<Option<ProcessId>>,
     events: usize,
 }
 
@@ -205,7 +205,7 @@ impl<P: Described> Diagram<P> {
             all_marks: Vec::new(),
             open: BTreeMap::new(),
             voter: None,
-            askers: Vec::new(),
+            first_senders: Vec::new(),
             events: 0,
         };
         events.into_iter().for_each(|event| diagram.push(event));
@@ -265,8 +265,9 @@ impl<P: Described> Diagram<P> {
                     (Some(ballot), _) => ballot.proposer,
                     (None, Some(value)) => {
                         let place = value.0 as usize;
-                        self.askers.resize(self.askers.len().max(place + 1), None);
-                        *self.askers[place].get_or_insert(envelope.from)
+                        self.first_senders
+                            .resize(self.first_senders.len().max(place + 1), None);
+                        *self.first_senders[place].get_or_insert(envelope.from)
                     }
                     (None, None) => envelope.from,
                 };
@@ -301,11 +302,11 @@ impl<P: Described> Diagram<P> {
                 };
                 self.end(envelope.id, end, Fate::Lost, index);
             }
-            Fact::Held { envelope } => self.goes_on(envelope.id, at, Fate::Held),
+            Fact::Held { envelope } => self.reschedule(envelope.id, at, Fate::Held),
             // A held message has no arrival time yet, so its line keeps its length.
             Fact::Delayed { envelope, .. } if envelope.held => {}
             Fact::Delayed { envelope, .. } | Fact::Released { envelope } => {
-                self.goes_on(envelope.id, envelope.arrives.0, Fate::Open);
+                self.reschedule(envelope.id, envelope.arrives.0, Fate::Open);
             }
             Fact::Crashed { process, .. } => mark(Some(*process), Sign::Crash),
             Fact::Restarted { process, .. } => mark(Some(*process), Sign::Restart),
@@ -324,7 +325,7 @@ impl<P: Described> Diagram<P> {
     }
 
     /// Changes the end time and state of a message that is in flight or held.
-    fn goes_on(&mut self, id: MessageId, end: u64, fate: Fate) {
+    fn reschedule(&mut self, id: MessageId, end: u64, fate: Fate) {
         if let Some(index) = self.open.get(&id) {
             let stroke = &mut self.strokes[*index];
             // A line never ends before it starts.

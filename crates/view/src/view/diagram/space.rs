@@ -7,13 +7,13 @@ use crate::view::time_scale::TimeScale;
 use super::boxes::{OrientedBox, difference};
 
 /// The distance from a line to the center of its label.
-const BESIDE: f64 = 8.5;
+const LINE_OFFSET: f64 = 8.5;
 /// Half the height of a label.
-pub const HALF: f64 = 6.5;
+pub const HALF_HEIGHT: f64 = 6.5;
 /// The width of a column of the spatial index.
-const COLUMN: f64 = 64.0;
+const COLUMN_WIDTH: f64 = 64.0;
 /// The most other lines that may pass behind a label.
-const BEHIND: usize = 2;
+const MAX_LINES_BEHIND: usize = 2;
 /// The candidate positions along a line, as fractions of its length, best first.
 const SHARES: [f64; 9] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.82, 0.18];
 /// The candidate positions of a horizontal label, best first: the fraction of the line, the side (1 is right), the
@@ -59,7 +59,7 @@ impl Space {
                 corner(scale.right + 8.0, scale.y(lanes) + 2.0),
             ],
             lines: Vec::new(),
-            columns: vec![Column::default(); (scale.right / COLUMN) as usize + 2],
+            columns: vec![Column::default(); (scale.right / COLUMN_WIDTH) as usize + 2],
             budget,
         };
         for (index, Way { start, end }) in lines.iter().enumerate() {
@@ -71,7 +71,7 @@ impl Space {
     }
 
     fn columns(&self, left: f64, right: f64) -> std::ops::Range<usize> {
-        let column = |x: f64| ((x / COLUMN) as usize).min(self.columns.len() - 1);
+        let column = |x: f64| ((x / COLUMN_WIDTH) as usize).min(self.columns.len() - 1);
         column(left)..column(right) + 1
     }
 
@@ -101,8 +101,11 @@ impl Space {
             (-1.0, 0.0),
         ];
         let places = sides.map(|(right, down)| {
-            let (x, y) = (at.x + right * (width / 2.0 + 11.0), at.y + down * BESIDE);
-            OrientedBox::level(Point { x, y }, (width / 2.0, HALF))
+            let (x, y) = (
+                at.x + right * (width / 2.0 + 11.0),
+                at.y + down * LINE_OFFSET,
+            );
+            OrientedBox::level(Point { x, y }, (width / 2.0, HALF_HEIGHT))
         });
         self.best(&places, None)
     }
@@ -144,7 +147,7 @@ impl Space {
             for &line in &near.lines {
                 if place.is_crossed(&self.lines[line]) && !behind.contains(&line) {
                     behind.push(line);
-                    if own.is_some_and(|own| line == own || behind.len() > BEHIND) {
+                    if own.is_some_and(|own| line == own || behind.len() > MAX_LINES_BEHIND) {
                         return None;
                     }
                 }
@@ -167,13 +170,13 @@ fn places(line: &Way, half: f64, is_level: bool) -> Vec<OrientedBox> {
     let mut places = Vec::new();
     let fits = |share: &f64| !is_level && !is_steep && long * share.min(1.0 - share) >= half;
     for Point { x, y } in SHARES.into_iter().filter(fits).map(|share| line.at(share)) {
-        places.extend([-BESIDE, BESIDE].map(|side| OrientedBox {
+        places.extend([-LINE_OFFSET, LINE_OFFSET].map(|side| OrientedBox {
             center: Point {
                 x: x - side * along.y,
                 y: y + side * along.x,
             },
             along,
-            half: (half, HALF),
+            half: (half, HALF_HEIGHT),
         }));
     }
     for (share, right, below, only_steep) in LEVEL {
@@ -181,9 +184,9 @@ fn places(line: &Way, half: f64, is_level: bool) -> Vec<OrientedBox> {
             let Point { x, y } = line.at(share);
             let center = Point {
                 x: x + right * (half + 6.0),
-                y: y + along.y.signum() * below * (HALF + 3.0),
+                y: y + along.y.signum() * below * (HALF_HEIGHT + 3.0),
             };
-            places.push(OrientedBox::level(center, (half, HALF)));
+            places.push(OrientedBox::level(center, (half, HALF_HEIGHT)));
         }
     }
     places

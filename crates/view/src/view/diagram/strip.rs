@@ -22,13 +22,13 @@ use super::{Fate, Mark, Sign, Stroke, end_of, lane};
 /// The height of the space above the lanes for the names of the phases, in pixels.
 pub const HEADER: f64 = 16.0;
 /// The most phases that are shaded. With more, none are.
-const PHASES: usize = 16;
+const MAX_PHASES: usize = 16;
 /// The font size of labels, in pixels.
-const LETTERS: f64 = 11.5;
+const FONT_SIZE: f64 = 11.5;
 /// The most characters of a value in a label.
-const SHOWN: usize = 16;
+const MAX_VALUE_LENGTH: usize = 16;
 /// With more messages than this in view, the page labels none.
-const LEGIBLE: usize = 160;
+const MAX_LABELED: usize = 160;
 /// The most comparisons that placing the labels of a whole diagram may take.
 pub(crate) const BUDGET: usize = 40_000_000;
 
@@ -64,7 +64,7 @@ impl<'a, P: Described> Strip<'a, P> {
         marks: &mut dyn Iterator<Item = (Mark, &'a Fact<P>)>,
     ) -> Self {
         Self {
-            names: names.shortened(SHOWN),
+            names: names.shortened(MAX_VALUE_LENGTH),
             scale,
             strokes: strokes.filter(|it| is_in(it, &scale)).collect(),
             marks: marks.filter(|(it, _)| scale.shows(it.at as f64)).collect(),
@@ -85,7 +85,7 @@ impl<'a, P: Described> Strip<'a, P> {
     /// Draws a band for each phase of each ballot, with its name if there is room.
     pub fn phases(&self) -> Element {
         let (scale, hues) = (self.scale, Hues(self.names.setup()));
-        let bands = phases::<P>(&mut self.strokes.iter().copied(), PHASES).unwrap_or_default();
+        let bands = phases::<P>(&mut self.strokes.iter().copied(), MAX_PHASES).unwrap_or_default();
         // The x coordinate where the previous name ends.
         let mut written = scale.left;
         Element::default().with_all(bands.iter().map(|band| {
@@ -143,21 +143,21 @@ impl<'a, P: Described> Strip<'a, P> {
     pub fn labels(&self, labels: Labels) -> (Vec<Element>, Vec<(usize, Element)>) {
         let (strokes, budget) = match labels {
             Labels::All(strips) => (&self.strokes[..], BUDGET / strips),
-            Labels::Distinct if self.strokes.len() <= LEGIBLE => (&self.strokes[..], BUDGET),
+            Labels::Distinct if self.strokes.len() <= MAX_LABELED => (&self.strokes[..], BUDGET),
             Labels::Distinct | Labels::None => (&[][..], BUDGET),
         };
         let lines = strokes.iter().map(|it| segment(it, &self.scale)).collect();
         let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
         // With this many marks, their labels would be unreadable.
-        let marks =
-            Some(&self.marks[..]).filter(|it| labels != Labels::Distinct || it.len() <= LEGIBLE);
+        let marks = Some(&self.marks[..])
+            .filter(|it| labels != Labels::Distinct || it.len() <= MAX_LABELED);
         let marks = marks.unwrap_or_default();
         for (mark, _) in marks {
             space.take(OrientedBox::level(self.point(mark), (7.0, 7.0)));
         }
         let outcomes = Vec::from_iter(marks.iter().filter_map(|(mark, fact)| {
             let (class, says) = self.outcome(fact)?;
-            let place = space.beside_mark(self.point(mark), bold_width(&says, LETTERS))?;
+            let place = space.beside_mark(self.point(mark), bold_width(&says, FONT_SIZE))?;
             Some((mark.event, label(&["says", "outcome", class], place, says)))
         }));
         let is_all = matches!(labels, Labels::All(_));
@@ -238,7 +238,7 @@ pub(crate) fn place_labels<'a, M>(
             let level = [false, true].into_iter().take(passes);
             let mut tries = level.flat_map(|it| texts.iter().map(move |text| (it, text)));
             let found = tries.find_map(|(is_level, text)| {
-                let place = space.beside_line(index, width(text, LETTERS) + 4.0, is_level)?;
+                let place = space.beside_line(index, width(text, FONT_SIZE) + 4.0, is_level)?;
                 Some((stroke, place, text.clone()))
             });
             if found.is_some() {

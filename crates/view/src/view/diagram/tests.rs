@@ -19,7 +19,7 @@ fn diagram(id: &str) -> Diagram {
 }
 
 #[test]
-fn hello_has_its_messages_and_moments() {
+fn hello_has_the_expected_messages_and_marks() {
     let diagram = diagram("hello");
     let kinds = |kind| diagram.strokes().iter().filter(|s| s.kind == kind).count();
     assert_eq!([kinds(Kind::Prepare), kinds(Kind::Promise)], [3, 3]);
@@ -42,7 +42,7 @@ fn hello_has_its_messages_and_moments() {
 }
 
 #[test]
-fn what_is_lost_or_held_ends_before_its_lane() {
+fn lost_or_held_message_ends_before_the_receivers_lane() {
     let [rough, delayed] = ["rough-network", "delayed-accept"].map(|id| {
         let mut diagram = Diagram::default();
         let scenario = built_in(id).unwrap();
@@ -56,7 +56,7 @@ fn what_is_lost_or_held_ends_before_its_lane() {
     });
     for (diagram, fate) in [(rough, Fate::Lost), (delayed, Fate::Held)] {
         let stroke = diagram.strokes().iter().find(|s| s.fate == fate);
-        let stroke = stroke.unwrap_or_else(|| panic!("there is one that is {fate:?}"));
+        let stroke = stroke.unwrap_or_else(|| panic!("no message is {fate:?}"));
         let (from, to) = (lane(stroke.from), lane(stroke.to));
         let (time, down) = end_of(stroke);
         assert!((down - from).abs() < (to - from).abs(), "{stroke:?}");
@@ -67,7 +67,7 @@ fn what_is_lost_or_held_ends_before_its_lane() {
 }
 
 #[test]
-fn a_filter_keeps_what_it_names() {
+fn filter_keeps_only_matching_messages() {
     let diagram = diagram("late-proposer");
     let all = diagram.chunk(0, Filter::All).count();
     let first = &diagram.strokes()[0];
@@ -83,7 +83,7 @@ fn a_filter_keeps_what_it_names() {
 }
 
 #[test]
-fn a_click_finds_what_is_near_in_its_lane() {
+fn click_finds_a_nearby_event_in_its_lane() {
     let diagram = diagram("hello");
     let chosen = diagram
         .marks()
@@ -115,7 +115,7 @@ fn envelope(id: u64, sent: u64) -> Envelope {
     }
 }
 
-fn told(facts: impl IntoIterator<Item = (u64, Fact)>) -> Diagram {
+fn diagram_of(facts: impl IntoIterator<Item = (u64, Fact)>) -> Diagram {
     let mut diagram = Diagram::default();
     for (at, fact) in facts {
         let at = Millis(at);
@@ -125,7 +125,7 @@ fn told(facts: impl IntoIterator<Item = (u64, Fact)>) -> Diagram {
 }
 
 #[test]
-fn a_message_ends_where_and_when_it_did() {
+fn stroke_has_the_end_time_and_fate_of_its_message() {
     let message = envelope(7, 100);
     let held = Envelope {
         held: true,
@@ -210,7 +210,7 @@ fn a_message_ends_where_and_when_it_did() {
     ];
     for (then, end) in cases {
         let what = format!("{then:?}");
-        let diagram = told([(100, Fact::Sent(message.clone()))].into_iter().chain(then));
+        let diagram = diagram_of([(100, Fact::Sent(message.clone()))].into_iter().chain(then));
         let [stroke] = diagram.strokes() else {
             panic!("one message");
         };
@@ -227,7 +227,7 @@ fn crashes_and_restarts_are_marked_and_events_counted() {
     let stored = Default::default();
     #[rustfmt::skip]
     let crashed = Fact::Crashed { process, lost, stored };
-    let diagram = told([
+    let diagram = diagram_of([
         (5, crashed),
         (9, Fact::Healed { link: None }),
         (12, restarted),
@@ -245,7 +245,7 @@ fn crashes_and_restarts_are_marked_and_events_counted() {
 #[test]
 fn a_chunk_is_settled_once_it_is_full_and_all_its_messages_have_ended() {
     let sent = (0..850).map(|id| (id, Fact::Sent(envelope(id, id))));
-    let mut diagram = told(sent);
+    let mut diagram = diagram_of(sent);
     assert_eq!(diagram.chunks(), 3);
     let shown = |index| diagram.chunk(index, Filter::All).count();
     assert_eq!([shown(0), shown(1), shown(2), shown(3)], [400, 400, 50, 0]);
@@ -268,9 +268,9 @@ fn a_chunk_is_settled_once_it_is_full_and_all_its_messages_have_ended() {
 }
 
 #[test]
-fn near_is_the_nearest_that_has_ended_in_this_lane_and_is_shown() {
+fn near_returns_the_nearest_visible_event_in_the_lane() {
     let (process, stored) = (ProcessId(1), Default::default());
-    let diagram = told([
+    let diagram = diagram_of([
         (0, Fact::Sent(envelope(0, 0))),
         (30, Fact::Delivered(envelope(0, 0))),
         (35, Fact::Restarted { process, stored }),
@@ -289,17 +289,17 @@ fn near_is_the_nearest_that_has_ended_in_this_lane_and_is_shown() {
 }
 
 #[test]
-fn a_process_is_shown_with_what_it_sends_and_what_it_gets() {
-    let diagram = told([(0, Fact::Sent(envelope(0, 0)))]);
+fn process_filter_shows_sent_and_received_messages() {
+    let diagram = diagram_of([(0, Fact::Sent(envelope(0, 0)))]);
     let shown = |id| diagram.chunk(0, Filter::Process(ProcessId(id))).count();
     assert_eq!([shown(0), shown(1), shown(2), shown(4)], [1, 1, 0, 0]);
 }
 
 #[test]
-fn chunks_settle_and_ticks_are_round() {
+fn partial_chunk_is_not_settled_and_ticks_are_round() {
     let diagram = diagram("hello");
     assert_eq!(diagram.chunks(), 1);
-    assert!(!diagram.is_settled(0), "one that is not full may grow");
+    assert!(!diagram.is_settled(0), "a chunk that is not full may grow");
     assert_eq!(
         [tick(0.2), tick(3.0), tick(41.0), tick(700.0)],
         [1, 5, 50, 1000]
@@ -313,17 +313,17 @@ fn each_ballot_has_two_phases_and_they_do_not_overlap() {
     let bands = bands(diagram.strokes().iter(), 16).unwrap();
     let of = |votes| bands.iter().filter(move |band| band.votes == votes);
     assert_eq!([of(false).count(), of(true).count()], [2, 2], "{bands:?}");
-    for (asks, votes) in of(false).zip(of(true)) {
-        assert_eq!(asks.ballot, votes.ballot);
+    for (phase_one, votes) in of(false).zip(of(true)) {
+        assert_eq!(phase_one.ballot, votes.ballot);
         assert!(
-            asks.start < asks.end && asks.end <= votes.start,
+            phase_one.start < phase_one.end && phase_one.end <= votes.start,
             "{bands:?}"
         );
     }
 }
 
 #[test]
-fn what_a_proposer_knows_came_by_what_the_acceptors_had_got() {
+fn causal_past_of_a_proposer_includes_what_its_acceptors_received() {
     let diagram = diagram("late-proposer");
     let strokes = diagram.strokes();
     let second = strokes.iter().filter(|its| its.kind == Kind::Accept);
@@ -352,7 +352,7 @@ fn what_a_proposer_knows_came_by_what_the_acceptors_had_got() {
 
 #[test]
 #[allow(deprecated)]
-fn what_is_written_covers_nothing_that_is_written_and_stands_on_its_line() {
+fn labels_do_not_overlap_and_are_next_to_their_lines() {
     let scale = TimeScale {
         left: 84.0,
         right: 1_400.0,
@@ -378,7 +378,7 @@ fn what_is_written_covers_nothing_that_is_written_and_stands_on_its_line() {
             "{id}: {kinds:?}"
         );
         for (index, one) in written.iter().enumerate() {
-            assert!(one.turn.abs() < 90.0, "{id}: {one:?} stands on its head");
+            assert!(one.turn.abs() < 90.0, "{id}: {one:?} is upside down");
             let near = nearest([&one.stroke].into_iter(), &scale, one.at, 13.0);
             assert_eq!(near, Some(&one.stroke), "{id}");
             let apart = |other: &Line| length(one.at.x - other.at.x, one.at.y - other.at.y);

@@ -10,10 +10,10 @@ use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 
 /// The most acceptors that are arranged in one column.
-const MOST: usize = 9;
+const MAX_IN_COLUMN: usize = 9;
 /// The x coordinate of the acceptors, as a fraction of the plane's width: normally, without learners, and without
 /// proposers.
-pub(crate) const BOW: [f64; 3] = [0.55, 0.83, 0.23];
+pub(crate) const ACCEPTOR_X: [f64; 3] = [0.55, 0.83, 0.23];
 /// The positions of the acceptors in the first scenario's file, which links rely on. They count as not moved.
 const FIRST_PLACES: [(f64, f64); 3] = [(420.0, 90.0), (600.0, 300.0), (420.0, 510.0)];
 
@@ -56,7 +56,7 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let count = processes.iter().filter(is_acceptor).count();
     // If all processes are acceptors or clients, or there are too many acceptors, keep the stored default layout.
     let alone = |spec: &ProcessSpec| spec.roles.acceptor || spec.roles.client;
-    if processes.iter().all(alone) || count > MOST {
+    if processes.iter().all(alone) || count > MAX_IN_COLUMN {
         return places;
     }
     let others = || {
@@ -69,9 +69,9 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
         others().any(Roles::can_be_asked),
         others().any(|roles| !roles.can_be_asked()),
     ) {
-        (true, true) => BOW[0],
-        (true, false) => BOW[1],
-        (false, _) => BOW[2],
+        (true, true) => ACCEPTOR_X[0],
+        (true, false) => ACCEPTOR_X[1],
+        (false, _) => ACCEPTOR_X[2],
     };
     let acceptors = processes.iter().zip(&mut places);
     let acceptors = acceptors.filter(|(spec, _)| spec.roles.acceptor);
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn only_who_was_moved_stays_where_it_is() {
+    fn only_moved_processes_keep_their_stored_position() {
         for id in ["hello", "late-proposer"] {
             let mut scenario = built_in(id).expect("it is in the library");
             assert!(is_tidy(&scenario));

@@ -34,7 +34,7 @@ pub fn lines_above(bottom: f64, (at, shape): (Point, Shape)) -> usize {
 /// The number of lines for which [`reach`] is computed. No process has more.
 pub const SIDES: usize = 5;
 /// The number of caption lines that a neighbor is assumed to have.
-const FEW: usize = 2;
+const NEIGHBOR_LINES: usize = 2;
 
 /// Returns how far each caption line may extend to either side: up to a neighbor's shape, or halfway to a neighbor's
 /// caption.
@@ -54,7 +54,7 @@ pub fn reach(figures: &[(Point, Shape)], (at, shape): (Point, Shape)) -> [f64; S
             }
             // If the neighbor's captions are at the same height, each gets half of the distance.
             let words = |index: usize| bottom + FIRST + LINE * index as f64;
-            let meets = (0..FEW).any(|index| (words(index) - line).abs() < LINE);
+            let meets = (0..NEIGHBOR_LINES).any(|index| (words(index) - line).abs() < LINE);
             meets.then_some(apart / 2.0)
         });
         beside.fold(f64::INFINITY, f64::min)
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_below_ends_the_lines() {
+    fn process_below_limits_the_number_of_lines() {
         let one = circle(100.0, 100.0);
         assert!(lines(&[one], one, false) > 100);
         assert_eq!(lines(&[one, circle(100.0, 210.0)], one, false), 2);
@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_ends_at_what_is_beside_it() {
+    fn process_beside_limits_the_width_of_a_line() {
         let free = [f64::INFINITY; SIDES];
         let one = circle(100.0, 100.0);
         assert_eq!(reach(&[one], one), free);
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_of_one_height_meet_half_way() {
+    fn lines_at_the_same_height_each_get_half_the_distance() {
         let free = f64::INFINITY;
         let (one, other) = (circle(100.0, 100.0), circle(200.0, 100.0));
         assert_eq!(reach(&[one, other], one), [50.0, 50.0, free, free, free]);

@@ -68,19 +68,19 @@ pub const NARROW: f64 = 640.0;
 /// side by side there.
 pub(crate) const UPRIGHT: f64 = 0.7;
 /// The margin above and below a card, for quorum outlines, their labels, and a proposer's planned actions.
-const OUTLINES: f64 = 26.0;
+const OUTLINE_MARGIN: f64 = 26.0;
 /// The margin above and below a learner, which has no outline.
-const MARGIN: f64 = 6.0;
+const LEARNER_MARGIN: f64 = 6.0;
 /// The size of the stage on which cards have their natural size.
-const NATURAL: (f64, f64) = (1040.0, 470.0);
+const NATURAL_STAGE: (f64, f64) = (1040.0, 470.0);
 /// The largest magnification.
-const LARGEST: f64 = 1.6;
+const MAX_SCALE: f64 = 1.6;
 /// The smallest magnification. With it, five acceptors fit in a blog's column on a phone.
-const SMALLEST: f64 = 0.88;
+const MIN_SCALE: f64 = 0.88;
 /// The gap that messages need between an acceptor and another role: horizontally, and vertically on an upright stage.
-const LANE: (f64, f64) = (170.0, 56.0);
-/// The fractions of `LANE` to try, in order.
-const LANE_SHARES: [f64; 4] = [1.0, 0.75, 0.5, 0.0];
+const MESSAGE_GAP: (f64, f64) = (170.0, 56.0);
+/// The fractions of `MESSAGE_GAP` to try, in order.
+const MESSAGE_GAP_SHARES: [f64; 4] = [1.0, 0.75, 0.5, 0.0];
 /// The size of the sandbox's stage on which cards have their natural size.
 const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
 /// On a narrower canvas all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
@@ -225,7 +225,7 @@ pub(crate) fn cards_with(
     nodes: &[(Roles, Point)],
     extra: ExtraRows,
 ) -> Option<(Cards, Edge)> {
-    roomiest(size, (nodes, extra), scale(size, NATURAL), &|cards| {
+    best_fitting(size, (nodes, extra), scale(size, NATURAL_STAGE), &|cards| {
         Some(edge(cards, size, (nodes, extra)))
     })
 }
@@ -264,7 +264,7 @@ pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Card
         (is_allowed && nodes.iter().all(is_inside)).then_some(edge)
     };
     (
-        roomiest(size, (nodes, extra), scale, &allowed).map(|(cards, _)| cards),
+        best_fitting(size, (nodes, extra), scale, &allowed).map(|(cards, _)| cards),
         edge,
     )
 }
@@ -276,11 +276,11 @@ fn scale((width, height): (f64, f64), natural: (f64, f64)) -> f64 {
         true => (width / 620.0).min(height / 700.0),
         false => (width / natural.0).min(height / natural.1),
     };
-    within(scale, 1.0, LARGEST)
+    within(scale, 1.0, MAX_SCALE)
 }
 
 /// Returns the most detailed cards among those that leave the widest gap for messages.
-fn roomiest(
+fn best_fitting(
     size: (f64, f64),
     nodes: Nodes,
     scale: f64,
@@ -297,17 +297,17 @@ fn roomiest(
         (Form::Flat, 1.0),
         (Form::Tall, 1.0),
     ];
-    let fitting = |lane: f64, (form, scale): (Form, f64)| {
+    let fitting = |gap_share: f64, (form, scale): (Form, f64)| {
         let cards = Cards { form, scale };
         let edge = edge_of(cards)?;
         // Tall cards truncate values, which a wider gap does not justify.
-        let is_suitable = form != Form::Tall || is_upright(size) || lane == 0.0;
-        (is_suitable && fits(cards, edge, size, nodes, lane)).then_some((cards, edge))
+        let is_suitable = form != Form::Tall || is_upright(size) || gap_share == 0.0;
+        (is_suitable && fits(cards, edge, size, nodes, gap_share)).then_some((cards, edge))
     };
-    let full_size = LANE_SHARES
+    let full_size = MESSAGE_GAP_SHARES
         .into_iter()
-        .find_map(|lane| forms.into_iter().find_map(|form| fitting(lane, form)));
-    full_size.or_else(|| fitting(0.0, (Form::Tall, SMALLEST)).filter(|_| size.0 < NARROW_CANVAS))
+        .find_map(|gap_share| forms.into_iter().find_map(|form| fitting(gap_share, form)));
+    full_size.or_else(|| fitting(0.0, (Form::Tall, MIN_SCALE)).filter(|_| size.0 < NARROW_CANVAS))
 }
 
 /// Returns the margins that keep all processes on the stage.
@@ -318,7 +318,11 @@ fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes) -> Edg
         // A process that is away from the edge needs less margin.
         let inner = (width - 2.0 * side, height - up - down);
         let learns = !roles.acceptor && !roles.proposer;
-        let outlines = if learns { MARGIN } else { OUTLINES };
+        let outlines = if learns {
+            LEARNER_MARGIN
+        } else {
+            OUTLINE_MARGIN
+        };
         // A quorum's outline needs room beside the acceptors too.
         let side = side
             + if roles.acceptor && !is_upright((width, height)) {
@@ -347,7 +351,7 @@ pub fn inside([top, right, bottom, left]: Edge, (width, height): (f64, f64), at:
     }
 }
 
-/// Returns whether no cards overlap, and acceptors are at least `share` of `LANE` away from the other roles.
+/// Returns whether no cards overlap, and acceptors are at least `share` of `MESSAGE_GAP` away from the other roles.
 fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share: f64) -> bool {
     let upright = is_upright(size);
     let areas = nodes.iter().map(|&(roles, at)| {
@@ -376,7 +380,11 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
                 true => (area.at.y - other.at.y).abs() - area.h - other.h,
                 false => (area.at.x - other.at.x).abs() - area.w - other.w,
             };
-            let lane = if upright { LANE.1 } else { LANE.0 };
+            let gap = if upright {
+                MESSAGE_GAP.1
+            } else {
+                MESSAGE_GAP.0
+            };
             // A learner's caption counts toward its width, but does not obstruct messages.
             let learns = |roles: &Roles| *roles == Roles::LEARNER;
             let spare = if !upright && (learns(roles) || learns(others)) {
@@ -384,7 +392,7 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
             } else {
                 0.0
             };
-            share == 0.0 || roles.acceptor == others.acceptor || apart + spare >= lane * share
+            share == 0.0 || roles.acceptor == others.acceptor || apart + spare >= gap * share
         })
     })
 }

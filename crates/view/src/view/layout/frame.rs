@@ -8,7 +8,7 @@ use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::{ProcessSpec, Roles};
 
 use crate::view::area::Area;
-use crate::view::arrange::{BOW, in_bow};
+use crate::view::arrange::{ACCEPTOR_X, in_bow};
 use crate::view::cards::{
     Cards, Edge, ExtraRows, MOST, NARROW, cards_with, inside, is_upright, on_canvas, parts,
 };
@@ -38,7 +38,7 @@ impl Default for View {
 
 impl View {
     /// Clamps the view, so that it shows nothing outside the unzoomed stage.
-    fn kept_inside(self) -> Self {
+    fn clamped(self) -> Self {
         let scale = within(self.scale, 1.0, CLOSEST);
         // Half of the visible part lies on each side of the center.
         let margin = 0.5 / scale;
@@ -66,7 +66,7 @@ impl View {
                 y: shift(self.centre.y, about.y),
             },
         }
-        .kept_inside()
+        .clamped()
     }
 
     /// Moves the content by this offset, in fractions of the stage's size.
@@ -78,7 +78,7 @@ impl View {
             },
             ..self
         }
-        .kept_inside()
+        .clamped()
     }
 }
 
@@ -123,20 +123,20 @@ const EDGE: Edge = [44.0, 62.0, 92.0, 62.0];
 const SMALL_EDGE: Edge = [36.0, 52.0, 76.0, 52.0];
 
 /// The horizontal distance in pixels that two full-size processes need.
-const BESIDE: f64 = 84.0;
+const MIN_DISTANCE_X: f64 = 84.0;
 /// The vertical distance in pixels that two full-size processes need, without their captions.
-const ABOVE: f64 = 72.0;
+const MIN_DISTANCE_Y: f64 = 72.0;
 /// The height of two caption lines, in pixels.
-const CAPTIONS: f64 = 36.0;
+const CAPTIONS_HEIGHT: f64 = 36.0;
 /// The smallest fraction of the full size to which processes shrink because two of them are close together.
-const LEAST: f64 = 0.45;
-/// The number of processes above which they may shrink further, down to `SMALLEST`.
-const CROWD: usize = 40;
-const SMALLEST: f64 = 0.2;
-/// The most processes that keep their captions down to the size `LEAST`.
+const MIN_SIZE: f64 = 0.45;
+/// The number of processes above which they may shrink further, down to `MIN_CROWD_SIZE`.
+const LARGE_CROWD: usize = 40;
+const MIN_CROWD_SIZE: f64 = 0.2;
+/// The most processes that keep their captions down to the size `MIN_SIZE`.
 const FEW: usize = 9;
 /// The size above which a larger cluster has room for captions, as a fraction of the full size.
-const CAPTIONED: f64 = 0.6;
+const MIN_CAPTIONED_SIZE: f64 = 0.6;
 
 impl Frame {
     /// A default size, for a stage that has not been measured yet.
@@ -173,7 +173,7 @@ impl Frame {
         if !processes.iter().all(|spec| spec.roles.acceptor) {
             let rightmost = places
                 .iter()
-                .fold(BOW[0] * PLANE_WIDTH, |most, place| place.x.max(most));
+                .fold(ACCEPTOR_X[0] * PLANE_WIDTH, |most, place| place.x.max(most));
             let acceptors = tidy
                 .iter_mut()
                 .zip(processes)
@@ -282,14 +282,15 @@ impl Frame {
         for (index, one) in points.iter().enumerate() {
             for other in &points[..index] {
                 let (across, down) = ((one.x - other.x).abs(), (one.y - other.y).abs());
-                apart = apart.min((across / BESIDE).max((down - CAPTIONS) / ABOVE));
-                bare = bare.min((across / BESIDE).max(down / BESIDE));
+                apart = apart
+                    .min((across / MIN_DISTANCE_X).max((down - CAPTIONS_HEIGHT) / MIN_DISTANCE_Y));
+                bare = bare.min((across / MIN_DISTANCE_X).max(down / MIN_DISTANCE_X));
             }
         }
         // A large crowd omits its captions.
-        let apart = match places.len() > CROWD && apart < CAPTIONED {
-            true => within(bare, SMALLEST, LEAST),
-            false => apart.max(LEAST),
+        let apart = match places.len() > LARGE_CROWD && apart < MIN_CAPTIONED_SIZE {
+            true => within(bare, MIN_CROWD_SIZE, MIN_SIZE),
+            false => apart.max(MIN_SIZE),
         };
         Self {
             view,
@@ -367,9 +368,9 @@ impl Frame {
         self.cards.is_some()
             || self.size()
                 > if self.processes <= FEW {
-                    LEAST - 0.01
+                    MIN_SIZE - 0.01
                 } else {
-                    CAPTIONED
+                    MIN_CAPTIONED_SIZE
                 }
     }
 
@@ -494,7 +495,7 @@ mod tests {
     }
 
     #[test]
-    fn a_place_and_its_point_belong_together_in_every_view() {
+    fn place_is_the_inverse_of_point_in_every_view() {
         let view = View::default().zoomed(2.5, Point { x: 0.2, y: 0.9 });
         for frame in [
             FRAME,
@@ -538,7 +539,7 @@ mod tests {
     }
 
     #[test]
-    fn cards_leave_no_room_where_nobody_stands() {
+    fn stage_with_cards_spans_only_the_occupied_area() {
         let processes = acceptors(5);
         let frame = FRAME.of(&processes, &in_bow(&processes));
         let shape = frame.shape(Roles::ACCEPTOR);
@@ -552,7 +553,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_shrinks_because_another_one_is_close() {
+    fn card_does_not_shrink_when_another_is_close() {
         let processes = acceptors(3);
         let mut places = tidy(&processes);
         let before = FRAME.of(&processes, &places).shape(Roles::ACCEPTOR);
@@ -573,7 +574,7 @@ mod tests {
     }
 
     #[test]
-    fn shapes_shrink_in_a_crowd_and_grow_when_one_comes_closer() {
+    fn shapes_shrink_in_a_crowd_and_grow_when_zoomed_in() {
         let many = FRAME.showing(View::default(), &crowd(103));
         assert_eq!(FRAME.showing(View::default(), &crowd(5)).size(), 1.0);
         assert!(many.size() < 0.5 && !many.has_captions());
@@ -591,7 +592,7 @@ mod tests {
             beside.size()
         );
         let same = FRAME.showing(View::default(), &[at(500.0, 300.0), at(500.0, 300.0)]);
-        assert_eq!(same.size(), LEAST);
+        assert_eq!(same.size(), MIN_SIZE);
         let apart = FRAME.showing(View::default(), &[at(100.0, 300.0), at(900.0, 300.0)]);
         assert_eq!(apart.size(), 1.0);
     }

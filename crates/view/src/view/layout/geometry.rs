@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hull_leaves_out_what_is_inside() {
+    fn hull_excludes_interior_points() {
         let at = |x, y| Point { x, y };
         let hull = convex_hull(&[
             at(0.0, 0.0),

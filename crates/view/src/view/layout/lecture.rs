@@ -10,7 +10,7 @@ use crate::view::geometry::within;
 /// `style.css` has the same numbers.
 pub const LAYOUT: (f64, f64) = (1_040.0, 585.0);
 /// The most phases that the strip shows. With more, it shows none.
-const MOST: usize = 12;
+const MAX_PHASES: usize = 12;
 
 /// Returns the magnification for a window of this size, which is at least 1.
 pub fn magnification((width, height): (f64, f64)) -> f64 {
@@ -47,7 +47,7 @@ pub fn strip<P: Described>(diagram: &Diagram<P>, now: f64, end: f64) -> (Vec<Pha
             end: part((band.end as f64).min(now)),
         });
     let mut phases: Vec<Phase> = phases.collect();
-    if phases.len() > MOST {
+    if phases.len() > MAX_PHASES {
         phases.clear();
     }
     let mut marks = diagram.marks().iter();
@@ -62,7 +62,7 @@ mod tests {
     use crate::scenario::built_in;
 
     #[test]
-    fn a_projector_shows_the_same_as_a_desk_but_larger() {
+    fn magnification_grows_with_the_window_and_is_at_least_one() {
         assert_eq!(magnification((LAYOUT.0 * 2.0, LAYOUT.1 * 3.0)), 2.0);
         assert!(magnification((1_920.0, 1_080.0)) > 1.83);
         assert!(magnification((1_280.0, 800.0)) > 1.2);

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_is_rather_too_wide_than_too_narrow() {
+    fn estimated_width_is_slightly_above_the_measured_one() {
         // These widths were measured by Chromium, in DejaVu Sans at 100 pixels.
         for (text, plain, bold) in [
             ("Accepted", 465.8, 522.6),

@@ -16,9 +16,9 @@ use crate::view::wall::{Split, Wall};
 /// The narrowest stage on which a note floats. On a narrower one, it goes above the stage.
 pub const NARROWEST: f64 = 1_000.0;
 /// The extra height of the last note, for the button that leads on.
-const LEADS: f64 = 58.0;
+const BUTTON_HEIGHT: f64 = 58.0;
 /// The extra height of a lesson's last note, for its summary.
-const SEEN: f64 = 58.0;
+const SUMMARY_HEIGHT: f64 = 58.0;
 /// The widths to try for a note, best first.
 const WIDTHS: [f64; 7] = [440.0, 400.0, 360.0, 320.0, 280.0, 250.0, 520.0];
 /// The distance between the positions that are tried.
@@ -28,25 +28,25 @@ const GAP: f64 = 12.0;
 /// The distance from a quorum's outline to its members.
 const OUTLINE: f64 = 10.0;
 /// The font size of the note's text.
-const LETTERS: f64 = 21.0;
+const FONT_SIZE: f64 = 21.0;
 /// The width of the note's serif font, relative to the measured font.
 const SERIF: f64 = 0.96;
 /// The height of a line of text.
 const LINE: f64 = 30.0;
 /// The font size of the note's title.
-const TITLE: f64 = 13.0;
+const TITLE_FONT_SIZE: f64 = 13.0;
 /// The height of a line of the title.
 const TITLE_LINE: f64 = 22.0;
 /// The width of the rule at the note's side, including its gap to the text.
 const MARGIN: f64 = 16.0;
 /// The cost of displacing a message.
-const MOVED: f64 = 1_500.0;
+const MOVE_COST: f64 = 1_500.0;
 /// The cost of each thing that the note's line crosses.
-const CROSSED: f64 = 90.0;
+const CROSSING_COST: f64 = 90.0;
 /// The cost of overlapping an outline.
-const ACROSS: f64 = 150.0;
+const OUTLINE_COST: f64 = 150.0;
 /// The cost of covering something that cannot move. Each covered square pixel adds 1.
-const COVERED: f64 = 10_000.0;
+const COVER_COST: f64 = 10_000.0;
 
 /// The content of a note, which determines its size.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -79,8 +79,8 @@ impl NoteText {
             text: scenario.filled_in(&note.text),
             more: match (is_last, is_lesson) {
                 (false, _) => 0.0,
-                (true, false) => LEADS,
-                (true, true) => LEADS + SEEN,
+                (true, false) => BUTTON_HEIGHT,
+                (true, true) => BUTTON_HEIGHT + SUMMARY_HEIGHT,
             },
         }
     }
@@ -103,8 +103,8 @@ impl NoteText {
             }
             lines
         };
-        let title = lines(&self.title, &|word| bold_width(word, TITLE)) * TITLE_LINE;
-        let text = lines(&self.text, &|word| width(word, LETTERS) * SERIF) * LINE;
+        let title = lines(&self.title, &|word| bold_width(word, TITLE_FONT_SIZE)) * TITLE_LINE;
+        let text = lines(&self.text, &|word| width(word, FONT_SIZE) * SERIF) * LINE;
         title + text + self.more
     }
 }
@@ -216,11 +216,11 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
                 let at = Point { x, y };
                 let area = Area { at, w, h };
                 let room = area.grown(GAP);
-                let mut cost = 24.0 * index as f64 + (y + h - height).max(0.0) * COVERED;
+                let mut cost = 24.0 * index as f64 + (y + h - height).max(0.0) * COVER_COST;
                 for other in taken {
                     cost += match room.covers(other) {
                         0.0 => 0.0,
-                        covered => COVERED + covered,
+                        covered => COVER_COST + covered,
                     };
                 }
                 // The remaining costs are expensive to compute, so skip them if the position is already worse than the
@@ -231,9 +231,9 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
                         let covered = areas.iter().filter(|other| room.covers(other) > 0.0);
                         covered.count() as f64
                     };
-                    cost += MOVED * among(movable) + ACROSS * among(outlines);
+                    cost += MOVE_COST * among(movable) + OUTLINE_COST * among(outlines);
                     cost += match line(area, about, taken) {
-                        Some(line) => long(line) + CROSSED * crossed(line, taken, about),
+                        Some(line) => long(line) + CROSSING_COST * crossed(line, taken, about),
                         // A note without a subject prefers the top right corner.
                         None => y + (width - x) * 0.3,
                     };
@@ -295,7 +295,7 @@ fn line(note: Area, about: &[Area], taken: &[Area]) -> Option<(Point, Point)> {
         let from = near(area.at, &note);
         (from, near(from, area))
     });
-    let cost = |line: &(Point, Point)| long(*line) + CROSSED * crossed(*line, taken, about);
+    let cost = |line: &(Point, Point)| long(*line) + CROSSING_COST * crossed(*line, taken, about);
     lines.min_by(|one, other| cost(one).total_cmp(&cost(other)))
 }
 

@@ -8,7 +8,7 @@ use crate::view::description::Described;
 use crate::view::geometry::within;
 
 /// The default speed, in virtual milliseconds per real millisecond. A message with a delay of 60 ms takes 1.5 s.
-const USUAL: f64 = 0.04;
+const DEFAULT_SPEED: f64 = 0.04;
 /// The shortest time for which a message is shown in flight, in real milliseconds, so that its label can be read.
 pub const SHORTEST_FLIGHT: f64 = 800.0;
 /// The longest time for which a message is shown in flight, in real milliseconds, unless a faster one slows playback
@@ -47,7 +47,7 @@ pub fn pace_until<P: Protocol>(run: &Run<P>, next: &dyn Fn() -> Option<Millis>) 
         Some(delay) => {
             let delay = delay as f64;
             let longest = LONGEST_FLIGHT.max(f64::from(count) * 1_000.0 / MOST_ARRIVALS);
-            delay / within(delay / USUAL, SHORTEST_FLIGHT, longest)
+            delay / within(delay / DEFAULT_SPEED, SHORTEST_FLIGHT, longest)
         }
         None => {
             let wait = next().map_or(0, |next| next.since(cluster.now()).0);
@@ -56,7 +56,7 @@ pub fn pace_until<P: Protocol>(run: &Run<P>, next: &dyn Fn() -> Option<Millis>) 
                 Some(_) => LONGEST_FLIGHT,
                 None => LONGEST_WAIT,
             };
-            USUAL.max(wait as f64 / longest)
+            DEFAULT_SPEED.max(wait as f64 / longest)
         }
     }
 }

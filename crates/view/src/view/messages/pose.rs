@@ -39,11 +39,11 @@ pub const SHIFT: f64 = 4.0;
 pub const SIGN: f64 = 8.0;
 /// The fraction of its link at which a message that has just been sent rests. The copies of a broadcast have fanned out
 /// by there.
-const SENT: f64 = 0.4;
+const INITIAL_SHARE: f64 = 0.4;
 /// The number of positions tried on a link.
 const STEPS: i32 = 32;
 /// The preferred position is at least this fraction of the link away from both ends.
-const ENDS: f64 = 0.08;
+const END_MARGIN: f64 = 0.08;
 /// The clearance around a message in pixels, which includes its arrowhead.
 const GAP: f64 = 5.0;
 
@@ -96,9 +96,9 @@ impl Layout<'_> {
         let message = &self.messages[index];
         let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };
         let home = if message.share > 0.0 {
-            within(message.share, ENDS, 1.0 - ENDS)
+            within(message.share, END_MARGIN, 1.0 - END_MARGIN)
         } else {
-            SENT
+            INITIAL_SHARE
         };
         let mut best: Option<(f64, Area)> = None;
         for step in 0..=2 * STEPS {

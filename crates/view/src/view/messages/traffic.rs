@@ -2,11 +2,11 @@
 
 use crate::view::area::Area;
 
-/// The clearance in pixels that a label needs to appear. It is larger than `KEPT`, so that labels do not flicker at the
+/// The clearance in pixels that a label needs to appear. It is larger than `CLEARANCE_TO_STAY`, so that labels do not flicker at the
 /// edge of an obstacle.
-const CLEARANCE: f64 = 8.0;
+const CLEARANCE_TO_APPEAR: f64 = 8.0;
 /// The clearance in pixels that a label needs to stay, which keeps two outlines apart.
-const KEPT: f64 = 4.0;
+const CLEARANCE_TO_STAY: f64 = 4.0;
 
 /// The label of a message at its current position.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -23,7 +23,7 @@ pub struct Label {
 /// Labels that are already shown have priority.
 pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     let mut chosen: Vec<(usize, Label)> = Vec::new();
-    for (was_shown, clearance) in [(true, KEPT), (false, CLEARANCE)] {
+    for (was_shown, clearance) in [(true, CLEARANCE_TO_STAY), (false, CLEARANCE_TO_APPEAR)] {
         for (index, label) in labels.iter().enumerate() {
             let area = label.area.grown(clearance);
             let is_clear = |other: &Area| area.covers(other) == 0.0;

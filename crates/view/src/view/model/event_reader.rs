@@ -17,10 +17,10 @@ impl<P: Protocol> Default for EventReader<P> {
 impl<P: Protocol + 'static> EventReader<P> {
     /// Returns whether the summary must start over, and the unread events before the run's cursor.
     pub fn read<'a>(&mut self, run: &'a Run<P>) -> (bool, Events<'a, P>) {
-        let (line, events) = (run.line_id(), run.events());
-        let known = self.0.replace((line, events.len(), events.last().cloned()));
+        let (branch, events) = (run.line_id(), run.events());
+        let known = self.0.replace((branch, events.len(), events.last().cloned()));
         let known = known.filter(|(known, count, last)| {
-            *known == line
+            *known == branch
                 && count.checked_sub(1).and_then(|last| events.get(last)) == last.as_ref()
         });
         let start = known.as_ref().map_or(0, |(_, count, _)| *count);

@@ -9,9 +9,9 @@ const BAR: f64 = 9.0;
 
 /// Returns whether processes with these roles exchange Paxos messages.
 pub fn talk(a: Roles, b: Roles) -> bool {
-    let asks =
+    let is_linked =
         |a: Roles, b: Roles| a.acceptor && (b.proposer || b.learner) || a.client && b.proposer;
-    asks(a, b) || asks(b, a)
+    is_linked(a, b) || is_linked(b, a)
 }
 
 /// Returns the SVG path data that marks a cut link. `there` says whether it is cut from `start` to `end`, and `back`

@@ -12,19 +12,19 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, length};
 
 /// The minimum thickness of a straight wall.
-const LEAST: f64 = 4.0;
+const MIN_THICKNESS: f64 = 4.0;
 /// The maximum thickness of a straight wall.
-const MOST: f64 = 20.0;
+const MAX_THICKNESS: f64 = 20.0;
 /// The thickness of a wall that follows Voronoi edges.
-const WINDING: f64 = 10.0;
+const WINDING_THICKNESS: f64 = 10.0;
 /// The thickness of a wall around one side.
-const ENCLOSING: f64 = 7.0;
+const ENCLOSURE_THICKNESS: f64 = 7.0;
 /// The gap between a straight wall and the processes.
 const GAP: f64 = 1.5;
 /// The number of directions that are tried for a straight wall, including horizontal and vertical.
 const DIRECTIONS: u32 = 12;
 /// The factor by which the room for a slanted wall is discounted, so that horizontal and vertical walls are preferred.
-const LEANS: f64 = 0.7;
+const SLANT_DISCOUNT: f64 = 0.7;
 
 /// The number of rectangles that approximate a wall's area.
 const PIECES: u32 = 12;
@@ -88,7 +88,7 @@ impl Split {
             let [one, other] =
                 [one, other].map(|side| side.iter().map(|&id| figure(id)).collect::<Vec<_>>());
             if let Some(path) = enclosure(&one, &other, frame) {
-                return Some((path, ENCLOSING));
+                return Some((path, ENCLOSURE_THICKNESS));
             }
         }
         let mut sites = Vec::new();
@@ -111,7 +111,7 @@ impl Split {
                 }
             }
         }
-        (self.sides.len() > 1).then_some((path, WINDING))
+        (self.sides.len() > 1).then_some((path, WINDING_THICKNESS))
     }
 
     /// Returns the fraction of a segment at which it crosses the straight wall, if it does.
@@ -278,9 +278,13 @@ fn wall(
             y: across.1 * middle,
         };
         let (start, end) = through(foot, along, (width, height))?;
-        let thick = (room - 2.0 * GAP).min(MOST);
-        let worth = if straight { room } else { room * LEANS };
-        (thick >= LEAST).then_some((worth, Wall { start, end, thick }))
+        let thick = (room - 2.0 * GAP).min(MAX_THICKNESS);
+        let worth = if straight {
+            room
+        } else {
+            room * SLANT_DISCOUNT
+        };
+        (thick >= MIN_THICKNESS).then_some((worth, Wall { start, end, thick }))
     });
     let best = walls.max_by(|one, other| one.0.total_cmp(&other.0));
     best.map(|(_, wall)| wall)
@@ -329,7 +333,7 @@ mod tests {
     ];
 
     #[test]
-    fn a_wall_stands_between_the_sides_of_the_library_and_touches_nobody() {
+    fn wall_separates_built_in_partitions_and_touches_no_process() {
         for id in ["minority-partition", "quorums-that-do-not-meet"] {
             let scenario = built_in(id).unwrap();
             let mut cluster = scenario.cluster().unwrap();
@@ -380,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn a_way_meets_the_wall_where_it_stands() {
+    fn crosses_returns_the_fraction_at_the_wall() {
         let at = |x, y| Point { x, y };
         let wall = Wall {
             start: at(0.0, 100.0),

@@ -158,7 +158,7 @@ impl Described for Any {
 
     fn tabulator(setup: &Setup) -> Option<Box<dyn Tabulator<Self>>> {
         match (setup.protocol.has_log(), setup.protocol.has_ballots()) {
-            (true, _) => Some(Box::new(multi::Log)),
+            (true, _) => Some(Box::new(multi::LogTabulator)),
             (false, true) => Some(Box::<single::Ballots>::default()),
             (false, false) => None,
         }

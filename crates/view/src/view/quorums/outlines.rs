@@ -20,9 +20,9 @@ const EDGE: f64 = 2.0;
 /// The height in pixels of the captions below an acceptor that has no card.
 pub const CAPTIONS: f64 = 30.0;
 /// The most members that get an outline. A larger quorum is shown only by marks on its members.
-const MANY: usize = 12;
+const MAX_MEMBERS: usize = 12;
 /// The font size of a label.
-const LETTERS: f64 = 12.0;
+const FONT_SIZE: f64 = 12.0;
 /// Half the height of a label.
 const HALF_HEIGHT: f64 = 9.0;
 
@@ -101,7 +101,7 @@ pub(crate) fn outline(
     frame: Frame,
     taken: &[Area],
 ) -> (Option<Outline>, Option<Tag>) {
-    if !(1..=MANY).contains(&quorum.members.len()) {
+    if !(1..=MAX_MEMBERS).contains(&quorum.members.len()) {
         // An outline around this many members would be unreadable, so show the count at the proposer instead.
         let has_count = !quorum.chosen && !quorum.members.is_empty();
         let at = has_count.then(|| above_proposer(quorum, figures, tag.area.w, frame));
@@ -176,7 +176,7 @@ impl Tag {
     pub(crate) fn saying(text: String, index: usize) -> Self {
         let area = Area {
             at: Point { x: 0.0, y: 0.0 },
-            w: width(&text, LETTERS) / 2.0 + 7.0,
+            w: width(&text, FONT_SIZE) / 2.0 + 7.0,
             h: HALF_HEIGHT,
         };
         Self {

@@ -81,10 +81,10 @@ mod tests {
     type Moment = (Vec<(QuorumKind, String, usize)>, String);
 
     /// Returns the quorums after each step of a built-in scenario that changes them.
-    fn story(id: &str) -> Vec<Moment> {
+    fn quorum_history(id: &str) -> Vec<Moment> {
         let scenario = built_in(id).unwrap();
         let name = |id: &ProcessId| scenario.setup.spec(*id).name.to_string();
-        let mut told = Vec::new();
+        let mut history = Vec::new();
         let mut look = |cluster: &Cluster| {
             let all = partial_quorums(cluster);
             let both: String = in_both(cluster, &all).iter().map(name).collect();
@@ -93,26 +93,30 @@ mod tests {
                 (quorum.kind, members, quorum.missing())
             });
             let now = (all.collect(), both);
-            if told.last() != Some(&now) {
-                told.push(now);
+            if history.last() != Some(&now) {
+                history.push(now);
             }
         };
         scenario.play(|cluster, _| look(cluster)).unwrap();
-        told
+        history
     }
 
     #[test]
     fn a_quorum_of_promises_forms_and_then_one_of_votes() {
-        let told = story("hello");
-        let promises: Vec<usize> = told
+        let history = quorum_history("hello");
+        let promises: Vec<usize> = history
             .iter()
             .filter_map(|(all, _)| all.first())
             .filter(|(kind, ..)| *kind == QuorumKind::Promise)
             .map(|(_, _, missing)| *missing)
             .collect();
-        assert_eq!(promises.first(), Some(&1), "one promise of two: {told:?}");
+        assert_eq!(
+            promises.first(),
+            Some(&1),
+            "one promise of two: {history:?}"
+        );
         assert!(promises.contains(&0));
-        let (end, both) = told.last().unwrap();
+        let (end, both) = history.last().unwrap();
         assert_eq!(end.len(), 1, "only the one that chose is left: {end:?}");
         assert_eq!((end[0].0, end[0].2), (QuorumKind::Vote, 0));
         assert_eq!(both, "");
@@ -120,20 +124,23 @@ mod tests {
 
     #[test]
     fn without_ballots_each_value_gathers_its_own_votes() {
-        let told = story("first-vote-wins");
-        let (end, both) = told.last().unwrap();
+        let history = quorum_history("first-vote-wins");
+        let (end, both) = history.last().unwrap();
         let one = |who: &str| (QuorumKind::Vote, String::from(who), 1);
         assert_eq!(*end, [one("A"), one("B"), one("C")]);
         assert_eq!(both, "");
-        let (end, _) = story("one-boss").pop().unwrap();
+        let (end, _) = quorum_history("one-boss").pop().unwrap();
         assert_eq!(end, [(QuorumKind::Vote, String::from("Boss"), 0)]);
     }
 
     #[test]
     fn the_acceptors_in_both_quorums_are_found() {
-        let told = story("late-proposer");
-        assert!(told.iter().any(|(_, both)| !both.is_empty()), "{told:?}");
-        let met = told.iter().find(|(_, both)| !both.is_empty()).unwrap();
+        let history = quorum_history("late-proposer");
+        assert!(
+            history.iter().any(|(_, both)| !both.is_empty()),
+            "{history:?}"
+        );
+        let met = history.iter().find(|(_, both)| !both.is_empty()).unwrap();
         assert!(met.0.len() >= 2, "two quorums are drawn where they meet");
     }
 }

@@ -12,11 +12,11 @@ use crate::view::letters::phrase_width;
 pub use crate::view::protocols::single::quorums::{GivesWay, gives_way};
 
 /// The font size of the label, in pixels.
-const LETTERS: f64 = 13.0;
+const FONT_SIZE: f64 = 13.0;
 /// Half the height of the label, in pixels.
 const HALF_HEIGHT: f64 = 14.0;
 /// The padding at each end of the label, in pixels.
-const ENDS: f64 = 12.0;
+const PADDING: f64 = 12.0;
 
 /// A labeled line from an acceptor's vote to the proposer that adopts it.
 #[derive(Clone, Debug, PartialEq)]
@@ -84,11 +84,11 @@ pub fn threads(
             ]
         };
         let says = match words(names) {
-            says if phrase_width(&says, LETTERS) < 0.75 * frame.width => says,
+            says if phrase_width(&says, FONT_SIZE) < 0.75 * frame.width => says,
             _ => words(&names.shortened(9)),
         };
         let scale = cards.scale;
-        let wide = phrase_width(&says, LETTERS) / 2.0 + ENDS;
+        let wide = phrase_width(&says, FONT_SIZE) / 2.0 + PADDING;
         let home = Way::between(from, to, 0.0).at(0.5);
         let area = nearest_free(
             Area {

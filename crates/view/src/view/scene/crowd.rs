@@ -16,19 +16,19 @@ use crate::view::node::Node;
 use super::text::{line, meter, spans, tint};
 
 /// The approximate width of a character in a caption.
-const CHARACTER: f64 = 6.9;
+const CAPTION_CHAR_WIDTH: f64 = 6.9;
 /// The approximate width of a character in a name.
-const LETTER: f64 = 9.2;
+const NAME_CHAR_WIDTH: f64 = 9.2;
 /// The approximate width of a character in a name in the small font.
-const SMALL: f64 = 7.4;
+const SMALL_CHAR_WIDTH: f64 = 7.4;
 /// The total horizontal padding of a caption's background.
-const PLATE: f64 = 8.0;
+const CAPTION_PADDING: f64 = 8.0;
 /// The fewest characters to which a name is shortened.
-const SHORTEST: usize = 3;
+const MIN_NAME_LENGTH: usize = 3;
 
 /// Everything that the drawing of a process depends on, besides its description.
 #[derive(Clone, Copy, PartialEq)]
-pub struct Marks {
+pub struct DrawOptions {
     pub at: Point,
     pub shape: Shape,
     pub is_selected: bool,
@@ -53,14 +53,14 @@ pub struct Figure<'a> {
     pub is_up: bool,
     pub node: Node,
     pub lines: Vec<Phrase>,
-    pub marks: Marks,
+    pub options: DrawOptions,
 }
 
 impl Figure<'_> {
     /// Draws the process. The caption lines are returned separately, because they are painted over messages.
     pub fn draw(&self) -> (Element, Vec<Element>) {
         let (plates, lines): (Vec<_>, _) = self.caption().unzip();
-        let parts = [self.outline(), self.inscription()];
+        let parts = [self.outline(), self.inner_text()];
         (Element::default().with_all(parts).with_all(plates), lines)
     }
 
@@ -71,7 +71,7 @@ impl Figure<'_> {
             true => ["outline", "owner", class(Tint::Own)],
             false => ["outline", "ring", class(ring)],
         };
-        let inner = match (self.marks.shape, self.node.meter) {
+        let inner = match (self.options.shape, self.node.meter) {
             (Shape::Circle(r), _) => {
                 Element::shape(&["vote", class(disc)], Shape::Circle(r * 0.68))
             }
@@ -86,29 +86,31 @@ impl Figure<'_> {
             _ => Element::default(),
         };
         Element::default()
-            .with(Element::shape(&classes, self.marks.shape))
+            .with(Element::shape(&classes, self.options.shape))
             .with(inner)
     }
 
     fn shown_name(&self) -> String {
-        let fits = match self.marks.shape {
+        let fits = match self.options.shape {
             Shape::Box(..) if !self.frame.compact() => 11,
             Shape::Box(..) => 8,
             _ => 6,
         };
         // Shorten the name to the width of the shape.
         let fits = match self.frame.has_captions() {
-            true if self.frame.is_small() => fits.min(self.room_inside(4.0, SMALL).max(SHORTEST)),
-            true => fits.min(self.room_inside(10.0, LETTER).max(SHORTEST)),
+            true if self.frame.is_small() => {
+                fits.min(self.room_inside(4.0, SMALL_CHAR_WIDTH).max(MIN_NAME_LENGTH))
+            }
+            true => fits.min(self.room_inside(10.0, NAME_CHAR_WIDTH).max(MIN_NAME_LENGTH)),
             false => fits,
         };
         let (name, room) = (
             shorten_name(&self.spec.name, fits),
-            2.0 * self.marks.shape.half_width(),
+            2.0 * self.options.shape.half_width(),
         );
         // Small shapes are close together, so shorten a word further. A numbered name would no longer be recognizable.
         let is_word = self.spec.name.chars().all(char::is_alphabetic)
-            && self.spec.name.chars().count() > SHORTEST;
+            && self.spec.name.chars().count() > MIN_NAME_LENGTH;
         match self.frame.is_small() && is_word && bold_width(&name, 12.0) > room {
             true => fitting(&self.spec.name, 12.0, room),
             false => name,
@@ -117,39 +119,39 @@ impl Figure<'_> {
 
     /// Returns how many characters of this width fit in its shape.
     fn room_inside(&self, margin: f64, character: f64) -> usize {
-        ((2.0 * self.marks.shape.half_width() - margin) / character) as usize
+        ((2.0 * self.options.shape.half_width() - margin) / character) as usize
     }
 
     /// Returns its activity, or else its roles.
-    fn doing(&self) -> Phrase {
+    fn activity(&self) -> Phrase {
         let activity = self.node.activity.first().cloned();
         activity.unwrap_or_else(|| Phrase(vec![self.role_names().into()]))
     }
 
-    /// Returns `doing` if it fits, and otherwise only its ballot.
-    fn shown_doing(&self) -> Phrase {
-        let doing = self.doing();
-        let fits = doing.to_string().chars().count() <= self.room_inside(4.0, CHARACTER);
+    /// Returns `activity` if it fits, and otherwise only its ballot.
+    fn shown_activity(&self) -> Phrase {
+        let doing = self.activity();
+        let fits = doing.to_string().chars().count() <= self.room_inside(4.0, CAPTION_CHAR_WIDTH);
         if fits { doing } else { main_token(&doing) }
     }
 
     /// Returns whether there is room for the activity below the name.
-    fn has_doing(&self) -> bool {
+    fn shows_activity(&self) -> bool {
         self.frame.has_captions() && !self.frame.is_small()
     }
 
-    fn inscription(&self) -> Element {
+    fn inner_text(&self) -> Element {
         if !self.frame.has_names() {
             return Element::default();
         }
         let at = |y| Point { x: 0.0, y };
         let name = Element::text(self.shown_name());
-        let (texts, x) = match self.marks.shape {
-            Shape::Box(w, h) if self.has_doing() => {
+        let (texts, x) = match self.options.shape {
+            Shape::Box(w, h) if self.shows_activity() => {
                 let doing = line(
                     "doing",
                     at((h * 0.36).max(9.0)),
-                    spans(Some(self.hues), &self.shown_doing()),
+                    spans(Some(self.hues), &self.shown_activity()),
                 );
                 (line("who", at(-h * 0.22), name).with(doing), Some(w - 4.0))
             }
@@ -161,7 +163,7 @@ impl Figure<'_> {
         };
         let mark =
             |x| Element::path(&["mark"], "M-6 0l4 5 8-10").placed(Point { x, y: -24.0 }, 1.0);
-        texts.with_all(x.filter(|_| self.marks.is_chooser).map(mark))
+        texts.with_all(x.filter(|_| self.options.is_chooser).map(mark))
     }
 
     /// Returns the accessible name: the visible text in order, followed by the roles, which only color and shape show,
@@ -170,11 +172,11 @@ impl Figure<'_> {
     pub fn label(&self) -> String {
         let mut parts = vec![self.shown_name()];
         let mut whole = Vec::new();
-        if matches!(self.marks.shape, Shape::Box(..)) {
-            if self.has_doing() {
-                parts.push(self.shown_doing().to_string());
+        if matches!(self.options.shape, Shape::Box(..)) {
+            if self.shows_activity() {
+                parts.push(self.shown_activity().to_string());
             }
-            whole.push(self.doing());
+            whole.push(self.activity());
         }
         parts.extend(self.shown_lines().iter().map(ToString::to_string));
         if self.frame.has_captions() {
@@ -210,7 +212,7 @@ impl Figure<'_> {
                 short.collect::<Vec<_>>().join(" ")
             }
         };
-        if self.frame.compact() || many.len() > self.room_inside(4.0, CHARACTER) {
+        if self.frame.compact() || many.len() > self.room_inside(4.0, CAPTION_CHAR_WIDTH) {
             return format!("{} roles", roles.len());
         }
         many
@@ -218,7 +220,7 @@ impl Figure<'_> {
 
     /// Returns the caption lines: the state of the process, or else its roles.
     fn all_lines(&self) -> Vec<Phrase> {
-        match self.marks.shape {
+        match self.options.shape {
             Shape::Circle(_) | Shape::Diamond(_) if self.lines.is_empty() => {
                 vec![Phrase(vec![self.role_names().into()])]
             }
@@ -232,14 +234,14 @@ impl Figure<'_> {
         // Keep the last lines, which matter most, since the ring and the disc show the rest. The first line of a
         // crashed process says "down", and is always kept.
         let first = usize::from(!self.is_up);
-        let room = self.marks.room.max(first);
+        let room = self.options.room.max(first);
         lines.drain(first..first + lines.len().saturating_sub(room));
-        for (line, reach) in lines.iter_mut().zip(self.marks.reach) {
+        for (line, reach) in lines.iter_mut().zip(self.options.reach) {
             // A proposer's line has a bold value, and its neighbors' lines are as long, so measure it more exactly.
             let is_proposer = !self.spec.roles.acceptor && self.spec.roles.proposer;
             let has_value = is_proposer && line.0.iter().any(|it| matches!(it, Token::Value(_)));
             let is_wide = |line: &Phrase| {
-                width(line) > 2.0 * reach + PLATE
+                width(line) > 2.0 * reach + CAPTION_PADDING
                     || has_value && phrase_width(line, 12.5) > 2.0 * reach
             };
             if is_wide(line) {
@@ -250,7 +252,7 @@ impl Figure<'_> {
             if is_wide(line) {
                 // Then keep only the ballot or value of an acceptor or a proposer, and drop any other line. An
                 // acceptor's ring still distinguishes a promise from a vote.
-                let circle = matches!(self.marks.shape, Shape::Circle(_));
+                let circle = matches!(self.options.shape, Shape::Circle(_));
                 *line = if circle || has_value {
                     main_token(line)
                 } else {
@@ -258,7 +260,7 @@ impl Figure<'_> {
                 };
             }
             if let [Token::Value(value)] = &mut line.0[..] {
-                *value = shorten(value, ((2.0 * reach / CHARACTER) as usize).max(2));
+                *value = shorten(value, ((2.0 * reach / CAPTION_CHAR_WIDTH) as usize).max(2));
             }
         }
         lines.retain(|line| !line.0.is_empty());
@@ -267,7 +269,7 @@ impl Figure<'_> {
 
     /// Returns the background and the text of each caption line. The background hides the links behind the text.
     fn caption(&self) -> impl Iterator<Item = (Element, Element)> {
-        let (has_captions, shape) = (self.frame.has_captions(), self.marks.shape);
+        let (has_captions, shape) = (self.frame.has_captions(), self.options.shape);
         let is_shown = has_captions || !self.is_up && self.frame.has_names();
         let lines = is_shown.then(|| self.shown_lines());
         lines
@@ -276,7 +278,7 @@ impl Figure<'_> {
             .zip(0..)
             .map(move |(words, row)| {
                 // In a column without room for captions, "down" goes beside the process.
-                let at = match self.marks.room {
+                let at = match self.options.room {
                     0 if !self.frame.upright() => Point {
                         x: shape.half_width() + width(&words) / 2.0,
                         y: 4.0,
@@ -314,5 +316,5 @@ fn main_token(phrase: &Phrase) -> Phrase {
 
 /// Estimates the width of a caption line, including its padding.
 fn width(line: &Phrase) -> f64 {
-    line.to_string().chars().count() as f64 * CHARACTER + PLATE
+    line.to_string().chars().count() as f64 * CAPTION_CHAR_WIDTH + CAPTION_PADDING
 }

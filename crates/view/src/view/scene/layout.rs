@@ -92,7 +92,7 @@ impl Layout {
             .into_iter()
             .map(|id| usize::from(id.0))
         {
-            figures[index].0 = make_way(frame, &figures, index);
+            figures[index].0 = least_covering_point(frame, &figures, index);
             places[index] = frame.place(figures[index].0);
         }
         Self {
@@ -121,7 +121,7 @@ impl Layout {
 }
 
 /// Returns a nearby point at which a server and its caption overlap the other processes least.
-fn make_way(frame: Frame, figures: &[(Point, Shape)], index: usize) -> Point {
+fn least_covering_point(frame: Frame, figures: &[(Point, Shape)], index: usize) -> Point {
     const STEP: f64 = 12.0;
     let (home, shape) = figures[index];
     let others = figures

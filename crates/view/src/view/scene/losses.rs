@@ -11,9 +11,9 @@ use crate::view::geometry::{Point, Way};
 use super::stage::Scene;
 
 /// The time for which a cross stays, in virtual milliseconds.
-const STAYS: u64 = 60;
+const CROSS_TIME: u64 = 60;
 /// The most crosses that are drawn.
-const MOST: usize = 40;
+const MAX_CROSSES: usize = 40;
 /// Half the width of a cross, in pixels.
 const SIZE: u8 = 9;
 /// Half the width of a cross on a stage without captions, in pixels.
@@ -81,13 +81,13 @@ impl Scene {
     /// Draws a cross for each message that was just lost.
     pub fn crosses<P: Protocol>(&self, placement: Placement, run: &Run<P>) -> Element {
         let recent = run.events().iter().rev();
-        let recent = recent.take_while(|event| run.cluster().now().since(event.at).0 < STAYS);
+        let recent = recent.take_while(|event| run.cluster().now().since(event.at).0 < CROSS_TIME);
         let ways = recent.filter_map(|event| match &event.fact {
             Fact::Lost { envelope, why } => {
                 self.way_until_lost(placement, envelope, (event.at, *why))
             }
             _ => None,
         });
-        Element::default().with_all(ways.take(MOST).map(|way| cross(way.end, placement)))
+        Element::default().with_all(ways.take(MAX_CROSSES).map(|way| cross(way.end, placement)))
     }
 }

@@ -10,11 +10,11 @@ use crate::view::geometry::{Point, Shape, Way};
 use crate::view::wall::{Split, Wall};
 
 /// The number of links from which they are no longer clickable, and can be reached only through a process's card.
-const MANY: usize = 80;
+const MAX_CLICKABLE_LINKS: usize = 80;
 
 /// With more links than this, only the cut ones or those of the selected process are drawn. A path of a million lines
 /// would keep a browser busy for a minute.
-const MOST: usize = 5_000;
+const MAX_LINKS: usize = 5_000;
 
 /// The most clients whose links are drawn during a partition.
 const LINKED_CLIENTS: usize = 4;
@@ -32,7 +32,7 @@ pub fn has_too_many_links(setup: &Setup) -> bool {
             None => kinds.push((spec.roles, 1)),
         }
     }
-    links > MOST
+    links > MAX_LINKS
 }
 
 /// Draws the boundary of a partition and the links, between processes that the caller has placed.
@@ -117,7 +117,7 @@ impl Network {
             let others =
                 others.filter(|&&to| is_linked(roles(from), roles(to)) && is_drawn(from, to));
             // A partition of a large cluster can cut more links than can be drawn.
-            pairs.extend(others.map(|&to| (from, to)).take(MOST - pairs.len()));
+            pairs.extend(others.map(|&to| (from, to)).take(MAX_LINKS - pairs.len()));
         }
         pairs
     }
@@ -146,7 +146,7 @@ impl Network {
                 }
             }
             // A line is too thin to click, so add a wide invisible one.
-            if pairs.len() < MANY {
+            if pairs.len() < MAX_CLICKABLE_LINKS {
                 let [one, other] = [from, to].map(|id| shorten_name(&setup.spec(id).name, 20));
                 let title = Element::text(format!("Link between {one} and {other}"));
                 let classes = ["touch", class_if(self.link == Some((from, to)), "selected")];

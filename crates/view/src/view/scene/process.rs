@@ -21,7 +21,10 @@ use super::text;
 #[inline(never)]
 pub fn draw(figure: &Figure) -> [Element; 2] {
     let Figure {
-        spec, node, marks, ..
+        spec,
+        node,
+        options,
+        ..
     } = figure;
     let state = if figure.is_up { "up" } else { "down" };
     let cards = figure.frame.cards();
@@ -29,9 +32,9 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
     let conditions = [
         class_if(is_server, "server"),
         node.role.unwrap_or(state),
-        class_if(marks.is_selected, "selected"),
-        class_if(marks.is_dim, "dim"),
-        class_if(marks.is_remote, "stranger"),
+        class_if(options.is_selected, "selected"),
+        class_if(options.is_dim, "dim"),
+        class_if(options.is_remote, "stranger"),
         class_if(node.has(Badge::Learned), "learned"),
         class_if(node.has(Badge::Stale), "stale"),
         class_if(cards.is_some(), "detailed"),
@@ -39,7 +42,10 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
     let group = |class: &str| Element::new("g", &[&[class], &conditions[..]].concat());
     let (face, scale) = match cards {
         Some(cards) => (Some(card_face(figure, cards)), cards.scale),
-        None => (is_server.then(|| round(node, &spec.name, marks.shape)), 1.0),
+        None => (
+            is_server.then(|| round(node, &spec.name, options.shape)),
+            1.0,
+        ),
     };
     let mut button = group("process")
         .set("role", "button")
@@ -49,14 +55,14 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
             face.as_ref()
                 .map_or_else(|| figure.label(), |it| label(figure, it)),
         )
-        .set("aria-pressed", marks.is_selected.to_string())
+        .set("aria-pressed", options.is_selected.to_string())
         .set("data-process", &*spec.name)
         .set(
             "data-roles",
             spec.roles.names().collect::<Vec<_>>().join(" "),
         )
         .set("data-state", state)
-        .set("transform", format!("translate({})", marks.at))
+        .set("transform", format!("translate({})", options.at))
         // A tooltip, because the name on the card may be shortened.
         .with(
             Element::new("title", &[])
@@ -70,7 +76,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
     let words = |class, lines| {
         group(class)
             .set("aria-hidden", "true")
-            .placed(marks.at, scale)
+            .placed(options.at, scale)
             .with_all(lines)
     };
     let Some(face) = face else {
@@ -80,17 +86,17 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
     let owns = cards.is_some() && spec.roles.proposer && !spec.roles.acceptor;
     let outline = [
         "outline",
-        class_if(matches!(marks.shape, Shape::Diamond(_)), "lone"),
+        class_if(matches!(options.shape, Shape::Diamond(_)), "lone"),
         class_if(owns, "owner"),
         class_if(owns, CLASSES[figure.hues.of(figure.id)]),
     ];
     let [shapes, lines] = text::face(figure.hues, figure.id, &face);
     let crown = node.has(Badge::Crown).then(|| {
-        let y = -marks.shape.half_height() - TIMER_GAP;
+        let y = -options.shape.half_height() - TIMER_GAP;
         Element::path(&["crown"], CROWN).placed(Point { x: 0.0, y }, 1.0)
     });
     let button = button
-        .with(Element::shape(&outline, marks.shape))
+        .with(Element::shape(&outline, options.shape))
         .with(
             Element::new("g", &[])
                 .placed(ORIGIN, scale)
@@ -99,7 +105,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
         .with_all(crown);
     let down = cards
         .filter(|_| !figure.is_up)
-        .map(|it| down_label(it, marks.at, marks.shape));
+        .map(|it| down_label(it, options.at, options.shape));
     let words = words("words", lines);
     match is_server {
         true => [button, words],
@@ -130,7 +136,10 @@ fn down_label(cards: Cards, at: Point, shape: Shape) -> Element {
 }
 
 fn card_face(figure: &Figure, cards: Cards) -> Face {
-    match figure.frame.caption((figure.marks.at, figure.marks.shape)) {
+    match figure
+        .frame
+        .caption((figure.options.at, figure.options.shape))
+    {
         Some(line) => diamond(&cards, figure.spec, &figure.node, line.w),
         None => card(&cards, figure.frame.extra_rows(), figure.spec, &figure.node),
     }
@@ -138,7 +147,7 @@ fn card_face(figure: &Figure, cards: Cards) -> Face {
 
 /// Draws the ring that shows focus and selection, and makes small shapes easier to touch.
 fn halo(figure: &Figure) -> Element {
-    let shape = match figure.marks.shape {
+    let shape = match figure.options.shape {
         Shape::Circle(r) if figure.frame.has_ring() => Shape::Circle(r + TIMER_GAP + 4.0),
         Shape::Circle(r) => Shape::Circle(r + 7.0),
         Shape::Box(w, h) => Shape::Box(w + 7.0, h + 7.0),

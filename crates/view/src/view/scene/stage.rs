@@ -21,7 +21,7 @@ use crate::view::style::Style;
 use crate::view::wall::Wall;
 
 use super::annotations::{self, Timer};
-use super::crowd::{Figure, Marks};
+use super::crowd::{DrawOptions, Figure};
 use super::network::{Network, has_too_many_links};
 use super::process;
 
@@ -125,7 +125,7 @@ enum Source<P: Described> {
 }
 
 /// The cached drawing of a process, with its key.
-type CachedProcess<P> = ((Source<P>, Marks), [Rc<Element>; 2]);
+type CachedProcess<P> = ((Source<P>, DrawOptions), [Rc<Element>; 2]);
 /// The cached drawings of the boundary and the links, with their key.
 type CachedNetwork = ((Network, Vec<Arc<ProcessSet>>), DrawnNetwork);
 type DrawnNetwork = ([Rc<Element>; 2], Option<Wall>);
@@ -194,8 +194,8 @@ impl<P: Described> Stage<P> {
         ];
         let mut words = Vec::new();
         for &id in &ids {
-            let marks = marks(id, moment.is_remote(id), frame, &floor, focus);
-            if let Some([figure, above]) = self.process(moment, frame, id, marks) {
+            let options = options(id, moment.is_remote(id), frame, &floor, focus);
+            if let Some([figure, above]) = self.process(moment, frame, id, options) {
                 let item = |layer, drawing| Item {
                     index: id.0,
                     ..item(layer, drawing)
@@ -257,7 +257,7 @@ impl<P: Described> Stage<P> {
         moment: &Moment<P>,
         frame: Frame,
         id: ProcessId,
-        marks: Marks,
+        options: DrawOptions,
     ) -> Option<[Rc<Element>; 2]> {
         let process = moment.cluster.process(id)?;
         let described = frame
@@ -266,7 +266,7 @@ impl<P: Described> Stage<P> {
         let planned = frame.cards().and_then(|_| moment.cluster.planned_value(id));
         let cached = &mut self.processes[usize::from(id.0)];
         cached.take_if(|((source, known), _)| {
-            *known != marks
+            *known != options
                 || match source {
                     Source::State(state, value) => state != process || value.as_ref() != planned,
                     Source::Description(node) => Some(&*node) != described.as_ref(),
@@ -289,15 +289,21 @@ impl<P: Described> Stage<P> {
                 is_up: process.up,
                 node,
                 lines,
-                marks,
+                options,
             };
-            ((source, marks), process::draw(&figure).map(Rc::new))
+            ((source, options), process::draw(&figure).map(Rc::new))
         });
         Some(drawing.clone())
     }
 }
 
-fn marks(id: ProcessId, is_remote: bool, frame: Frame, floor: &Floor, focus: Focus) -> Marks {
+fn options(
+    id: ProcessId,
+    is_remote: bool,
+    frame: Frame,
+    floor: &Floor,
+    focus: Focus,
+) -> DrawOptions {
     let figure = floor.figures[usize::from(id.0)];
     // A quorum that is too large for an outline has a check mark on each member.
     let chosen = floor
@@ -313,7 +319,7 @@ fn marks(id: ProcessId, is_remote: bool, frame: Frame, floor: &Floor, focus: Foc
         ),
         false => Default::default(),
     };
-    Marks {
+    DrawOptions {
         at: figure.0,
         shape: figure.1,
         is_selected: focus.inspected == Some(id) || focus.picked.contains(&id),

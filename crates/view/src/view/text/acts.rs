@@ -22,14 +22,14 @@ pub struct Act<M = AnyMessage> {
 }
 
 /// The most actions for which [`Act::chooses`] is computed, since each has to be simulated.
-const TRIED: usize = 40;
+const MAX_SIMULATED: usize = 40;
 
 /// Returns all possible next actions of a run in manual delivery.
 pub fn acts<P: Described + 'static>(run: &Run<P>) -> Vec<Act<P::Message>> {
     let cluster = run.cluster();
     let names = Names::new(&run.scenario().setup, cluster);
     let all = cluster.possible();
-    let tries = all.len() <= TRIED && cluster.built_in().is_some();
+    let tries = all.len() <= MAX_SIMULATED && cluster.built_in().is_some();
     let act = |command: Command| {
         let envelope = arrives(cluster, &command).cloned();
         Act {
@@ -87,16 +87,16 @@ fn chooses<P: Described + 'static>(events: &[Event<P>]) -> bool {
 /// Describes in sentences what a command would do if it were given now.
 pub fn foreseen<P: Described + 'static>(run: &Run<P>, command: &Command) -> String {
     let (after, events) = run.cluster().foresee(command.clone());
-    told(run, &after, events.iter())
+    describe(run, &after, events.iter())
 }
 
 /// Describes in sentences what the last action did.
 pub fn just_done<P: Described + 'static>(run: &Run<P>) -> String {
     let last = run.events().iter().skip(run.last_step());
-    told(run, run.cluster(), last)
+    describe(run, run.cluster(), last)
 }
 
-fn told<'a, P: Described + 'static>(
+fn describe<'a, P: Described + 'static>(
     run: &Run<P>,
     cluster: &Cluster<P>,
     events: impl Iterator<Item = &'a Event<P>>,
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn hello_goes_through_act_by_act_and_one_of_them_chooses() {
+    fn exactly_one_action_of_hello_chooses_a_value() {
         let mut run = hello();
         assert_eq!(acts(&run)[0].says.to_string(), "P will propose “Hello”");
         let mut chose = 0;
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_held_back_waits_while_all_else_arrives() {
+    fn held_back_messages_wait_while_all_others_arrive() {
         let mut run = hello();
         let p = run.scenario().setup.id_of("P").unwrap();
         let accepts = HeldBack {

@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_lost_or_doubled_is_counted() {
+    fn lost_and_duplicated_messages_are_counted() {
         let counts = counts("rough-network");
         assert!(counts.lost > 0 && counts.doubled > 0);
         let sent: u32 = counts.sent.iter().sum();

@@ -61,7 +61,7 @@ mod tests {
     use crate::scenario::built_in;
 
     #[test]
-    fn the_reader_is_told_what_they_dropped_and_not_what_the_script_did() {
+    fn only_the_users_own_drops_are_attributed_to_them() {
         let scenario = Arc::new(built_in("late-proposer").unwrap());
         let mut run = Run::new(scenario.clone()).unwrap();
         run.step();

@@ -30,11 +30,11 @@ pub fn narrate<P: Described + 'static>(run: &Run<P>) -> String {
         event.at > since || event.at == since && !is_action
     });
     // The latest event comes first.
-    let told: Vec<&Event<P>> = recent
+    let notable: Vec<&Event<P>> = recent
         .filter(|event| has_row(&event.fact) && !changed_nothing(&event.fact))
         .collect();
-    let latest = |is: fn(&Fact<P>) -> bool| told.iter().find(|event| is(&event.fact));
-    let loss = told
+    let latest = |is: fn(&Fact<P>) -> bool| notable.iter().find(|event| is(&event.fact));
+    let loss = notable
         .iter()
         .rfind(|event| matches!(event.fact, Fact::Lost { .. }));
     let outcome = latest(|fact| matches!(fact, Fact::Violated { .. }))

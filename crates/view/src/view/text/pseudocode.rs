@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn every_rule_of_a_protocol_stands_in_exactly_one_line_and_no_other_does() {
+    fn each_rule_of_a_protocol_belongs_to_exactly_one_line() {
         for protocol in ProtocolName::ALL {
             for mutation in Mutation::ALL {
                 let lines = all(protocol).filter(|line| line.mutations.contains(&mutation));
@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn every_line_is_run_by_some_scenario_and_every_line_that_runs_is_there() {
+    fn every_line_is_run_by_some_scenario_and_every_run_line_exists() {
         for protocol in ProtocolName::ALL {
             let mut seen = Vec::new();
             let scenarios = BUILT_IN.iter().map(|(id, _)| built_in(id).unwrap());
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[test]
-    fn hello_runs_them_in_order() {
+    fn hello_runs_the_lines_in_order() {
         let mut order: Vec<&str> = Vec::new();
         let scenario = built_in("hello").unwrap();
         let play = scenario.play(|_, events| {

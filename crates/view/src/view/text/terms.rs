@@ -19,14 +19,14 @@ pub fn of_check(error: &str) -> String {
         let rest = error.strip_prefix(option);
         let whole = rest.filter(|rest| !rest.starts_with(char::is_alphanumeric));
         if let Some(rest) = whole {
-            return ended(format!("{term}{rest}"));
+            return with_period(format!("{term}{rest}"));
         }
     }
-    ended(error.replace("options.", ""))
+    with_period(error.replace("options.", ""))
 }
 
 /// Adds a period, unless the text already ends a sentence.
-fn ended(mut text: String) -> String {
+fn with_period(mut text: String) -> String {
     if !text.ends_with(['.', '!', '?']) {
         text.push('.');
     }
@@ -40,7 +40,7 @@ mod tests {
     use crate::scenario::built_in;
 
     /// Returns the page's error for checking a scenario with 100 more acceptors.
-    fn says(question: &Question, scenario: &str) -> String {
+    fn error_for(question: &Question, scenario: &str) -> String {
         let mut scenario = built_in(scenario).unwrap();
         for _ in 0..100 {
             scenario.add(crate::simulation::Roles::ACCEPTOR, scenario.places[0]);
@@ -50,8 +50,8 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_called_as_the_page_calls_it() {
-        let text = says(&Question::default(), "hello");
+    fn errors_use_the_terms_of_the_page() {
+        let text = error_for(&Question::default(), "hello");
         assert!(
             text.starts_with("This cluster: 103 acceptors, but the model checker supports 1 to "),
             "{text}"
@@ -64,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn no_option_of_a_module_is_named_in_the_page() {
+    fn options_prefix_is_removed_from_other_errors() {
         let unknown = of_check("options.symmetry cannot be combined with options.break");
         assert_eq!(unknown, "symmetry cannot be combined with break.");
         assert_eq!(of_check("It is over."), "It is over.");

@@ -22,28 +22,28 @@ pub fn wrong_line(run: &Run) -> Option<WrongLine<'_>> {
     if scenario.id != TRACE || run.narration().is_some() {
         return None;
     }
-    let beat = run.beats().first()?;
-    let process = beat.about.iter().find_map(|about| match about {
+    let stop = run.beats().first()?;
+    let process = stop.about.iter().find_map(|about| match about {
         About::Process(id) => Some(*id),
         About::Message(_) => None,
     });
     let all = run.recorded();
     // The note comes right after the violating step, so search backward from it.
-    let mut before = (0..run.events_before(beat)?).rev();
-    let event = before.find(|index| of(&all[*index], process).is_some())?;
+    let mut before = (0..run.events_before(stop)?).rev();
+    let event = before.find(|index| step_taker(&all[*index], process).is_some())?;
     Some(WrongLine {
         mark: Mark {
             at: all[event].at.0,
-            process: of(&all[event], process),
+            process: step_taker(&all[event], process),
             sign: Sign::Violated,
             event,
         },
-        title: &run.stops().captions[beat.note][0],
+        title: &run.stops().captions[stop.note][0],
     })
 }
 
 /// Returns the process that took a step in this event, if it is `process` or if that is `None`.
-fn of(event: &Event, process: Option<ProcessId>) -> Option<ProcessId> {
+fn step_taker(event: &Event, process: Option<ProcessId>) -> Option<ProcessId> {
     match event.fact {
         Fact::Step { process: its, .. } if process.is_none_or(|id| id == its) => Some(its),
         _ => None,

@@ -11,15 +11,15 @@ use crate::view::geometry::{Point, within};
 use crate::view::time_scale::TimeScale;
 
 /// The space above a future's lanes for its name.
-const NAME: f64 = 24.0;
+const NAME_HEIGHT: f64 = 24.0;
 /// The gap between the two futures.
-const BETWEEN: f64 = 12.0;
+const FUTURE_GAP: f64 = 12.0;
 /// The minimum and maximum height of a lane.
-const LANES: (f64, f64) = (7.0, 26.0);
+const LANE_HEIGHTS: (f64, f64) = (7.0, 26.0);
 /// The trunk's minimum and maximum fraction of the width: enough to be readable, and no more than the futures.
-const TRUNK: (f64, f64) = (0.25, 0.5);
+const TRUNK_SHARES: (f64, f64) = (0.25, 0.5);
 /// The trunk's fraction of the width if the runs diverge at time 0, so that its lanes are still visible.
-const STUMP: f64 = 0.06;
+const EMPTY_TRUNK_SHARE: f64 = 0.06;
 
 /// The time scales of two compared runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -60,7 +60,9 @@ impl Rails {
             top,
             down,
         };
-        let high = |free: f64, count: usize| within(free / count.max(1) as f64, LANES.0, LANES.1);
+        let high = |free: f64, count: usize| {
+            within(free / count.max(1) as f64, LANE_HEIGHTS.0, LANE_HEIGHTS.1)
+        };
         let Some(parting) = parting.map(|at| at.0 as f64) else {
             let down = high(room.bottom - room.top, lanes[0]);
             return Self {
@@ -70,17 +72,17 @@ impl Rails {
                 end,
             };
         };
-        let free = room.bottom - room.top - 2.0 * NAME - BETWEEN;
+        let free = room.bottom - room.top - 2.0 * NAME_HEIGHT - FUTURE_GAP;
         let down = high(free, lanes[0] + lanes[1]);
         // The width of the curves that join the trunk's lanes to the futures'.
         let fork = within((right - left) * 0.07, 24.0, 90.0);
         let share = match parting > 0.0 {
-            true => within(parting / end, TRUNK.0, TRUNK.1),
-            false => STUMP,
+            true => within(parting / end, TRUNK_SHARES.0, TRUNK_SHARES.1),
+            false => EMPTY_TRUNK_SHARE,
         };
         let parts = left + (right - left - fork) * share;
-        let first = room.top + NAME;
-        let second = first + whole(lanes[0], down) + BETWEEN + NAME;
+        let first = room.top + NAME_HEIGHT;
+        let second = first + whole(lanes[0], down) + FUTURE_GAP + NAME_HEIGHT;
         let height = second + whole(lanes[1], down);
         let trunk = (room.top + height - whole(lanes[0], down)) / 2.0;
         let future = |top| scale(parts + fork, right, parting, end, top, down);
@@ -193,7 +195,7 @@ mod tests {
     };
 
     #[test]
-    fn each_time_is_found_again_where_it_is_and_time_goes_to_the_right() {
+    fn x_increases_with_time_and_time_is_its_inverse() {
         for parting in [None, Some(0), Some(10), Some(300), Some(990), Some(1_000)] {
             let rails = Rails::new(ROOM, [7, 7], parting.map(Millis), Millis(1_000));
             let mut before = 0.0;
@@ -252,6 +254,6 @@ mod tests {
                 _ => assert!(a.0.y < b.0.y),
             }
         }
-        assert!(crossing > 0, "something is on its way when they part");
+        assert!(crossing > 0, "a message is in flight when the runs diverge");
     }
 }

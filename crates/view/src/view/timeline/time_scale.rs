@@ -58,7 +58,7 @@ mod tests {
     };
 
     #[test]
-    fn a_time_is_found_again_where_it_is() {
+    fn time_is_the_inverse_of_x() {
         assert_eq!(SCALE.x(100.0), 80.0);
         assert_eq!(SCALE.x(150.0), 180.0);
         assert_eq!(SCALE.time(SCALE.x(150.0)), 150.0);
@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_seen_is_between_the_edges() {
+    fn only_times_between_the_edges_are_shown() {
         let seen = [99.0, 100.0, 300.0, 301.0].map(|time| SCALE.shows(time));
         assert_eq!(seen, [false, true, true, false]);
     }

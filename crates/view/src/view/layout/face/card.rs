@@ -14,13 +14,13 @@ use crate::view::node::{Field, Node};
 use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
 
 /// The minimum gap between a slot's label and its value.
-const BETWEEN: f64 = 3.0;
+const LABEL_GAP: f64 = 3.0;
 /// The font size of a slot's label.
-const LABEL: f64 = 12.0;
+const LABEL_FONT_SIZE: f64 = 12.0;
 /// The width of the arrow from a displaced value to the current one.
-const ARROW: f64 = 15.0;
+const ARROW_WIDTH: f64 = 15.0;
 /// The width below which a slot has its label and its value on separate lines.
-const STACKED: f64 = 70.0;
+const MIN_ONE_LINE_WIDTH: f64 = 70.0;
 
 /// The positions on an acceptor's card, measured from its top left corner.
 struct Plan {
@@ -31,16 +31,16 @@ struct Plan {
     /// The offset from the first slot to the second.
     next: (f64, f64),
     /// The font size of values.
-    letters: f64,
+    font_size: f64,
 }
 
 impl Form {
     fn plan(self) -> Plan {
-        let plan = |badge, slot, next, letters| Plan {
+        let plan = |badge, slot, next, font_size| Plan {
             badge,
             slot,
             next,
-            letters,
+            font_size,
         };
         match self {
             Form::Wide => plan(
@@ -80,7 +80,7 @@ impl Form {
 /// Builds the `Face` of one process.
 struct Writer {
     form: Form,
-    letters: f64,
+    font_size: f64,
     face: Face,
 }
 
@@ -89,7 +89,7 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
     let plan = cards.form.plan();
     let mut writer = Writer {
         form: cards.form,
-        letters: plan.letters,
+        font_size: plan.font_size,
         face: Face::default(),
     };
     let (w, h) = cards.natural_with(spec.roles, extra);
@@ -138,7 +138,7 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
 pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Face {
     let mut writer = Writer {
         form: cards.form,
-        letters: 12.5,
+        font_size: 12.5,
         face: Face::default(),
     };
     let (half, _) = cards.natural(spec.roles);
@@ -164,7 +164,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     let says = match filled {
         Some((name, text)) => {
             let name = fitting_label(name, reach / cards.scale) + " ";
-            let room = 2.0 * reach / cards.scale - width(&name, writer.letters);
+            let room = 2.0 * reach / cards.scale - width(&name, writer.font_size);
             phrase![name, Token::Value(writer.fitting(&text.to_string(), room))]
         }
         None => node.activity.first().cloned().unwrap_or(phrase!["learner"]),
@@ -176,8 +176,8 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
 /// Shortens a field's name to fit. The built-in names are never shortened.
 fn fitting_label(name: &str, room: f64) -> String {
     let room = room
-        .max(width("promised", LABEL))
-        .max(width("proposes", LABEL));
+        .max(width("promised", LABEL_FONT_SIZE))
+        .max(width("proposes", LABEL_FONT_SIZE));
     shortened_label(name, 2, room)
 }
 
@@ -186,7 +186,7 @@ fn shortened_label(name: &str, least: usize, room: f64) -> String {
     let mut shorter = (least..=name.chars().count())
         .rev()
         .map(|length| abbreviated(name, length));
-    let fitting = shorter.find(|text| width(text, LABEL) <= room);
+    let fitting = shorter.find(|text| width(text, LABEL_FONT_SIZE) <= room);
     fitting.unwrap_or_else(|| abbreviated(name, least))
 }
 
@@ -296,7 +296,7 @@ impl Writer {
             Form::Flat => (corner.x - 2.0, corner.y + 20.0, Anchor::End),
         };
         let says = phrase![format!("+{count}")];
-        self.text(Point { x, y }, anchor, LABEL, "label", says);
+        self.text(Point { x, y }, anchor, LABEL_FONT_SIZE, "label", says);
     }
 
     /// Adds a proposer's heading: its name, and its activity or else the number of `hidden` variables. Returns the
@@ -359,7 +359,7 @@ impl Writer {
         }
         let tint = field.tint;
         self.face.slots.push(Slot { area, tint });
-        let size = self.letters;
+        let size = self.font_size;
         let line = |x: f64, by: f64| Point {
             x: area.at.x + x,
             y: area.at.y + size * 0.36 + by,
@@ -368,16 +368,16 @@ impl Writer {
         let changed = field.displaced.as_ref().zip(current);
         let reach = area.w - if area.w < 60.0 { 4.0 } else { 7.0 };
         let needs_two_lines = changed.as_ref().is_some_and(|(old, new)| {
-            let (old, new) = (bold_width(old, size), ARROW + bold_width(new, size));
+            let (old, new) = (bold_width(old, size), ARROW_WIDTH + bold_width(new, size));
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
         });
-        if 2.0 * area.w < STACKED || needs_two_lines {
+        if 2.0 * area.w < MIN_ONE_LINE_WIDTH || needs_two_lines {
             // The text may be a little wider than the slot, because widths are overestimated and the card is wider
             // still.
             let room = 2.0 * area.w + 2.0;
             let (kind, above, below) = match changed {
                 Some((old, new)) => {
-                    let new = Token::Value(self.fitting(&new, room - ARROW));
+                    let new = Token::Value(self.fitting(&new, room - ARROW_WIDTH));
                     (
                         "old",
                         phrase![Token::Value(self.fitting(old, room))],
@@ -390,12 +390,18 @@ impl Writer {
                     self.value(field, room),
                 ),
             };
-            self.text(line(0.0, -7.0), Anchor::Middle, LABEL, kind, above);
+            self.text(
+                line(0.0, -7.0),
+                Anchor::Middle,
+                LABEL_FONT_SIZE,
+                kind,
+                above,
+            );
             return self.text(line(0.0, 7.0), Anchor::Middle, size, "says", below);
         }
         if let Some((old, new)) = changed {
             // Each value gets half of the width, plus whatever the other does not use.
-            let room = 2.0 * reach - ARROW;
+            let room = 2.0 * reach - ARROW_WIDTH;
             let wide = |text: &str| bold_width(text, size);
             let new = self.fitting(&new, (room / 2.0).max(room - wide(old)));
             let old = self.fitting(old, room - wide(&new));
@@ -427,16 +433,16 @@ impl Writer {
             name = shortened_label(
                 &field.name,
                 4,
-                2.0 * reach - BETWEEN - phrase_width(text, size),
+                2.0 * reach - LABEL_GAP - phrase_width(text, size),
             );
         }
-        let label = width(&name, LABEL) + BETWEEN;
+        let label = width(&name, LABEL_FONT_SIZE) + LABEL_GAP;
         let says = self.value(field, 2.0 * reach - if requires_name { label } else { 0.0 });
         if requires_name || label + phrase_width(&says, size) <= 2.0 * reach {
             self.text(
                 line(-reach, 0.0),
                 Anchor::Start,
-                LABEL,
+                LABEL_FONT_SIZE,
                 "label",
                 phrase![name],
             );
@@ -450,7 +456,7 @@ impl Writer {
             return phrase!["–"];
         };
         let mut texts = field.texts.iter();
-        let fits = texts.find(|text| phrase_width(text, self.letters) <= room);
+        let fits = texts.find(|text| phrase_width(text, self.font_size) <= room);
         fits.cloned()
             .unwrap_or_else(|| phrase![Token::Value(self.fitting(&shortest.to_string(), room))])
     }
@@ -460,8 +466,8 @@ impl Writer {
         let end = text.split_once('…').map_or("", |(_, end)| end);
         let ends = end.char_indices().map(|(at, _)| format!("…{}", &end[at..]));
         let mut texts = [text.to_owned()].into_iter().chain(ends);
-        let found = texts.find(|it| bold_width(it, self.letters) <= room);
-        found.unwrap_or_else(|| fitting(text, self.letters, room))
+        let found = texts.find(|it| bold_width(it, self.font_size) <= room);
+        found.unwrap_or_else(|| fitting(text, self.font_size, room))
     }
 
     /// Shortens a process's name to fit.
@@ -492,7 +498,7 @@ mod tests {
     use super::abbreviated;
 
     #[test]
-    fn a_cut_name_keeps_its_last_word() {
+    fn shortened_name_keeps_its_last_word() {
         let names = [
             "acceptedValue",
             "acceptedProposal",

@@ -13,7 +13,7 @@ pub const CROWN: &str = "M-10 0l-2-12l7 5l5-8l5 8l7-5l-2 12z";
 /// The distance in pixels from a server's outline to the arc of its election timer.
 pub const TIMER_GAP: f64 = 6.0;
 /// The font size of a caption, in pixels.
-const LETTERS: f64 = 12.5;
+const FONT_SIZE: f64 = 12.5;
 /// The height of a caption line, in pixels.
 const LINE: f64 = 15.0;
 
@@ -51,7 +51,7 @@ pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
     }
     let area = caption_area(&(origin, shape));
     let fitting = |texts: &[Phrase]| {
-        let fits = |says: &&Phrase| phrase_width(says, LETTERS) <= 2.0 * area.w + 8.0;
+        let fits = |says: &&Phrase| phrase_width(says, FONT_SIZE) <= 2.0 * area.w + 8.0;
         texts.iter().find(fits).cloned()
     };
     let field = node.fields.first();
@@ -66,7 +66,7 @@ pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
         .chain(detail);
     for (line, says) in (1..).zip(lines.take(room)) {
         let y = area.at.y - area.h + LINE * f64::from(line) - 3.0;
-        write(y, LETTERS, "caption", says);
+        write(y, FONT_SIZE, "caption", says);
     }
     face
 }

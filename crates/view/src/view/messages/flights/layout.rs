@@ -15,17 +15,17 @@ use crate::view::pose::{Pose, Resting, SIGN, poses};
 use crate::view::style::Style;
 
 /// The distance between a process and a message that it sends to itself.
-const OWN: f64 = 22.0;
+const SELF_MESSAGE_OFFSET: f64 = 22.0;
 /// The gap between the outline of a process and the end of a message's path.
 const GAP: f64 = 12.0;
 /// The font size of a label.
-const LETTERS: f64 = 13.0;
+const FONT_SIZE: f64 = 13.0;
 /// Half the height of a label, in pixels.
 pub const HALF_HEIGHT: f64 = 13.0;
 /// The largest fraction of the stage's width that a label may take: normally, and on an upright stage.
-const WIDEST: (f64, f64) = (0.22, 0.6);
+const MAX_WIDTH_SHARE: (f64, f64) = (0.22, 0.6);
 /// The number of characters to which names and values are shortened if a label is too wide.
-const SHORT: usize = 5;
+const SHORT_LENGTH: usize = 5;
 /// With more messages than this, only one of each group of equal messages has a label.
 pub const CROWD: usize = 60;
 
@@ -195,12 +195,17 @@ fn fitting_label<P: Described>(
     style: Style,
     frame: Frame,
 ) -> Phrase {
-    let room = frame.width * if frame.upright() { WIDEST.1 } else { WIDEST.0 };
+    let room = frame.width
+        * if frame.upright() {
+            MAX_WIDTH_SHARE.1
+        } else {
+            MAX_WIDTH_SHARE.0
+        };
     let fits = |says: &Phrase| 2.0 * half(says, frame).0 <= room;
     let labels = [
         P::label(names, message, frame.compact()),
         P::label(names, message, true),
-        P::label(&names.shortened(SHORT), message, true),
+        P::label(&names.shortened(SHORT_LENGTH), message, true),
     ];
     let fitting = labels.into_iter().find(fits);
     let (first, rest) = style.kind.split_at(1);
@@ -211,7 +216,7 @@ fn fitting_label<P: Described>(
 
 /// Returns half the width and half the height of a label.
 pub(crate) fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
-    let wide = phrase_width(label, LETTERS) / 2.0 + 9.0;
+    let wide = phrase_width(label, FONT_SIZE) / 2.0 + 9.0;
     (wide * frame.letters(), HALF_HEIGHT * frame.letters())
 }
 
@@ -223,7 +228,10 @@ fn way<M>(
     if envelope.is_own() {
         // A message to oneself waits above its process, or beside it if the process is at the top of the stage.
         let (Point { x, y }, shape) = figure(envelope.from);
-        let (above, aside) = (y - shape.half_height() - OWN, shape.half_width() + OWN);
+        let (above, aside) = (
+            y - shape.half_height() - SELF_MESSAGE_OFFSET,
+            shape.half_width() + SELF_MESSAGE_OFFSET,
+        );
         let at = match above >= SIGN {
             true => Point { x, y: above },
             false if x + aside + SIGN <= frame.width => Point { x: x + aside, y },

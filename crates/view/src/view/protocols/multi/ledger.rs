@@ -96,7 +96,7 @@ impl Ledger {
         self.commands.resize(cluster.values().len(), (None, None));
         let mut has_replies = false;
         for event in events.iter() {
-            has_replies |= self.see(event, cluster);
+            has_replies |= self.record(event, cluster);
         }
         // Only a reply can change the verdict.
         if has_replies {
@@ -129,7 +129,7 @@ impl Ledger {
 
     /// Records a server's answer. Returns whether it is the first answer to a command that was proposed directly to a
     /// server.
-    fn see_answer(&mut self, command: Value, at: Millis, cluster: &Cluster) -> bool {
+    fn record_answer(&mut self, command: Value, at: Millis, cluster: &Cluster) -> bool {
         let (asked, None) = self.commands[command.0 as usize] else {
             return false;
         };
@@ -151,7 +151,7 @@ impl Ledger {
     }
 
     /// Records an event, and returns whether it completes an operation.
-    fn see(&mut self, Event { at, fact }: &Event, cluster: &Cluster) -> bool {
+    fn record(&mut self, Event { at, fact }: &Event, cluster: &Cluster) -> bool {
         let (process, step) = match fact {
             Fact::Step {
                 process,
@@ -179,7 +179,7 @@ impl Ledger {
                 &(Step::Leader(LeaderStep::Answered { command, .. })
                 | Step::Lease(LeaseStep::Read { command, .. })),
             ) => {
-                return self.see_answer(command, *at, cluster);
+                return self.record_answer(command, *at, cluster);
             }
             Some(&Step::Leader(
                 LeaderStep::Began {

@@ -215,7 +215,7 @@ impl LogTable {
         for envelope in cluster.under_way() {
             let ends = [envelope.from, envelope.to];
             match clients.iter_mut().find(|client| ends.contains(&client.id)) {
-                Some(client) => put(&mut client.messages, envelope),
+                Some(client) => add_to_chips(&mut client.messages, envelope),
                 None => place(&mut rows, envelope, &slots),
             }
         }
@@ -394,11 +394,11 @@ fn place(rows: &mut [Row], envelope: &Envelope, slots: &[Column]) {
             None => return,
         },
     };
-    put(chips, envelope);
+    add_to_chips(chips, envelope);
 }
 
 /// Adds a message to the chip with the same kind, ballot and sender, or to a new one.
-fn put(chips: &mut Vec<Chip>, envelope: &Envelope) {
+fn add_to_chips(chips: &mut Vec<Chip>, envelope: &Envelope) {
     let ballot = AnyMessage::ballot(&envelope.message);
     let kind = envelope.message.kind();
     let like =
@@ -432,7 +432,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gap_is_seen_and_who_waits_for_it() {
+    fn table_shows_a_gap_and_the_replica_that_waits_for_it() {
         let table = table("log-gap", 420);
         assert_eq!(
             states(&table.rows[0]),
@@ -451,7 +451,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_stand_with_whom_they_concern() {
+    fn request_is_shown_in_its_receivers_row() {
         let table = table("log-one-leader", 420);
         let cell = &table.rows[1].cells[1];
         assert_eq!(cell.messages[0].kind, Kind::Accept);
@@ -465,7 +465,7 @@ mod tests {
     }
 
     #[test]
-    fn replicas_come_to_the_same_numbers() {
+    fn replicas_end_with_the_same_store() {
         let table = table("log-pipelining", 10_000);
         for row in &table.rows {
             assert_eq!(row.numbers, [(String::from("x"), 7)]);
@@ -474,7 +474,7 @@ mod tests {
     }
 
     #[test]
-    fn of_a_long_log_the_end_is_shown() {
+    fn long_log_shows_its_last_slots() {
         let cluster = built_in("log-pipelining").unwrap().cluster();
         let mut cluster = cluster.unwrap();
         cluster.run_until(Millis(10_000), &mut Vec::new());

@@ -26,4 +26,4 @@ pub(crate) use labels::{is_quiet, label};
 pub(crate) use nodes::{countdown, crowns, has_left, lines, node, of_status, timeout_label};
 pub(crate) use profile::MULTI_PAXOS;
 pub(crate) use steps::{ran, weight};
-pub(crate) use table::Log;
+pub(crate) use table::LogTabulator;

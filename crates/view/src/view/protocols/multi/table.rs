@@ -10,9 +10,9 @@ use crate::view::table::{Cell, Column, Mark, Row, Table};
 const LEGEND: [(Mark, &str); 2] = [(Mark::Pale, "voted"), (Mark::Framed, "known to be chosen")];
 
 /// Builds the table of the replicated log. It records no events, because the log is part of the cluster's state.
-pub struct Log;
+pub struct LogTabulator;
 
-impl Tabulator<Any> for Log {
+impl Tabulator<Any> for LogTabulator {
     fn is_needed(&self) -> bool {
         true
     }

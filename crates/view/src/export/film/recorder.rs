@@ -22,28 +22,28 @@ use super::piece::{FADE, FOREVER, Piece, Timeline, Trip};
 use super::stage::{Part, Size, Stage, message};
 
 /// The shortest time that a message takes from its sender to its receiver.
-pub const SHORTEST: u32 = 1_200;
+pub const MIN_FLIGHT: u32 = 1_200;
 /// The longest time that a message moves without stopping. One that takes longer waits at its resting position.
-pub const LONGEST: u32 = 2_500;
+pub const MAX_FLIGHT: u32 = 2_500;
 /// The time between two steps. It is short, so that the replies to one request arrive close together.
-const NEXT: u32 = 280;
+const STEP_INTERVAL: u32 = 280;
 /// The time between the departures of messages that are sent in the same step.
-const SIBLING: u32 = 80;
+const DEPARTURE_INTERVAL: u32 = 80;
 /// The time that a message takes to its resting position, and again from there to its receiver.
-const HALF: u32 = 700;
+const HALF_FLIGHT: u32 = 700;
 /// The time that a message takes between two resting positions, when it makes room for others.
-const ASIDE: u32 = 300;
+const REPOSITION_TIME: u32 = 300;
 /// The shortest pause for a caption, however short its text is.
-const HOLD: u32 = 900;
+const MIN_PAUSE: u32 = 900;
 /// The time for which a cross marks a lost message.
-const CROSS: u32 = 900;
+const CROSS_TIME: u32 = 900;
 /// The time for which the last frame is shown.
-const REST: u32 = 3_500;
+const LAST_FRAME_TIME: u32 = 3_500;
 /// The time for which a remark stays before another can replace it.
-const REMARK: u32 = 1_500;
+const REMARK_TIME: u32 = 1_500;
 
 /// A message whose delivery or loss has not been recorded yet.
-struct Aloft {
+struct FlyingMessage {
     id: MessageId,
     marker: String,
     label: Option<Candidate>,
@@ -52,51 +52,52 @@ struct Aloft {
     pose: Point,
     since: u32,
     /// The start, end and position of each of its pauses.
-    stops: Vec<(u32, u32, Point)>,
+    pauses: Vec<(u32, u32, Point)>,
 }
 
-impl Aloft {
+impl FlyingMessage {
     /// Returns the earliest time at which the message can arrive.
     fn arrives(&self) -> u32 {
-        match self.stops.last() {
-            Some((_, until, _)) => until + HALF,
-            None => self.since + SHORTEST,
+        match self.pauses.last() {
+            Some((_, until, _)) => until + HALF_FLIGHT,
+            None => self.since + MIN_FLIGHT,
         }
     }
 
     /// Returns the whole trip of the message, which ends at this time and position.
     #[inline(never)]
-    fn land(&mut self, at: u32, end: Point) -> Trip {
-        if self.stops.is_empty() && at - self.since > LONGEST {
-            self.stops.push((self.since + HALF, at - HALF, self.pose));
+    fn finish(&mut self, at: u32, end: Point) -> Trip {
+        if self.pauses.is_empty() && at - self.since > MAX_FLIGHT {
+            self.pauses
+                .push((self.since + HALF_FLIGHT, at - HALF_FLIGHT, self.pose));
         }
-        let mut way = self.way_so_far();
-        if let Some((left, place)) = way.last_mut().filter(|_| !self.stops.is_empty()) {
+        let mut waypoints = self.waypoints_so_far();
+        if let Some((left, place)) = waypoints.last_mut().filter(|_| !self.pauses.is_empty()) {
             // The message waits at its resting position for as long as it can.
-            let (place, until) = (*place, (*left).max(at - HALF));
-            way.push((until, place));
+            let (place, until) = (*place, (*left).max(at - HALF_FLIGHT));
+            waypoints.push((until, place));
         }
-        way.push((at, end));
-        way.dedup();
-        Trip { way, end: at }
+        waypoints.push((at, end));
+        waypoints.dedup();
+        Trip { waypoints, end: at }
     }
 
     #[inline(never)]
-    fn way_so_far(&self) -> Vec<(u32, Point)> {
-        let mut way = vec![(self.since, self.way.start)];
-        for &(from, until, place) in &self.stops {
-            let &(left, before) = way.last().unwrap_or(&(self.since, self.way.start));
-            if way.len() > 1 {
+    fn waypoints_so_far(&self) -> Vec<(u32, Point)> {
+        let mut waypoints = vec![(self.since, self.way.start)];
+        for &(from, until, place) in &self.pauses {
+            let &(left, before) = waypoints.last().unwrap_or(&(self.since, self.way.start));
+            if waypoints.len() > 1 {
                 // The message leaves its previous resting position only to make room for others.
-                let leaves = from.saturating_sub(ASIDE).max(left);
-                way.push((leaves, before));
-                way.push((from, place));
+                let leaves = from.saturating_sub(REPOSITION_TIME).max(left);
+                waypoints.push((leaves, before));
+                waypoints.push((from, place));
             } else {
-                way.push((from.min(self.since + SHORTEST), place));
+                waypoints.push((from.min(self.since + MIN_FLIGHT), place));
             }
-            way.push((until, place));
+            waypoints.push((until, place));
         }
-        way
+        waypoints
     }
 }
 
@@ -114,7 +115,7 @@ pub struct Cue {
 
 /// A recorded animation.
 #[derive(Default)]
-pub struct Shot {
+pub struct Recording {
     /// The pieces of the picture, in painting order.
     pub pieces: Vec<Piece>,
     /// The captions for which the animation pauses.
@@ -127,8 +128,8 @@ pub struct Shot {
     pub duration: u32,
 }
 
-/// Builds a `Shot` from the steps of a run.
-pub struct Shooting<'a, P: Described> {
+/// Builds a `Recording` from the steps of a run.
+pub struct Recorder<'a, P: Described> {
     setup: &'a Setup,
     stage: Stage<'a, P>,
     /// The length of the pause on the first frame.
@@ -138,16 +139,16 @@ pub struct Shooting<'a, P: Described> {
     parts: Timeline<Part>,
     /// The areas that labels must not cover, each list with the time from which it applies.
     taken: Vec<(u32, Vec<Area>)>,
-    shot: Shot,
-    aloft: Vec<Aloft>,
+    recording: Recording,
+    flying: Vec<FlyingMessage>,
     /// The finished pieces for markers, crosses and pointers, sorted by their start times.
-    landed: Vec<(u32, Piece)>,
+    finished: Vec<(u32, Piece)>,
     labels: Vec<(Candidate, Trip)>,
     /// For each group of labels, its text and the process that all its messages leave or reach.
     groups: Vec<(String, ProcessId)>,
 }
 
-impl<'a, P: Described> Shooting<'a, P> {
+impl<'a, P: Described> Recorder<'a, P> {
     /// Starts a recording on a stage of this size. The run's cursor must be at its end, which decides the layout.
     pub fn new(run: &'a Run<P>, size: Size, lead: u32) -> Self {
         Self {
@@ -157,9 +158,9 @@ impl<'a, P: Described> Shooting<'a, P> {
             now: 0,
             parts: Timeline::new(),
             taken: Vec::new(),
-            shot: Shot::default(),
-            aloft: Vec::new(),
-            landed: Vec::new(),
+            recording: Recording::default(),
+            flying: Vec::new(),
+            finished: Vec::new(),
             labels: Vec::new(),
             groups: Vec::new(),
         }
@@ -167,7 +168,7 @@ impl<'a, P: Described> Shooting<'a, P> {
 
     /// Records a step that produced these events, and then pauses at each of the stops. The first call has no events.
     #[inline(never)]
-    pub fn see(&mut self, run: &Run<P>, events: &[Event<P>], beats: &[Beat]) {
+    pub fn record_step(&mut self, run: &Run<P>, events: &[Event<P>], stops: &[Beat]) {
         self.now = self.time_of(events);
         self.end_flights(run.cluster(), events, self.now);
         let is_new = events
@@ -176,33 +177,33 @@ impl<'a, P: Described> Shooting<'a, P> {
         let flights = self.show(run, None, is_new || events.is_empty());
         self.begin_flights(&flights, self.now);
         self.now += std::mem::take(&mut self.lead);
-        for beat in beats {
-            let (from, flights) = (self.now, self.show(run, Some(beat), true));
-            let rest = self.hold(&flights, beat.reading.as_millis() as u32);
-            let (note, until) = (beat.note, self.now);
-            self.shot.remarks.retain(|(start, _)| *start < from);
-            self.shot.cues.push(Cue {
+        for stop in stops {
+            let (from, flights) = (self.now, self.show(run, Some(stop), true));
+            let rest = self.pause(&flights, stop.reading.as_millis() as u32);
+            let (note, until) = (stop.note, self.now);
+            self.recording.remarks.retain(|(start, _)| *start < from);
+            self.recording.cues.push(Cue {
                 note,
                 from,
                 rest,
                 until,
             });
-            let markup = self.stage.pointers(&beat.about, &flights);
+            let markup = self.stage.pointers(&stop.about, &flights);
             if !markup.is_empty() {
-                self.land(rest, Piece::still(markup, rest..until));
+                self.add_piece(rest, Piece::still(markup, rest..until));
             }
         }
     }
 
     /// Shows a caption without pausing the run. It appears once the previous remark has had time to be read.
     pub fn remark(&mut self, caption: Caption) {
-        let Shot { cues, remarks, .. } = &mut self.shot;
+        let Recording { cues, remarks, .. } = &mut self.recording;
         let is_shown =
             |(from, _): &&mut (u32, Caption)| cues.last().is_none_or(|cue| cue.from < *from);
         let from = match remarks.last_mut().filter(is_shown) {
             Some((_, shown)) if *shown == caption => return,
             Some((from, waiting)) if *from > self.now => return *waiting = caption,
-            Some((from, _)) => self.now.max(*from + REMARK),
+            Some((from, _)) => self.now.max(*from + REMARK_TIME),
             None => self.now,
         };
         remarks.push((from, caption));
@@ -211,39 +212,45 @@ impl<'a, P: Described> Shooting<'a, P> {
     /// Shows a caption at once, and delays the next step by at least `wait`, so that there is time to read it.
     pub fn announce(&mut self, caption: Caption, wait: u32) {
         let now = self.now;
-        self.shot.remarks.retain(|(from, _)| *from < now);
-        self.shot.remarks.push((now, caption));
-        self.now += wait.max(HOLD);
+        self.recording.remarks.retain(|(from, _)| *from < now);
+        self.recording.remarks.push((now, caption));
+        self.now += wait.max(MIN_PAUSE);
     }
 
     /// Finishes the recording.
-    pub fn end(mut self) -> Shot {
+    pub fn finish(mut self) -> Recording {
         // Messages that are still in flight stay at their resting positions until the end.
-        for aloft in std::mem::take(&mut self.aloft) {
-            let mut way = aloft.way_so_far();
-            if aloft.stops.is_empty() {
-                way.push((aloft.since + HALF, aloft.pose));
+        for flying in std::mem::take(&mut self.flying) {
+            let mut waypoints = flying.waypoints_so_far();
+            if flying.pauses.is_empty() {
+                waypoints.push((flying.since + HALF_FLIGHT, flying.pose));
             }
-            self.complete(aloft, Trip { way, end: FOREVER });
+            self.complete(
+                flying,
+                Trip {
+                    waypoints,
+                    end: FOREVER,
+                },
+            );
         }
         let around = Surroundings {
             taken: self.taken,
-            pauses: Vec::from_iter(self.shot.cues.iter().map(|cue| cue.rest..cue.until)),
+            pauses: Vec::from_iter(self.recording.cues.iter().map(|cue| cue.rest..cue.until)),
             size: (self.stage.size.width, self.stage.size.height),
-            duration: self.now + REST,
+            duration: self.now + LAST_FRAME_TIME,
         };
         let is_above =
             |(part, _): &(Part, Piece)| matches!(part, Part::Item(Layer::Tags | Layer::Words, _));
         let (above, below): (Vec<_>, Vec<_>) = self.parts.pieces().partition(is_above);
         let mut pieces = Vec::from_iter(below.into_iter().map(|(_, piece)| piece));
-        pieces.extend(self.landed.into_iter().map(|(_, piece)| piece));
+        pieces.extend(self.finished.into_iter().map(|(_, piece)| piece));
         pieces.extend(labels(self.labels, &around));
         pieces.extend(above.into_iter().map(|(_, piece)| piece));
-        Shot {
+        Recording {
             pieces,
             size: self.stage.whole,
             duration: around.duration,
-            ..self.shot
+            ..self.recording
         }
     }
 
@@ -251,12 +258,12 @@ impl<'a, P: Described> Shooting<'a, P> {
     fn show(
         &mut self,
         run: &Run<P>,
-        beat: Option<&Beat>,
+        stop: Option<&Beat>,
         wants_flights: bool,
     ) -> Vec<Flight<Style>> {
-        let (parts, flights) = self
-            .stage
-            .see(run, beat.map_or(&[], |it| &it.about), wants_flights);
+        let (parts, flights) =
+            self.stage
+                .draw(run, stop.map_or(&[], |it| &it.about), wants_flights);
         self.parts.show(self.now, parts);
         let taken = self.stage.taken();
         if self.taken.last().is_none_or(|(_, known)| *known != taken) {
@@ -272,16 +279,16 @@ impl<'a, P: Described> Shooting<'a, P> {
             Fact::Delivered(envelope) | Fact::Lost { envelope, .. } => Some(envelope.id),
             _ => None,
         });
-        let flights = ends.filter_map(|id| self.aloft.iter().find(|aloft| aloft.id == id));
+        let flights = ends.filter_map(|id| self.flying.iter().find(|flying| flying.id == id));
         let next = match events.first().map(|event| &event.fact) {
             None => self.now,
             // Quiet messages, such as heartbeats, are too numerous to get the usual interval.
             Some(Fact::Delivered(envelope)) if P::style_of(self.setup, envelope).is_quiet => {
-                self.now + SIBLING
+                self.now + DEPARTURE_INTERVAL
             }
-            Some(_) => self.now + NEXT,
+            Some(_) => self.now + STEP_INTERVAL,
         };
-        flights.map(Aloft::arrives).fold(next, u32::max)
+        flights.map(FlyingMessage::arrives).fold(next, u32::max)
     }
 
     #[inline(never)]
@@ -292,21 +299,24 @@ impl<'a, P: Described> Shooting<'a, P> {
                 Fact::Lost { envelope, why } => (envelope, Some(*why)),
                 _ => continue,
             };
-            let index = self.aloft.iter().position(|aloft| aloft.id == envelope.id);
+            let index = self
+                .flying
+                .iter()
+                .position(|flying| flying.id == envelope.id);
             let cross = match (index, lost) {
                 (Some(index), _) => {
-                    let mut aloft = self.aloft.remove(index);
+                    let mut flying = self.flying.remove(index);
                     let end = match lost {
                         // A dropped message disappears at its resting position.
                         Some(LossReason::ByHand) => {
-                            Some(aloft.stops.last().map_or(aloft.pose, |stop| stop.2))
+                            Some(flying.pauses.last().map_or(flying.pose, |pause| pause.2))
                         }
-                        Some(_) => self.stage.clear_end(aloft.way),
+                        Some(_) => self.stage.clear_end(flying.way),
                         None => None,
                     };
-                    let place = end.unwrap_or(aloft.way.end);
-                    let trip = aloft.land(at, place);
-                    self.complete(aloft, trip);
+                    let place = end.unwrap_or(flying.way.end);
+                    let trip = flying.finish(at, place);
+                    self.complete(flying, trip);
                     end
                 }
                 // The message was lost in the step that sent it, so it moves without a label.
@@ -315,11 +325,11 @@ impl<'a, P: Described> Shooting<'a, P> {
                         continue;
                     };
                     let trip = Trip {
-                        way: vec![(at, way.start), (at + HALF, way.end)],
-                        end: at + HALF,
+                        waypoints: vec![(at, way.start), (at + HALF_FLIGHT, way.end)],
+                        end: at + HALF_FLIGHT,
                     };
-                    self.land(at, Piece::moving(markup, trip));
-                    self.cross(at + HALF, way.end);
+                    self.add_piece(at, Piece::moving(markup, trip));
+                    self.cross(at + HALF_FLIGHT, way.end);
                     continue;
                 }
                 _ => continue,
@@ -330,24 +340,24 @@ impl<'a, P: Described> Shooting<'a, P> {
         }
     }
 
-    fn complete(&mut self, aloft: Aloft, trip: Trip) {
+    fn complete(&mut self, flying: FlyingMessage, trip: Trip) {
         self.labels
-            .extend(aloft.label.map(|label| (label, trip.clone())));
-        self.land(aloft.since, Piece::moving(aloft.marker, trip));
+            .extend(flying.label.map(|label| (label, trip.clone())));
+        self.add_piece(flying.since, Piece::moving(flying.marker, trip));
     }
 
     /// Adds a finished piece. As on the page, a message that left later is painted over one that left earlier.
     #[inline(never)]
-    fn land(&mut self, start: u32, piece: Piece) {
-        let after = self.landed.partition_point(|(other, _)| *other <= start);
-        self.landed.insert(after, (start, piece));
+    fn add_piece(&mut self, start: u32, piece: Piece) {
+        let after = self.finished.partition_point(|(other, _)| *other <= start);
+        self.finished.insert(after, (start, piece));
     }
 
     /// Adds the cross that marks a lost message.
     fn cross(&mut self, at: u32, place: Point) {
-        self.land(
+        self.add_piece(
             at,
-            Piece::still(self.stage.cross(place), at..at + CROSS + FADE),
+            Piece::still(self.stage.cross(place), at..at + CROSS_TIME + FADE),
         );
     }
 
@@ -357,7 +367,7 @@ impl<'a, P: Described> Shooting<'a, P> {
         let mut since = at;
         for flight in flights {
             let (id, style) = (flight.envelope.id, flight.envelope.message);
-            if self.aloft.iter().any(|aloft| aloft.id == id) {
+            if self.flying.iter().any(|flying| flying.id == id) {
                 continue;
             }
             let label = (!style.is_quiet).then(|| Candidate {
@@ -366,17 +376,17 @@ impl<'a, P: Described> Shooting<'a, P> {
                 group: self.group_of(flight),
                 rests: Vec::new(),
             });
-            self.aloft.push(Aloft {
+            self.flying.push(FlyingMessage {
                 id,
                 marker: message(flight, false),
                 label,
                 way: flight.way,
                 pose: flight.pose.at,
                 since,
-                stops: Vec::new(),
+                pauses: Vec::new(),
             });
             // Limit the total delay, so that the last of many messages does not lag behind.
-            since = (since + SIBLING).min(at + HALF / 2);
+            since = (since + DEPARTURE_INTERVAL).min(at + HALF_FLIGHT / 2);
         }
     }
 
@@ -405,27 +415,31 @@ impl<'a, P: Described> Shooting<'a, P> {
     /// Moves all messages to their resting positions, and pauses for a text that takes `reading` to read. Returns the
     /// time at which they are at rest.
     #[inline(never)]
-    fn hold(&mut self, flights: &[Flight<Style>], reading: u32) -> u32 {
+    fn pause(&mut self, flights: &[Flight<Style>], reading: u32) -> u32 {
         // A message that has just left needs more time to reach its resting position.
-        let just_left = self.aloft.iter().filter(|aloft| aloft.stops.is_empty());
-        let lead = just_left.map(|aloft| aloft.since + HALF).max();
-        let from = lead.unwrap_or(0).max(self.now + ASIDE);
+        let just_left = self.flying.iter().filter(|flying| flying.pauses.is_empty());
+        let lead = just_left.map(|flying| flying.since + HALF_FLIGHT).max();
+        let from = lead.unwrap_or(0).max(self.now + REPOSITION_TIME);
         // The pause ends early, because the caption can still be read while the messages move on.
-        let until = (self.now + reading).saturating_sub(HALF).max(from + HOLD);
-        for aloft in &mut self.aloft {
-            let flight = flights.iter().find(|flight| flight.envelope.id == aloft.id);
-            let place = flight.map_or(aloft.pose, |flight| flight.pose.at);
-            if let Some(label) = aloft
+        let until = (self.now + reading)
+            .saturating_sub(HALF_FLIGHT)
+            .max(from + MIN_PAUSE);
+        for flying in &mut self.flying {
+            let flight = flights
+                .iter()
+                .find(|flight| flight.envelope.id == flying.id);
+            let place = flight.map_or(flying.pose, |flight| flight.pose.at);
+            if let Some(label) = flying
                 .label
                 .as_mut()
                 .filter(|_| flight.is_some_and(|it| it.labelled))
             {
                 label.rests.push(from);
             }
-            match aloft.stops.last_mut() {
+            match flying.pauses.last_mut() {
                 // The position is unchanged, so extend the previous pause.
                 Some(last) if last.2 == place => last.1 = until,
-                _ => aloft.stops.push((from, until, place)),
+                _ => flying.pauses.push((from, until, place)),
             }
         }
         self.now = until;

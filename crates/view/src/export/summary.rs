@@ -5,7 +5,7 @@ use crate::simulation::{Fact, Millis};
 
 /// Returns the time and sentence of each important event among the first `events`. Messages are left out, because there
 /// are too many for a screen reader.
-pub fn told(played: &Played, events: usize) -> impl Iterator<Item = (Millis, String)> {
+pub fn key_sentences(played: &Played, events: usize) -> impl Iterator<Item = (Millis, String)> {
     let events = played.events().iter().take(events);
     let matters = events.filter(|event| {
         let learned = Occasion::Learned.is(&event.fact);
