@@ -122,12 +122,6 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
         // A URL is untrusted, so error messages quote only the start of a value.
         let shown = shorten(&value, 40);
         match name.as_str() {
-            "theme" => match THEMES.iter().find(|theme| **theme == value) {
-                Some(theme) => wanted.theme = Some(theme),
-                None => wanted.complaints.push(format!(
-                    "Invalid theme=“{shown}” in the URL: use auto, light or dark."
-                )),
-            },
             "scenario" => match built_in(&value) {
                 Some(found) => scenario = Some(found),
                 None => {
@@ -137,20 +131,6 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
                         wanted.scenario.title
                     ));
                 }
-            },
-            "goal" => match GOALS.iter().find(|goal| goal.id == value) {
-                Some(goal) => wanted.goal = Some(goal),
-                None => wanted.complaints.push(format!(
-                    "Unknown goal=“{shown}” in the URL. The challenges are: {}.",
-                    GOALS.map(|goal| goal.id).join(", ")
-                )),
-            },
-            "compare" => match AnyMutation::named(&value) {
-                Some(rule) => (wanted.compare, wanted.compare_any) = (rule.single(), Some(rule)),
-                None => wanted.complaints.push(format!(
-                    "Invalid compare=“{shown}” in the URL: use a rule of Multi-Paxos, or one of {}.",
-                    Mutation::ALL.map(Mutation::name).join(", ")
-                )),
             },
             "embed" => {
                 // `controls` may come before or after `embed`, so it is applied again at the end.
@@ -165,33 +145,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
                     "Invalid controls=“{shown}” in the URL: use full, minimal or none."
                 )),
             },
-            "autoplay" | "predict" | "present" => {
-                let is = match value.as_str() {
-                    // As with an HTML attribute, the name alone means true.
-                    "" | "true" | "1" => true,
-                    "false" | "0" => false,
-                    _ => {
-                        wanted.complaints.push(format!(
-                            "Invalid {name}=“{shown}” in the URL: use true, false or no value."
-                        ));
-                        continue;
-                    }
-                };
-                match name.as_str() {
-                    "autoplay" => wanted.autoplay = is,
-                    "predict" => wanted.asks = Some(is),
-                    _ => wanted.presents = is,
-                }
-            }
-            "speed" => match crate::base::decimal(&value) {
-                Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => wanted.speed = speed,
-                _ => wanted.complaints.push(format!(
-                    "Invalid speed=“{shown}” in the URL: use a number from {} to {}.",
-                    hundredths(SLOWEST),
-                    hundredths(FASTEST)
-                )),
-            },
-            _ => {}
+            _ => read_setting(&mut wanted, &name, &value, &shown),
         }
     }
     wanted.embed = wanted.embed.map(|_| controls);
@@ -211,6 +165,59 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
         wanted.scenario = found;
     }
     wanted
+}
+
+/// Applies a parameter that does not depend on the others. `shown` is its value as error messages quote it.
+fn read_setting(wanted: &mut Wanted, name: &str, value: &str, shown: &str) {
+    match name {
+        "theme" => match THEMES.iter().find(|theme| **theme == value) {
+            Some(theme) => wanted.theme = Some(theme),
+            None => wanted.complaints.push(format!(
+                "Invalid theme=“{shown}” in the URL: use auto, light or dark."
+            )),
+        },
+        "goal" => match GOALS.iter().find(|goal| goal.id == value) {
+            Some(goal) => wanted.goal = Some(goal),
+            None => wanted.complaints.push(format!(
+                "Unknown goal=“{shown}” in the URL. The challenges are: {}.",
+                GOALS.map(|goal| goal.id).join(", ")
+            )),
+        },
+        "compare" => match AnyMutation::named(value) {
+            Some(rule) => (wanted.compare, wanted.compare_any) = (rule.single(), Some(rule)),
+            None => wanted.complaints.push(format!(
+                "Invalid compare=“{shown}” in the URL: use a rule of Multi-Paxos, or one of {}.",
+                Mutation::ALL.map(Mutation::name).join(", ")
+            )),
+        },
+        "autoplay" | "predict" | "present" => {
+            let is = match value {
+                // As with an HTML attribute, the name alone means true.
+                "" | "true" | "1" => true,
+                "false" | "0" => false,
+                _ => {
+                    wanted.complaints.push(format!(
+                        "Invalid {name}=“{shown}” in the URL: use true, false or no value."
+                    ));
+                    return;
+                }
+            };
+            match name {
+                "autoplay" => wanted.autoplay = is,
+                "predict" => wanted.asks = Some(is),
+                _ => wanted.presents = is,
+            }
+        }
+        "speed" => match crate::base::decimal(value) {
+            Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => wanted.speed = speed,
+            _ => wanted.complaints.push(format!(
+                "Invalid speed=“{shown}” in the URL: use a number from {} to {}.",
+                hundredths(SLOWEST),
+                hundredths(FASTEST)
+            )),
+        },
+        _ => {}
+    }
 }
 
 /// Returns the link in a URL's fragment, without the `#`. Returns `None` if the fragment is empty.

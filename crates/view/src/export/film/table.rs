@@ -9,7 +9,7 @@ use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
 use crate::view::letters::{bold_width, fitting, width};
 use crate::view::scene::text::spans;
-use crate::view::table::{Cell, Column, MOST_ROWS, Mark, Table, Tone};
+use crate::view::table::{Cell, Column, MOST_ROWS, Mark, Row, Table, Tone};
 
 use super::footer::{self, LEGEND_HEIGHT, line, tone_class};
 
@@ -118,34 +118,13 @@ impl Grid {
             y: y(row),
         };
         for (index, row) in rows.iter().enumerate() {
-            // A long name is not bold, so that more of it fits.
-            let text = short_name(&setup.spec(row.id).name);
-            let is_bold = bold_width(&text, FONT_SIZE) <= self.names - 4.0;
-            let class = if row.is_up {
-                class_if(is_bold, "who")
-            } else {
-                "old"
-            };
-            parts.push(line(&[class], name(index), FONT_SIZE, &text));
+            parts.push(self.row_name(row, setup, name(index)));
             parts.extend(row.cells.iter().enumerate().map(|(column, it)| {
                 let at = Point {
                     x: x(column),
                     y: y(index),
                 };
-                let h = if it.detail.0.is_empty() && it.mark != Mark::Empty {
-                    12.0
-                } else {
-                    ROW_HEIGHTS.1
-                };
-                cell(
-                    hues,
-                    it,
-                    Area {
-                        at,
-                        w: wide / 2.0 - 4.0,
-                        h: h.min(high / 2.0 - 2.5),
-                    },
-                )
+                cell(hues, it, cell_area(it, at, (wide, high)))
             }));
         }
         parts.extend((left_out > 0).then(|| {
@@ -162,6 +141,33 @@ impl Grid {
         };
         parts.extend(legends(hues, table, below));
         [backgrounds, parts]
+    }
+
+    /// Draws the name of a row's acceptor, struck out if it has crashed.
+    fn row_name(&self, row: &Row, setup: &Setup, at: Point) -> Element {
+        // A long name is not bold, so that more of it fits.
+        let text = short_name(&setup.spec(row.id).name);
+        let is_bold = bold_width(&text, FONT_SIZE) <= self.names - 4.0;
+        let class = if row.is_up {
+            class_if(is_bold, "who")
+        } else {
+            "old"
+        };
+        line(&[class], at, FONT_SIZE, &text)
+    }
+}
+
+/// Returns the box of a cell that is centered on `at`, in a column and row of this width and height.
+fn cell_area(cell: &Cell, at: Point, (wide, high): (f64, f64)) -> Area {
+    let h = if cell.detail.0.is_empty() && cell.mark != Mark::Empty {
+        12.0
+    } else {
+        ROW_HEIGHTS.1
+    };
+    Area {
+        at,
+        w: wide / 2.0 - 4.0,
+        h: h.min(high / 2.0 - 2.5),
     }
 }
 

@@ -13,7 +13,7 @@ use std::fmt::Write as _;
 
 use crate::history::Run;
 use crate::scenario::Played;
-use crate::simulation::{Cluster, Event, Millis, Names, visible};
+use crate::simulation::{Cluster, Event, Millis, Names, Setup, visible};
 use crate::view::description::{Described, Moment};
 use crate::view::diagram::strip::{self, Labels, Strip, is_in, segment, text};
 use crate::view::diagram::{Diagram, Mark, Stroke, lane};
@@ -107,14 +107,9 @@ fn draw<P: Described>(
         ..stroke.clone()
     }));
     let marks = diagram.all_marks().iter().zip(&moments.marks);
-    let marks = marks.map(|(&mark, &at)| {
-        (
-            Mark {
-                at: place(at),
-                ..mark
-            },
-            &events[mark.event].fact,
-        )
+    let marks = marks.map(|(&mark, &moment)| {
+        let at = place(moment);
+        (Mark { at, ..mark }, &events[mark.event].fact)
     });
     let strip = |&scale| Strip::new(names, scale, &mut strokes.iter(), &mut marks.clone());
     let strips = Vec::from_iter(sheet.scales.iter().map(strip));
@@ -122,49 +117,22 @@ fn draw<P: Described>(
     // The parts are in painting order.
     let mut parts = sheet.cuts();
     for Strip { scale, .. } in &strips {
-        parts.push(strip::lanes(setup, scale));
-        parts.extend(setup.ids().map(|id| {
-            let roles = Vec::from_iter(setup.spec(id).roles.names()).join(", ");
-            let roles = text("roles", LEFT - 10.0, scale.y(lane(id)) + 19.0, roles);
-            Element::default()
-                .with_all([strip::lane_name(setup, scale, id, MAX_NAME_LENGTH), roles])
-        }));
+        parts.extend(named_lanes(setup, scale));
     }
     parts.extend(strips.iter().map(Strip::phases));
     parts.extend(sheet.times(&|at| names.moment(Millis(at))));
     for (stroke, original) in strokes.iter().zip(diagram.strokes()) {
-        let scales = sheet.scales.iter().filter(|scale| is_in(stroke, scale));
-        let mut lines = scales
-            .map(|scale| (stroke, segment(stroke, scale)))
-            .peekable();
-        let drawing = match lines.peek().filter(|_| stroke.from == stroke.to) {
-            // A message to oneself has no length, so draw it as a circle.
-            Some((_, line)) => {
-                Element::circle(&strip::classes::<P>(setup, stroke), line.start, 5.0)
-            }
-            None => strip::strokes::<P>(setup, &mut lines),
-        };
         let says = strip::sentence(&names, original, &events[stroke.event].fact);
-        parts.push(with_tooltip("strokes", says, drawing));
+        parts.push(with_tooltip(
+            "strokes",
+            says,
+            sheet.message::<P>(setup, stroke),
+        ));
     }
     let mut unlabeled = strokes.iter().filter(|it| it.from != it.to).count();
     for strip in &strips {
-        let (labels, outcomes) = strip.labels(Labels::All(strips.len()));
-        unlabeled = unlabeled.saturating_sub(labels.len());
-        parts.push(strip.crosses());
-        parts.extend(
-            labels
-                .into_iter()
-                .chain(outcomes.into_iter().map(|(_, it)| it)),
-        );
-        parts.extend(strip.marks.iter().map(|(mark, fact)| {
-            let says = format!(
-                "{}: {}",
-                names.moment(events[mark.event].at),
-                names.fact(fact)
-            );
-            with_tooltip("", says, strip.mark(mark))
-        }));
+        let labeled = annotate(&mut parts, strip, strips.len(), &names, events);
+        unlabeled = unlabeled.saturating_sub(labeled);
     }
     let (legend, mut height) = sheet.legend(legend(setup, &diagram, &axis, unlabeled));
     parts.extend(legend);
@@ -176,20 +144,81 @@ fn draw<P: Described>(
         Moment::new(setup, cluster, Frame::UNMEASURED),
         Point { x: 20.0, y: height },
     );
-    let (mut light, mut dark) = ("", "");
-    if let Some((table, high)) = final_table(&moment, events, corner, sheet.width - 40.0) {
+    let table = final_table(&moment, events, corner, sheet.width - 40.0);
+    let has_table = table.is_some();
+    if let Some((table, high)) = table {
         parts.extend(table);
-        (height, light, dark) = (height + high, TABLE, TABLE_DARK);
+        height += high;
     }
-    let body: String = parts.iter().map(|it| markup(it) + "\n").collect();
+    let messages = strokes.len();
+    let description = format!(
+        "A space-time diagram with one lane per process and {messages} messages.{}",
+        escape(summary)
+    );
+    let size = (sheet.width, height);
+    document(&parts, size, title, &description, count, has_table)
+}
 
-    let (title, summary) = (escape(&visible(title)), escape(summary));
-    let (w, h, messages) = (px(sheet.width), px(height), strokes.len());
-    let class = class_if(count > MANY_PROCESSES, " class=\"many\"");
+/// Draws the lanes of a strip, and the name and roles of each process to their left.
+fn named_lanes(setup: &Setup, scale: &TimeScale) -> Vec<Element> {
+    let mut parts = vec![strip::lanes(setup, scale)];
+    parts.extend(setup.ids().map(|id| {
+        let roles = Vec::from_iter(setup.spec(id).roles.names()).join(", ");
+        let roles = text("roles", LEFT - 10.0, scale.y(lane(id)) + 19.0, roles);
+        Element::default().with_all([strip::lane_name(setup, scale, id, MAX_NAME_LENGTH), roles])
+    }));
+    parts
+}
+
+/// Adds the crosses, labels and marks of one of `strips` strips to `parts`. Returns the number of labeled messages.
+fn annotate<P: Described>(
+    parts: &mut Vec<Element>,
+    strip: &Strip<P>,
+    strips: usize,
+    names: &Names<P>,
+    events: &[Event<P>],
+) -> usize {
+    let (labels, outcomes) = strip.labels(Labels::All(strips));
+    let labeled = labels.len();
+    parts.push(strip.crosses());
+    parts.extend(
+        labels
+            .into_iter()
+            .chain(outcomes.into_iter().map(|(_, it)| it)),
+    );
+    parts.extend(strip.marks.iter().map(|(mark, fact)| {
+        let says = format!(
+            "{}: {}",
+            names.moment(events[mark.event].at),
+            names.fact(fact)
+        );
+        with_tooltip("", says, strip.mark(mark))
+    }));
+    labeled
+}
+
+/// Wraps the parts in an SVG file with its style sheets. `description` must already be escaped.
+fn document(
+    parts: &[Element],
+    (width, height): (f64, f64),
+    title: &str,
+    description: &str,
+    processes: usize,
+    has_table: bool,
+) -> String {
+    let body: String = parts.iter().map(|it| markup(it) + "\n").collect();
+    let title = escape(&visible(title));
+    let (w, h) = (px(width), px(height));
+    let (light, dark) = if has_table {
+        (TABLE, TABLE_DARK)
+    } else {
+        ("", "")
+    };
+    let class = class_if(processes > MANY_PROCESSES, " class=\"many\"");
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{w}\" height=\"{h}\" \
          viewBox=\"0 0 {w} {h}\" role=\"img\" aria-labelledby=\"t d\"{class}>\n<title id=\"t\">{title}</title>\n\
-         <desc id=\"d\">A space-time diagram with one lane per process and {messages} messages.{summary}</desc>\n\
+         <desc id=\"d\">{description}</desc>\n\
          <style>\n{BASE}{light}{STYLE}@media (prefers-color-scheme: dark) {{\n{BASE_DARK}{dark}{DARK}}}\n</style>\n\
          <rect class=\"paper\" width=\"{w}\" height=\"{h}\"/>\n<text class=\"title\" x=\"20\" y=\"32\">{title}</text>\n\
          {body}</svg>\n"
@@ -244,6 +273,21 @@ impl<'a> Sheet<'a> {
             (scale, left, scale.x(to * UNITS_PER_PIXEL).min(scale.right))
         });
         parts.filter(|(_, left, right)| left <= right)
+    }
+
+    /// Draws a message in every strip that it touches.
+    fn message<P: Described>(&self, setup: &Setup, stroke: &Stroke<P::Message>) -> Element {
+        let scales = self.scales.iter().filter(|scale| is_in(stroke, scale));
+        let mut lines = scales
+            .map(|scale| (stroke, segment(stroke, scale)))
+            .peekable();
+        match lines.peek().filter(|_| stroke.from == stroke.to) {
+            // A message to oneself has no length, so draw it as a circle.
+            Some((_, line)) => {
+                Element::circle(&strip::classes::<P>(setup, stroke), line.start, 5.0)
+            }
+            None => strip::strokes::<P>(setup, &mut lines),
+        }
     }
 
     /// Draws a shaded band for each idle period that is shortened.

@@ -75,69 +75,16 @@ fn cfg(name: &str, model: &LogModel) -> String {
     text
 }
 
+/// Returns the body of the module. The first of the `values` is the no-op.
 fn module(model: &LogModel, acceptors: &[Arc<str>], values: &[Arc<str>]) -> String {
     let mut text = String::new();
-    let mut say = |lines: &str| put(&mut text, &[lines, "\n"]);
-    say(
-        "\\* A TLC model of Multi-Paxos for one cluster: a replicated log in which one promise covers all",
-    );
-    say(
-        "\\* slots. A message, once sent, can be received at any time, any number of times, or never.",
-    );
-    let style = model.style;
-    say(&format!("\\* Style {}: {}.", style.name(), style.meaning()));
-    for mutation in model.mutations.iter() {
-        let what = if mutation.is_variant() {
-            "Variant"
-        } else {
-            "Broken rule"
-        };
-        say(&format!("\\* {what}: {}.", mutation.name()));
-    }
-    say("EXTENDS Integers, FiniteSets, Sequences\n");
+    write_header(&mut text, model);
     let (acceptors, comments) = strings('a', acceptors);
     let (values, more) = strings('v', values);
     let (noop, commands) = values.split_at(1);
-    say((comments + &more).trim_end());
-    say(&format!("Acceptors == {}", set(&acceptors)));
-    say(&format!("Commands == {}", set(commands)));
-    say(&format!("NoOp == \"{}\"", noop[0]));
-    say(match style {
-        Style::Free => "Values == Commands",
-        Style::Log | Style::View => "Values == Commands \\cup {NoOp}",
-    });
-    say(&format!("Slots == 1..{}", model.slots));
-    say(&format!("Ballots == 0..{}", model.ballots - 1));
-    say("NoBallot == -1");
-    say(&format!(
-        "NoVote == [bal |-> NoBallot, val |-> \"{NO_VALUE}\"]\n"
-    ));
-    say("\\* The quorums for phase 1 (promises) and phase 2 (votes).");
-    let promises = match model.promise_sets.is_empty() {
-        true => quorums(model.phase1, &model.promise_sets, &acceptors),
-        // A leader stops at its first quorum, so most supersets cannot be its view.
-        false => {
-            let sets = model
-                .electorates()
-                .into_iter()
-                .map(|set| members(set, &acceptors));
-            format!("{{{}}}", sets.collect::<Vec<_>>().join(", "))
-        }
-    };
-    say(&format!("PromiseQuorums == {promises}"));
-    say(&format!(
-        "VoteQuorums == {}\n",
-        quorums(model.phase2, &model.vote_sets, &acceptors)
-    ));
-    if let Some(slot) = model.contested_slot() {
-        let own = (0..model.ballots as usize)
-            .map(|ballot| format!("b = {ballot} -> \"{}\"", commands[ballot % commands.len()]));
-        say(&format!(
-            "\\* In slot {0}, each leader has one command of its own.\nIsOwn(b, s, v) == s # {0} \\/ v = NoOp \\/ v = CASE {1}\n",
-            slot + 1,
-            own.collect::<Vec<_>>().join(" [] ")
-        ));
-    }
+    put(&mut text, &[(comments + &more).trim_end(), "\n"]);
+    write_constants(&mut text, model, &acceptors, &noop[0], commands);
+    let mut say = |lines: &str| put(&mut text, &[lines, "\n"]);
     let command = |place: usize| commands.get(place).map_or("", String::as_str);
     let steps = steps(model);
     let next = match model.executes() {
@@ -172,4 +119,76 @@ fn module(model: &LogModel, acceptors: &[Arc<str>], values: &[Arc<str>]) -> Stri
         ));
     }
     text
+}
+
+/// Writes the opening comment, which lists the mutations, and the `EXTENDS` line.
+fn write_header(text: &mut String, model: &LogModel) {
+    let mut say = |lines: &str| put(text, &[lines, "\n"]);
+    say(
+        "\\* A TLC model of Multi-Paxos for one cluster: a replicated log in which one promise covers all",
+    );
+    say(
+        "\\* slots. A message, once sent, can be received at any time, any number of times, or never.",
+    );
+    let style = model.style;
+    say(&format!("\\* Style {}: {}.", style.name(), style.meaning()));
+    for mutation in model.mutations.iter() {
+        let what = if mutation.is_variant() {
+            "Variant"
+        } else {
+            "Broken rule"
+        };
+        say(&format!("\\* {what}: {}.", mutation.name()));
+    }
+    say("EXTENDS Integers, FiniteSets, Sequences\n");
+}
+
+/// Writes the definitions of the cluster: its acceptors, values, bounds and quorums.
+fn write_constants(
+    text: &mut String,
+    model: &LogModel,
+    acceptors: &[String],
+    noop: &str,
+    commands: &[String],
+) {
+    let mut say = |lines: &str| put(text, &[lines, "\n"]);
+    say(&format!("Acceptors == {}", set(acceptors)));
+    say(&format!("Commands == {}", set(commands)));
+    say(&format!("NoOp == \"{noop}\""));
+    say(match model.style {
+        Style::Free => "Values == Commands",
+        Style::Log | Style::View => "Values == Commands \\cup {NoOp}",
+    });
+    say(&format!("Slots == 1..{}", model.slots));
+    say(&format!("Ballots == 0..{}", model.ballots - 1));
+    say("NoBallot == -1");
+    say(&format!(
+        "NoVote == [bal |-> NoBallot, val |-> \"{NO_VALUE}\"]\n"
+    ));
+    say("\\* The quorums for phase 1 (promises) and phase 2 (votes).");
+    let promises = match model.promise_sets.is_empty() {
+        true => quorums(model.phase1, &model.promise_sets, acceptors),
+        // A leader stops at its first quorum, so most supersets cannot be its view.
+        false => {
+            let sets = model
+                .electorates()
+                .into_iter()
+                .map(|set| members(set, acceptors));
+            format!("{{{}}}", sets.collect::<Vec<_>>().join(", "))
+        }
+    };
+    say(&format!("PromiseQuorums == {promises}"));
+    say(&format!(
+        "VoteQuorums == {}\n",
+        quorums(model.phase2, &model.vote_sets, acceptors)
+    ));
+    if let Some(slot) = model.contested_slot() {
+        let own = (0..model.ballots as usize)
+            .map(|ballot| format!("b = {ballot} -> \"{}\"", commands[ballot % commands.len()]));
+        say(&format!(
+            "\\* In slot {0}, each leader has one command of its own.\nIsOwn(b, s, v) == s # {0} \\/ v = NoOp \\/ v = CASE {1}\n",
+            slot + 1,
+            own.collect::<Vec<_>>().join(" [] ")
+        ));
+    }
 }

@@ -27,7 +27,7 @@ use std::fmt::Write;
 use crate::base::ProcessId;
 use crate::base::hundredths;
 use crate::protocol::{Any, AnyMessage, HasKind as _, Kind, Milestone, Protocol};
-use crate::simulation::{Event, Fact, LossReason, MessageId};
+use crate::simulation::{Envelope, Event, Fact, LossReason, MessageId};
 use crate::view::description::Described;
 
 #[allow(deprecated)]
@@ -259,37 +259,7 @@ impl<P: Described> Diagram<P> {
         };
         match &event.fact {
             Fact::Sent(envelope) | Fact::Duplicated { envelope, .. } => {
-                self.open.insert(envelope.id, self.strokes.len());
-                // A reply belongs to the proposer too, so that a filter shows both directions.
-                let proposer = match P::subject(&envelope.message) {
-                    (Some(ballot), _) => ballot.proposer,
-                    (None, Some(value)) => {
-                        let place = value.0 as usize;
-                        self.first_senders
-                            .resize(self.first_senders.len().max(place + 1), None);
-                        *self.first_senders[place].get_or_insert(envelope.from)
-                    }
-                    (None, None) => envelope.from,
-                };
-                // A message that is sent under manual delivery can arrive with the next action, so its line extends to
-                // that time.
-                let (end, fate) = match envelope.held {
-                    true => (at + 1, Fate::Held),
-                    false => (envelope.arrives.0, Fate::Open),
-                };
-                self.strokes.push(Stroke {
-                    id: envelope.id,
-                    message: envelope.message.clone(),
-                    start: at,
-                    end,
-                    from: envelope.from,
-                    to: envelope.to,
-                    proposer,
-                    kind: envelope.message.kind(),
-                    fate,
-                    sent: index,
-                    event: index,
-                });
+                self.begin(envelope, at, index);
             }
             Fact::Delivered(envelope) => self.end(envelope.id, at, Fate::Arrived, index),
             Fact::Lost { envelope, why } => {
@@ -322,6 +292,41 @@ impl<P: Described> Diagram<P> {
             Fact::Violated { .. } => mark(None, Sign::Violated),
             _ => {}
         }
+    }
+
+    /// Adds the stroke of a message that is sent at the time `at`, in the event `index`.
+    fn begin(&mut self, envelope: &Envelope<P::Message>, at: u64, index: usize) {
+        self.open.insert(envelope.id, self.strokes.len());
+        // A reply belongs to the proposer too, so that a filter shows both directions.
+        let proposer = match P::subject(&envelope.message) {
+            (Some(ballot), _) => ballot.proposer,
+            (None, Some(value)) => {
+                let place = value.0 as usize;
+                self.first_senders
+                    .resize(self.first_senders.len().max(place + 1), None);
+                *self.first_senders[place].get_or_insert(envelope.from)
+            }
+            (None, None) => envelope.from,
+        };
+        // A message that is sent under manual delivery can arrive with the next action, so its line extends to
+        // that time.
+        let (end, fate) = match envelope.held {
+            true => (at + 1, Fate::Held),
+            false => (envelope.arrives.0, Fate::Open),
+        };
+        self.strokes.push(Stroke {
+            id: envelope.id,
+            message: envelope.message.clone(),
+            start: at,
+            end,
+            from: envelope.from,
+            to: envelope.to,
+            proposer,
+            kind: envelope.message.kind(),
+            fate,
+            sent: index,
+            event: index,
+        });
     }
 
     /// Changes the end time and state of a message that is in flight or held.

@@ -139,7 +139,16 @@ fn stroke_has_the_end_time_and_fate_of_its_message() {
         envelope: message.clone(),
         why,
     };
-    let by = 60;
+    let hold = || Fact::Held {
+        envelope: held.clone(),
+    };
+    let delay = |envelope: &Envelope| Fact::Delayed {
+        envelope: envelope.clone(),
+        by: 60,
+    };
+    let release = Fact::Released {
+        envelope: later.clone(),
+    };
     let cases = [
         (vec![], (130, Fate::Open, 0)),
         (
@@ -153,60 +162,13 @@ fn stroke_has_the_end_time_and_fate_of_its_message() {
             (110, Fate::Lost, 1),
         ),
         (vec![(115, lost(LossReason::ByHand))], (115, Fate::Lost, 1)),
+        (vec![(115, hold())], (115, Fate::Held, 0)),
+        (vec![(115, delay(&later))], (190, Fate::Open, 0)),
         (
-            vec![(
-                115,
-                Fact::Held {
-                    envelope: held.clone(),
-                },
-            )],
+            vec![(115, hold()), (120, delay(&held))],
             (115, Fate::Held, 0),
         ),
-        (
-            vec![(
-                115,
-                Fact::Delayed {
-                    envelope: later.clone(),
-                    by,
-                },
-            )],
-            (190, Fate::Open, 0),
-        ),
-        (
-            vec![
-                (
-                    115,
-                    Fact::Held {
-                        envelope: held.clone(),
-                    },
-                ),
-                (
-                    120,
-                    Fact::Delayed {
-                        envelope: held.clone(),
-                        by,
-                    },
-                ),
-            ],
-            (115, Fate::Held, 0),
-        ),
-        (
-            vec![
-                (
-                    115,
-                    Fact::Held {
-                        envelope: held.clone(),
-                    },
-                ),
-                (
-                    175,
-                    Fact::Released {
-                        envelope: later.clone(),
-                    },
-                ),
-            ],
-            (190, Fate::Open, 0),
-        ),
+        (vec![(115, hold()), (175, release)], (190, Fate::Open, 0)),
     ];
     for (then, end) in cases {
         let what = format!("{then:?}");

@@ -18,7 +18,9 @@ impl<P: Protocol + 'static> EventReader<P> {
     /// Returns whether the summary must start over, and the unread events before the run's cursor.
     pub fn read<'a>(&mut self, run: &'a Run<P>) -> (bool, Events<'a, P>) {
         let (branch, events) = (run.line_id(), run.events());
-        let known = self.0.replace((branch, events.len(), events.last().cloned()));
+        let known = self
+            .0
+            .replace((branch, events.len(), events.last().cloned()));
         let known = known.filter(|(known, count, last)| {
             *known == branch
                 && count.checked_sub(1).and_then(|last| events.get(last)) == last.as_ref()

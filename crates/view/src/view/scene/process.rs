@@ -47,32 +47,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
             1.0,
         ),
     };
-    let mut button = group("process")
-        .set("role", "button")
-        .set("tabindex", "0")
-        .set(
-            "aria-label",
-            face.as_ref()
-                .map_or_else(|| figure.label(), |it| label(figure, it)),
-        )
-        .set("aria-pressed", options.is_selected.to_string())
-        .set("data-process", &*spec.name)
-        .set(
-            "data-roles",
-            spec.roles.names().collect::<Vec<_>>().join(" "),
-        )
-        .set("data-state", state)
-        .set("transform", format!("translate({})", options.at))
-        // A tooltip, because the name on the card may be shortened.
-        .with(
-            Element::new("title", &[])
-                .with(Element::text(shorten_name(&spec.name, 40)))
-                .page_only(),
-        )
-        .with(halo(figure));
-    button
-        .attributes
-        .extend(node.role.map(|role| ("data-role", role.into())));
+    let button = button(group("process"), figure, face.as_ref(), state);
     let words = |class, lines| {
         group(class)
             .set("aria-hidden", "true")
@@ -114,6 +89,37 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
             Element::default(),
         ],
     }
+}
+
+/// Makes a group the button of a process: adds its attributes, its tooltip and its focus ring.
+fn button(group: Element, figure: &Figure, face: Option<&Face>, state: &str) -> Element {
+    let (spec, node, options) = (figure.spec, &figure.node, &figure.options);
+    let mut button = group
+        .set("role", "button")
+        .set("tabindex", "0")
+        .set(
+            "aria-label",
+            face.map_or_else(|| figure.label(), |it| label(figure, it)),
+        )
+        .set("aria-pressed", options.is_selected.to_string())
+        .set("data-process", &*spec.name)
+        .set(
+            "data-roles",
+            spec.roles.names().collect::<Vec<_>>().join(" "),
+        )
+        .set("data-state", state)
+        .set("transform", format!("translate({})", options.at))
+        // A tooltip, because the name on the card may be shortened.
+        .with(
+            Element::new("title", &[])
+                .with(Element::text(shorten_name(&spec.name, 40)))
+                .page_only(),
+        )
+        .with(halo(figure));
+    button
+        .attributes
+        .extend(node.role.map(|role| ("data-role", role.into())));
+    button
 }
 
 /// Draws the word "down" on the card of a crashed process, whose darker color alone is hard to see in the dark theme.

@@ -8,18 +8,6 @@ use super::super::module::fill;
 /// Returns the actions of leaders and acceptors.
 pub(super) fn steps(model: &LogModel) -> String {
     let has = |mutation| model.mutations.has(mutation);
-    let reported = if has(Mutation::PromiseReportsLastSlot) {
-        LAST_SLOT.to_owned()
-    } else if has(Mutation::OneVoteBallotForAll) {
-        fill(AS_BALLOT, &[("%ballot%", "Highest(vote[a])")])
-    } else if has(Mutation::PromiseAsVoteBallot) {
-        fill(
-            AS_BALLOT,
-            &[("%ballot%", "IF maxBal[a] = NoBallot THEN @ ELSE maxBal[a]")],
-        )
-    } else {
-        REPORTED.to_owned()
-    };
     let forgets = !model.mutations.amnesia().is_none();
     let highest =
         match has(Mutation::OneVoteBallotForAll) || has(Mutation::TakesOneWholeLog) || forgets {
@@ -44,29 +32,7 @@ pub(super) fn steps(model: &LogModel) -> String {
         true => WHOLE_LOG.to_owned(),
         false => fill(ALLOWS, &[("%fresh%", &fresh(model))]),
     };
-    let order = if has(Mutation::StrictAccept) {
-        "="
-    } else {
-        ">="
-    };
-    let may_vote = if has(Mutation::AcceptIgnoresPromise) {
-        VOTES_ANYWHERE.to_owned()
-    } else if has(Mutation::PromiseForFirstSlotOnly) {
-        fill(VOTES_BEHIND_FIRST, &[("%order%", order)])
-    } else if has(Mutation::StrictAccept) {
-        VOTES_WHERE_PROMISED.to_owned()
-    } else {
-        MAY_VOTE.to_owned()
-    };
-    let (may_promise, raised) = match (
-        has(Mutation::AnswersEqualPrepare),
-        has(Mutation::AnswersAnyPrepare),
-    ) {
-        (false, false) => ("m.bal > maxBal[a]", "m.bal"),
-        (true, false) => ("m.bal >= maxBal[a]", "m.bal"),
-        (false, true) => ("m.bal # maxBal[a]", "IF @ > m.bal THEN @ ELSE m.bal"),
-        (true, true) => ("TRUE", "IF @ > m.bal THEN @ ELSE m.bal"),
-    };
+    let (may_promise, raised) = promise_rule(model);
     let after_vote = if has(Mutation::KeepsHighestVote) {
         KEEPS_HIGHEST
     } else {
@@ -95,19 +61,69 @@ pub(super) fn steps(model: &LogModel) -> String {
             ("%log%", log),
             ("%vars%", vars),
             ("%highest%", highest),
-            ("%reported%", &reported),
+            ("%reported%", &reported(model)),
             ("%slots%", slots),
             ("%binds%", binds),
             ("%allows%", &allows),
             ("%view%", view),
             ("%leads%", leads),
-            ("%may_vote%", &may_vote),
+            ("%may_vote%", &may_vote(model)),
             ("%may_promise%", may_promise),
             ("%raised%", raised),
             ("%after_vote%", after_vote),
             ("%own%", own),
         ],
     )
+}
+
+/// Returns the definition of `Reported`: the votes that a promise reports.
+fn reported(model: &LogModel) -> String {
+    let has = |mutation| model.mutations.has(mutation);
+    if has(Mutation::PromiseReportsLastSlot) {
+        LAST_SLOT.to_owned()
+    } else if has(Mutation::OneVoteBallotForAll) {
+        fill(AS_BALLOT, &[("%ballot%", "Highest(vote[a])")])
+    } else if has(Mutation::PromiseAsVoteBallot) {
+        fill(
+            AS_BALLOT,
+            &[("%ballot%", "IF maxBal[a] = NoBallot THEN @ ELSE maxBal[a]")],
+        )
+    } else {
+        REPORTED.to_owned()
+    }
+}
+
+/// Returns the condition under which an acceptor answers a `Prepare`, and its promise afterward.
+fn promise_rule(model: &LogModel) -> (&'static str, &'static str) {
+    let has = |mutation| model.mutations.has(mutation);
+    match (
+        has(Mutation::AnswersEqualPrepare),
+        has(Mutation::AnswersAnyPrepare),
+    ) {
+        (false, false) => ("m.bal > maxBal[a]", "m.bal"),
+        (true, false) => ("m.bal >= maxBal[a]", "m.bal"),
+        (false, true) => ("m.bal # maxBal[a]", "IF @ > m.bal THEN @ ELSE m.bal"),
+        (true, true) => ("TRUE", "IF @ > m.bal THEN @ ELSE m.bal"),
+    }
+}
+
+/// Returns the definition of `MayVote`.
+fn may_vote(model: &LogModel) -> String {
+    let has = |mutation| model.mutations.has(mutation);
+    let order = if has(Mutation::StrictAccept) {
+        "="
+    } else {
+        ">="
+    };
+    if has(Mutation::AcceptIgnoresPromise) {
+        VOTES_ANYWHERE.to_owned()
+    } else if has(Mutation::PromiseForFirstSlotOnly) {
+        fill(VOTES_BEHIND_FIRST, &[("%order%", order)])
+    } else if has(Mutation::StrictAccept) {
+        VOTES_WHERE_PROMISED.to_owned()
+    } else {
+        MAY_VOTE.to_owned()
+    }
 }
 
 /// Returns the actions in which an acceptor `a` loses durable state.

@@ -207,6 +207,15 @@ fn abbreviated(name: &str, length: usize) -> String {
     }
 }
 
+/// Returns the baseline position of a text of this font size that is vertically centered in a slot, offset by `dx`
+/// and `dy`.
+fn baseline(slot: Area, size: f64, dx: f64, dy: f64) -> Point {
+    Point {
+        x: slot.at.x + dx,
+        y: slot.at.y + size * 0.36 + dy,
+    }
+}
+
 /// Returns `count` slots in a column, `step` pixels apart.
 fn column(first: Area, count: usize, step: f64) -> impl Iterator<Item = Area> {
     (0..count).map(move |row| Area {
@@ -360,10 +369,6 @@ impl Writer {
         let tint = field.tint;
         self.face.slots.push(Slot { area, tint });
         let size = self.font_size;
-        let line = |x: f64, by: f64| Point {
-            x: area.at.x + x,
-            y: area.at.y + size * 0.36 + by,
-        };
         let current = field.texts.last().map(ToString::to_string);
         let changed = field.displaced.as_ref().zip(current);
         let reach = area.w - if area.w < 60.0 { 4.0 } else { 7.0 };
@@ -372,56 +377,71 @@ impl Writer {
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
         });
         if 2.0 * area.w < MIN_ONE_LINE_WIDTH || needs_two_lines {
-            // The text may be a little wider than the slot, because widths are overestimated and the card is wider
-            // still.
-            let room = 2.0 * area.w + 2.0;
-            let (kind, above, below) = match changed {
-                Some((old, new)) => {
-                    let new = Token::Value(self.fitting(&new, room - ARROW_WIDTH));
-                    (
-                        "old",
-                        phrase![Token::Value(self.fitting(old, room))],
-                        phrase!["→", new],
-                    )
-                }
-                None => (
-                    "label",
-                    phrase![fitting_label(&field.name, room)],
-                    self.value(field, room),
-                ),
-            };
-            self.text(
-                line(0.0, -7.0),
-                Anchor::Middle,
-                LABEL_FONT_SIZE,
-                kind,
-                above,
-            );
-            return self.text(line(0.0, 7.0), Anchor::Middle, size, "says", below);
+            self.two_lines(area, field, changed);
+        } else if let Some((old, new)) = changed {
+            self.replaced_value(area, reach, old, &new);
+        } else {
+            self.name_and_value(area, reach, field, requires_name);
         }
-        if let Some((old, new)) = changed {
-            // Each value gets half of the width, plus whatever the other does not use.
-            let room = 2.0 * reach - ARROW_WIDTH;
-            let wide = |text: &str| bold_width(text, size);
-            let new = self.fitting(&new, (room / 2.0).max(room - wide(old)));
-            let old = self.fitting(old, room - wide(&new));
-            let middle = line((wide(&old) - wide(&new)) / 2.0, 0.0);
-            self.text(
-                line(-reach, 0.0),
-                Anchor::Start,
-                size,
-                "old",
-                phrase![Token::Value(old)],
-            );
-            self.text(middle, Anchor::Middle, size, "label", phrase!["→"]);
-            return self.text(
-                line(reach, 0.0),
-                Anchor::End,
-                size,
-                "says",
-                phrase![Token::Value(new)],
-            );
-        }
+    }
+
+    /// Fills a slot with two lines: the field's name or its replaced value, and below it the current value.
+    fn two_lines(&mut self, area: Area, field: &Field, changed: Option<(&String, String)>) {
+        let size = self.font_size;
+        let line = |dy| baseline(area, size, 0.0, dy);
+        // The text may be a little wider than the slot, because widths are overestimated and the card is wider
+        // still.
+        let room = 2.0 * area.w + 2.0;
+        let (kind, above, below) = match changed {
+            Some((old, new)) => {
+                let new = Token::Value(self.fitting(&new, room - ARROW_WIDTH));
+                (
+                    "old",
+                    phrase![Token::Value(self.fitting(old, room))],
+                    phrase!["→", new],
+                )
+            }
+            None => (
+                "label",
+                phrase![fitting_label(&field.name, room)],
+                self.value(field, room),
+            ),
+        };
+        self.text(line(-7.0), Anchor::Middle, LABEL_FONT_SIZE, kind, above);
+        self.text(line(7.0), Anchor::Middle, size, "says", below);
+    }
+
+    /// Fills a slot with "old → new", extending `reach` to either side of its center.
+    fn replaced_value(&mut self, area: Area, reach: f64, old: &str, new: &str) {
+        let size = self.font_size;
+        let line = |x| baseline(area, size, x, 0.0);
+        // Each value gets half of the width, plus whatever the other does not use.
+        let room = 2.0 * reach - ARROW_WIDTH;
+        let wide = |text: &str| bold_width(text, size);
+        let new = self.fitting(new, (room / 2.0).max(room - wide(old)));
+        let old = self.fitting(old, room - wide(&new));
+        let middle = line((wide(&old) - wide(&new)) / 2.0);
+        self.text(
+            line(-reach),
+            Anchor::Start,
+            size,
+            "old",
+            phrase![Token::Value(old)],
+        );
+        self.text(middle, Anchor::Middle, size, "label", phrase!["→"]);
+        self.text(
+            line(reach),
+            Anchor::End,
+            size,
+            "says",
+            phrase![Token::Value(new)],
+        );
+    }
+
+    /// Fills a slot with the field's name on the left and its value on the right, each `reach` from its center.
+    fn name_and_value(&mut self, area: Area, reach: f64, field: &Field, requires_name: bool) {
+        let size = self.font_size;
+        let line = |x| baseline(area, size, x, 0.0);
         // A long name leaves room for a few letters of the value.
         let mut name = fitting_label(&field.name, 2.0 * reach - 48.0);
         // A truncated ballot would look like another ballot, and a truncated `null` would be unreadable, so shorten the
@@ -440,14 +460,14 @@ impl Writer {
         let says = self.value(field, 2.0 * reach - if requires_name { label } else { 0.0 });
         if requires_name || label + phrase_width(&says, size) <= 2.0 * reach {
             self.text(
-                line(-reach, 0.0),
+                line(-reach),
                 Anchor::Start,
                 LABEL_FONT_SIZE,
                 "label",
                 phrase![name],
             );
         }
-        self.text(line(reach, 0.0), Anchor::End, size, "says", says);
+        self.text(line(reach), Anchor::End, size, "says", says);
     }
 
     /// Returns the first text of a field that fits, or else the last one, shortened.

@@ -2,7 +2,7 @@
 
 use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase};
 use crate::protocol::multi::{Node, Phase, Slot};
-use crate::simulation::{Cluster, Names};
+use crate::simulation::{Cluster, Names, Process};
 
 pub use crate::view::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
 
@@ -86,13 +86,10 @@ impl Status {
         Some(status)
     }
 
+    /// Like [`Status::of`], but without the faults of clocks.
     fn by_protocol(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
         let process = cluster.process(id)?;
         let node = process.node.multi()?;
-        let heard = |node: &Node| {
-            let promised = node.acceptor.as_ref().and_then(|its| its.promised());
-            promised.max(node.leader.as_ref().and_then(|its| its.heard_of()))
-        };
         let status = |role, ballot, waits| {
             Some(Self {
                 role,
@@ -101,13 +98,7 @@ impl Status {
             })
         };
         if !process.up {
-            let note = match () {
-                _ if cluster.is_still_needed(id) => STILL_NEEDED,
-                _ if cluster.is_removed(id) => "removed",
-                _ if process.has_lost_state() && cluster.membership().is_some() => DISK_LOST,
-                _ => "",
-            };
-            return status(Role::Down, None, note.into());
+            return status(Role::Down, None, crash_note(cluster, id, process).into());
         }
         if let Some(client) = &node.client {
             let command = client
@@ -117,7 +108,7 @@ impl Status {
             return status(Role::Client, None, command.unwrap_or_default());
         }
         if let Some(viewer) = viewer.filter(|viewer| *viewer != id) {
-            return match heard(cluster.process(viewer)?.node.multi()?) {
+            return match highest_known_ballot(cluster.process(viewer)?.node.multi()?) {
                 Some(ballot) if ballot.proposer == id => {
                     status(Role::Leader, Some(ballot), "presumably".into())
                 }
@@ -161,7 +152,7 @@ impl Status {
             _ if node.acceptor.is_some() => Role::Acceptor,
             _ => Role::Replica,
         };
-        status(role, heard(node), String::new())
+        status(role, highest_known_ballot(node), String::new())
     }
 
     /// Returns whether it believes that it leads, but cannot reach a quorum.
@@ -180,6 +171,22 @@ impl Status {
     /// Returns whether it has a fault that its role does not show.
     pub(crate) fn has_fault(&self) -> bool {
         self.waits == DISK_LOST || self.waits.starts_with(SLOW_CLOCK)
+    }
+}
+
+/// Returns the highest ballot that a server has promised or heard of.
+fn highest_known_ballot(node: &Node) -> Option<Ballot> {
+    let promised = node.acceptor.as_ref().and_then(|its| its.promised());
+    promised.max(node.leader.as_ref().and_then(|its| its.heard_of()))
+}
+
+/// Returns the caption below a crashed process, which is usually empty.
+fn crash_note(cluster: &Cluster, id: ProcessId, process: &Process) -> &'static str {
+    match () {
+        _ if cluster.is_still_needed(id) => STILL_NEEDED,
+        _ if cluster.is_removed(id) => "removed",
+        _ if process.has_lost_state() && cluster.membership().is_some() => DISK_LOST,
+        _ => "",
     }
 }
 
