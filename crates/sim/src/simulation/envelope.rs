@@ -84,7 +84,7 @@ impl<M> Envelope<M> {
 
     /// Returns the same envelope with different content.
     #[doc(hidden)]
-    pub fn carrying<N>(&self, message: N) -> Envelope<N> {
+    pub fn with_message<N>(&self, message: N) -> Envelope<N> {
         Envelope {
             id: self.id,
             from: self.from,

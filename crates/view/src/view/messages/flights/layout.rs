@@ -134,7 +134,7 @@ pub(crate) fn lay_out<P: Described>(
         let labelled = !(crowded && before.is_some() || style.is_quiet);
         let way = way(envelope, figure, frame);
         flights.push(Flight {
-            envelope: envelope.carrying(style),
+            envelope: envelope.with_message(style),
             way,
             half: half(&label, frame),
             label,
