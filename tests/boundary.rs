@@ -1,4 +1,5 @@
-//! What belongs to one protocol stays with it.
+//! Checks that code specific to one protocol stays in a few known files, by scanning the imports and source text of the
+//! crates.
 
 use crate::support::modules;
 
@@ -7,7 +8,7 @@ use std::fs;
 
 use paxos_playground::protocol::ProtocolName;
 
-/// Outside the page and the pictures, only these files may name the roles, messages or steps of single-decree Paxos.
+/// The only paths outside [`PICTURES`] that may import the roles, messages or steps of single-decree Paxos.
 const MAY: [&str; 6] = [
     "src/checker/full/moves.rs",
     "src/prediction/mod.rs",
@@ -16,9 +17,10 @@ const MAY: [&str; 6] = [
     "src/checker/full.rs",
     "src/question/replay/planned_accepts.rs",
 ];
+/// The modules of the page, the layout and the exports.
 const PICTURES: [&str; 4] = ["src/app", "src/state", "src/view", "src/export"];
 
-/// Layout and back ends, which see only descriptions.
+/// The layout code and its back ends, which must use only the protocol-independent descriptions.
 const SCENE: [&str; 11] = [
     "src/view/diagram",
     "src/export/svg",
@@ -33,7 +35,7 @@ const SCENE: [&str; 11] = [
     "src/app/playback",
 ];
 
-/// The files outside `protocol` that use a file of one of these protocols.
+/// Returns the files outside `protocol` that import a file of one of `protocols`.
 fn files_that_use(protocols: &[&str]) -> Vec<String> {
     let is_inside = |used: &String| {
         // The `mod.rs` of a protocol re-exports what all protocols share.
@@ -58,13 +60,13 @@ fn few_files_outside_name_what_is_of_single_decree_paxos() {
     for file in &files {
         assert!(
             is_in(file, &MAY) || is_in(file, &PICTURES),
-            "{file} can ask for a milestone or a summary instead"
+            "{file} should use a milestone or a summary instead"
         );
     }
     assert!(files.len() >= 5, "{files:?}");
 }
 
-/// The files of the page and the pictures whose code, apart from unit tests, has one of these texts.
+/// Returns the files under [`PICTURES`] whose code, without whitespace and unit tests, contains one of `texts`.
 fn files_with(texts: &[&str]) -> BTreeSet<String> {
     let has_text = |file: &String| {
         let read = |layer| fs::read_to_string(format!("crates/{layer}/{file}")).ok();
@@ -130,7 +132,7 @@ fn the_page_names_a_protocol_only_to_find_its_profile_or_its_prose() {
     assert_eq!(Vec::from_iter(files), expected);
 }
 
-/// A comparison with a protocol's name would not stop compiling when a protocol is added.
+/// Unlike a `match`, a comparison with a protocol's name would still compile after a protocol is added.
 #[test]
 fn only_the_registry_compares_protocol_names() {
     let mut files = vec![std::path::PathBuf::from("crates"), "src".into()];
@@ -149,7 +151,7 @@ fn only_the_registry_compares_protocol_names() {
                 .unwrap()
                 .split_whitespace()
                 .collect();
-            // A writer may omit the default.
+            // A serializer may omit the default protocol.
             let code = code.replace("!=ProtocolName::default()", "");
             for comparison in [
                 "==ProtocolName::",
@@ -159,7 +161,7 @@ fn only_the_registry_compares_protocol_names() {
             ] {
                 assert!(
                     !code.contains(comparison),
-                    "{path:?}: ask the protocol what it has instead"
+                    "{path:?}: use a method of `ProtocolName` instead of comparing names"
                 );
             }
             checked += 1;

@@ -1,4 +1,5 @@
-//! The layout of the sandbox on generated clusters: traffic, outlines, walls and cards.
+//! Checks the geometry of the sandbox layout for generated clusters at several canvas sizes: messages and their labels,
+//! outlines around sets of acceptors, partition walls and process cards.
 
 // The released wrappers run the same layout as the scene, and return its parts.
 #![allow(deprecated)]
@@ -18,7 +19,8 @@ use paxos_playground::view::wall::Split;
 
 use crate::poses::{crowd, is_on};
 
-/// The canvas at 1280×800, at 1366×650, beside the events, in a 680 px embed and on a phone.
+/// Canvas sizes in pixels: in windows of 1280×800 and 1366×650, beside the event list, in a 680 px embed and on a
+/// phone.
 const CANVASES: [(f64, f64); 5] = [
     (1280.0, 626.0),
     (1366.0, 476.0),
@@ -27,6 +29,7 @@ const CANVASES: [(f64, f64); 5] = [
     (390.0, 556.0),
 ];
 
+/// The center and shape of each process, indexed by process id.
 type Figures = Vec<(Point, Shape)>;
 
 fn figures(scenario: &Scenario, frame: Frame) -> Figures {
@@ -42,7 +45,7 @@ fn figures(scenario: &Scenario, frame: Frame) -> Figures {
         .collect()
 }
 
-/// Clusters of up to three proposers, nine acceptors and two learners, on every canvas.
+/// Returns the layouts of clusters with up to three proposers, nine acceptors and two learners, at every canvas size.
 fn layouts() -> Vec<(Scenario, Frame, Figures)> {
     let mut all = Vec::new();
     for (proposers, acceptors, learners) in
@@ -72,6 +75,7 @@ fn assert_apart(areas: &[Area], about: &str) {
     }
 }
 
+/// Describes a layout for assertion messages.
 fn about(scenario: &Scenario, frame: Frame) -> String {
     format!(
         "{} processes on {}×{}",
@@ -129,7 +133,7 @@ fn messages_stay_on_their_links_and_no_label_covers_a_label_or_a_node() {
                     == 1
             }));
         };
-        scenario.play(look).expect("it is sound");
+        scenario.play(look).expect("the scenario is valid");
     }
     assert!(
         labelled * 10 > moments * 9,
@@ -155,7 +159,7 @@ fn a_place_is_the_same_point_whoever_else_is_there() {
 
 #[test]
 fn an_embed_and_a_phone_leave_a_lane_for_traffic() {
-    let scenario = built_in("late-proposer").expect("it is in the library");
+    let scenario = built_in("late-proposer").expect("the scenario is built in");
     for (width, height, least) in [(678.0, 340.0, 120.0), (390.0, 405.0, 56.0)] {
         let frame = Frame::new(width, height).of(&scenario.setup.processes, &arranged(&scenario));
         let figures = figures(&scenario, frame);
@@ -186,7 +190,7 @@ fn no_outline_spans_an_acceptor_that_is_not_a_member() {
             let members: Vec<ProcessId> = members.map(|(_, &id)| id).collect();
             let islands = islands(&members, &figures);
             assert_eq!(islands.concat().len(), members.len());
-            // Tidy acceptors stand in one line, so an island must be an unbroken stretch of it.
+            // Arranged acceptors form one line, so each outline must cover a contiguous part of that line.
             for island in islands {
                 let is_in = |id: &ProcessId| island.contains(&figures[usize::from(id.0)]);
                 let (first, last) = (
@@ -219,7 +223,7 @@ fn every_partition_has_a_wall() {
                 .map(side)
                 .filter(|side| !side.is_empty())
                 .collect();
-            let mut cluster = scenario.cluster().expect("it is sound");
+            let mut cluster = scenario.cluster().expect("the scenario is valid");
             cluster.apply(Command::Partition { groups }, &mut Vec::new());
             let figure = |id: ProcessId| figures[usize::from(id.0)];
             let wall = Split::of(&cluster, figure, frame).path(&figure, frame);
@@ -251,7 +255,7 @@ fn a_card_always_tells_a_vote_from_a_promise() {
                 assert_eq!(labels.count(), 2, "{:?}", face.texts);
             }
         };
-        scenario.play(look).expect("it is sound");
+        scenario.play(look).expect("the scenario is valid");
     }
 }
 
@@ -263,10 +267,13 @@ fn a_short_name_is_written_whole() {
 }
 
 fn assert_written_whole(name: &str) {
-    let mut scenario = built_in("one-boss").expect("it is in the library");
-    let boss = scenario.setup.id_of("Boss").expect("it has a boss");
+    let mut scenario = built_in("one-boss").expect("the scenario is built in");
+    let boss = scenario
+        .setup
+        .id_of("Boss")
+        .expect("the scenario has a process named Boss");
     scenario.setup.processes[usize::from(boss.0)].name = name.into();
-    let cluster = scenario.cluster().expect("it is sound");
+    let cluster = scenario.cluster().expect("the scenario is valid");
     for (width, height) in CANVASES.into_iter().chain([(678.0, 340.0)]) {
         let frame = Frame::new(width, height).of(&scenario.setup.processes, &arranged(&scenario));
         let (names, process) = (

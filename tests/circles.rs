@@ -1,4 +1,4 @@
-//! No source files need each other in a circle: each can be understood after those that it uses.
+//! Checks the import graph of the source files: it has no cycles, and the page's folders import only from lower layers.
 
 use crate::support::modules;
 
@@ -25,11 +25,11 @@ fn no_files_need_each_other_in_a_circle() {
     }
     assert!(
         circles.is_empty(),
-        "each of these uses what uses it again: {circles:#?}"
+        "these imports are part of a cycle: {circles:#?}"
     );
 }
 
-/// All that a file uses, and what that uses, and so on.
+/// Returns the files that `file` imports, directly or indirectly.
 fn reached<'a>(uses: &'a BTreeMap<String, BTreeSet<String>>, file: &str) -> BTreeSet<&'a str> {
     let (mut seen, mut next) = (BTreeSet::new(), Vec::from_iter(uses.get(file)));
     while let Some(used) = next.pop() {
@@ -39,7 +39,7 @@ fn reached<'a>(uses: &'a BTreeMap<String, BTreeSet<String>>, file: &str) -> BTre
     seen
 }
 
-/// The folders of the page. Each may use only those before it.
+/// The folders of the page, from the lowest layer up. Each may import only from those before it.
 const PAGE: [&str; 22] = [
     "state",
     "browser",
@@ -70,10 +70,10 @@ fn the_page_reads_from_the_top_down() {
     let rank = |file: &str| {
         let folder = file.strip_prefix("src/app/")?.split(['/', '.']).next()?;
         let rank = PAGE.iter().position(|known| *known == folder);
-        // What differs between the two builds plugs into every layer. The test above covers its files.
+        // Code that differs between the two builds is used by every layer. The cycle test above covers its files.
         assert!(
             rank.is_some() || ["mod", "built_in", "program"].contains(&folder),
-            "{folder} has no place in the order"
+            "{folder} is missing from the list of layers"
         );
         rank
     };

@@ -1,12 +1,13 @@
-//! The colours of the page can be told apart, in light and in dark: text by 4.5 to 1, and what is drawn
-//! by 3 to 1 (WCAG 2.2, 1.4.3 and 1.4.11). Tools look at the text of pages, and not at that of drawings.
+//! Checks the contrast of the colors in `www/style.css`, in the light and the dark scheme: at least 4.5:1 for text and
+//! 3:1 for graphics (WCAG 2.2, 1.4.3 and 1.4.11). Accessibility tools check HTML text, but not text in drawings.
 
 use std::collections::BTreeMap;
 
-/// A colour's light and dark form, by its name; those of a hue have its number behind.
+/// Returns the light and dark RGB values of each CSS color variable. A variable of a `.hue-N` rule has N appended to
+/// its name.
 fn colours() -> BTreeMap<String, [u32; 2]> {
     let mut found = BTreeMap::new();
-    // What is drawn on a dark card has its own colours.
+    // The dark card of a crashed process overrides some colors.
     let lines = include_str!("../www/style.css").lines();
     for line in lines.filter(|line| !line.starts_with(".detailed.down")) {
         let hue = line
@@ -22,13 +23,13 @@ fn colours() -> BTreeMap<String, [u32; 2]> {
                 .collect();
             let name = name.to_owned() + &hue.map_or(String::new(), String::from);
             let before = found.insert(name.clone(), [forms[0], forms[1]]);
-            assert!(before.is_none(), "{name} is there twice");
+            assert!(before.is_none(), "{name} is defined twice");
         }
     }
     found
 }
 
-/// The relative luminance of WCAG.
+/// Returns the relative luminance, as WCAG defines it.
 fn luminance(colour: u32) -> f64 {
     let part = |shift: u32| {
         let part = f64::from(colour >> shift & 0xff) / 255.0;
@@ -67,7 +68,7 @@ fn what_stands_on_a_ground_can_be_seen() {
         pair(kind, &format!("{kind}-bg"), 4.5);
     }
     for hue in &hues {
-        // In the process of a proposer, and on what it sends.
+        // The color pairs used on a proposer and on its messages.
         pair(&format!("hue{hue}"), &format!("hue-bg{hue}"), 4.5);
         pair("ink", &format!("hue-bg{hue}"), 4.5);
         pair("card", &format!("hue{hue}"), 4.5);

@@ -1,4 +1,5 @@
-//! The core in a real browser: what it does there is, byte for byte, what it does natively.
+//! Runs the simulator and the exports as WebAssembly in a real browser, and compares the results byte for byte with the
+//! golden files of the native tests.
 #![cfg(target_arch = "wasm32")]
 
 #[path = "browser/stage.rs"]

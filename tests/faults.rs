@@ -1,12 +1,10 @@
-//! Random schedules with every fault.
+//! Runs single-decree Paxos under random schedules with every kind of fault.
 //!
-//! With all rules no invariant ever fails, whatever a nemesis does; and once the faults are taken
-//! back, everybody learns. With a mutation the same search finds what the rule is for: this is how
-//! we know that it would notice.
+//! With correct rules, no invariant may fail, and every learner must learn once the faults are healed. With a broken
+//! rule, the same random search must find a violation, which shows that it can detect one.
 //!
-//! `PAXOS_SEEDS=100000` tries more of them where safety is at stake, `PAXOS_SEED=17` one, and prints
-//! what happens in it. Whatever breaks an invariant is printed with its seed, and as the smallest
-//! scenario file that still does, for `paxos run` and the page.
+//! `PAXOS_SEEDS=100000` runs more schedules in the safety tests. `PAXOS_SEED=17` runs one and prints its events. A
+//! failure is printed with its seed and shrunk to a minimal scenario file, which `paxos run` and the page can open.
 
 use crate::support;
 
@@ -20,10 +18,10 @@ use support::seeds::{number, seeds, some_seeds};
 use support::smallest::smallest;
 use support::trial::{Trial, any_kind, is_met_by_chance, replay};
 
-/// How many random commands a trial has.
+/// The number of random commands in a trial.
 const COMMANDS: u32 = 120;
 
-/// A cluster of any kind after its trial.
+/// Runs [`COMMANDS`] random commands on a cluster with this setup.
 fn trial(seed: u64, setup: Setup) -> Trial {
     let mut trial = Trial::new(setup);
     trial.run(&mut Nemesis::new(!seed), COMMANDS, 100);
@@ -43,7 +41,7 @@ fn everybody_learned(cluster: &Cluster) -> bool {
     learners.all(|learner| learner.learned().is_some())
 }
 
-/// Takes all faults back; a client asks once more, as clients do, until everybody has learned.
+/// Heals all faults and proposes again, as a client would, up to ten times. Returns whether every learner has learned.
 fn heal_and_learn(trial: &mut Trial) -> bool {
     trial.heal();
     let mut client = Nemesis::new(7);
@@ -80,12 +78,12 @@ fn no_schedule_breaks_an_invariant_and_after_it_everybody_learns() {
         chosen += u64::from(trial.cluster.chosen().is_some());
         let learned = heal_and_learn(&mut trial);
         trial.assert_safe();
-        assert!(learned, "PAXOS_SEED={seed}: somebody never learns");
+        assert!(learned, "PAXOS_SEED={seed}: a learner never learns");
     }
     println!("{chosen} of {count} schedules chose a value before they were over");
     assert!(
         count < 100 || chosen * 2 > count,
-        "most schedules let something through"
+        "most schedules must choose a value"
     );
 }
 
@@ -100,14 +98,14 @@ fn the_same_seed_gives_the_same_events() {
     }
 }
 
-/// Commands at one instant, too, and those that wait for their message.
+/// This includes simultaneous commands, and commands that wait for a message to be sent.
 #[test]
 fn a_schedule_that_is_written_down_gives_the_same_events_when_it_is_read_and_played() {
     for seed in some_seeds(500) {
         let mut trial = trial(seed, any_kind(seed, Mutations::NONE));
         heal_and_learn(&mut trial);
         let (_, events) = replay(&trial.scenario().to_json());
-        // A script also plays what is due at its last instant.
+        // The replay also runs the events that were still due at the last instant.
         let same = events.starts_with(&trial.events);
         assert!(same, "PAXOS_SEED={seed}");
     }
@@ -129,8 +127,8 @@ fn a_copy_of_a_cluster_goes_the_same_way() {
     }
 }
 
-/// Whether one of these trials breaks this invariant. The seed of the first is printed, and its
-/// file, which breaks the same when it is played.
+/// Returns whether any of the trials violates `invariant`. Shrinks the first that does, prints it, and asserts that the
+/// shrunk scenario still violates it.
 fn first_to_break(invariant: Invariant, mut trials: impl Iterator<Item = Trial>) -> bool {
     let found = trials.find_map(|trial| {
         let failure = trial.cluster.failure(invariant)?;
@@ -147,7 +145,8 @@ fn first_to_break(invariant: Invariant, mut trials: impl Iterator<Item = Trial>)
     true
 }
 
-/// How many commands a file has, and which invariant it expects to fail, which fails.
+/// Replays a scenario file and asserts that it meets its expectations. Returns its number of commands and the violation
+/// that it expects.
 fn how_many_commands_fail(file: &str) -> (usize, Option<Invariant>) {
     let (cluster, _) = replay(file);
     let scenario = Scenario::parse(file).unwrap();
@@ -160,7 +159,7 @@ fn a_failing_schedule_is_printed_as_the_smallest_file_that_still_fails() {
     let planted = Mutations::of([Mutation::OwnValueAlways]);
     let mut trials = (0..2_000).map(|seed| Trial::of_fragile(seed, planted));
     let failed = trials.find(|trial| trial.first_failure().is_some());
-    let failed = failed.expect("the mutation shows");
+    let failed = failed.expect("some seed exposes the broken rule");
     let panic = std::panic::catch_unwind(AssertUnwindSafe(|| failed.assert_safe()));
     let message = panic.unwrap_err().downcast::<String>().unwrap();
     let (_, file) = message.split_once(":\n").unwrap();
@@ -197,7 +196,7 @@ fn with_any_rule_broken_the_search_finds_what_the_rule_is_for_and_a_file_that_sh
             Mutation::LearnerAddsBallots | Mutation::OneVoteLearns => {
                 Invariant::LearnedImpliesChosen
             }
-            // It breaks none: nothing may ever be chosen.
+            // This rule only prevents progress, so it violates no invariant.
             Mutation::FirstVoteOnly => continue,
             Mutation::StrictAccept
             | Mutation::KeepsHighestVote
@@ -205,7 +204,7 @@ fn with_any_rule_broken_the_search_finds_what_the_rule_is_for_and_a_file_that_sh
             | Mutation::AnswersAnyPrepare
             | Mutation::OneVotePerBallot => continue,
         };
-        // A learner that believes too much changes nothing of what is chosen.
+        // A learner that learns too early does not affect which value is chosen.
         let agreement = (own != Invariant::LearnedImpliesChosen).then_some(Invariant::Agreement);
         for invariant in std::iter::once(own).chain(agreement) {
             let trials = (0..limit).map(|seed| Trial::of_fragile(seed, Mutations::of([mutation])));
@@ -220,7 +219,7 @@ fn with_any_rule_broken_the_search_finds_what_the_rule_is_for_and_a_file_that_sh
     }
 }
 
-/// The same search finds nothing where a rule is only kept in another way.
+/// A variant is a safe alternative to a rule, so the same random search must find no violation.
 #[test]
 fn with_any_variant_no_two_values_are_chosen_and_none_is_learned_that_is_not() {
     let others = [Mutation::FirstVoteOnly].into_iter();
@@ -247,7 +246,7 @@ fn quorums_that_need_not_meet_are_found_out() {
 
 #[test]
 fn two_proposers_that_wait_a_fixed_time_can_be_stuck_and_a_random_time_frees_them() {
-    // All delays alike, so that nothing but the back-off decides.
+    // All delays are equal, so that only the backoff can break the tie.
     let stuck = |backoff| {
         let duels = (0..100).filter(|&seed| {
             let mut setup = Nemesis::setup(seed, 2, 3, 1);

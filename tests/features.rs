@@ -11,10 +11,10 @@ use paxos_playground::question::Query;
 use paxos_playground::scenario::{Played, Scenario, built_in};
 use paxos_playground::view::pseudocode;
 
-/// Tries a feature. It panics if the result is wrong, and returns the message if the feature is refused.
+/// Exercises a feature. It panics if the result is wrong, and returns the error message if the feature is refused.
 type Feature = fn(Scenario) -> Result<(), String>;
 
-/// Stands for a cell in which the feature works. Any other text is a part of the refusal.
+/// Marks a cell in which the feature works. Any other text is a substring of the expected error message.
 const WORKS: &str = "";
 const NO_BALLOTS: &str = "the protocol first-vote has no ballots";
 const NO_RULE: &str = "has no such rule";
@@ -52,7 +52,8 @@ const TABLE: &[(&str, Feature, [&str; ProtocolName::ALL.len()])] = &[
     ("validate its trace", |it| validated(it).map(drop), [WORKS, NO_VARIABLES, WORKS]),
 ];
 
-/// Two proposers and three acceptors, with a second proposal after the first is chosen.
+/// Returns a scenario with two proposers and three acceptors, in which the second proposal comes after the first is
+/// chosen.
 fn scenario(protocol: ProtocolName) -> Scenario {
     let json = built_in("late-proposer").unwrap().to_json();
     let mut scenario =
@@ -126,7 +127,7 @@ fn session(scenario: Scenario) -> Result<(), String> {
     Ok(())
 }
 
-/// Every rule belongs to a line of pseudocode, and survives a file and a link.
+/// Checks that every rule belongs to a line of pseudocode and round-trips through a file and a link.
 fn switches(scenario: Scenario) -> Result<(), String> {
     let protocol = scenario.setup.protocol;
     let lines: Vec<_> = pseudocode::of(protocol)

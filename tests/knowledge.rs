@@ -1,4 +1,5 @@
-//! What one process knows, as *See as* shows it.
+//! Tests `Cluster::known_by`, which reconstructs the cluster from one process's messages for the *See as* view. That
+//! knowledge may lag behind the real state, but must never be ahead of it.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::protocol::Mutations;
@@ -18,10 +19,10 @@ fn whatever_one_process_knows_is_true() {
         while cluster.step(&mut events) && events.len() < 400 {
             let forgets = |event: &Event| matches!(&event.fact, Fact::Crashed { lost, .. } if !lost.is_none());
             if events.iter().any(forgets) {
-                // Who forgets a vote has told of it.
+                // After amnesia, others may remember a vote that the acceptor has lost.
                 break;
             }
-            // Everybody in turn.
+            // Check a different process at each step.
             let id = ProcessId((events.len() % scenario.setup.processes.len()) as u16);
             let known = cluster.known_by(id, &events);
             known_choices += usize::from(known.chosen().is_some());
@@ -69,5 +70,8 @@ fn a_learner_knows_what_is_chosen_once_it_has_heard_a_quorum() {
         assert_eq!(knows, learned);
         chosen_unknown |= cluster.chosen().is_some() && knows.is_none();
     }
-    assert!(chosen_unknown, "a value is chosen before anybody knows");
+    assert!(
+        chosen_unknown,
+        "a value is chosen before the learner knows it"
+    );
 }

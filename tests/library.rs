@@ -1,7 +1,8 @@
-//! Every scenario of the library does what it promises, and always the same.
+//! Runs every built-in scenario, compares its events with the golden transcript in `tests/library`, and checks its
+//! expectations and notes.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test native library::` writes `tests/library` anew after a change that is
-//! meant, to be reviewed like code.
+//! After an intended change, `UPDATE_EXPECT=1 cargo test --test native library::` rewrites the transcripts; review them
+//! like code.
 
 use crate::support;
 
@@ -25,7 +26,11 @@ fn every_scenario_gives_the_events_that_are_written_down() {
         expect_file![folder.join(id).with_extension("txt")].assert_eq(&happened);
     }
     let files = fs::read_dir(folder).unwrap();
-    assert_eq!(files.count(), TRANSCRIPTS.len(), "a file is left over");
+    assert_eq!(
+        files.count(),
+        TRANSCRIPTS.len(),
+        "a transcript has no scenario"
+    );
 }
 
 #[test]
@@ -39,7 +44,10 @@ fn every_scenario_meets_its_expectations_and_names_only_messages_that_are_sent()
         assert_ne!(scenario.expect.violation, Expected::Anything, "{id}");
         let broken = scenario.title.starts_with("Broken");
         let expected = matches!(scenario.expect.violation, Expected::Just(_));
-        assert_eq!(broken, expected, "{id}: its title says what it is");
+        assert_eq!(
+            broken, expected,
+            "{id}: a title starts with Broken exactly if a violation is expected"
+        );
     }
 }
 
@@ -51,7 +59,7 @@ fn every_note_has_its_moment_and_is_short() {
             !scenario.title.is_empty() && !scenario.summary.is_empty(),
             "{id}"
         );
-        // A note would stop it.
+        // A scenario with a workload runs continuously, and a note would pause it.
         if scenario.setup.workload.is_some() {
             assert_eq!(scenario.notes, []);
             continue;
@@ -71,7 +79,7 @@ fn every_note_has_its_moment_and_is_short() {
             assert!(comes, "{id}: “{}” is never shown", note.title);
             let text = scenario.filled_in(&note.text);
             assert!(text.chars().count() <= 160, "{id}: {text}");
-            // It stands under a segment of the timeline.
+            // The title must fit under a segment of the timeline.
             let title = scenario.filled_in(&note.title);
             assert!(title.chars().count() <= 20, "{id}: {title}");
         }
@@ -98,7 +106,7 @@ fn every_scenario_is_read_again_as_it_was_written() {
     }
 }
 
-/// What each scenario is for, as sentences that have to be said, in this order.
+/// For each scenario, the sentences that show its point. Its transcript must contain them in this order.
 const PROMISES: &[(&str, &[&str])] = &[
     ("hello", &["“Hello” is chosen", "L learns “Hello”"]),
     (
@@ -708,13 +716,13 @@ fn every_scenario_keeps_its_promise() {
         let mut rest = told.as_str();
         for sentence in *sentences {
             let Some(at) = rest.find(sentence) else {
-                panic!("{id}: “{sentence}” is not said, or too early");
+                panic!("{id}: “{sentence}” is missing or out of order");
             };
             rest = &rest[at..];
         }
     }
     let (duel, _) = perform(&built_in("duel").unwrap());
-    assert!(!duel.contains("votes for"), "nobody ever votes");
+    assert!(!duel.contains("votes for"), "no acceptor ever votes");
     let (stuck, cluster) = perform(&built_in("first-vote-wins").unwrap());
     assert!(!stuck.contains("is chosen"), "no value ever has two votes");
     let why = cluster.obstacle().unwrap().to_string();
@@ -729,5 +737,8 @@ fn every_scenario_keeps_its_promise() {
     }
     assert_eq!(decided.obstacle(), None, "there is nothing more to choose");
     let (one_way, _) = perform(&built_in("one-way-link").unwrap());
-    assert!(!one_way.contains("P knows that"), "P cannot know");
+    assert!(
+        !one_way.contains("P knows that"),
+        "P never hears that its value is chosen"
+    );
 }

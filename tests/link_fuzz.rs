@@ -1,7 +1,7 @@
-//! Whatever link the page is given, it does not panic.
+//! Fuzzes the link parser with `proptest`: no link may cause a panic, and a link that opens must give a usable run.
 //!
-//! `PAXOS_LINKS=1000000 cargo test --release --test native link_fuzz::` tries a million links. One that fails is
-//! printed as the smallest like it.
+//! `PAXOS_LINKS=1000000 cargo test --release --test native link_fuzz::` tries a million links. A failing link is shrunk
+//! before it is printed.
 
 use crate::links::made;
 use crate::support;
@@ -20,14 +20,14 @@ use proptest::strategy::Just;
 use support::edits::{edited, try_all};
 use support::seeds::number;
 
-/// The tries are divided among threads, each with a seed of its own.
+/// The number of threads that share the cases. Each has its own seed.
 const PARTS: u64 = 4;
 const SEED: u64 = 0x5eed;
 
-/// Good links with a few edits, most of them with a checksum that fits; links with a character
-/// changed; and bytes from nowhere.
+/// Generates links from edited valid payloads, and sometimes from random bytes. Their checksums are correct, but one
+/// link in ten then has a character changed.
 fn links(sound: Vec<Vec<u8>>) -> impl Strategy<Value = String> {
-    // A number that is as large as can be.
+    // The varint encoding of `u64::MAX`.
     let number = [&[0xff; 9][..], &[1]].concat();
     let bytes = prop_oneof![
         19 => edited(sound, 12, Just(number)),
@@ -48,7 +48,7 @@ fn links(sound: Vec<Vec<u8>>) -> impl Strategy<Value = String> {
 #[test]
 fn no_link_makes_the_reader_panic_and_what_is_read_is_a_run_like_any_other() {
     let count = number("PAXOS_LINKS").unwrap_or(10_000);
-    let count = u32::try_from(count).expect("PAXOS_LINKS is less than four thousand million");
+    let count = u32::try_from(count).expect("PAXOS_LINKS fits in a u32");
     let each = count / PARTS as u32;
     let sound = &sound();
     let read: u32 = thread::scope(|scope| {
@@ -60,10 +60,11 @@ fn no_link_makes_the_reader_panic_and_what_is_read_is_a_run_like_any_other() {
     println!("{count} links: {read} read");
     assert!(
         read > count / 100 && read < count - count / 100,
-        "the links are too tame or too wild"
+        "between 1% and 99% of the links must open"
     );
 }
 
+/// Tries `count` generated links and returns how many of them opened.
 fn how_many_are_read(count: u32, seed: u64, sound: &[Vec<u8>]) -> u32 {
     let read = Cell::new(0_u32);
     try_all(count, seed, &links(sound.to_vec()), |link| {
@@ -84,7 +85,7 @@ fn how_many_are_read(count: u32, seed: u64, sound: &[Vec<u8>]) -> u32 {
     read.get()
 }
 
-/// It is written as a link that opens as the same, every branch can be shown, and it can go on.
+/// Asserts that the run round-trips through a link, and that every branch can be shown and continued.
 fn is_a_run_like_any_other(run: Run, what: &str) {
     let again = run.to_link();
     let back = Run::from_link(&again).unwrap_or_else(|why| panic!("{what}: {why}"));
@@ -103,7 +104,7 @@ fn is_a_run_like_any_other(run: Run, what: &str) {
     }
 }
 
-/// What good links say.
+/// Returns the payloads of valid links, without their version and checksum.
 fn sound() -> Vec<Vec<u8>> {
     let alone = |run: Run| run.to_link();
     let links = [
@@ -124,7 +125,7 @@ fn sound() -> Vec<Vec<u8>> {
     links.iter().map(said).collect()
 }
 
-/// A link that says this, true or not.
+/// Encodes any payload as a version 1 link with a correct checksum.
 fn link(bytes: &[u8]) -> String {
     let sum = bytes.iter().fold(0x811c_9dc5_u32, |sum, byte| {
         (sum ^ u32::from(*byte)).wrapping_mul(0x0100_0193)

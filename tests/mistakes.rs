@@ -1,11 +1,9 @@
-//! What earlier pages about Paxos got wrong: each mistake has a test here.
+//! Regression tests for mistakes that other web pages about Paxos have made. Each test asserts the correct behavior.
 //!
-//! Two of them concern the page alone, and the end-to-end tests in `tests/site` look for them:
-//! - Pictures of 450 × 430 pixels, whatever the screen: `everything_fits_on_a_phone`,
-//!   `everything_fits_on_a_desk` and `everything_fits_on_the_narrowest_screen` in `reaching.rs`.
-//! - Red and green as the only difference: these tests find what is chosen, learned or down by its
-//!   words and never by its colour, as `the_choice_is_marked_before_any_learner_knows` in
-//!   `playing.rs` and `a_process_crashes_and_comes_back` in `breaking.rs`.
+//! Two such mistakes concern only the page, so the end-to-end tests in `tests/site` cover them:
+//! - Pictures of a fixed 450 × 430 pixels: those tests check that everything fits on phone and desktop screens.
+//! - Red and green as the only distinction: those tests find what is chosen, learned or down by its text, never by its
+//!   color.
 
 use crate::support;
 
@@ -24,7 +22,7 @@ use support::trial::{Trial, replay};
 
 const CAST: &str = "P proposer, Q proposer, A acceptor, B acceptor, C acceptor, L learner";
 
-/// The cluster at the end of a built-in scenario.
+/// Returns the cluster at the end of a built-in scenario.
 fn after(id: &str) -> Cluster {
     perform(&built_in(id).unwrap()).1
 }
@@ -176,7 +174,7 @@ fn learners_that_add_up_votes_of_different_ballots() {
 
 #[test]
 fn games_of_breaking_it_that_cannot_be_won_because_no_rule_can_be_broken() {
-    // That votes can be split for ever breaks nothing.
+    // `FirstVoteOnly` can split the votes forever, but that violates no invariant.
     let harms = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
     let rules = Mutation::broken_rules().filter(harms);
     for mutation in rules.filter(support::trial::is_met_by_chance) {

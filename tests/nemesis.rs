@@ -1,4 +1,5 @@
-//! The nemesis itself: what it does, what it leaves out, and that a seed means the same for ever.
+//! Tests `Nemesis`, the seeded fault injector: which faults it produces, that it can heal them, and that the meaning of
+//! a seed never changes.
 
 use crate::support::nemesis;
 
@@ -7,11 +8,11 @@ use std::collections::BTreeSet;
 use nemesis::Nemesis;
 use paxos_playground::simulation::{Chance, Cluster, Command, Event, Millis, Network};
 
-/// The digest of [`everything`]: the same on every machine.
+/// The hash of [`everything`], which must be the same on every machine.
 const DIGEST: u64 = 0x4fb8_bc34_86ee_6bfb;
 
-/// The name of a command, and whether it is about one thing or has a delay of its own where others
-/// of this name are about all, or have none.
+/// A command's name, and whether it has its optional argument: a link to heal, a message to hold or release, or a
+/// link's delay.
 type Sort = (&'static str, bool);
 
 fn sort(command: &Command) -> Sort {
@@ -28,7 +29,7 @@ fn sorts(commands: &[(Millis, Command)]) -> BTreeSet<Sort> {
     commands.iter().map(|(_, command)| sort(command)).collect()
 }
 
-/// What a nemesis does to a cluster, and what happens.
+/// Injects `commands` commands into a new cluster. Returns the cluster, the commands and the events.
 fn attacked(
     nemesis: &mut Nemesis,
     seed: u64,
@@ -47,7 +48,10 @@ fn one_has_every_fault_and_others_leave_some_out() {
     assert_eq!(all.len(), 19, "{all:?}");
     let others = (0..20).map(|seed| sorts(&attacked(&mut Nemesis::new(seed), seed, 1_000).1));
     let others: BTreeSet<_> = others.collect();
-    assert!(others.len() > 10, "each leaves out others: {others:?}");
+    assert!(
+        others.len() > 10,
+        "seeds must omit different faults: {others:?}"
+    );
     for sorts in others {
         assert!(sorts.contains(&("propose", false)));
         assert!(sorts.len() < 19, "{sorts:?}");
@@ -129,7 +133,7 @@ fn a_run_counts_events_and_choices_watched_or_not() {
     );
 }
 
-/// Twenty that leave some faults out and twenty that have all, in words.
+/// Returns the commands and events of forty nemeses as text: twenty with a subset of the faults and twenty with all.
 fn everything() -> String {
     let all = (0..20).flat_map(|seed| {
         [
@@ -143,7 +147,7 @@ fn everything() -> String {
         format!("{commands:?} {healed:?} {events:?}")
             .replace(", hand: false", "")
             .replace("slot: None, ", "")
-            // What is left behind may be a client's command by now.
+            // These replacements undo later changes to the `Debug` output, so that the digest stays comparable.
             .replace("left: Ballot(Ballot {", "ballot: Ballot {")
             .replace(" }), by_hand", " }, by_hand")
     });
@@ -160,6 +164,6 @@ fn a_seed_means_the_same_for_ever() {
         });
     assert_eq!(
         digest, DIGEST,
-        "DIGEST is {digest:#x} now; seeds that were told mean something else"
+        "DIGEST is {digest:#x} now; published seeds would produce different runs"
     );
 }

@@ -1,4 +1,7 @@
-//! What is told of a run: no note before its time, and none that is not so.
+//! Tests the notes of the built-in scenarios: no note appears before its moment, makes a false claim or vanishes too
+//! soon to be read.
+//!
+//! A `Beat` in the API is one step of a lesson: a note together with the moment at which it is shown.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,17 +17,18 @@ fn run(scenario: Scenario) -> Run {
     Run::new(Arc::new(scenario)).unwrap()
 }
 
+/// Returns a new run of each built-in scenario that has notes.
 fn library() -> impl Iterator<Item = (&'static str, Run)> {
     let ids = BUILT_IN.iter().map(|(id, _)| *id);
     let runs = ids.map(|id| (id, run(built_in(id).unwrap())));
     runs.filter(|(_, run)| !run.scenario().notes.is_empty())
 }
 
-/// Whether the moment of this note has come, as a reader would say.
+/// Returns whether the note's moment has come, without using the code under test.
 fn has_come(run: &Run, note: &Note) -> bool {
     match note.when {
         When::At(Millis(0)) => true,
-        // Nothing of that time is left to happen.
+        // All events at that time have happened.
         When::At(time) => {
             run.cluster().now() >= time && run.next_due().is_none_or(|due| due > time)
         }
@@ -32,7 +36,7 @@ fn has_come(run: &Run, note: &Note) -> bool {
     }
 }
 
-/// The whole text of a note, as it is read.
+/// Returns the note's title and text, with placeholders filled in.
 fn told(run: &Run, note: usize) -> String {
     let scenario = run.scenario();
     let note = &scenario.notes[note];
@@ -43,7 +47,7 @@ fn told(run: &Run, note: usize) -> String {
     )
 }
 
-/// What a note says is so now, and is not: of what is chosen, voted and learned.
+/// Returns the claims in `text` about chosen values, votes and crashes that are false in the run's current state.
 fn false_claims(run: &Run, text: &str) -> Vec<String> {
     let cluster = run.cluster();
     let mut wrong = Vec::new();
@@ -147,7 +151,7 @@ fn no_note_is_shown_before_its_moment_while_a_run_goes_on() {
             if seen.last() != Some(&beat) {
                 seen.push(beat);
             }
-            // As the page does: to the next thing that happens, or to the time of a note.
+            // Advance as the page does: to the next event, or to the time of the next note.
             let until = run.scenario().until;
             match (run.next_beat(), run.next_due()) {
                 (Some(note), _) => run.run_until(note),
@@ -155,7 +159,7 @@ fn no_note_is_shown_before_its_moment_while_a_run_goes_on() {
                 (None, _) => break,
             }
         }
-        // What comes at one instant is passed unseen where time goes on.
+        // Of two notes at the same instant, playback would skip the first.
         let times: Vec<_> = (0..run.scenario().notes.len())
             .map(|note| {
                 assert!(run.go_to_beat(note, u64::MAX));
@@ -174,18 +178,18 @@ fn no_note_is_shown_before_its_moment_while_a_run_goes_on() {
     }
 }
 
-/// Real milliseconds from one picture to the next.
+/// The time between two animation frames, in real milliseconds.
 const FRAME: f64 = 16.0;
 
-/// Plays a run as the page does, frame by frame: to each beat, and on once its note was read. Tells
-/// how long each note stood while time stood still, and how long messages flew.
+/// Plays a run frame by frame, as the page does. Returns each note with the time for which it pauses the run, and the
+/// time that each message was in flight, in real milliseconds.
 fn perform(run: &mut Run) -> (Vec<(usize, f64)>, Vec<f64>) {
     let (mut read, mut flights) = (Vec::new(), Vec::new());
     let mut flying: BTreeMap<MessageId, f64> = BTreeMap::new();
     for beat in 0..run.beats().len() {
         let mut instant = run.cluster().now().0 as f64;
         while !run.play_to_beat(beat, Millis(instant as u64), u64::MAX) {
-            assert!(run.beat() < Some(beat), "a beat was passed");
+            assert!(run.beat() < Some(beat), "a note was skipped");
             instant += FRAME * pace(run);
             let now = run.cluster().in_flight().filter(|its| !its.is_own());
             let now: BTreeSet<MessageId> = now.map(|its| its.id).collect();
@@ -193,7 +197,7 @@ fn perform(run: &mut Run) -> (Vec<(usize, f64)>, Vec<f64>) {
                 *flying.entry(*id).or_default() += FRAME;
             }
             flying.retain(|id, time| {
-                // What is held flies on later.
+                // A held message continues its flight later.
                 let flies = now.contains(id) || run.cluster().held().any(|its| its.id == *id);
                 if !flies {
                     flights.push(*time);
@@ -201,7 +205,7 @@ fn perform(run: &mut Run) -> (Vec<(usize, f64)>, Vec<f64>) {
                 flies
             });
         }
-        assert_eq!(run.beat(), Some(beat), "it is shown when it comes");
+        assert_eq!(run.beat(), Some(beat), "a note is shown at its moment");
         read.push((
             run.beats()[beat].note,
             run.beats()[beat].reading.as_millis() as f64,
@@ -294,7 +298,7 @@ fn next_and_back_go_through_every_note_and_to_its_moment() {
             assert_eq!(
                 run.beat(),
                 Some(note),
-                "{id}: another one is of that moment"
+                "{id}: another note has the same moment"
             );
             assert_eq!(
                 false_claims(&run, &told(&run, note)),
@@ -326,14 +330,18 @@ fn a_beat_that_does_not_come_any_more_moves_nothing() {
     });
     let was = run.cursor();
     assert!(!run.go_to_beat(4, u64::MAX), "nothing is chosen");
-    assert!(!run.go_to_beat(99, u64::MAX), "there is no such beat");
+    assert!(!run.go_to_beat(99, u64::MAX), "there is no such note");
     assert_eq!(run.cursor(), was);
     assert_eq!(run.beat_before_change(), Some(2));
     assert!(run.go_to_beat(2, u64::MAX) && run.beat() == Some(2));
-    assert_eq!(run.beat_before_change(), None, "it is as it was");
+    assert_eq!(
+        run.beat_before_change(),
+        None,
+        "the cursor is before the change"
+    );
 }
 
-/// What was played costs so much that nothing new may happen.
+/// The budget limits only new simulation; notes that were reached before can always be revisited.
 #[test]
 fn no_beat_makes_a_run_longer_than_it_may_be() {
     let mut run = run(built_in("duel").unwrap());
@@ -343,7 +351,7 @@ fn no_beat_makes_a_run_longer_than_it_may_be() {
     assert!(run.go_to_beat(last, u64::MAX));
     assert!(
         run.go_to_beat(0, 0) && run.go_to_beat(last, 0),
-        "it is known"
+        "revisiting a note costs no work"
     );
 }
 
@@ -369,7 +377,7 @@ fn notes_give_way_once_somebody_did_something_and_come_back_before_it() {
         let last = run.scenario().notes.len() - 1;
         assert!(
             run.go_to_beat(last, u64::MAX) && !run.is_changed(),
-            "{id}: nobody did anything"
+            "{id}: no command was given"
         );
         assert!(run.go_to_beat(1, u64::MAX));
         let process = ProcessId(0);
@@ -382,10 +390,10 @@ fn notes_give_way_once_somebody_did_something_and_come_back_before_it() {
         assert!(run.is_changed(), "{id}");
         run.seek(Millis(0));
         let nothing = run.cursor().steps == 0 || !run.is_changed();
-        assert!(nothing, "{id}: before it, all is as it was");
+        assert!(nothing, "{id}: the run is unchanged before the command");
         run.seek_event(usize::MAX);
         run.undo();
-        assert!(!run.is_changed(), "{id}: it is taken back");
+        assert!(!run.is_changed(), "{id}: undo restores the notes");
     }
 }
 
@@ -406,7 +414,7 @@ fn notes_give_way_in_a_run_that_was_saved_as_a_scenario_too() {
     assert!(again.is_changed());
 }
 
-/// Words of a text.
+/// Splits a text into alphanumeric words.
 fn words(text: &str) -> Vec<&str> {
     let parts = text.split(|c: char| !c.is_alphanumeric());
     parts.filter(|word| !word.is_empty()).collect()
@@ -429,7 +437,7 @@ fn notes_of_the_library_follow_other_names_and_other_values() {
         }
         for (index, (_, command)) in scenario.script.iter_mut().enumerate() {
             if let Command::Propose { value, process } = command {
-                // The same value stays the same value.
+                // A process's equal values remain equal.
                 *value = format!("other{}{value}", process.0).into();
                 let _ = index;
             }
@@ -438,7 +446,7 @@ fn notes_of_the_library_follow_other_names_and_other_values() {
             let text = scenario.filled_in(&note.title) + ". " + &scenario.filled_in(&note.text);
             assert!(!text.contains(['{', '}']), "{id}: {text}");
             for name in &names {
-                // This one is an article too.
+                // The name "A" is also an English article.
                 let is_article = **name == *"A" && !text.contains(" A ");
                 let first =
                     text.starts_with("A ") || text.contains(". A ") || text.contains(": A ");

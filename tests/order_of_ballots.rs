@@ -1,4 +1,5 @@
-//! How ballots are compared, and that the help, the article and the types say the same.
+//! Checks that ballots are ordered by round and then by the proposer's position in the process list, and that the help,
+//! the article and the type declarations say so.
 
 use std::fs;
 use std::path::Path;
@@ -9,7 +10,7 @@ use paxos_playground::protocol::{AnyStep, single};
 use paxos_playground::scenario::Scenario;
 use paxos_playground::simulation::{Cluster, Command, Fact, Millis, Names};
 
-/// Z stands before A in the list, so 1.Z is below 1.A, whatever the alphabet says.
+/// Z is listed before A, so 1.Z is lower than 1.A despite alphabetical order.
 #[test]
 fn the_round_decides_and_then_the_place_in_the_list() {
     let scenario = r#"{"version": 1, "network": {"delay": [10, 10]}, "processes": [
@@ -35,7 +36,7 @@ fn the_round_decides_and_then_the_place_in_the_list() {
     });
     assert_eq!(refused, [["1.Z", "1.A"]]);
     let mut cluster = cluster.unwrap();
-    // A higher round is higher, whoever proposes in it.
+    // A higher round wins regardless of the proposer.
     let process = ProcessId(0);
     let mut events = Vec::new();
     cluster.apply(Command::Timeout { process }, &mut events);

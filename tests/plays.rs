@@ -1,7 +1,8 @@
-//! Every play of `tests/plays` gives the events that are written in it.
+//! Runs the plays in `tests/plays`. A play is a golden file with a cluster's setup, commands, and the events that they
+//! must produce; `support/play.rs` defines the format.
 //!
-//! After a change that is meant, `UPDATE_EXPECT=1 cargo test --test native plays::` writes them anew, to be
-//! reviewed like code.
+//! After an intended change, `UPDATE_EXPECT=1 cargo test --test native plays::` rewrites the events; review them like
+//! code.
 
 use crate::support;
 
@@ -20,7 +21,7 @@ fn folder() -> PathBuf {
 #[test]
 fn every_play_gives_the_events_that_are_written_in_it() {
     for (name, _) in ALL {
-        // From the file, for what was compiled in may be older than an update.
+        // Read the file, because the compiled-in copy may predate an update.
         let file = expect_file![folder().join(name).with_extension("play")];
         let play = Play::parse(&file.data()).unwrap_or_else(|why| panic!("{name}.play, {why}"));
         file.assert_eq(&play.perform());

@@ -1,5 +1,5 @@
-//! At every still moment of every scenario of the library, on the stages of four windows, each message
-//! is on its link, and nothing that is written is covered.
+//! Checks the layout of the stage after every step of the single-decree scenarios, at several window sizes: each
+//! message must be on its link, and no text may be covered or leave the stage.
 
 // The released wrappers run the same layout as the scene, and return its parts.
 #![allow(deprecated)]
@@ -17,17 +17,17 @@ use paxos_playground::view::outlines::{OutlineKind, crack, outlines};
 use paxos_playground::view::partial_quorums::partial_quorums;
 use paxos_playground::view::thread::{GivesWay, gives_way, threads};
 
-/// The stage in windows of 1280 by 800, 1440 by 900, 1920 by 1080, and on a phone of 390 by 844.
+/// Stage sizes in pixels: in windows of 1280×800, 1440×900 and 1920×1080, and on a 390×844 phone.
 const STAGES: [(f64, f64); 4] = [
     (908.0, 396.0),
     (1068.0, 478.0),
     (1548.0, 656.0),
     (390.0, 466.0),
 ];
-/// The same phone while a long note and a diagram of many processes take room from the stage.
+/// The stage on that phone when a long note and a diagram of many processes take up room.
 const LOW_STAGE: (f64, f64) = (390.0, 372.0);
 
-/// A picture of a moment: what has a place of its own on the stage.
+/// The named bounding boxes of everything on the paused stage, and the number of messages that messages are off their links.
 struct Picture {
     nodes: Vec<(String, Area)>,
     texts: Vec<(String, Area)>,
@@ -37,7 +37,7 @@ struct Picture {
 }
 
 impl Picture {
-    /// None if the processes are a crowd on this stage, and drawn without words.
+    /// Lays out the stage. Returns `None` if it is so crowded that processes are drawn without text.
     fn of(scenario: &Scenario, cluster: &Cluster, (width, height): (f64, f64)) -> Option<Self> {
         let setup = &scenario.setup;
         let places = arranged(scenario);
@@ -58,7 +58,7 @@ impl Picture {
         for (id, &figure) in setup.ids().zip(&figures) {
             let spec = setup.spec(id);
             nodes.push((spec.name.to_string(), Area::around(figure)));
-            let process = cluster.process(id).expect("nobody is late");
+            let process = cluster.process(id).expect("no process joins late");
             let quorums = cluster.quorums();
             let Face { texts: all, .. } = match frame.caption(figure) {
                 Some(caption) => {
@@ -117,7 +117,7 @@ impl Picture {
         })
     }
 
-    /// What is covered, in words.
+    /// Describes each overlap, each item outside the stage, and any messages that messages are off their links.
     fn covered(&self, (width, height): (f64, f64)) -> Vec<String> {
         let mut wrong = Vec::new();
         let mut apart = |ones: &[(String, Area)], others: &[(String, Area)], same: bool| {
@@ -139,18 +139,19 @@ impl Picture {
             }
         }
         if self.astray > 0 {
-            wrong.push(format!("{} are off their links", self.astray));
+            wrong.push(format!("{} messages are off their links", self.astray));
         }
         wrong
     }
 }
 
+/// Returns whether a point lies on a line segment.
 pub fn is_on(Way { start, end }: Way, at: Point) -> bool {
     let far = |one: Point, other: Point| (one.x - other.x).hypot(one.y - other.y);
     far(start, at) + far(at, end) - far(start, end) < 1e-6
 }
 
-/// The scenarios whose processes stand on the plane: a log is a table.
+/// Returns the built-in scenarios other than Multi-Paxos, which has its own layout.
 fn on_the_plane() -> impl Iterator<Item = Scenario> {
     let all = BUILT_IN.iter().filter_map(|(id, _)| built_in(id));
     all.filter(|scenario| scenario.setup.protocol != ProtocolName::MultiPaxos)
@@ -172,7 +173,7 @@ fn at_every_still_moment_everything_can_be_read() {
                     wrong.push(format!("{} {stage:?} {now}: {fault}", scenario.id));
                 }
             };
-            scenario.play(look).expect("it is sound");
+            scenario.play(look).expect("the scenario is valid");
         }
     }
     assert!(stills > 4_000, "{stills}");
@@ -185,7 +186,8 @@ fn at_every_still_moment_everything_can_be_read() {
     );
 }
 
-/// A scenario in which so many proposers, acceptors and learners with names and values like these agree.
+/// Returns a scenario with the given numbers of processes. `name` is part of each process name, and `value` of each
+/// proposed value.
 pub fn crowd(
     proposers: usize,
     acceptors: usize,
@@ -214,7 +216,7 @@ pub fn crowd(
         all.concat().join(","),
         script.join(",")
     );
-    Scenario::parse(&text).expect("it is sound")
+    Scenario::parse(&text).expect("the scenario is valid")
 }
 
 #[test]
@@ -232,12 +234,13 @@ fn up_to_nine_acceptors_and_long_words_can_be_read() {
     {
         let scenario = crowd(2, acceptors, 1, name, value);
         for stage in STAGES {
-            // On a phone more than five beside each other have signs and no cards.
+            // On a phone, more than five acceptors in a row are drawn as symbols instead of cards.
             if acceptors > 5 && stage.0 < stage.1 {
                 continue;
             }
             let look = |cluster: &Cluster, _: &[_]| {
-                let picture = Picture::of(&scenario, cluster, stage).expect("they are a few");
+                let picture = Picture::of(&scenario, cluster, stage)
+                    .expect("the cluster is small enough for cards");
                 for fault in picture.covered(stage) {
                     wrong.push(format!(
                         "{acceptors} “{name}” {stage:?} {}: {fault}",
@@ -245,7 +248,7 @@ fn up_to_nine_acceptors_and_long_words_can_be_read() {
                     ));
                 }
             };
-            scenario.play(look).expect("it is sound");
+            scenario.play(look).expect("the scenario is valid");
         }
     }
     wrong.dedup();
@@ -259,7 +262,7 @@ fn up_to_nine_acceptors_and_long_words_can_be_read() {
 
 #[test]
 fn a_proposer_that_gives_way_is_tied_to_the_vote_that_makes_it() {
-    let scenario = built_in("late-proposer").expect("it is in the library");
+    let scenario = built_in("late-proposer").expect("the scenario is built in");
     let mut told = Vec::new();
     let look = |cluster: &Cluster, _: &[_]| {
         let name = |id| scenario.setup.spec(id).name.to_string();
@@ -276,14 +279,14 @@ fn a_proposer_that_gives_way_is_tied_to_the_vote_that_makes_it() {
             ));
         }
     };
-    scenario.play(look).expect("it is sound");
+    scenario.play(look).expect("the scenario is valid");
     told.dedup();
     assert_eq!(told, [("Q".into(), "B".into(), "Hello".into())]);
 }
 
 #[test]
 fn two_chosen_values_have_two_outlines_and_a_crack() {
-    let scenario = built_in("own-value-always").expect("it is in the library");
+    let scenario = built_in("own-value-always").expect("the scenario is built in");
     let stage = STAGES[1];
     let places = arranged(&scenario);
     let frame = Frame::new(stage.0, stage.1).of(&scenario.setup.processes, &places);
@@ -304,7 +307,7 @@ fn two_chosen_values_have_two_outlines_and_a_crack() {
             .filter(|outline| outline.kind == OutlineKind::Rival);
         cracks.push((rivals.count(), crack(&all, &figures).is_some()));
     };
-    scenario.play(look).expect("it is sound");
+    scenario.play(look).expect("the scenario is valid");
     cracks.dedup();
     assert_eq!(cracks, [(0, false), (2, true)]);
 }

@@ -1,4 +1,5 @@
-//! What readers are asked about a run: the answers are what the run brings, and nothing gives them away.
+//! Tests the quiz questions about a run: the answers marked as right must match what the run then does, and neither
+//! wording nor order may give them away.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -32,7 +33,8 @@ fn held(run: &Run, acceptor: ProcessId) -> Durable {
     process.node.acceptor().unwrap()
 }
 
-/// The same for a replicated log, from the messages that are sent and the slots that are chosen.
+/// Runs on until a Multi-Paxos question is decided, and returns the right answer according to the messages sent and the
+/// slots chosen.
 fn brought_in_log(run: &mut Run, question: &Prediction) -> String {
     let (_, slot) = question.asks.split_once("in slot ").unwrap();
     let slot: u32 = slot.split([' ', '.', '?']).next().unwrap().parse().unwrap();
@@ -57,7 +59,7 @@ fn brought_in_log(run: &mut Run, question: &Prediction) -> String {
     }
 }
 
-/// Plays on until the proposer sends `Accept`, and returns the senders of the highest vote that it has received.
+/// Runs on until the proposer sends `Accept`, and returns the acceptors that reported the highest vote to it.
 fn deciding_promises(run: &mut Run, proposer: ProcessId) -> Vec<ProcessId> {
     let mut sent = run
         .events()
@@ -96,7 +98,8 @@ fn deciding_promises(run: &mut Run, proposer: ProcessId) -> Vec<ProcessId> {
     deciding.map(|(acceptor, _)| acceptor).collect()
 }
 
-/// What the run brings, found without the words of the question: the texts of the answers that are right.
+/// Runs on until the question is decided, and returns the answers that match the outcome, ignoring which ones are
+/// marked as right.
 fn brought(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
     let texts = |right: &dyn Fn(&str) -> bool| -> BTreeSet<String> {
         let answers = question.answers.iter().map(|answer| answer.text.clone());
@@ -155,6 +158,7 @@ fn brought(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
     }
 }
 
+/// Asserts that the answers marked as right are exactly those that the run bears out.
 fn assert_exact_answers(run: &mut Run, question: &Prediction) {
     let name = format!("{}, seed {}", run.scenario().id, run.scenario().setup.seed);
     run.seek_event(0);
@@ -264,7 +268,7 @@ fn a_note_is_read_before_the_question_that_comes_after_it() {
     }
 }
 
-/// The questions of a scenario, each with its right answers.
+/// Returns the questions about a built-in scenario, each with its right answer.
 fn told(id: &str) -> Vec<(String, String)> {
     let (_, questions) = asked(built_in(id).unwrap());
     let told = questions.into_iter().map(|question| {

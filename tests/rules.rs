@@ -1,5 +1,5 @@
-//! What is easy to get wrong about Paxos, and about this playground: each rule is a test of that
-//! name.
+//! Tests the rules of Paxos and of the simulator that are easy to get wrong, one rule per test. The tests call the
+//! handlers directly or drive a small cluster.
 
 use crate::support;
 
@@ -37,7 +37,7 @@ fn n(round: u32) -> Ballot {
 #[test]
 fn an_acceptor_that_votes_also_raises_its_promise() {
     let mut stage = Stage::new("P proposer, Q proposer, A acceptor, B acceptor, C acceptor");
-    // C misses Q's Prepare, and gets Q's Accept.
+    // C misses Q's `Prepare`, but gets Q's `Accept`.
     stage.crash("C");
     stage.propose("Q", "World");
     stage.until(15);
@@ -46,7 +46,7 @@ fn an_acceptor_that_votes_also_raises_its_promise() {
     stage.until(35);
     let vote = stage.acceptor("C").vote().expect("it got the Accept");
     assert_eq!(stage.acceptor("C").promised(), Some(vote.ballot));
-    // 1.P is lower than 1.Q, which C never promised by itself.
+    // 1.P is lower than 1.Q, which C has promised only implicitly, by voting.
     stage.propose("P", "Hello");
     stage.finish();
     assert!(stage.said("C refuses Prepare(1.P): it has promised 1.Q"));
@@ -60,7 +60,7 @@ fn a_promise_is_durable_before_it_is_sent() {
     while !stage.said("A sends Promise(1.Q)") {
         assert!(stage.cluster.step(&mut stage.events));
     }
-    // The promise is on its way, and A dies at that instant.
+    // A crashes at the instant at which it has sent its promise.
     stage.crash("A");
     stage.restart("A");
     stage.propose("P", "Hello");
@@ -82,7 +82,7 @@ fn a_promise_carries_the_vote_and_a_crash_does_not_change_that() {
     assert!(stage.said("A sends Promise(2.P, 1.P Hello) to P"));
 }
 
-/// Every way in which three acceptors can have voted or not, answering in every order.
+/// Tries every combination of votes of three acceptors, with their promises arriving in every order.
 #[test]
 fn a_proposer_takes_the_value_of_the_highest_vote_of_a_quorum_or_else_its_own() {
     let votes = [None, Some(1), Some(2), Some(3)];
@@ -97,7 +97,7 @@ fn a_proposer_takes_the_value_of_the_highest_vote_of_a_quorum_or_else_its_own() 
     for (a, b, c) in cube(votes) {
         for order in orders {
             let mut proposer = Proposer::new(P);
-            // Until its ballot is higher than all these votes.
+            // Raise the proposer's ballot above those of all the votes.
             for _ in 1..=4 {
                 proposer.propose(OWN);
             }
@@ -120,6 +120,7 @@ fn a_proposer_takes_the_value_of_the_highest_vote_of_a_quorum_or_else_its_own() 
     }
 }
 
+/// Returns all triples of the given items.
 fn cube<T: Copy>(of: [T; 4]) -> impl Iterator<Item = (T, T, T)> {
     let pairs = of.into_iter().flat_map(move |a| of.map(|b| (a, b)));
     pairs.flat_map(move |(a, b)| of.map(|c| (a, b, c)))
@@ -166,6 +167,7 @@ fn what_arrives_twice_counts_once() {
     assert_eq!(learner.learned(), None);
 }
 
+/// Asserts that `act` leaves `state` unchanged.
 fn unchanged<T: Clone + PartialEq + Debug, Step>(state: &mut T, act: impl FnOnce(&mut T) -> Step) {
     let before = state.clone();
     act(state);
@@ -191,7 +193,7 @@ fn what_belongs_to_an_old_ballot_changes_nothing() {
         p.on_promise(c, n(1), old, &quorums, Mutations::NONE)
     });
     unchanged(&mut proposer, |p| p.on_accepted(c, n(1), OWN, &quorums));
-    // A late refusal ends nothing, and only tells how high the next ballot has to be.
+    // A late refusal does not end the current ballot; it only raises the next one.
     let phase = proposer.phase().clone();
     proposer.on_nack(c, n(1), n(7), &quorums, quorums.acceptors());
     assert_eq!((proposer.phase(), proposer.refused_by().len()), (&phase, 0));
@@ -205,7 +207,7 @@ fn what_belongs_to_an_old_ballot_changes_nothing() {
         acceptor.on_accept(n(1), Value(1), Mutations::NONE)
     });
 
-    // One vote each in two ballots are no quorum of either.
+    // Two votes in different ballots do not form a quorum.
     let mut learner = Learner::default();
     learner.on_accepted(a, n(1), OWN, &quorums, Mutations::NONE);
     learner.on_accepted(b, n(2), OWN, &quorums, Mutations::NONE);
@@ -245,7 +247,7 @@ fn quorums_are_decided_over_all_acceptors_crashed_ones_included() {
     for name in ["C", "D", "E"] {
         stage.crash(name);
     }
-    // A majority of those that are up, and of five only two.
+    // A and B are all of the live acceptors, but only two of five.
     stage.propose("P", "Hello");
     stage.finish();
     assert_eq!(stage.chosen(), None);
@@ -319,7 +321,7 @@ fn what_is_refused_or_ignored_says_why() {
     assert!(seen.len() >= 9, "{seen:?}");
 }
 
-/// Words that belong into the sentence of a fact that changes nothing.
+/// Returns the explanation that this fact's sentence must contain, if it needs one.
 fn reason(fact: &Fact) -> Option<&'static str> {
     Some(match fact {
         Fact::Lost { .. } => ": the receiver is down",

@@ -1,8 +1,9 @@
-//! Scenario files that are wrong: each error is one sentence that names the field and its place.
+//! Tests the parser of scenario files. Valid files must round-trip, and each error must be one sentence that names the
+//! field and its position.
 
 use paxos_playground::scenario::{Scenario, built_in, limits};
 
-/// A sound file with other or more fields.
+/// Returns a minimal valid file with `fields` added.
 fn with(fields: &str) -> String {
     format!(
         r#"{{"version": 1, "processes": [{{"id": "P", "roles": ["proposer"]}}, {{"id": "A", "roles": ["acceptor"]}}, {{"id": "B", "roles": ["acceptor"]}}]{}{fields}}}"#,
@@ -20,7 +21,7 @@ fn cast(processes: &str) -> String {
 
 fn error(text: &str) -> String {
     match Scenario::parse(text) {
-        Ok(_) => panic!("this is read: {text}"),
+        Ok(_) => panic!("this must be refused: {text}"),
         Err(why) => why.0,
     }
 }

@@ -1,7 +1,8 @@
-//! Whatever the reader of scenario files is given, it does not panic.
+//! Fuzzes the scenario parser with `proptest`: no input may cause a panic, and a parsed scenario must round-trip
+//! through JSON.
 //!
-//! `PAXOS_FUZZ=1000000 cargo test --release --test native scenario_fuzz::` tries a million inputs. One that fails
-//! is printed as the smallest like it.
+//! `PAXOS_FUZZ=1000000 cargo test --release --test native scenario_fuzz::` tries a million inputs. A failing input is
+//! shrunk before it is printed.
 
 use crate::support;
 
@@ -14,7 +15,7 @@ use proptest::sample::select;
 use support::edits::{Input, edited, try_all};
 use support::seeds::number;
 
-/// Files of the library with a few edits, and bytes from nowhere.
+/// Generates built-in scenario files with a few edits, and sometimes random bytes.
 fn inputs() -> impl Strategy<Value = Input> {
     let files = BUILT_IN.iter().map(|(_, file)| file.as_bytes().to_vec());
     let token = select(&TOKENS[..]).prop_map(|token| token.as_bytes().to_vec());
@@ -28,7 +29,7 @@ fn inputs() -> impl Strategy<Value = Input> {
 #[test]
 fn no_input_makes_the_reader_panic_and_what_is_read_can_be_written() {
     let count = number("PAXOS_FUZZ").unwrap_or(20_000);
-    let count = u32::try_from(count).expect("PAXOS_FUZZ is less than four thousand million");
+    let count = u32::try_from(count).expect("PAXOS_FUZZ fits in a u32");
     let (read, refused) = (Cell::new(0_u32), Cell::new(0_u32));
     try_all(count, 0x5eed, &inputs(), |input| {
         match Scenario::from_bytes(&input.0) {
@@ -50,7 +51,7 @@ fn no_input_makes_the_reader_panic_and_what_is_read_can_be_written() {
     println!("{count} inputs: {read} read, {refused} refused");
     assert!(
         read > count / 100 && refused > count / 100,
-        "the inputs are too tame or too wild"
+        "at least 1% of the inputs must parse and 1% must be refused"
     );
 }
 

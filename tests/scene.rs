@@ -1,4 +1,5 @@
-//! The scene that the page and the exports share.
+//! Tests the scene, the tree of SVG elements from which both the page and the exports draw the cluster. The tests lay
+//! out runs at several sizes and inspect the elements.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -36,7 +37,7 @@ fn scene(run: &Run, size: (f64, f64)) -> Scene {
     laid_out(run, size).1
 }
 
-/// The element and all that exports draw of it.
+/// Returns the element and its descendants, except those that only the page draws.
 fn parts(element: &Element) -> Vec<&Element> {
     let children = element.children.iter().filter(|it| !it.is_page_only);
     [element]
@@ -50,11 +51,13 @@ fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
     found.map(|(_, value)| &**value)
 }
 
+/// Returns all exported elements of one layer.
 fn drawn(scene: &Scene, layer: Layer) -> Vec<&Element> {
     let items = scene.items.iter().filter(|item| item.layer == layer);
     items.flat_map(|item| parts(&item.drawing)).collect()
 }
 
+/// Returns the contents of the text elements with this CSS class.
 fn texts(scene: &Scene, class: &str) -> Vec<String> {
     let all = [Layer::Processes, Layer::Words].map(|layer| drawn(scene, layer));
     let all = all.into_iter().flatten();
@@ -202,7 +205,7 @@ fn a_candidate_shows_who_has_promised() {
     assert_eq!(seen.iter().filter_map(promisers).max(), Some(2), "{seen:?}");
 }
 
-/// The points of a path, or the one of a translation.
+/// Parses the points of an SVG path, or the single point of a `translate`.
 fn points(data: &str) -> Vec<Point> {
     let numbers = data.split(|it: char| !it.is_ascii_digit() && !".-".contains(it));
     let numbers: Vec<f64> = numbers.filter_map(|it| it.parse().ok()).collect();

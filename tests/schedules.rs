@@ -1,7 +1,7 @@
-//! Thousands of random schedules, in which nothing forbidden ever happens and everybody learns in
-//! the end.
+//! Runs thousands of random schedules of proposals, crashes and restarts. An independent observer
+//! (`support/observer.rs`) checks every step, and every learner must eventually learn the chosen value.
 //!
-//! `PAXOS_SEED=7 cargo test --test native schedules::` plays one schedule, `PAXOS_SEEDS=100000` more.
+//! `PAXOS_SEED=7 cargo test --test native schedules::` runs one schedule, and `PAXOS_SEEDS=100000` runs more.
 
 use crate::support;
 
@@ -32,9 +32,10 @@ fn at_most_one_value_is_chosen_and_in_the_end_everybody_learns_it() {
     assert!(missing.is_empty() || !complete, "never seen: {missing:?}");
 }
 
+/// The name of a kind of event, and a predicate that recognizes it.
 type Sight = (&'static str, fn(&Fact) -> bool);
 
-/// What the schedules have to bring about, or they would try too little.
+/// Returns the kinds of events that the schedules must produce, as a check of their coverage.
 fn sights() -> Vec<Sight> {
     use AcceptorStep::{AcceptRefused, PrepareRefused, Promised, Voted};
     use LearnerStep::{Confirmed, Learned};
@@ -154,7 +155,7 @@ fn the_events_are_those_of_every_other_machine() {
     let now = digest();
     assert_eq!(
         now, DIGEST,
-        "DIGEST is {now:#x} now; if that is meant, write it down"
+        "DIGEST is {now:#x} now; update it if the change is intended"
     );
 }
 
@@ -171,16 +172,16 @@ fn quorums_that_do_not_meet_are_found_out() {
     let two_values = objections
         .iter()
         .filter(|why| why.contains("two values are chosen"));
-    // Most are found out before it comes to that: by an Accept that is not safe at its ballot.
+    // Most are caught before two values are chosen, by an `Accept` that is not safe at its ballot.
     let two_values = two_values.count();
     assert!(
         objections.len() > 450 && two_values > 20,
-        "{} objections, {two_values} of them with two values",
+        "{} violations, {two_values} of them with two values",
         objections.len()
     );
 }
 
-/// Lets every message arrive, in the order in which they were sent.
+/// Delivers all messages, in the order in which they were sent.
 fn deliver_all(cluster: &mut Cluster, events: &mut Vec<Event>) {
     let arrives = |command: &Command| matches!(command, Command::Deliver { .. });
     while let Some(next) = cluster.possible().into_iter().find(arrives) {
@@ -208,7 +209,7 @@ fn by_hand_any_order_is_safe_and_every_run_can_be_brought_to_its_end() {
         }
         chosen_early += u32::from(cluster.chosen().is_some());
         deliver_all(&mut cluster, &mut events);
-        // One proposer that keeps trying while all else is calm gets through.
+        // Without interference, a single proposer that keeps retrying succeeds.
         for _ in 0..200 {
             let tries = |command: &Command| matches!(command, Command::Timeout { .. });
             let next = cluster.possible().into_iter().find(tries);
@@ -232,6 +233,6 @@ fn by_hand_any_order_is_safe_and_every_run_can_be_brought_to_its_end() {
         let broken = invariants.find(|(_, failure)| failure.is_some());
         assert!(broken.is_none(), "seed {seed}: {broken:?}");
     }
-    // Else the chances would be too few to try anything.
+    // The random phase must produce a mix of decided and undecided runs.
     assert!((100..1_000).contains(&chosen_early), "{chosen_early}");
 }

@@ -1,5 +1,5 @@
-//! How fast the core is as wasm in a browser, built as the page is. It asserts nothing:
-//! `script/bench` runs it and shows what it prints.
+//! Benchmarks the simulator as WebAssembly in a browser, built with the page's profile. It asserts nothing;
+//! `script/bench` runs it and shows its output.
 
 #![cfg(target_arch = "wasm32")]
 
@@ -13,7 +13,7 @@ use support::{Dice, cluster, session};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// Milliseconds since the page was opened.
+/// Returns the milliseconds since the page was opened.
 fn now() -> f64 {
     let performance = web_sys::window().and_then(|window| window.performance());
     performance.expect("browsers have a clock").now()

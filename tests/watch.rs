@@ -1,4 +1,5 @@
-//! The watch over random schedules is not asleep: made-up runs, each sound but for its last event.
+//! Tests the observer in `support/observer.rs`, on which the random schedules rely. Each test feeds it a handwritten
+//! run that is correct except for its last event, which it must reject.
 
 use crate::support;
 
@@ -37,7 +38,7 @@ fn watch() -> Watch {
     })
 }
 
-/// What happened so far.
+/// A handwritten sequence of facts.
 #[derive(Clone, Default)]
 struct Run(Vec<Fact>);
 
@@ -60,14 +61,14 @@ impl Run {
         })
     }
 
-    /// A promise leaves and arrives.
+    /// Appends the sending and delivery of a promise.
     fn promised(self, from: ProcessId, ballot: Ballot, vote: Option<Vote>) -> Self {
         let envelope = envelope(self.0.len(), from, Message::Promise { ballot, vote });
         self.then(Fact::Sent(envelope.clone()))
             .then(Fact::Delivered(envelope))
     }
 
-    /// A whole first phase, in which nobody reports a vote.
+    /// Appends a phase 1 in which A and B promise and report no vote.
     fn prepared(self, ballot: Ballot, own_value: Value) -> Self {
         let run = self.started(ballot, own_value);
         run.promised(A, ballot, None).promised(B, ballot, None)
@@ -77,13 +78,13 @@ impl Run {
         self.then(voted(process, ballot, value))
     }
 
-    /// Everything up to the instant at which A and B have voted.
+    /// Appends a whole ballot, up to the votes of A and B.
     fn decided(self, ballot: Ballot, value: Value) -> Self {
         let run = self.prepared(ballot, value).then(proposed(ballot, value));
         run.voted(A, ballot, value).voted(B, ballot, value)
     }
 
-    /// What the watch says to the last event; it must say nothing before.
+    /// Returns the observer's verdict on the last event, and asserts that it accepts all earlier ones.
     fn verdict(self) -> Result<(), String> {
         let mut watch = watch();
         let last = self.0.len() - 1;
@@ -95,15 +96,16 @@ impl Run {
             if index == last {
                 return said;
             }
-            assert_eq!(said, Ok(()), "too early, at {index}");
+            assert_eq!(said, Ok(()), "rejected too early, at event {index}");
         }
         Ok(())
     }
 
+    /// Appends `fact`, and returns the error with which the observer rejects it.
     fn objection(&self, fact: Fact) -> String {
         let run = self.clone().then(fact.clone());
         run.verdict()
-            .expect_err(&format!("{fact:?} is let through"))
+            .expect_err(&format!("{fact:?} must be rejected"))
     }
 }
 
@@ -172,7 +174,7 @@ fn learned(ballot: Ballot, value: Value, voters: [ProcessId; 2]) -> Fact {
     }
 }
 
-/// “Hello” is chosen in 1.P by A and B.
+/// Returns a run in which A and B choose “Hello” in 1.P.
 fn hello() -> Run {
     let run = Run::default().decided(FIRST, HELLO);
     run.then(chosen(FIRST, HELLO, [A, B]))
@@ -280,7 +282,7 @@ fn a_vote_out_of_nowhere() {
         "which nobody proposed",
     );
     assert_says(hello().objection(voted(L, FIRST, HELLO)), "is no acceptor");
-    // Both report a vote for a value that no proposer ever wanted.
+    // Both acceptors report a vote for a value that was never proposed.
     let vote = Some(Vote {
         ballot: FIRST,
         value: Value(7),

@@ -1,6 +1,6 @@
-//! Scenarios that are within all limits of a file, and heavy.
+//! Generates the JSON of scenarios that are within the file format's limits but expensive to run.
 
-/// So many processes with all roles, called p0, p1, …
+/// Returns a scenario whose processes have all roles and are named p0, p1, and so on.
 pub fn scenario(processes: usize, script: &str, until: u64) -> String {
     let roles = r#"["proposer","acceptor","learner"]"#;
     let process = |number| format!(r#"{{"id":"p{number}","roles":{roles}}}"#);
@@ -9,14 +9,14 @@ pub fn scenario(processes: usize, script: &str, until: u64) -> String {
     format!(r#"{{"version":1,"processes":[{processes}],"script":[{script}],"until":{until}}}"#)
 }
 
-/// Each of so many proposes, at 0 ms.
+/// Returns script entries in which each of the first `count` processes proposes at 0 ms.
 pub fn proposals(count: usize) -> String {
     let propose =
         |number| format!(r#"{{"at":0,"do":"propose","process":"p{number}","value":"v{number}"}}"#);
     (0..count).map(propose).collect::<Vec<_>>().join(",")
 }
 
-/// So many partitions, each another one than before.
+/// Returns a scenario with `count` partitions, each different from the previous one.
 pub fn partitions(processes: usize, count: u64) -> String {
     let partition = |at| {
         let groups = [r#"[["p0","p1"]]"#, r#"[["p1","p2"]]"#][at as usize % 2];
@@ -26,7 +26,8 @@ pub fn partitions(processes: usize, count: u64) -> String {
     scenario(processes, &script.join(","), count)
 }
 
-/// All propose while every message is held, and so many commands name one.
+/// Returns a scenario in which all processes propose while messages are held, and `commands` commands then each select
+/// a held message and duplicate it.
 pub fn named(processes: usize, commands: usize) -> String {
     let hold = String::from(r#"{"at":0,"do":"hold"}"#);
     let double = |number| {
@@ -40,7 +41,7 @@ pub fn named(processes: usize, commands: usize) -> String {
     scenario(processes, &script.join(","), 2)
 }
 
-/// Two proposers take turns, each time with another value.
+/// Returns a scenario in which two proposers take turns proposing, with a new value each time.
 pub fn duel(turns: u64, mutation: &str) -> String {
     let process = |id, role| format!(r#"{{"id":"{id}","roles":["{role}"]}}"#);
     let processes = [

@@ -1,5 +1,7 @@
-//! What is within all limits of a file and would still keep a page busy, or use up its memory: that it
-//! costs little, or is refused for what it costs. Costs are counted in events, not in seconds.
+//! Tests inputs that are within the file format's size limits but could still freeze the page or exhaust its memory.
+//!
+//! Each must either be cheap to run or be refused for exceeding a budget. Cost is measured by `Cluster::work`, whose
+//! unit is one event, so the tests do not depend on the machine's speed.
 
 mod heavy;
 
@@ -19,18 +21,19 @@ fn read(text: &str) -> Scenario {
     Scenario::parse(text).unwrap()
 }
 
+/// Runs a scenario to its end and asserts that it reached no limit.
 fn played(text: &str) -> Cluster {
     let (cluster, reached) = read(text).play_within(Limit::default(), |_, _| ()).unwrap();
     assert_eq!(reached, None);
     cluster
 }
 
-/// What a run costs beyond its events.
+/// Returns the work that a run has done in addition to recording its events.
 fn beyond(cluster: &Cluster) -> u64 {
     cluster.work() - cluster.recorded()
 }
 
-/// What a session with this run alone says when it is opened again.
+/// Runs the scenario, saves it as a session, and restores that session.
 fn kept(scenario: Scenario) -> Result<Session, String> {
     let scenario = Arc::new(scenario);
     let mut run = Run::new(scenario.clone()).unwrap();
@@ -63,7 +66,7 @@ fn a_run_without_an_end_is_played_up_to_a_limit() {
 fn an_export_of_a_run_without_an_end_is_refused_before_it_takes_the_memory() {
     let endless = read(ENDLESS);
     let Err(PlayError::Limit(reached)) = Played::of(endless.clone()) else {
-        panic!("it has no end");
+        panic!("an endless run must reach the limit");
     };
     assert_eq!(reached.limit.events, limits::EVENTS);
     let few = Played::within(Limit::of_events(100), endless).unwrap_err();
@@ -74,7 +77,7 @@ fn an_export_of_a_run_without_an_end_is_refused_before_it_takes_the_memory() {
     );
 }
 
-/// Each event of this log names all that its process has heard of, and each message under way keeps it.
+/// Each event in a ShiViz log has a vector clock with an entry per process, and so does each message in flight.
 #[test]
 fn a_log_that_grows_with_events_times_processes_is_refused() {
     let crowd = |count| Played::of(read(&heavy::scenario(count, &heavy::proposals(1), 1_000)));
@@ -87,7 +90,7 @@ fn a_log_that_grows_with_events_times_processes_is_refused() {
 
 #[test]
 fn what_a_run_keeps_has_a_limit_too() {
-    // Each message takes eleven days, and each millisecond sends another.
+    // Each message is in flight for eleven days, and another is sent every millisecond.
     let slow = ENDLESS.replace(r#""loss":1"#, r#""delay":[1000000000,1000000000]"#);
     let kept = 5_000;
     let limit = Limit {
@@ -147,7 +150,7 @@ fn each_branch_of_a_session_is_charged_for_though_nothing_happens_in_it() {
     let scenario = heavy::scenario(1_000, "", 0);
     let branch = |id| format!("{{\"id\":{id},\"places\":[0,0,0,0,0,0]}}");
     let branches: Vec<String> = (0..3_000).map(branch).collect();
-    // As version 1 kept it, where a branch has no more to say than this.
+    // The version 1 session format, in which a branch needs only these fields.
     let many = format!(
         "{{\"version\":1,\"current\":0,\"runs\":[{{\"scenario\":{scenario:?},\"branches\":[{}],\
          \"shown\":0,\"cursor\":[0,0]}}]}}",
@@ -175,7 +178,7 @@ fn thousands_of_partitions_of_a_thousand_cost_what_they_take() {
     let each = beyond(&cluster) / 9_000;
     assert!(
         (50..150).contains(&each),
-        "a look at each of a thousand: {each}"
+        "work per partition of 1,000 processes: {each}"
     );
     let few = played(&heavy::partitions(10, 9_000));
     assert!(beyond(&few) <= 9_000, "{}", beyond(&few));
@@ -186,7 +189,7 @@ fn a_message_is_found_among_a_quarter_of_a_million_without_looking_at_all() {
     let scenario = read(&heavy::named(500, 5_000));
     let (cluster, _) = scenario.play_within(Limit::default(), |_, _| ()).unwrap();
     assert_eq!(cluster.held().count(), 500 * 499 + 5_000);
-    // The index is made once.
+    // The index of messages is built only once.
     assert!(beyond(&cluster) <= 500 * 500, "{}", beyond(&cluster));
     assert!(kept(scenario).is_ok());
 }
@@ -235,7 +238,7 @@ fn values_are_copied_once_however_many_there_are() {
 #[test]
 fn what_a_script_costs_is_not_copied_with_each_state() {
     let [short, long] = [10, 9_000].map(|count| {
-        // A long script of which little is done.
+        // A long script, due long after the run ends.
         let script: Vec<String> = (0..count)
             .map(|_| r#"{"at":60000,"do":"heal"}"#.to_owned())
             .collect();
@@ -281,7 +284,7 @@ fn commands_that_wait_for_one_message_are_followed_in_their_order() {
     assert_eq!(doubled, 3_000);
 }
 
-/// So many servers that play every role and send heartbeats.
+/// Returns a Multi-Paxos scenario whose servers have all roles and send a heartbeat every `every` ms.
 fn heartbeats(servers: usize, every: u32, until: u32) -> Scenario {
     let server =
         |id: usize| format!(r#"{{"id":"S{id}","roles":["proposer","acceptor","learner"]}}"#);

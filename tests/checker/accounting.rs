@@ -1,4 +1,5 @@
-//! A check accounts for every setting of its cluster, and names what limits it.
+//! Checks that a model accounts for every setting of its scenario, and that the report names whatever the model leaves
+//! out. Random clusters are run under faults, and no check may pass for one that violated an invariant.
 
 use std::collections::BTreeMap;
 
@@ -15,6 +16,7 @@ use crate::support::seeds::seeds;
 
 const SCRIPTED_AT: Millis = Millis(2_000);
 
+/// Runs a check on at most 100,000 states, or returns `None` if the query is refused.
 fn finished(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check>> {
     let limits = Limits {
         states: 100_000,
@@ -25,7 +27,7 @@ fn finished(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check>
     Some(check)
 }
 
-/// The verdict of a check, or why it is inconclusive. Only "holds" and "reachable" exit with 0.
+/// Returns the verdict of a check, or the reason it is inconclusive. Only "holds" and "reachable" exit with status 0.
 fn outcome(query: &Query, scenario: Option<&Scenario>) -> String {
     finished(query, scenario).map_or("refused".into(), |check| {
         let report = check.report(0.0).unwrap();
@@ -33,8 +35,8 @@ fn outcome(query: &Query, scenario: Option<&Scenario>) -> String {
     })
 }
 
-/// A cluster with random sizes, quorums, rules and extensions. Its script has its slow clocks, lost disks and
-/// membership changes.
+/// Returns a scenario with random sizes, quorums, rules and extensions. Its script may slow a clock, wipe a disk and
+/// change the membership.
 fn random_cluster(random: &mut Nemesis) -> Scenario {
     let mut chance = Nemesis::new(random.between(0, u32::MAX).into());
     let mut one_in = |count: u32| chance.between(1, count) == 1;
@@ -116,7 +118,7 @@ fn random_cluster(random: &mut Nemesis) -> Scenario {
     )
 }
 
-/// An invariant that a run with random faults and long partitions violates.
+/// Runs the scenario with random faults and long partitions, and returns the name of a violated invariant, if any.
 fn violated_under_faults(scenario: &Scenario, nemesis: &mut Nemesis) -> Option<&'static str> {
     let (mut cluster, mut events) = (scenario.cluster().unwrap(), Vec::new());
     for _ in 0..4 {
@@ -170,7 +172,7 @@ fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
         else {
             continue;
         };
-        // The check must find out from the settings, and not by playing the scenario.
+        // The check must detect the problem from the settings, not by running the scenario.
         scenario.until = Millis(0);
         let mut asked = Query::default();
         asked.property = Some(violated.into());
@@ -195,7 +197,7 @@ fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
     );
 }
 
-/// The lesson on leases after an edit, without its run.
+/// Returns the built-in lease scenario with `edit` applied and a run length of zero.
 fn leased(edit: impl FnOnce(&mut Scenario)) -> Scenario {
     let mut scenario = built_in("log-lease").unwrap();
     scenario.until = Millis(0);
@@ -261,6 +263,7 @@ fn a_change_that_the_model_contains_passes() {
     assert!(checked(2).ends_with("with a window of 2"));
 }
 
+/// Returns a query for Multi-Paxos with one acceptor.
 fn log(values: u32, ballots: u32, slots: u32) -> Query {
     let mut query = Query::default();
     (query.protocol, query.acceptors) = (Some(ProtocolName::MultiPaxos), Some(1));

@@ -1,10 +1,11 @@
-//! The symmetry that is usual is sound: with it and without it a search comes to the same verdict in
-//! as many steps.
+//! Checks that the default symmetry reduction is sound: a search with it reaches the same verdict, with a
+//! counterexample of the same length, as a search without it.
 
 use paxos_playground::checker::{Limits, Model, Property, Symmetry, Verdict, check};
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
-/// The invariants that may be found, and in how many steps; `None` if so many states do not tell.
+/// Returns the length of the shortest counterexample, `Some(None)` if the property holds, or `None` if the search
+/// reached its state limit.
 fn found(model: &Model) -> Option<Option<usize>> {
     let limits = Limits {
         states: 30_000,
@@ -17,7 +18,7 @@ fn found(model: &Model) -> Option<Option<usize>> {
     }
 }
 
-/// Whether both came to an end, and then to the same.
+/// Asserts that the searches with and without symmetry agree. Returns whether both finished.
 fn agree(model: &Model) -> bool {
     let none = Model {
         symmetry: Symmetry::NONE,
@@ -33,12 +34,13 @@ fn agree(model: &Model) -> bool {
             assert_eq!(with, without, "{usual:?}");
             true
         }
-        // What is counted once is never more.
+        // Symmetry never adds states, so only the search without it may reach the limit first.
         (None, _) => false,
         (Some(_), None) => panic!("more states with symmetry: {usual:?}"),
     }
 }
 
+/// Returns the empty set of mutations, followed by each single mutation.
 fn mutations() -> impl Iterator<Item = Mutations> {
     let one = Mutation::ALL
         .into_iter()

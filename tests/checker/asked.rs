@@ -1,10 +1,11 @@
-//! Questions that people ask, with the numbers that searches apart from this project and TLC give.
+//! Pins the answers to typical model checker queries. The expected numbers come from TLC and from searches independent
+//! of this project.
 
 use paxos_playground::checker::{Limits, Property, Verdict, check};
 use paxos_playground::protocol::{Invariant, Mutation};
 use paxos_playground::question::Question;
 
-/// What comes out: the states if it holds or is not there, and else the steps.
+/// The result of a search: the number of distinct states if it found no trace, or else the length of the trace.
 #[derive(Debug, PartialEq, Eq)]
 enum Answer {
     States(u64),
@@ -131,7 +132,7 @@ fn quorums_that_are_sets() {
     };
     assert_eq!(asked("A,B|C,D", "A,B|C,D"), Steps(12));
     assert_eq!(asked("A,B|C,D", "1 of A,B + 1 of C,D"), States(39_937));
-    // Any two majorities, written out, are those of their size.
+    // "Any two of three" written as sets is the same as the default majority quorum.
     let mut three = Question::default();
     three.quorums.phase1 = Some("2 of A,B,C".into());
     assert_eq!(answer(&three), States(3_921));

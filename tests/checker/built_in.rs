@@ -1,4 +1,4 @@
-//! The built-in scenarios, asked as they are and with each rule broken.
+//! Model-checks the built-in scenarios, both unchanged and with each rule broken, against a table of expected results.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use paxos_playground::scenario::{BUILT_IN, built_in};
 
 use crate::support::seeds::is_long_run;
 
-/// What a search of so many states at most finds, as it is reported.
+/// Checks the model, visiting at most `states` states.
 fn outcome(posed: &Posed, states: u64) -> Outcome {
     let limits = Limits {
         states,
@@ -18,7 +18,8 @@ fn outcome(posed: &Posed, states: u64) -> Outcome {
     check(&posed.model, limits).unwrap()
 }
 
-/// Its id, the invariant that is broken and in how many steps, and who is added.
+/// A scenario's id, the invariant that it violates with the counterexample's length, and the proposers that the check
+/// adds.
 type Known = (
     &'static str,
     Option<(&'static str, usize)>,
@@ -90,13 +91,13 @@ const KNOWN: [Known; 54] = [
     ("why-promise", Some(("agreement", 12)), &[]),
 ];
 
-/// Those with five acceptors and three ballots: nearly two million states, too many to search here.
+/// Scenarios with five acceptors and three ballots. They have nearly two million states, too many to search here.
 const LARGE: [&str; 2] = ["cs-104890", "ps-five-acceptors"];
 
 #[test]
 fn each_is_checked_with_two_values_and_breaks_as_it_promises_or_holds_and_says_something() {
     let known = KNOWN.iter().map(|(id, ..)| *id).chain(LARGE);
-    // Logs are checked by another model: see below.
+    // Multi-Paxos scenarios use another model and have their own test below.
     let built_in_ids = BUILT_IN.iter().map(|(id, _)| *id);
     let built_in_ids = built_in_ids.filter(|id| !built_in(id).unwrap().setup.protocol.has_log());
     assert_eq!(
@@ -125,7 +126,7 @@ fn each_is_checked_with_two_values_and_breaks_as_it_promises_or_holds_and_says_s
 fn with_any_rule_broken_each_is_violated_or_says_that_it_says_nothing() {
     let mut violated = 0;
     for (id, ..) in KNOWN {
-        // That votes can be split for ever breaks no invariant.
+        // `FirstVoteOnly` can split the votes forever, but that violates no invariant.
         let harms = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
         for mutation in Mutation::broken_rules().filter(harms) {
             let question = Question {
@@ -133,7 +134,7 @@ fn with_any_rule_broken_each_is_violated_or_says_that_it_says_nothing() {
                 ..Question::default()
             };
             let scenario = built_in(id).unwrap();
-            // Where acceptors vote once and never again, no other rule can do harm.
+            // If acceptors vote only once, no other broken rule can cause a violation.
             if scenario.setup.mutations.has(Mutation::FirstVoteOnly) {
                 continue;
             }

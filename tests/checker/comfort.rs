@@ -1,5 +1,5 @@
-//! A check does not comfort: whatever breaks in a random run of a cluster, a check of that cluster
-//! breaks too.
+//! Checks that the model checker misses no violation: if a random run of a small cluster violates an invariant, a check
+//! of that cluster must report a violation too.
 
 use std::collections::BTreeSet;
 
@@ -12,8 +12,8 @@ use paxos_playground::simulation::{Cluster, Command};
 use crate::support::nemesis::Nemesis;
 use crate::support::seeds::seeds;
 
-/// A small cluster of any kind in which each proposer proposes once and nobody tries again, so that a
-/// run has no more ballots than a check.
+/// Returns a small random cluster in which each proposer proposes once and never retries, so that a run uses no more
+/// ballots than the check does.
 fn any_scenario(nemesis: &mut Nemesis) -> Scenario {
     let acceptors = nemesis.between(1, 3);
     let proposers = nemesis.between(1, 3);
@@ -46,7 +46,7 @@ fn any_scenario(nemesis: &mut Nemesis) -> Scenario {
     Scenario::parse(&text.to_string()).unwrap()
 }
 
-/// The invariants that break in a run with any fault.
+/// Runs the scenario under random faults and returns the violated invariants.
 fn broken_in_a_run(scenario: &Scenario, seed: u64) -> Vec<Invariant> {
     let mut setup = scenario.setup.clone();
     setup.seed = seed;
@@ -88,7 +88,7 @@ fn what_breaks_in_a_run_breaks_in_a_check_of_its_cluster() {
             let verdict = check(&model, Limits::default()).unwrap().verdict;
             assert!(
                 matches!(verdict, Verdict::Violated { .. }),
-                "PAXOS_SEED={seed}: {} broke in a run\n{}",
+                "PAXOS_SEED={seed}: a run violated {}, but the check did not\n{}",
                 invariant.name(),
                 scenario.to_json()
             );

@@ -1,10 +1,12 @@
-//! State counts that others have published or measured, and laws that counts obey.
+//! Compares the checker's state counts with published ones and TLC's, and checks how state encodings, symmetry and
+//! limits affect the counts.
 
 use paxos_playground::checker::{
     Limits, Model, Outcome, Progress, Property, Stop, Symmetry, Verdict, check, search,
 };
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
+/// Searches the whole state space and asserts that the property holds.
 fn explored(model: &Model) -> Progress {
     let outcome = check(model, Limits::default()).unwrap();
     assert_eq!(outcome.verdict, Verdict::Holds, "{model:?}");
@@ -12,12 +14,14 @@ fn explored(model: &Model) -> Progress {
     outcome.progress
 }
 
+/// Returns the number of distinct states and the depth of the state space.
 fn count(model: &Model) -> (u64, u32) {
     let progress = explored(model);
     (progress.distinct, progress.depth)
 }
 
-/// The first and third from the manifest of tlaplus/Examples, the others counted by TLC.
+/// Acceptors, values, ballots, distinct states and depth. The first and third rows are from the manifest of
+/// tlaplus/Examples; TLC counted the others.
 const KNOWN: [(u32, u32, u32, u64, u32); 5] = [
     (1, 1, 2, 25, 9),
     (3, 2, 1, 73, 9),
@@ -36,7 +40,7 @@ fn distinct_states_and_depth_are_those_that_tlc_counts() {
             (distinct, depth),
             "{model:?}"
         );
-        // Small spaces are smaller than the least that is set aside.
+        // In small state spaces the initial allocation dominates.
         if distinct > 100_000 {
             assert!(progress.bytes <= 32 * distinct, "{model:?}: {progress:?}");
         }
@@ -61,7 +65,7 @@ fn the_full_states_are_as_many_as_the_small_ones() {
             let mut model = Model::new(acceptors, values, ballots);
             model.mutations = Mutations::of(mutation);
             let small = explored(&model);
-            // Any property but agreement takes the full states.
+            // Any property other than agreement selects the full state encoding.
             model.property = Property::One(Invariant::LearnedImpliesChosen);
             let full = explored(&model);
             assert_eq!(
@@ -101,7 +105,7 @@ fn symmetry_counts_fewer_states_and_reaches_the_same_verdict() {
         let [none, acceptors, values, both] = [0, 1, 2, 3].map(|index: usize| counts[index].0);
         assert!(both < acceptors && acceptors < none, "{counts:?}");
         assert!(both < values && values < none, "{counts:?}");
-        // A class has at most as many states as there are ways to rename.
+        // An equivalence class has at most one state per permutation.
         assert!(none <= 6 * acceptors && none <= 2 * values && none <= 12 * both);
     }
 }
@@ -160,7 +164,7 @@ fn memory_beyond_the_limit_is_not_used() {
                 verdict, progress, ..
             } = check(&model, limits).unwrap();
             assert_eq!(verdict, Verdict::Incomplete(Stop::Memory));
-            // What a search begins with is there in any case.
+            // The initial allocation is made regardless of the limit.
             assert!(progress.bytes <= bytes.max(100_000), "{bytes} {progress:?}");
         }
     }

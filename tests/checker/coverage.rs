@@ -1,4 +1,5 @@
-//! A check never reports success for something that it did not check.
+//! Checks that the model checker never reports success for something that it did not check, by combining every rule
+//! with every property and by checking scenarios whose own run has a violation.
 
 use paxos_playground::base::Amnesia;
 use paxos_playground::checker::{Limits, Property, Symmetry, check};
@@ -9,6 +10,7 @@ use paxos_playground::simulation::{Cluster, Command};
 
 use crate::support::nemesis::Nemesis;
 
+/// The result of a check, as the command line would classify it.
 #[derive(Debug, PartialEq)]
 enum Ending {
     /// Exit status 0, with the description of the model.
@@ -163,8 +165,8 @@ fn an_early_answer_alone_reorders_commands_with_three_ballots() {
     );
 }
 
-/// Asserts that no check hides a violation of the scenario's run. Returns whether there was one, and the default check
-/// ran to its end.
+/// Asserts that no check passes if the scenario's own run has a violation. Returns whether the run had one and the
+/// default check finished.
 fn assert_violations_are_named(scenario: &Scenario) -> bool {
     let cluster = scenario.play(|_, _| {}).unwrap();
     let Some((violated, _)) = cluster.invariants().find(|(_, failure)| failure.is_some()) else {
@@ -189,14 +191,14 @@ fn no_check_hides_a_violation_in_the_library() {
     let mut decided = 0;
     for (id, _) in BUILT_IN {
         let mut scenario = built_in(id).unwrap();
-        // The check must not depend on being told what fails.
+        // The check must not rely on the scenario's expected violation.
         scenario.expect = Expect::default();
         decided += usize::from(assert_violations_are_named(&scenario));
     }
     assert!(decided >= 10, "{decided}");
 }
 
-/// A small cluster with random quorums, up to two changed rules, and random faults including amnesia.
+/// Returns a small cluster with random quorums, up to two changed rules, and random faults including amnesia.
 fn random_scenario(protocol: ProtocolName, seed: u64) -> Scenario {
     let mut nemesis = Nemesis::new(seed);
     let mut setup = two_acceptors(protocol).setup;

@@ -1,4 +1,5 @@
-//! The models of leases and reconfiguration. Counts and lengths are TLC's; `script/validate-exports` compares more.
+//! Tests the models of leases and reconfiguration, and replays their counterexamples in the simulator. The expected
+//! state counts and trace lengths are TLC's; `script/validate-exports` compares more of them.
 
 use paxos_playground::checker::{Limits, LogModel, Verdict, check};
 use paxos_playground::protocol::multi::Property;
@@ -14,6 +15,7 @@ fn lease(acceptors: u32, ticks: u32, clock_error: u32) -> Query {
     query
 }
 
+/// Returns a reconfiguration query. Each character of `old` and `new` names an acceptor.
 fn change(old: &str, new: &str) -> Query {
     let names = |names: &str| Some(names.chars().map(String::from).collect());
     let mut query = Query::default();
@@ -27,7 +29,7 @@ fn breaking(mut query: Query, rule: &str) -> Query {
     query
 }
 
-/// Drives two parts as a page drives its workers.
+/// Runs the check in two parts, exchanging messages between them as the page does with its workers.
 fn in_parts(query: &Query) -> Box<dyn Check> {
     let mut check = query.start(None, Limits::default(), 1).unwrap();
     check.divide(2).unwrap();
@@ -47,12 +49,13 @@ fn finished(query: &Query, threads: usize) -> Box<dyn Check> {
     check
 }
 
+/// Runs the check on one thread, on two threads and in two parts.
 fn every_search(query: &Query) -> [Box<dyn Check>; 3] {
     [finished(query, 1), finished(query, 2), in_parts(query)]
 }
 
-/// The counterexample violates the property in the simulator, also after a round trip through a file, and only because
-/// of its broken rule.
+/// Asserts that the counterexample violates `property` in the simulator after a round trip through JSON, and that it
+/// does not once the broken rule is restored.
 fn plays(check: &dyn Check, property: &str) {
     let found = check.counterexample().unwrap().unwrap();
     let mut scenario = Scenario::parse(&found.to_json()).unwrap();
@@ -141,7 +144,7 @@ fn a_scenario_selects_its_model() {
             "{id}"
         );
     }
-    // The model of a fixed log must not vouch for a rule that it does not have.
+    // The plain Multi-Paxos model has no leases, so it must not pass a scenario that breaks a lease rule.
     let mut query = Query::default();
     (query.protocol, query.slots) = (Some(ProtocolName::MultiPaxos), Some(1));
     let mut check = query
@@ -244,7 +247,7 @@ fn a_check_that_could_not_fail_says_so() {
             with(|query| query.alpha = Some(2)),
             "in slot 3 at the earliest",
         ),
-        // Every majority of the one contains a majority of the other.
+        // Every majority of the new configuration contains a majority of the old one.
         (
             breaking(change("A", "AB"), "takes-effect-at-once"),
             "unsafe in general",

@@ -1,4 +1,5 @@
-//! The model checker's options on Multi-Paxos: with one free slot they match single-decree Paxos, and every trace plays.
+//! Tests the model checker's options on Multi-Paxos. With one slot in the `free` style, the results must equal those of
+//! single-decree Paxos, and every counterexample must replay in the simulator.
 
 use paxos_playground::checker::{Limits, Symmetry};
 use paxos_playground::protocol::multi::{self, Style};
@@ -8,7 +9,7 @@ use paxos_playground::scenario::{Expected, Scenario};
 
 use crate::support::nemesis::Nemesis;
 
-/// A query from options in the form `name=value; name=value`.
+/// Parses a query from options in the form `name=value; name=value`.
 fn query(options: &str) -> Query {
     let mut query = Query::default();
     for (name, text) in options
@@ -55,6 +56,7 @@ struct Answer {
     played: Option<Result<Scenario, String>>,
 }
 
+/// Runs a check with `options` on at most `states` states, or returns why the query was refused.
 fn answer(protocol: ProtocolName, options: &str, states: u64) -> Result<Answer, String> {
     let mut query = query(options);
     query.protocol = Some(protocol);
@@ -82,7 +84,7 @@ fn of_log(options: &str) -> Answer {
         .unwrap_or_else(|why| panic!("{options}: {why}"))
 }
 
-/// Plays the trace, if there is one, and asserts that it ends as the report says.
+/// Replays the counterexample, if there is one, and asserts that it violates the reported invariant.
 fn play(answer: &Answer, options: &str) {
     let Some(played) = &answer.played else { return };
     let scenario = played
@@ -180,7 +182,7 @@ fn all_names_the_first_invariant_that_fails() {
     }
     let safe = of_log("property=all; acceptors=2");
     assert_eq!((safe.verdict, safe.vacuous), ("holds", None));
-    // The count of `MultiPaxosExec.tla`.
+    // The state count of `MultiPaxosExec.tla`.
     assert_eq!(of_log("property=all; values=2; ballots=1").counts.0, 5_913);
     let other = of_log("property=all; acceptors=2; break=leader-mixes-views");
     assert!(other.vacuous.unwrap().contains("threatens commands-once"));

@@ -1,16 +1,17 @@
-//! Multi-Paxos: what TLC counts in `MultiPaxos.tla` and `MultiPaxosExec.tla`, and the shortest way to break each rule.
+//! Tests the model of Multi-Paxos: its state counts must equal TLC's for `MultiPaxos.tla` and `MultiPaxosExec.tla`, and
+//! each broken rule must have a counterexample of the known shortest length.
 
 use paxos_playground::checker::{Limits, LogModel, Symmetry, Verdict, check, search_on};
 use paxos_playground::protocol::multi::{Mutation, Mutations, Property, Style};
 
-/// States and depth, if it holds.
+/// Asserts that the property holds, and returns the number of distinct states and the depth.
 fn counted(model: &LogModel) -> (u64, u32) {
     let outcome = check(model, Limits::default()).unwrap();
     assert_eq!(outcome.verdict, Verdict::Holds, "{model:?}");
     (outcome.progress.distinct, outcome.progress.depth)
 }
 
-/// Steps to the violation, if there is one.
+/// Returns the length of the shortest counterexample, or `None` if the property holds.
 fn steps(model: &LogModel) -> Option<usize> {
     match check(model, Limits::default()).unwrap().verdict {
         Verdict::Found { trace } => Some(trace.len()),
@@ -114,7 +115,7 @@ fn some_take_three_ballots_and_are_safe_with_two() {
     }
 }
 
-/// The honest reason for sessions: a leader that puts each command into its ballot once is not enough.
+/// This is why client sessions are needed: it is not enough for each leader to propose a command only once per ballot.
 #[test]
 fn with_three_ballots_a_command_is_chosen_in_two_slots() {
     let twice = |ballots| LogModel {
@@ -159,7 +160,7 @@ fn several_threads_count_the_same() {
 #[test]
 fn two_rules_that_are_harmless_alone_reorder_commands_together() {
     use Mutation::{AckWhenChosen, GapGetsCommand};
-    // The third command is another client's.
+    // The third command comes from another client.
     let order = |mutations| {
         steps(&LogModel {
             commands: 3,

@@ -1,4 +1,5 @@
-//! What the checker finds: every state and no other, and the shortest way to each violation.
+//! Tests the model checker: it visits exactly the reachable states, finds shortest counterexamples, and never passes a
+//! check that proves nothing.
 
 mod accounting;
 mod alike;

@@ -1,11 +1,12 @@
-//! Parts that share no memory find what one search finds.
+//! Checks that a search split into parts gives the same results as a single search. The parts share no memory and
+//! exchange only bytes, like the page's web workers.
 
 use paxos_playground::checker::{
     Limits, Model, Outcome, Progress, Property, Stop, Term, Verdict, Wanted, check, lead, part,
 };
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
-/// So many parts, driven as a page drives its workers.
+/// Runs the search in `parts` parts, passing messages between them as the page does with its workers.
 fn together(parts: usize, model: &Model, limits: Limits) -> Outcome {
     let mut lead = lead(model, limits, parts).unwrap();
     let mut searchers: Vec<_> = (0..parts)
@@ -59,7 +60,7 @@ fn counts_and_lengths_are_those_of_one_search() {
         })
     };
     models.push(looking(vec![Term::ChosenTwice]));
-    // So it is at the beginning.
+    // The initial state already satisfies this term.
     models.push(looking(vec![Term::Chosen(None)]));
     for model in models {
         let alone = check(&model, Limits::default()).unwrap();
@@ -86,7 +87,7 @@ fn counts_and_lengths_are_those_of_one_search() {
 
 #[test]
 fn a_choice_that_need_not_come_is_found() {
-    // Two acceptors that vote once, and for different values.
+    // The two acceptors vote only once each, and may vote for different values.
     let mut model = Model::new(2, 2, 2);
     model.mutations = Mutations::of([Mutation::FirstVoteOnly]);
     model.property = Property::Decides;

@@ -1,4 +1,5 @@
-//! Every counterexample, played: the cluster goes the same way to the same violation.
+//! Replays the model checker's counterexamples in the simulator, which must reach the same violation at the last step
+//! and no earlier. Also checks the processes and commands that a replay consists of.
 
 use paxos_playground::checker::{
     Action, Limits, Model, ModelNames, Property, Symmetry, Verdict, check,
@@ -10,7 +11,7 @@ use paxos_playground::simulation::{Cluster, Command, Millis, PROCESS_LIMIT};
 
 use crate::support::seeds::is_long_run;
 
-/// Checks, and plays what was found; whether something was.
+/// Checks the model and replays its counterexample, if any. Returns whether there was one.
 fn plays(model: &Model) -> bool {
     plays_with(model, &ModelNames::usual(model))
 }
@@ -23,7 +24,7 @@ fn plays_with(model: &Model, cast: &ModelNames) -> bool {
     };
     let replay = replay(model, &trace, invariant, cast)
         .unwrap_or_else(|why| panic!("{why}: {:?} {trace:#?}", model.mutations));
-    // Through a file, as a user would keep it.
+    // Round-trip through JSON, as if the user had saved the counterexample.
     let scenario = Scenario::new(replay.setup, replay.script);
     let scenario = Scenario::parse(&scenario.to_json()).unwrap();
     let mut early = None;
@@ -56,7 +57,7 @@ fn every_rule_switch_leads_the_cluster_astray() {
             mutations: Mutations::of([mutation]),
             ..Model::new(3, 2, ballots)
         };
-        // What does no harm is found out much sooner where names count for nothing.
+        // Symmetry reduction makes it much faster to show that a rule is harmless.
         let harms = |model: &Model| {
             let symmetry = Symmetry::usual(model);
             let alike = Model {
@@ -65,7 +66,7 @@ fn every_rule_switch_leads_the_cluster_astray() {
             };
             check(&alike, Limits::default()).unwrap().verdict != Verdict::Holds
         };
-        // A learner that counts wrongly harms nobody but itself, and who votes once only never ends.
+        // None of these violates agreement: two affect only learners, and `FirstVoteOnly` only prevents progress.
         let harmless = [
             Mutation::LearnerAddsBallots,
             Mutation::OneVoteLearns,
@@ -97,7 +98,7 @@ fn every_invariant_that_the_model_breaks_the_cluster_breaks_too() {
     let mut found = 0;
     for mutation in Mutation::ALL {
         for invariant in Invariant::ALL {
-            // Two acceptors keep the spaces of storage that forgets small.
+            // Models with amnesia have many more states, so they get only two acceptors.
             for acceptors in [2, 3] {
                 let forgets = !Mutations::of([mutation]).amnesia().is_none();
                 if forgets && acceptors == 3 {
@@ -113,7 +114,7 @@ fn every_invariant_that_the_model_breaks_the_cluster_breaks_too() {
     assert!(found >= 25, "{found}");
 }
 
-/// An Accept is not safe above a ballot that has not begun, if somebody wants another value.
+/// An `Accept` is unsafe while a lower ballot could still choose another value, even if that ballot has not started.
 #[test]
 fn what_is_unsafe_with_quorums_that_do_not_meet_is_so_in_the_cluster() {
     for acceptors in 1..=3 {
@@ -135,7 +136,7 @@ fn what_is_unsafe_with_quorums_that_do_not_meet_is_so_in_the_cluster() {
 fn two_broken_rules_are_played_too() {
     for first in Mutation::ALL {
         for second in Mutation::ALL.into_iter().filter(|&second| second > first) {
-            // Where one proposer has all ballots, nobody is left to share one with.
+            // With `StalePromise` one proposer owns all ballots, so there is no second proposer to share one with.
             if (first, second) == (Mutation::SharedBallots, Mutation::StalePromise) {
                 continue;
             }
@@ -176,7 +177,7 @@ fn a_learner_that_is_called_in_takes_a_name_and_a_place_that_are_free() {
     assert!(plays_with(&model, &cast));
 }
 
-/// Acceptors 0 and 1 promise and vote in ballot 0.
+/// A trace in which acceptors 0 and 1 promise and vote in ballot 0.
 const VOTED: [Action; 6] = [
     Action::Phase1a { ballot: 0 },
     Action::Phase1b {
@@ -218,7 +219,7 @@ fn a_replay_has_what_the_trace_needs_and_no_more() {
     assert_eq!(
         names,
         ["P", "A", "B", "C"],
-        "ballot 1 and learners have no part"
+        "the trace needs no second proposer and no learner"
     );
     assert_eq!(
         (played.setup.phase1, played.setup.phase2),
@@ -230,7 +231,7 @@ fn a_replay_has_what_the_trace_needs_and_no_more() {
         .iter()
         .map(|(_, command)| command.name())
         .collect();
-    // One proposal; then each message that is received is let go, both promises at once.
+    // One proposal, then a release of each message that the trace delivers. Both promises are released together.
     let wanted = [
         "propose", "release", "release", "release", "release", "release", "release",
     ];
@@ -240,11 +241,7 @@ fn a_replay_has_what_the_trace_needs_and_no_more() {
 
     let told = of(Invariant::LearnedImpliesChosen);
     assert_eq!(&*told.setup.processes.last().unwrap().name, "L");
-    assert_eq!(
-        told.script.len(),
-        wanted.len() + 2,
-        "L sees both votes votes"
-    );
+    assert_eq!(told.script.len(), wanted.len() + 2, "L receives both votes");
     assert_eq!(told.end, Millis(700));
 }
 
@@ -332,7 +329,7 @@ fn a_shared_ballot_has_a_proposer_for_each_value_under_names_that_are_free() {
             .map(|spec| spec.name.to_string())
             .collect::<Vec<_>>()
     };
-    // One who asks for promises and never proposes has a seat, too.
+    // A proposer that sends `Prepare` but never `Accept` is included too.
     assert_eq!(names(&VOTED[..3]), ["P"]);
     let mut trace = VOTED.to_vec();
     let send = |ballot, value| Action::Phase2a { ballot, value };
@@ -343,6 +340,6 @@ fn a_shared_ballot_has_a_proposer_for_each_value_under_names_that_are_free() {
         ballot: 1,
     }));
     trace.push(send(1, 1));
-    // The cast has two proposers: the third has a number that nobody has.
+    // `ModelNames` names only two proposers, so the third gets an unused numbered name.
     assert_eq!(names(&trace), ["P", "Q", "P3"]);
 }

@@ -1,4 +1,5 @@
-//! Several threads find what one finds.
+//! Checks that a search on several threads gives the same verdict, counts and counterexample length as one on a single
+//! thread, and that it respects the same limits.
 
 use paxos_playground::checker::{
     Limits, Model, Progress, Property, Stop, Verdict, check, search_on,
@@ -23,7 +24,7 @@ fn counts_and_depth_do_not_depend_on_the_number_of_threads() {
     let models = [Model::new(1, 1, 2), Model::new(3, 2, 3), full, symmetric];
     for model in models {
         let alone = check(&model, Limits::default()).unwrap().progress;
-        // A key of eight bytes at least, and a parent.
+        // Each state needs a key of at least eight bytes and the index of its parent.
         let least = 12 * alone.distinct;
         assert!(alone.bytes > least, "{alone:?} {model:?}");
         for threads in [2, 3, 8] {
@@ -61,7 +62,7 @@ fn violations_are_as_short() {
             };
             assert_eq!(trace.len(), shortest.len(), "{mutation:?}");
             assert_eq!(progress.depth as usize, trace.len() + 1);
-            // Whichever thread finds it first, all numbers are the same.
+            // The counts do not depend on which thread finds the violation first.
             let bytes = progress.bytes;
             let numbers = Progress {
                 bytes,
@@ -87,7 +88,7 @@ fn a_small_limit_of_memory_is_kept_by_all_threads_together() {
             assert_eq!(verdict, Verdict::Incomplete(Stop::Memory));
             let case = format!("{threads} threads, {bytes}: {progress:?}");
             assert!(progress.bytes <= bytes, "{case}");
-            // And what is there is used for something.
+            // A fair share of the allowed memory is actually used for states.
             assert!(progress.distinct * 80 > bytes / 2, "{case}");
         }
     }
@@ -131,7 +132,11 @@ fn a_search_expands_as_many_states_as_it_is_asked_to() {
     let model = Model::new(3, 2, 2);
     for threads in [1, 2, 3] {
         let mut search = search_on(threads, &model, Limits::default()).unwrap();
-        assert_eq!(search.advance(3_921), None, "the last of them is not told");
+        assert_eq!(
+            search.advance(3_921),
+            None,
+            "the verdict comes with the next call"
+        );
         assert_eq!(search.progress().frontier, 0);
         assert_eq!(search.advance(1), Some(Verdict::Holds), "{threads}");
     }

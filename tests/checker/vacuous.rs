@@ -1,11 +1,12 @@
-//! Where "holds" says nothing, and where it says something: compared with searches of small models.
+//! Tests `Model::vacuous`, which predicts that a check would pass without proving anything, by comparing its
+//! predictions with real searches of small models.
 
 use paxos_playground::checker::{Limits, Model, Property, Symmetry, Vacuous, Verdict, check};
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
 use crate::support::seeds::sample;
 
-/// Whether the property is broken; `None` if a search of so many states does not tell.
+/// Returns whether the property is violated, or `None` if the search reaches its limit of `states` first.
 fn breaks(model: &Model, states: u64) -> Option<bool> {
     let model = Model {
         symmetry: Symmetry {
@@ -26,6 +27,7 @@ fn breaks(model: &Model, states: u64) -> Option<bool> {
     }
 }
 
+/// Returns a model whose `sizes` are its numbers of acceptors, values and ballots.
 fn asked(mutation: Option<Mutation>, property: Property, sizes: (u32, u32, u32)) -> Model {
     let (acceptors, values, ballots) = sizes;
     Model {
@@ -39,19 +41,19 @@ fn agreement(mutation: Option<Mutation>, sizes: (u32, u32, u32)) -> Model {
     asked(mutation, Property::One(Invariant::Agreement), sizes)
 }
 
-/// The rules without which some invariant breaks.
+/// Returns the broken rules that can violate some invariant.
 fn harmful() -> impl Iterator<Item = Mutation> {
     Mutation::broken_rules().filter(|rule| *rule != Mutation::FirstVoteOnly)
 }
 
-/// Each rule with each property.
+/// Returns every pair of an unsafe rule and a property.
 fn questions() -> impl Iterator<Item = (Mutation, Property)> {
     let properties = || Invariant::ALL.into_iter().map(Property::One);
     let properties = move || properties().chain([Property::All]);
     harmful().flat_map(move |mutation| properties().map(move |property| (mutation, property)))
 }
 
-/// Quorums of `acceptors` that meet.
+/// Returns the phase 1 and phase 2 quorum sizes for which quorums of `acceptors` always intersect.
 fn quorums(acceptors: u32) -> impl Iterator<Item = (u32, u32)> {
     let sizes = move || 1..=acceptors;
     let pairs = sizes().flat_map(move |phase1| sizes().map(move |phase2| (phase1, phase2)));
@@ -151,7 +153,7 @@ fn one_value_one_ballot_and_one_acceptor_say_nothing_of_agreement() {
         let Property::One(invariant) = property else {
             continue;
         };
-        // Whatever is broken: with one value nothing can disagree.
+        // With a single value there can be no disagreement, whichever rule is broken.
         if speaks_of_values.contains(&invariant) {
             for ballots in 1..=2 {
                 let model = asked(Some(mutation), property, (3, 1, ballots));
@@ -159,7 +161,7 @@ fn one_value_one_ballot_and_one_acceptor_say_nothing_of_agreement() {
                 assert!(model.vacuous().is_some(), "{model:?}");
             }
         }
-        // Nothing breaks validity.
+        // No broken rule violates validity.
         if invariant == Invariant::Validity {
             let model = asked(Some(mutation), property, (2, 2, 2));
             assert_ne!(breaks(&model, 20_000), Some(true), "{model:?}");
@@ -186,7 +188,7 @@ fn paxos_with_two_values_two_ballots_and_several_acceptors_says_something() {
             assert_eq!(model.vacuous(), None, "{model:?}");
         }
     }
-    // What an invariant rests on is kept, and could have been broken.
+    // With correct rules, a check is meaningful if some mistake could have violated the invariant.
     for invariant in Invariant::ALL {
         let model = asked(None, Property::One(invariant), (3, 2, 2));
         let always = [Invariant::Validity, Invariant::LearnedImpliesChosen];

@@ -1,15 +1,15 @@
-//! The shortest way in which each broken rule and each bad quorum breaks the property.
+//! Pins the length of the shortest counterexample for broken rules and non-intersecting quorums in single-decree Paxos.
 
 use paxos_playground::checker::{Limits, Model, Property, Stop, Verdict, check};
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
-/// Steps to the shortest violation of the model's property; none if it holds.
+/// Returns the violated invariant and the length of its shortest counterexample, or `None` if the property holds.
 fn shortest(model: &Model) -> Option<(Invariant, usize)> {
     let outcome = check(model, Limits::default()).unwrap();
     match outcome.verdict {
         Verdict::Holds => None,
         Verdict::Violated { invariant, trace } => {
-            // The states on the way, the initial one included.
+            // The depth counts states, including the initial one.
             assert_eq!(
                 outcome.progress.depth as usize,
                 trace.len() + 1,
@@ -28,6 +28,7 @@ fn breaking(mutation: Mutation, ballots: u32) -> Model {
     }
 }
 
+/// Returns the length of the shortest counterexample, which must violate agreement.
 fn steps(model: &Model) -> Option<usize> {
     shortest(model).map(|(invariant, steps)| {
         assert_eq!(invariant, Invariant::Agreement);
@@ -153,7 +154,7 @@ fn a_violation_is_told_though_a_limit_is_reached_at_the_same_time() {
         };
         check(&model, limits).unwrap().verdict
     };
-    // Those of the levels that are whole do not suffice: some of the last one are needed.
+    // The reported count covers only complete levels. Finding the violation also takes some states of the next level.
     let mut states = all.progress.distinct;
     while with(states) == Verdict::Incomplete(Stop::States) {
         states += 1;

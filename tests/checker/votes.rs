@@ -1,4 +1,5 @@
-//! The naive ways: the first vote wins.
+//! Tests the model of the naive protocol, in which each acceptor votes for the first value that it receives. State
+//! counts and stuck states are compared with an independent brute-force search.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +10,7 @@ use paxos_playground::protocol::ProtocolName;
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 use paxos_playground::question::counterexample;
 
-/// So many acceptors and as many proposals as values, each of its own.
+/// Returns a model with one proposal for each value.
 fn model(acceptors: u32, values: u32) -> Model {
     Model {
         protocol: ProtocolName::FirstVote,
@@ -22,11 +23,11 @@ fn found(model: &Model) -> Outcome {
     check(model, Limits::default()).unwrap()
 }
 
-/// What was asked for and what each acceptor voted for, written apart from the checker.
+/// A state of the brute-force search: the proposed values and each acceptor's vote.
 type State = (BTreeSet<u32>, Vec<Option<u32>>);
 
-/// All states by brute force, level by level; and after how many steps the first of them has nothing left
-/// to do and no majority.
+/// Searches breadth first, without the checker. Returns the number of states, and the fewest steps to a terminal state
+/// in which no value has a majority.
 fn by_hand(acceptors: usize, values: u32) -> (usize, Option<usize>) {
     let first: State = (BTreeSet::new(), vec![None; acceptors]);
     let mut known = BTreeSet::from([first.clone()]);
@@ -72,11 +73,10 @@ fn every_state_is_found_and_the_shortest_way_to_get_stuck() {
             "{acceptors} {values}"
         );
     }
-    // Of k values that were asked for, each acceptor has voted for one or for none: the sum of
-    // C(3, k) · (k + 1)³.
+    // With k values proposed, each acceptor has voted for one of them or for none: the sum of C(3, k) · (k + 1)³.
     let outcome = found(&model(3, 3));
     assert_eq!(outcome.progress.distinct, 1 + 3 * 8 + 3 * 27 + 64);
-    // Three questions and three votes.
+    // Three proposals and three votes.
     assert_eq!(outcome.stuck.map(|way| way.len()), Some(6));
     assert_eq!(
         found(&model(3, 2)).stuck,
@@ -100,7 +100,7 @@ fn several_threads_and_alike_acceptors_get_stuck_as_soon() {
         model.symmetry.acceptors = acceptors_are_alike;
         let alone = found(&model);
         let way = alone.stuck.unwrap();
-        assert_eq!(way.len(), 7, "three questions and four votes: {way:?}");
+        assert_eq!(way.len(), 7, "three proposals and four votes: {way:?}");
         for threads in [2, 3] {
             let mut search = search_on(threads, &model, Limits::default()).unwrap();
             assert_eq!(search.advance(usize::MAX), Some(Verdict::Holds));
@@ -122,11 +122,14 @@ fn a_vote_that_is_forgotten_or_quorums_that_do_not_meet_choose_two_values() {
         let names = ModelNames::usual(&model);
         let scenario = counterexample(&model, &trace, invariant, &names).unwrap();
         let cluster = scenario.play(|_, _| ()).unwrap();
-        assert!(cluster.failure(invariant).is_some(), "it plays: {trace:?}");
+        assert!(
+            cluster.failure(invariant).is_some(),
+            "the counterexample must replay: {trace:?}"
+        );
         Some(trace.len())
     };
     assert_eq!(broken(|_| ()), None);
-    // Two questions, two votes, one of them forgotten, and two votes more.
+    // Two proposals, two votes, a crash that forgets one of them, and two more votes.
     let forgetful = |model: &mut Model| model.mutations = Mutations::of([Mutation::AmnesiaVote]);
     assert_eq!(broken(forgetful), Some(7));
     assert_eq!(broken(|model| model.phase2 = 1), Some(4));

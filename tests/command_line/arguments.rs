@@ -1,4 +1,4 @@
-//! The forms in which arguments can be written.
+//! Tests the argument parser of `paxos`: equivalent spellings of options, and usage errors.
 
 use super::run;
 

@@ -1,4 +1,5 @@
-//! What `paxos check` says of what was asked, while it runs, and when it did not get to the end.
+//! Tests how `paxos check` describes the model that it checked, reports its progress, and explains an incomplete
+//! search.
 
 use serde_json::Value;
 
@@ -57,7 +58,7 @@ fn the_json_says_what_was_asked() {
     assert_eq!(line["about"]["takesMoreBallots"], 3);
 }
 
-/// A proposes and votes, and there are more proposals than ballots.
+/// A scenario in which A is both proposer and acceptor, with more proposals than the check has ballots.
 const TWO_ROLES: &str = r#"{"version": 1, "id": "two-roles", "title": "Two roles", "processes": [
     {"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["proposer", "acceptor"]},
     {"id": "B", "roles": ["acceptor"]}, {"id": "C", "roles": ["acceptor"]}], "script": [
@@ -88,7 +89,8 @@ fn ballots_proposals_and_what_is_left_out_are_said() {
     );
 }
 
-/// All 1,868,881 states of it are gone through by the tests of the page, which is compiled for speed.
+/// Only the model's bounds are checked here. The page's tests, which are compiled for speed, search all 1,868,881
+/// states.
 #[test]
 fn five_that_play_every_role_have_no_more_ballots_and_values_than_they_propose() {
     let all = |n| format!(r#"{{"id": "n{n}", "roles": ["proposer", "acceptor", "learner"]}}"#);
@@ -107,8 +109,7 @@ fn five_that_play_every_role_have_no_more_ballots_and_values_than_they_propose()
     assert_eq!(about["added"], serde_json::json!([]));
 }
 
-/// With a ballot for each, a search of this takes an hour, and one of its votes is refused: no key
-/// is wide enough.
+/// With a ballot for each proposal, the search would take an hour, or be refused because a state is too wide to encode.
 #[test]
 fn many_acceptors_have_fewer_ballots_unless_somebody_asks_for_more() {
     let many = |acceptors: usize, rest: &str| {

@@ -1,10 +1,10 @@
-//! `paxos check`.
+//! Tests `paxos check` on single-decree Paxos: verdicts, exit statuses, limits, saved counterexamples and usage errors.
 
 use serde_json::Value;
 
 use super::{lines, run};
 
-/// Exit status and the one line of JSON.
+/// Runs `paxos check --json` and returns its exit status and its single line of JSON.
 pub fn check(args: &[&str]) -> (i32, Value) {
     let args = [&["check"], args, &["--json"]].concat();
     let (status, out, err) = run(&args, "");
@@ -14,6 +14,7 @@ pub fn check(args: &[&str]) -> (i32, Value) {
     (status, lines[0].clone())
 }
 
+/// Asserts that `paxos check` exits with a one-line usage error, and returns the message.
 pub fn refused(args: &[&str]) -> String {
     let (status, out, err) = run(&[&["check"], args].concat(), "");
     assert_eq!((status, out.as_str()), (2, ""), "{args:?}");
@@ -160,7 +161,7 @@ fn a_file_is_asked_about_the_invariant_that_it_expects_to_fail() {
     let (_, out, _) = run(&["check", "learner-adds-ballots"], "");
     let why = "property: learned-implies-chosen, which the scenario expects to fail\n";
     assert!(out.contains(why), "{out}");
-    // A verdict about one says that the others were not asked.
+    // A check of one invariant lists the others as not checked.
     let (_, line) = check(&["duel"]);
     let not_asked = line["about"]["notAsked"].as_array().unwrap();
     assert_eq!(
@@ -187,7 +188,7 @@ fn a_limit_exits_3_and_says_what_was_covered() {
 #[test]
 fn the_number_of_threads_changes_no_count() {
     let with = |threads| check(&["--ballots", "3", "--threads", threads]).1;
-    // With so many more threads than cores it once took a thousand times as long.
+    // Far more threads than cores must not make the search crawl.
     let (one, four, most) = (with("1"), with("4"), with("256"));
     let names = ["verdict", "distinct", "generated", "depth", "frontier"];
     for name in names {
@@ -197,7 +198,7 @@ fn the_number_of_threads_changes_no_count() {
             "{name}"
         );
     }
-    // Nor where it ends before its end.
+    // The counts also match when the search stops early.
     for args in [
         &["--ballots", "4", "--max-states", "20000"][..],
         &["--ballots", "3", "--break", "lowest-vote"],
@@ -246,7 +247,7 @@ fn a_saved_counterexample_plays_to_the_violation() {
     assert!(out.contains("violated: agreement, in 12 steps"), "{out}");
     let (status, played, _) = run(&["run", file], "");
     std::fs::remove_dir_all(folder).unwrap();
-    // The scenario expects the violation, so it comes out as expected.
+    // The saved scenario expects the violation, so the run exits with 0.
     assert_eq!(status, 0, "{played}");
     assert!(played.contains("violated: agreement"), "{played}");
 }

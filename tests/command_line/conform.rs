@@ -1,4 +1,5 @@
-//! `paxos conform`.
+//! Tests `paxos conform`, which validates a trace: its verdicts, options, input encodings and errors. The traces are in
+//! `tests/conform`.
 
 use std::io::Write as _;
 

@@ -1,4 +1,5 @@
-//! The manual: its commands run, its links resolve, and its picture and scenario reference are current.
+//! Checks the Markdown documentation: its commands run, its links resolve, and its picture, scenario reference and
+//! headline figures are current.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,6 +10,7 @@ use serde_json::Value;
 
 use super::run;
 
+/// The heading anchors, link targets and code blocks of a Markdown file.
 #[derive(Default)]
 struct Page {
     anchors: Vec<String>,
@@ -46,6 +48,7 @@ fn read(path: &Path) -> Page {
     page
 }
 
+/// Returns the paths of the Markdown files in the root folder, `docs` and `www`.
 fn pages() -> Vec<PathBuf> {
     let entries = [".", "docs", "www"]
         .into_iter()
@@ -83,7 +86,8 @@ fn links_resolve_and_the_readme_lists_every_page() {
     }
 }
 
-/// Build and test commands cannot run inside a test, so only the files that they name are checked.
+/// Asserts that the tests, examples and scripts named in a shell line exist. Build and test commands cannot run inside
+/// a test.
 fn assert_targets_exist(line: &str) {
     let words: Vec<&str> = line
         .split_whitespace()
@@ -188,7 +192,7 @@ fn the_scenario_reference_has_a_working_example_and_every_field_and_command() {
     assert_eq!(found, Vec::<String>::new());
 }
 
-/// The numbers in a text, each with its count of decimals.
+/// Returns the numbers in `text`, each with its number of decimal places.
 fn numbers(text: &str) -> Vec<(f64, i32)> {
     let words = text.split(|sign: char| !sign.is_ascii_digit() && !".,".contains(sign));
     let words = words.map(|word| word.trim_matches(['.', ',']).replace(',', ""));
@@ -209,7 +213,7 @@ fn headline_figures_are_those_of_the_benchmarks() {
         let (_, rest) = benchmarks.split_once(&format!("\n## {heading}\n")).unwrap();
         numbers(rest.split("\n## ").next().unwrap())
     };
-    // A row of the README, the sections that it quotes, and how many of their units are one of its own.
+    // A row of the README's table, the benchmark sections that it quotes, and the factor between their units.
     let rows: [(&str, &[&str], f64); 3] = [
         ("| Model checking", &["Model checker"], 1.0),
         ("| Script time per frame", &["Script time per frame"], 1.0),

@@ -1,4 +1,5 @@
-//! `paxos export`.
+//! Tests `paxos export`: its formats, output files, options and usage errors. `tests/exports` tests the contents of the
+//! formats.
 
 use std::fs;
 use std::path::PathBuf;
@@ -7,7 +8,7 @@ use paxos_playground::export::Format;
 
 use super::run;
 
-/// A folder of this test's own, empty.
+/// Creates an empty temporary folder for one test.
 fn folder(name: &str) -> PathBuf {
     let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&folder);
@@ -112,7 +113,7 @@ fn the_options_of_a_model_mean_what_its_protocol_says() {
     }
 }
 
-/// Two proposers that never give way.
+/// A proposer that keeps retrying on a very lossy network, which makes for a long diagram.
 const ENDLESS: &str = r#"{"version": 1, "until": 30000, "processes": [
     {"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]},
     {"id": "B", "roles": ["acceptor"]}, {"id": "C", "roles": ["acceptor"]}],

@@ -1,4 +1,5 @@
-//! `paxos check --model lease` and `--model reconfiguration`.
+//! Tests leases and reconfiguration on the command line: `paxos check --model lease`, `--model reconfiguration`, and
+//! membership changes in `paxos conform`.
 
 use serde_json::json;
 
@@ -55,7 +56,7 @@ fn a_counterexample_is_saved_and_runs() {
 
 const HEADER: &str = r#"{"paxos":1,"protocol":"multi-paxos","acceptors":["A"],"complete":true}"#;
 
-/// A trace in which A decides slot 1 and B slot 2. `promiser` is the acceptor whose promise covers slot 2.
+/// Returns a trace in which A decides slot 1 and B slot 2. `promiser` is the acceptor whose promise covers slot 2.
 fn trace(declaration: &str, promiser: &str) -> String {
     let promise = |node, ballot| {
         format!(

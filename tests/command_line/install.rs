@@ -1,4 +1,4 @@
-//! What `cargo install` brings, and `cargo run` runs.
+//! Checks in Cargo's metadata that `cargo install` installs only `paxos`, and that `cargo run` runs it.
 
 use std::process::Command;
 

@@ -1,4 +1,4 @@
-//! `paxos check --protocol multi-paxos`.
+//! Tests `paxos check` and `paxos run` on Multi-Paxos: verdicts, options, saved counterexamples and summaries.
 
 use super::check::{check, refused};
 use super::run;

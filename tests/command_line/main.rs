@@ -1,4 +1,5 @@
-//! The command `paxos`: what it prints, and how it ends.
+//! Tests the `paxos` command by running the built executable and checking its output and exit status. This file has the
+//! helpers that run it.
 
 mod arguments;
 mod asked;
@@ -22,8 +23,8 @@ use std::process::{Command, Output, Stdio};
 
 use serde_json::Value;
 
-/// Takes away what the machine wishes about colours. Where `CI` is set, even a terminal that calls
-/// itself dumb counts as one with colours.
+/// Removes the environment variables that affect colored output. With `CI` set, even `TERM=dumb` counts as a color
+/// terminal.
 fn without_wishes_about_colours(command: &mut Command) -> &mut Command {
     let names = ["NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "CI"];
     names
@@ -40,12 +41,12 @@ fn paxos(args: &[&str], input: &str) -> Output {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // Who does not read its input closes it.
+    // The write fails if the command exits without reading its input.
     let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
     child.wait_with_output().unwrap()
 }
 
-/// Exit status, standard output, standard error.
+/// Runs `paxos` with `input` on standard input, and returns its exit status, standard output and standard error.
 fn run(args: &[&str], input: &str) -> (i32, String, String) {
     let output = paxos(args, input);
     let text = |bytes| String::from_utf8(bytes).unwrap();
@@ -56,6 +57,7 @@ fn run(args: &[&str], input: &str) -> (i32, String, String) {
     )
 }
 
+/// Parses each line of `text` as JSON.
 fn lines(text: &str) -> Vec<Value> {
     text.lines()
         .map(|line| serde_json::from_str(line).unwrap())

@@ -1,10 +1,12 @@
-//! `run`, `test`, `check` and `export` with a user's program. `crates/program` tests the verdicts.
+//! Tests `paxos run`, `test`, `check` and `export` on a user's JavaScript program. `crates/program` tests the verdicts
+//! themselves.
 
 use super::{lines, run};
 
 const PAXOS: &str = "examples/programs/paxos.js";
 const RAFT: &str = "tests/programs/samples/raft.js";
 
+/// Returns the Paxos example with a bug: its proposer always proposes its own value.
 fn own_value() -> String {
     let source = std::fs::read_to_string(PAXOS).unwrap();
     source.replace("highest ? highest.value : myValue", "myValue")
@@ -123,7 +125,7 @@ fn what_does_not_apply_is_refused() {
     }
 }
 
-/// The module's tests compare their engine's run with this file.
+/// The JavaScript module's tests compare their engine's runs with the same golden files.
 #[test]
 fn a_seed_gives_the_recorded_run() {
     let events = run(&["run", PAXOS, "--seed", "3", "--json"], "").1;

@@ -1,4 +1,5 @@
-//! `paxos check`, asked for more than whether something holds.
+//! Tests the options of `paxos check` that go beyond invariants: reachability, liveness, safe variants and custom
+//! quorums.
 
 use super::check::{check, refused};
 use super::run;
@@ -35,7 +36,7 @@ fn the_way_there_is_saved_and_plays() {
     }
 }
 
-/// A rule that is broken as well takes no part in the answer.
+/// An invariant violation along the way does not affect the answer to a reachability or liveness query.
 #[test]
 fn nothing_but_the_question_is_answered() {
     let apart = ["--phase1", "1", "--reach", "A=2:y, B=2:y, C=1:x, chosen=x"];
@@ -60,7 +61,10 @@ fn nothing_but_the_question_is_answered() {
     assert_eq!(check(&two).0, 0);
     let (status, out, _) = run(&["run", path], "");
     std::fs::remove_file(path).unwrap();
-    assert_eq!(status, 0, "what it breaks is said in it: {out}");
+    assert_eq!(
+        status, 0,
+        "the saved scenario must expect its violation: {out}"
+    );
 }
 
 #[test]
@@ -78,7 +82,11 @@ fn whether_it_ever_ends() {
     assert_eq!((status, &line["verdict"]), (0, &"holds".into()));
     let fair = ["--fair", "A", "--fair", "B"];
     let (status, line) = check(&[&["--property", "decides"], &fair[..]].concat());
-    assert_eq!((status, &line["steps"]), (1, &0.into()), "nobody proposes");
+    assert_eq!(
+        (status, &line["steps"]),
+        (1, &0.into()),
+        "no proposer is required to start"
+    );
 }
 
 #[test]

@@ -1,10 +1,11 @@
-//! `paxos run`.
+//! Tests `paxos run` on a single seed: its text and JSON output, expectations, event limit, help and usage errors.
 
 use paxos_playground::scenario::BUILT_IN;
 use serde_json::json;
 
 use super::{lines, run};
 
+/// The start of a scenario with one proposer and one acceptor. Tests append fields and the closing brace.
 const CAST: &str = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]}]"#;
 
 #[test]
@@ -158,7 +159,7 @@ fn what_failed_beside_the_expected_violation_is_said() {
     let said = "\nas expected: “Hello” chosen, agreement violated\n\
                 also failed: promise-never-falls, reported-votes-were-cast, accept-is-safe\n";
     assert!(out.ends_with(said), "{out}");
-    // Whatever fails is the expected one or said beside it, of every scenario.
+    // In every scenario, each violated invariant is either the expected one or listed under "also failed".
     for (id, _) in BUILT_IN {
         let (_, out, _) = run(&["run", "--json", id], "");
         let summary = lines(&out).pop().unwrap();
@@ -172,7 +173,7 @@ fn what_failed_beside_the_expected_violation_is_said() {
         let (_, out, _) = run(&["run", id], "");
         assert_eq!(out.contains("\nalso failed: "), !also.is_empty(), "{id}");
     }
-    // Nothing is left out either where another one was expected.
+    // If the expected invariant holds, all violated ones are listed.
     let (_, text) = BUILT_IN.iter().find(|(id, _)| *id == "amnesia").unwrap();
     let other = text.replace("\"agreement\"", "\"validity\"");
     let summary = lines(&run(&["run", "-", "--json"], &other).1)

@@ -1,10 +1,10 @@
-//! `paxos run --seeds`.
+//! Tests `paxos run --seeds`, which runs a scenario with many seeds and prints statistics.
 
 use serde_json::{Value, json};
 
 use super::{lines, run};
 
-/// Exit status and the one line of JSON.
+/// Runs `paxos run --json` and returns its exit status and its single line of JSON.
 fn seeds(args: &[&str], input: &str) -> (i32, Value) {
     let (status, out, err) = run(&[&["run", "--json"], args].concat(), input);
     assert_eq!(err, "", "{args:?}");
@@ -68,7 +68,8 @@ fn each_seed_is_played_as_it_would_be_by_itself() {
     assert_eq!(replay.len(), missed.len().min(5));
 }
 
-/// Two proposers and a network with delays: who wins is a matter of the seed.
+/// A scenario in which the seed decides which of two proposers wins. It lacks its closing brace, so that tests can
+/// append fields.
 const RIVALS: &str = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer"]}, {"id": "Q", "roles": ["proposer"]},
     {"id": "A", "roles": ["acceptor"]}, {"id": "B", "roles": ["acceptor"]}, {"id": "C", "roles": ["acceptor"]}],
   "retry": {"backoff": "random"}, "until": 20000,
@@ -125,7 +126,7 @@ fn violations_are_counted_and_an_expected_one_is_no_miss() {
 
 #[test]
 fn a_run_that_does_not_end_is_stopped() {
-    // A millisecond between retries, for eleven days.
+    // The proposers retry every millisecond for eleven days.
     let endless = RIVALS.replace("20000", "1000000000").replace(
         "\"backoff\": \"random\"",
         "\"backoff\": \"fixed\", \"timeout\": 1",
@@ -193,7 +194,7 @@ fn ctrl_c_prints_how_the_seeds_went_that_were_played() {
         .spawn()
         .unwrap();
     let pid = paxos.id().to_string();
-    // The threads that play begin after it listens; one of the others waits for the signal.
+    // The workers start after the signal handler is installed. With five threads, at least one must be a worker.
     let threads = || {
         std::fs::read_dir(format!("/proc/{pid}/task"))
             .unwrap()

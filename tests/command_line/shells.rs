@@ -1,4 +1,4 @@
-//! What editors, shells and `man` get, and the list of scenarios.
+//! Tests the reference output of `paxos`: help, man page, shell completions, JSON schema and the list of scenarios.
 
 use paxos_playground::protocol::multi;
 use paxos_playground::protocol::single::{Invariant, Mutation};
@@ -17,7 +17,7 @@ const COMMANDS: [&str; 7] = [
     "man",
 ];
 
-/// The options that the help of a command lists, and whether they take something.
+/// Returns the options in a command's help, each with whether it takes a value.
 fn options(command: &str) -> Vec<(String, bool)> {
     let (_, help, _) = run(&[command, "--help"], "");
     let listed = help.lines().filter_map(|line| {
@@ -41,7 +41,7 @@ fn every_option_that_is_listed_is_known() {
             "{command}: {options:?}"
         );
         for (option, takes) in options {
-            // Last, so that nothing follows that it could take.
+            // The option comes last, so that no argument can become its value.
             let (_, _, err) = run(&[command, &option], "");
             assert!(!err.contains("invalid option"), "{command} {option}: {err}");
             assert_eq!(
@@ -94,7 +94,7 @@ fn completions_know_every_command_option_and_name() {
         for command in COMMANDS {
             assert!(text.contains(command), "{shell}: {command}");
             for (option, _) in options(command) {
-                // fish names them without the two strokes.
+                // fish lists options without the leading dashes.
                 let named = match shell {
                     "fish" => format!("-l {}", &option[2..]),
                     _ => option.clone(),
@@ -103,7 +103,7 @@ fn completions_know_every_command_option_and_name() {
             }
         }
         if shell == "zsh" {
-            // Of run, check and export: built-in scenarios and files.
+            // `run`, `check` and `export` complete both built-in scenarios and files.
             assert_eq!(text.matches(":scenario: _alternative ").count(), 3);
             assert!(
                 !text.contains(":who:n"),
@@ -134,7 +134,7 @@ fn completions_offer_multi_paxos_rules_and_properties() {
     }
 }
 
-/// Bash itself says what it would offer for these words, the last of which is not finished.
+/// Runs the completion script in bash, on command lines whose last word is incomplete.
 #[cfg(target_os = "linux")]
 #[test]
 fn bash_completes_what_is_begun() {

@@ -1,4 +1,5 @@
-//! What a terminal would obey instead of show never reaches it, and colours only if they are wanted.
+//! Checks that control characters in scenarios and arguments never reach the terminal unescaped, and that colors appear
+//! only when wanted.
 
 use std::fs;
 use std::process::Command;
@@ -7,15 +8,16 @@ use serde_json::{Value, json};
 
 use super::{lines, paxos, run};
 
-/// U+009B and ESC begin orders to a terminal, U+202E turns the line around.
+/// U+009B and ESC start terminal escape sequences, and U+202E reverses the text direction.
 const EVIL: &str = "\u{9b}31m\u{1b}]0;x\u{7}\u{202e}\u{7f}\u{61c}";
 
+/// Returns whether a terminal would interpret `c` instead of displaying it. Newlines are allowed.
 fn is_order(c: char) -> bool {
     c != '\n' && c.is_control()
         || "\u{61c}\u{200e}\u{200f}\u{2028}\u{2029}\u{202a}\u{202e}\u{2066}\u{2067}".contains(c)
 }
 
-/// A scenario in which that is said wherever a text may stand. Names have none of it.
+/// Returns a scenario with [`EVIL`] in every free-text field. Process names cannot contain it.
 fn evil() -> String {
     let scenario = json!({
         "version": 1, "id": EVIL, "title": EVIL, "summary": EVIL,
@@ -27,7 +29,7 @@ fn evil() -> String {
         "notes": [{"at": 0, "title": EVIL, "text": EVIL}],
         "expect": {"chosen": format!("w{EVIL}"), "learned": EVIL}
     });
-    // As a file may have it: nothing escaped but what JSON demands.
+    // The file escapes only what JSON requires.
     let text = scenario.to_string();
     assert!(text.contains('\u{9b}') && text.contains('\u{202e}'));
     text
@@ -44,7 +46,7 @@ fn runs_and_checks_print_no_order_to_a_terminal() {
         &["check", "-", "--property", "all", "--break", "amnesia"],
     ] {
         let (status, out, err) = run(args, &file);
-        // Of one acceptor a check says nothing, which is 3.
+        // A check with one acceptor is vacuous and exits with 3, so only a usage error counts as a failure.
         assert_ne!(status, 2, "{err}");
         let ours = out.replace("\u{1b}[", "");
         let text = if args.contains(&"always") {
@@ -170,14 +172,14 @@ fn an_export_is_exact_in_a_file_and_harmless_on_a_terminal() {
     }
 }
 
-/// What comes out if standard output is a terminal.
+/// Runs `paxos` on a pseudo-terminal, using `script`, and returns its output.
 fn on_a_terminal(args: &str, environment: &[(&str, &str)]) -> String {
     let command = format!("{} {args}", env!("CARGO_BIN_EXE_paxos"));
     let mut script = Command::new("script");
     script.args(["--quiet", "--return", "--command", &command, "/dev/null"]);
     crate::without_wishes_about_colours(&mut script).env("TERM", "xterm");
     let output = script.envs(environment.iter().copied()).output().unwrap();
-    // A terminal gets a carriage return before each new line.
+    // A terminal inserts a carriage return before each newline.
     String::from_utf8(output.stdout)
         .unwrap()
         .replace("\r\n", "\n")

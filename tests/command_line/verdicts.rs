@@ -1,10 +1,11 @@
-//! Multi-Paxos verdicts of `check`, `run` and `export`: text, JSON and exit status.
+//! Tests that the verdicts of `paxos check`, `run` and `export` on Multi-Paxos neither overstate nor hide a result, in
+//! text, JSON and exit status.
 
 use serde_json::{Value, json};
 
 use super::{lines, run};
 
-/// Servers S0, S1, … and clients c0, c1, …, with the given fields.
+/// Returns a Multi-Paxos scenario with servers S0, S1, …, clients c0, c1, …, and the extra `fields`.
 fn scenario(servers: usize, clients: usize, mut fields: Value) -> String {
     let servers = (0..servers)
         .map(|n| json!({"id": format!("S{n}"), "roles": ["proposer", "acceptor", "learner"]}));
@@ -19,6 +20,7 @@ fn propose(at: u32, process: &str, value: &str) -> Value {
     json!({"at": at, "do": "propose", "process": process, "value": value})
 }
 
+/// Runs `paxos` with `scenario` on standard input, and asserts its exit status and that it prints `text`.
 #[track_caller]
 fn assert_says(args: &str, scenario: &str, status: i32, text: &str) {
     let (found, out, err) = run(&args.split(' ').collect::<Vec<_>>(), scenario);
@@ -26,6 +28,7 @@ fn assert_says(args: &str, scenario: &str, status: i32, text: &str) {
     assert!(found == status && said.contains(text), "{found}: {said}");
 }
 
+/// Returns the final JSON object that `paxos run --json` prints.
 fn summary(scenario: &str) -> Value {
     lines(&run(&["run", "-", "--json"], scenario).1)
         .pop()

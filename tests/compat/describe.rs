@@ -34,6 +34,7 @@ pub fn describe(run: &Run) -> Value {
     })
 }
 
+/// Returns the scenario's file contents as a JSON value.
 pub fn file(scenario: &Scenario) -> Value {
     serde_json::from_str(&scenario.to_json()).unwrap()
 }

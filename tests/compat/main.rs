@@ -1,7 +1,7 @@
-//! Tests the two promises of `docs/upgrading.md`: programs keep working, and stored data opens whole.
+//! Tests the two promises of `docs/upgrading.md`: programs keep working, and stored data opens without loss.
 //!
-//! Each release has a folder named after its commit, with inputs and the results that the release produced.
-//! Never regenerate those results from the current code: a failure here means that a user's program or data breaks.
+//! Each release has a folder named after its commit, with inputs and the results that the release produced. Never
+//! regenerate those results from the current code: a failure here means that a user's program or data breaks.
 
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -56,7 +56,7 @@ fn a_session_keeps_its_notes_and_can_be_saved_again() {
     }
 }
 
-/// The exit status and output of the command, run in the folder of the release's files.
+/// Runs `paxos` in the folder of the release's files, and returns its exit status and output.
 fn paxos(args: &[&str]) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos"));
     let output = command
@@ -69,7 +69,7 @@ fn paxos(args: &[&str]) -> (Option<i32>, String) {
     )
 }
 
-/// The last line of the command's JSON output, with its exit status.
+/// Returns the last line of the command's JSON output, with the exit status added.
 fn summary(command: &str, file: &str) -> Value {
     let (status, output) = paxos(&[command, file, "--json"]);
     let mut summary = json_lines(&output).pop().unwrap();
@@ -77,7 +77,7 @@ fn summary(command: &str, file: &str) -> Value {
     summary
 }
 
-/// The text of each caption of a figure.
+/// Returns the text of each caption of an exported HTML figure.
 fn captions(figure: &str) -> Vec<String> {
     let list = &figure[figure.find("<ol>").unwrap()..figure.find("</ol>").unwrap() + 5];
     let list = roxmltree::Document::parse(list).unwrap();

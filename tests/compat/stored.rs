@@ -41,7 +41,7 @@ fn sessions_open_whole_and_can_be_saved_again() {
     }
 }
 
-/// `cli` plays these files. This test covers the fields that do not affect a run.
+/// `cli` runs these files. This test covers the fields that do not affect a run.
 #[test]
 fn scenario_files_keep_their_text_and_layout() {
     for release in RELEASES {
@@ -95,7 +95,7 @@ fn local_storage_shows_what_the_released_page_showed() {
     }
 }
 
-/// The values of the page's `data-` attributes for this run.
+/// Returns the values that the page's `data-` attributes would have for this run.
 pub fn attributes(run: &Run) -> Value {
     let state = json!(Snapshot::of(
         run.scenario(),

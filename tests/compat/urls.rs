@@ -4,6 +4,7 @@ use paxos_playground::view::address::{self, Controls, Wanted};
 
 use crate::fixtures::{RELEASES, json, strings};
 
+/// Parses a query string and asserts that the page has no complaint about it.
 fn open(query: &str) -> Wanted {
     let pairs = query
         .split('&')

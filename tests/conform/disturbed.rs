@@ -1,4 +1,7 @@
-//! The contract: no disturbance makes a correct run violated, and none makes a diverging run conform.
+//! Validates random runs of the independent implementation in `implementation.rs` after disturbing their traces with
+//! repeated lines, clock skew, noise and missing lines.
+//!
+//! No disturbance may make a correct run "violated", and a run that learns two values for one slot must never conform.
 
 use std::collections::BTreeMap;
 
@@ -61,6 +64,7 @@ fn disturb(run: &Run, seed: u64, loses: bool) -> Vec<String> {
     files.into_values().map(text).collect()
 }
 
+/// Validates the files, feeding them to the reader in small chunks.
 fn judge(files: &[String]) -> Answer {
     let mut reader = Reader::default();
     for (number, text) in files.iter().enumerate() {
@@ -126,7 +130,7 @@ fn a_bug_that_diverges_is_always_violated() {
                     "{bug:?}, PAXOS_SEED={seed}: {answer:?}"
                 );
             }
-            // The learners alone would give it away, so the acceptors' lines have to do without them.
+            // The `learn` lines alone reveal the divergence, so check that the other lines are enough without them.
             let silent = files.iter().map(|text| {
                 text.lines()
                     .filter(|line| !line.contains("learn"))
@@ -155,6 +159,7 @@ fn timed(run: &Run, lines: &[Value]) -> String {
     lines.map(|line| format!("{line}\n")).collect()
 }
 
+/// Returns the run's lines, each with its index as its timestamp.
 fn with_times(run: &Run) -> Vec<Value> {
     let mut lines = run.lines.clone();
     for (time, line) in lines.iter_mut().enumerate() {
@@ -169,7 +174,7 @@ fn a_vote_that_is_logged_after_the_promise_that_reports_it_conforms() {
     for seed in seeds(500) {
         let run = run(seed, None);
         let mut lines = with_times(&run);
-        // Each node has its own part of the file.
+        // Group the lines by node, so that each node's lines are adjacent.
         lines.sort_by_key(|line| line["node"].to_string());
         for at in 1..lines.len() {
             let (vote, promise) = (&lines[at - 1], &lines[at]);

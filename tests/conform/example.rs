@@ -1,4 +1,4 @@
-//! The example logs what it does, and each bug that is planted is found.
+//! Runs the example `paxos_over_udp` and validates its trace, both as it is and with each of its planted bugs.
 
 use std::sync::Mutex;
 
@@ -12,6 +12,7 @@ mod paxos_over_udp;
 
 use paxos_over_udp::{Bug, run};
 
+/// Runs the example and validates its trace.
 fn logged(bug: Option<Bug>) -> Answer {
     let log = Mutex::new(Vec::new());
     run(bug, &log).unwrap();

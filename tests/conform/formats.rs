@@ -1,4 +1,5 @@
-//! Ordinary variations of a trace give the result of the clean one, and damage is never skipped.
+//! Tests the trace reader: ordinary variations in format must give the same result as the clean trace, and a damaged
+//! line must be reported, never skipped.
 
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict, is_log};
 use paxos_playground::scenario::Scenario;
@@ -11,6 +12,7 @@ const GOOD: &str = include_str!("cases/good.jsonl");
 const HIDES: &str = include_str!("cases/hides.jsonl");
 const HEADER: &str = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
 
+/// Validates `text` with the `--map` pairs in `map`.
 fn read(text: &str, map: &[&str]) -> Result<Answer, String> {
     let mut reader = Reader::new(&map.iter().map(|pair| pair.to_string()).collect::<Vec<_>>())?;
     reader
@@ -26,7 +28,7 @@ fn each(text: &str, change: impl Fn(&str) -> String) -> String {
     text.lines().map(|line| change(line) + "\n").collect()
 }
 
-/// Asserts that a rewriting of both samples keeps their results.
+/// Asserts that applying `rewrite` to a conforming and a violating trace does not change their results.
 #[track_caller]
 fn same(map: &[&str], rewrite: impl Fn(&str) -> String) {
     for clean in [GOOD, HIDES] {

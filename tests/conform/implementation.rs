@@ -1,4 +1,5 @@
-//! A small Multi-Paxos that shares no code with the simulator. It can follow the safe variants, or have a bug.
+//! A small implementation of Paxos and Multi-Paxos that shares no code with the simulator and generates random traces.
+//! It can follow the safe variants, or have a planted bug.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +7,9 @@ use serde_json::{Value, json};
 
 use super::support::nemesis::Nemesis;
 
+/// A round and the index of its proposer.
 type Ballot = (u32, usize);
+/// The ballot and value of an acceptor's vote in each slot.
 type Votes = BTreeMap<u32, (Ballot, u32)>;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -42,6 +45,7 @@ struct Acceptor {
     votes: Votes,
 }
 
+/// The proposer's state in one ballot.
 #[derive(Default)]
 struct Round {
     promises: Vec<(usize, Votes)>,
@@ -49,7 +53,7 @@ struct Round {
     voters: BTreeMap<u32, Vec<usize>>,
 }
 
-/// A finished run.
+/// The trace of a finished run.
 pub struct Run {
     pub header: Value,
     pub lines: Vec<Value>,

@@ -1,4 +1,6 @@
-//! Logs are judged by the order of each process's own lines, and what is wrong with them is explained.
+//! Tests trace validation (`paxos_playground::conform`), which checks a recorded trace of a Paxos implementation
+//! against the protocol. The verdict may depend only on the order of each process's own lines, and a violation must be
+//! explained.
 
 mod disturbed;
 mod example;
@@ -12,7 +14,7 @@ use crate::support;
 
 use paxos_playground::conform::{Answer, Judging, ReadError, Reader};
 
-/// What is said about a log of these lines.
+/// Parses `lines` as a trace and validates it.
 fn judged(lines: &[impl AsRef<str>], judging: Judging) -> Result<Answer, ReadError> {
     let mut reader = Reader::default();
     for line in lines {
@@ -21,6 +23,7 @@ fn judged(lines: &[impl AsRef<str>], judging: Judging) -> Result<Answer, ReadErr
     Ok(Answer::of(&reader.finish()?, judging))
 }
 
+/// Validates `lines` with the default options. Panics if they cannot be parsed.
 fn answer(lines: &[impl AsRef<str>]) -> Answer {
     judged(lines, Judging::default()).unwrap_or_else(|why| panic!("{why}"))
 }

@@ -1,4 +1,5 @@
-//! Random runs of the simulator, read as logs.
+//! Validates the traces of random simulator runs. Correct runs must conform. With a broken rule, the verdict is
+//! compared with that of Lamport's specification.
 
 use paxos_playground::conform::Verdict;
 use paxos_playground::protocol::single::{Mutation, Mutations};
@@ -10,7 +11,7 @@ use super::support::nemesis::Nemesis;
 use super::support::seeds::{number, seeds};
 use super::support::trial::{Trial, any_kind, is_met_by_chance};
 
-/// The run as a log.
+/// Returns the lines of the run's trace.
 fn lines(trial: &Trial) -> Vec<String> {
     let header = serde_json::to_string(&Configuration::of(&trial.setup)).unwrap();
     let events = trial.events.iter();
@@ -35,7 +36,8 @@ fn random_runs_conform() {
     }
 }
 
-/// Of these nobody hears if they do no harm: what they change is inside of an acceptor, or learned in a second ballot.
+/// Broken rules with which a run can depart from the specification while its trace still conforms, for example because
+/// only an acceptor's internal state differs, or because the value learned too early is chosen later.
 const SILENT: [Mutation; 9] = [
     Mutation::AcceptKeepsPromise,
     Mutation::Amnesia,
@@ -44,9 +46,9 @@ const SILENT: [Mutation; 9] = [
     Mutation::LearnerAddsBallots,
     Mutation::OneVoteLearns,
     Mutation::StalePromise,
-    // The promise that was missing may be given later, and then only the order was wrong.
+    // The missing promise may come later, in which case only the order was wrong.
     Mutation::CountsMessages,
-    // It only keeps silent.
+    // The acceptor merely fails to answer.
     Mutation::FirstVoteOnly,
 ];
 
@@ -57,7 +59,7 @@ fn what_a_broken_rule_does_is_found_and_explained_by_it() {
         for seed in seeds(60) {
             let trial = Trial::of_fragile(seed, Mutations::of([mutation]));
             let answer = answer(&lines(&trial));
-            // Lamport's specification, followed through the states of the processes, is the other opinion.
+            // The independent reference is Lamport's specification, tracked through the states of the processes.
             let mut shadow = Shadow::new(&trial.cluster, false);
             let left = shadow.apply(&trial.cluster, &trial.events).is_err();
             let name = mutation.name();

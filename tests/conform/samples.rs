@@ -1,4 +1,5 @@
-//! Logs with the answers that are right.
+//! Validates handwritten sample traces, some of them from `cases/`, and checks their verdicts, explanations, parse
+//! errors and replays in the simulator.
 
 use paxos_playground::conform::{Answer, Judging, Verdict, is_log};
 use paxos_playground::export::{Format, export};
@@ -21,7 +22,7 @@ fn said(text: &str) -> Answer {
     answer(&text.lines().collect::<Vec<_>>())
 }
 
-/// The same lines in another order, which is that of each process still.
+/// Returns the lines in a random order that preserves the order of each process's own lines.
 fn shuffled(text: &str, random: &mut Nemesis) -> Vec<String> {
     let mut lines = text.lines();
     let mut shuffled = vec![lines.next().unwrap().to_owned()];
@@ -106,7 +107,7 @@ fn the_order_in_which_processes_are_interleaved_changes_no_answer() {
                 lines[answer.line.unwrap() as usize - 1].to_owned()
             };
             let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
-            // Two acceptors vote for the value that is wrong; whoever comes first is named.
+            // Two acceptors vote for the wrong value, and the first one in the trace is blamed.
             if log != OWN_VALUE {
                 let before: Vec<&str> = log.lines().collect();
                 assert_eq!(line(&other, &lines), line(&usual, &before));
@@ -115,7 +116,7 @@ fn the_order_in_which_processes_are_interleaved_changes_no_answer() {
     }
 }
 
-/// A log of these lines behind the usual header.
+/// Validates `lines` under a header with the acceptors A, B and C.
 fn log(lines: &[&str]) -> Answer {
     let header = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
     answer(&[&[header], lines].concat())
@@ -171,7 +172,7 @@ fn a_log_without_promises_says_too_little_unless_they_may_be_supposed() {
         is_partial: true,
         ..Judging::default()
     };
-    // The first ballot may have had its promises; the second not with another value.
+    // Missing promises can explain the first ballot, but not a different value in the second.
     let first = judged(&votes[..3], partial).unwrap();
     assert_eq!((first.verdict, first.supposed), (Verdict::Conforms, 2));
     let both = judged(&votes, partial).unwrap();
@@ -333,12 +334,12 @@ fn other_notations_are_read() {
     assert!(answer(&lecture).says.ends_with("chosen: \"x\""));
     let wrong = ["A: p1 a1x p2", "B: p1 p2 a2y", "C: p1"];
     assert_eq!(answer(&wrong).mutation, Some("own-value-always"));
-    // As TLC 2.15 prints an error of a module that `paxos export --as tla` has written.
+    // TLC 2.15's error trace for a module written by `paxos export --as tla`.
     let tlc = include_str!("cases/tlc.txt");
     let found = said(tlc);
     assert_eq!((found.unit, found.line), ("state", Some(10)));
     assert_eq!(found.mutation, Some("own-value-always"));
-    // Where a module has no messages, what acceptors remember says what they did.
+    // Without the `msgs` variable, the steps are inferred from the acceptors' states.
     let without = tlc.lines().filter(|line| !line.starts_with("/\\ msgs"));
     let found = answer(&without.collect::<Vec<_>>());
     assert_eq!((found.unit, found.verdict), ("state", Verdict::Violated));
@@ -386,19 +387,19 @@ fn a_log_is_played_by_a_cluster_that_does_what_it_says() {
     let tlc = include_str!("cases/tlc.txt");
     for log in [GOOD, HIDES, OWN_VALUE, LATE_ACCEPT, LEARNS_EARLY, tlc] {
         let answer = judged(&log.lines().collect::<Vec<_>>(), played).unwrap();
-        let scenario = answer.scenario.expect("a cluster can do it");
+        let scenario = answer.scenario.expect("the trace can be replayed");
         let cluster = scenario.play(|_, _| ()).unwrap();
         assert_eq!(scenario.expect.missed(&cluster), []);
         let fails = cluster.invariants().any(|(_, failure)| failure.is_some());
         assert_eq!(fails, answer.verdict == Verdict::Violated);
         assert_eq!(scenario.notes.len(), usize::from(fails));
-        // It can be written, and read again.
+        // The scenario round-trips through JSON.
         assert_eq!(Scenario::parse(&scenario.to_json()).unwrap(), scenario);
     }
 }
 
-/// A log of so many ballots, each of which has the value of the one before; the last acceptor has voted for another one
-/// before all of them.
+/// Returns a trace in which C votes for "y", and then A and B vote for "x" in `ballots` higher ballots. It ends with
+/// the line `last`, in which `NEXT` stands for the next round.
 fn long(ballots: u32, last: &str) -> Vec<String> {
     let mut lines = vec![
         r#"{"paxos":1,"acceptors":["A","B","C"]}"#.to_owned(),
@@ -434,8 +435,8 @@ fn of_a_long_log_the_latest_lines_are_played_from_where_the_cluster_stood() {
     let lines = long(5_000, hides);
     let answer = judged(&lines, played).unwrap();
     assert_eq!(answer.line, Some(lines.len() as u32));
-    let scenario = answer.scenario.expect("it can be played");
-    // Whatever opens scenarios opens it, and the note of that line is there.
+    let scenario = answer.scenario.expect("the trace can be replayed");
+    // The scenario is a valid file, with a note for the offending line.
     let scenario = Scenario::parse(&scenario.to_json()).unwrap();
     assert_eq!(scenario.story().beats.len(), 1);
     assert!(
@@ -448,10 +449,10 @@ fn of_a_long_log_the_latest_lines_are_played_from_where_the_cluster_stood() {
     let cluster = run.cluster();
     let chosen = cluster.chosen().map(|vote| &**cluster.text(vote.value));
     assert_eq!(chosen, Some("x"));
-    let wrong = wrong_line(&run).expect("the line is there");
+    let wrong = wrong_line(&run).expect("the offending line is part of the replay");
     let says = "Violation at line 20005";
     assert_eq!(wrong.title, says);
-    // A's promise hides its vote, as in the log.
+    // A's promise hides its vote, as in the trace.
     let step = serde_json::to_string(&Record::of(
         &scenario.setup,
         cluster,
@@ -471,7 +472,7 @@ fn a_log_is_told_by_its_first_lines() {
         "{\"#meta\":{\"format\":\"ITF\"},\"states\":[]}",
         "{\n  \"vars\": [],\n  \"states\": [",
         "Error: Invariant Agreement is violated.",
-        // The header is missing, and only the judge says so.
+        // Without a header this is still a trace; the validator reports the missing header later.
         "{\"node\":\"A\"}\n{\"node\":\"B\"}",
     ] {
         assert!(is_log(log), "{log}");
@@ -558,6 +559,7 @@ fn a_violation_is_played_when_each_node_has_its_own_file() {
     }
 }
 
+/// Validates `lines` under a header with the acceptors A, B and C, and asks for a scenario that replays them.
 fn played(lines: &[&str]) -> Answer {
     let header = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
     let judging = Judging {

@@ -1,4 +1,5 @@
-//! Traces whose verdict or cause depends on a detail, each in Paxos and Multi-Paxos, and in one file or one per node.
+//! Tests traces whose verdict or likely cause depends on a subtle detail. Most are validated four ways: as Paxos and as
+//! Multi-Paxos, in one file and in one file per node.
 
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict, is_log};
 use serde_json::{Value, json};
@@ -23,6 +24,7 @@ fn at(time: u32, mut line: Value) -> Value {
     line
 }
 
+/// Converts a line of single-decree Paxos to one of Multi-Paxos in slot 4.
 fn in_slot(mut line: Value) -> Value {
     match line.as_object_mut().unwrap().remove("vote") {
         Some(Value::Null) => line["votes"] = json!([]),

@@ -1,5 +1,5 @@
-//! The drawing of any run can be read: how wide time is follows from the run, and lines have texts
-//! that do not cover each other.
+//! Checks that the exported space-time diagram of any run is legible, by parsing its SVG: the time scale adapts to the
+//! run, and message labels do not overlap.
 
 use paxos_playground::export::Format;
 use paxos_playground::protocol::ProtocolName;
@@ -11,19 +11,19 @@ use super::{all, written};
 
 type Point = (f64, f64);
 
-/// A text on a line.
+/// The label of a message line, with its center and the unit vector of its direction.
 struct Label {
     text: String,
     middle: Point,
     along: Point,
-    /// Half of its width at least.
+    /// A lower bound on half the label's width.
     half: f64,
 }
 
-/// Half the height of the letters.
+/// Half the height of a label, in pixels.
 const HIGH: f64 = 4.5;
 
-/// A message: its title and its lines.
+/// A message's tooltip and line segments.
 struct Message {
     title: String,
     lines: Vec<[Point; 2]>,
@@ -32,7 +32,7 @@ struct Message {
 struct Drawing {
     labels: Vec<Label>,
     messages: Vec<Message>,
-    /// How many lines have no text, as the legend says.
+    /// The number of messages without a label, according to the legend.
     silent: usize,
     size: Point,
 }
@@ -91,7 +91,7 @@ fn dot(a: Point, b: Point) -> f64 {
     a.0 * b.0 + a.1 * b.1
 }
 
-/// Whether the letters of two texts share a place: no line passes between them.
+/// Returns whether two labels overlap, using the separating axis theorem.
 fn overlap(a: &Label, b: &Label) -> bool {
     let across = |label: &Label| (-label.along.1, label.along.0);
     let reach = |label: &Label, side: Point| {
@@ -104,7 +104,7 @@ fn overlap(a: &Label, b: &Label) -> bool {
         .all(|side| dot(way, side).abs() < reach(a, side) + reach(b, side))
 }
 
-/// How far a point is from a line.
+/// Returns the distance from a point to a line segment.
 fn away(point: Point, [from, to]: [Point; 2]) -> f64 {
     let way = (to.0 - from.0, to.1 - from.1);
     let here = (point.0 - from.0, point.1 - from.1);
@@ -113,7 +113,7 @@ fn away(point: Point, [from, to]: [Point; 2]) -> f64 {
     dot(miss, miss).sqrt()
 }
 
-/// Hello with other fields.
+/// Returns a run in which P proposes "Hello". `more` holds the scenario's other JSON fields.
 fn hello(more: &str) -> Played {
     let text = format!(
         r#"{{"version": 1, "title": "A run", {more},
@@ -125,6 +125,7 @@ fn hello(more: &str) -> Played {
 const FIVE: &str = r#""processes": [{"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]},
     {"id": "B", "roles": ["acceptor"]}, {"id": "C", "roles": ["acceptor"]}, {"id": "L", "roles": ["learner"]}]"#;
 
+/// Returns the diagram of a run whose message delays range from `least` to `most` milliseconds.
 fn delayed(least: u32, most: u32) -> Drawing {
     let network = format!(r#"{FIVE}, "network": {{"delay": [{least}, {most}]}}, "until": 1000000"#);
     read(&written(&hello(&network), Format::Svg))
@@ -161,7 +162,7 @@ fn texts_do_not_cover_each_other_and_stand_beside_their_lines() {
                 .flat_map(|its| &its.lines)
                 .map(|&line| away(label.middle, line));
             let near = near.fold(f64::INFINITY, f64::min);
-            // Beside an end it is as far away as it is wide.
+            // A label placed beyond the end of its line can be about its own width away.
             assert!(
                 near < 1.6 * label.half + 12.0,
                 "{id}: {} is {near} from its line",
@@ -174,7 +175,7 @@ fn texts_do_not_cover_each_other_and_stand_beside_their_lines() {
 
 #[test]
 fn almost_all_lines_of_the_library_have_a_text() {
-    // In a log several slots are voted for at once, and their lines lie close together.
+    // Multi-Paxos votes on several slots at once, so its lines are close together and more labels are dropped.
     for (is_log, most) in [(false, 50), (true, 6)] {
         let (mut lines, mut silent) = (0, 0);
         let protocol = |played: &Played| played.scenario().setup.protocol;
@@ -184,11 +185,11 @@ fn almost_all_lines_of_the_library_have_a_text() {
             lines += drawing.messages.len();
             silent += drawing.silent;
         }
-        assert!(silent * most < lines, "{silent} of {lines} have none");
+        assert!(silent * most < lines, "{silent} of {lines} have no label");
     }
 }
 
-/// What a fixed scale made a scribble, or kilometres.
+/// A fixed time scale would make the diagram either a scribble or far too wide.
 #[test]
 fn a_run_looks_alike_whatever_its_delays_are() {
     for (least, most) in [(0, 0), (0, 2), (1, 1), (2, 9), (40, 80), (1_000, 60_000)] {
@@ -201,7 +202,10 @@ fn a_run_looks_alike_whatever_its_delays_are() {
             (70.0..450.0).contains(&usual),
             "{least} to {most} ms: {usual}"
         );
-        assert!(across[0] > 1.0, "{least} to {most} ms: none stands upright");
+        assert!(
+            across[0] > 1.0,
+            "{least} to {most} ms: no line may be vertical"
+        );
         assert_eq!(drawing.silent, 0, "{least} to {most} ms");
         assert!(
             drawing.size.0 <= 1_940.0,

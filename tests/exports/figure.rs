@@ -1,4 +1,4 @@
-//! The self-contained HTML figure, and the narration of a scenario file.
+//! Tests the self-contained HTML figure export, and how it shows the narration of a scenario file.
 
 use std::io::Write as _;
 
@@ -12,6 +12,7 @@ use super::{all, play, written};
 
 const AWKWARD: &str = "</script><b>{{ x }} {% y %} & {P} 👩\u{200d}🚀 שלום";
 
+/// Returns a short run with one crash, and with `narration` as the JSON of its narration.
 fn narrated(narration: &str) -> Played {
     let file = format!(
         r#"{{"version": 1, "title": "Mine", "narration": {narration},

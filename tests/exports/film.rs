@@ -1,4 +1,4 @@
-//! The run as a drawing that moves.
+//! Tests the animated SVG export by parsing its elements and CSS keyframes.
 
 use std::collections::BTreeMap;
 
@@ -9,16 +9,16 @@ use roxmltree::{Document, Node};
 
 use super::{all, awkward, files, play, written};
 
-/// What a README can carry.
+/// The largest size in bytes that is reasonable for an image in a README.
 const MOST: usize = 60_000;
 
-/// A message that flies: when it is where, in milliseconds.
+/// The animation of one message. Its keyframes are pairs of a time in milliseconds and a position.
 struct Flight {
     kind: String,
-    /// Its label, if that is ever shown.
+    /// The message's label, or an empty string if it never shows one.
     says: String,
     way: Vec<(f64, String)>,
-    /// Whether it is gone in the end.
+    /// Whether the message is gone when the animation ends.
     ends: bool,
 }
 
@@ -27,7 +27,7 @@ impl Flight {
         self.way.last().unwrap().0
     }
 
-    /// How long it moves.
+    /// Returns the time that the message spends moving, in milliseconds.
     fn moves(&self) -> f64 {
         let steps = self.way.windows(2);
         let steps = steps.filter(|step| step[0].1 != step[1].1);
@@ -36,7 +36,7 @@ impl Flight {
 }
 
 struct Film {
-    /// In milliseconds.
+    /// The length of the animation in milliseconds.
     duration: f64,
     flights: Vec<Flight>,
 }
@@ -59,7 +59,7 @@ fn text(node: &Node) -> String {
         .collect()
 }
 
-/// Reads the key frames as a browser does.
+/// Parses the animation's duration and the keyframes of each message.
 fn read(svg: &str) -> Film {
     let duration = between(svg, "animation:", "s ").parse::<f64>().unwrap() * 1_000.0;
     let mut ways: BTreeMap<&str, Vec<(f64, String)>> = BTreeMap::new();
@@ -129,7 +129,7 @@ fn messages_arrive_in_the_order_of_the_run() {
         let film = read(&film(&played));
         let mut landed: Vec<&Flight> = film.flights.iter().filter(|its| its.ends).collect();
         assert_eq!(landed.len(), delivered.len() + lost, "{id}");
-        // Where some are lost, the order is that of both together.
+        // Lost messages also disappear, so the order cannot be compared with the deliveries alone.
         if lost > 0 {
             continue;
         }
@@ -213,7 +213,10 @@ fn nothing_in_it_is_active_or_from_elsewhere() {
             .split("@media (prefers-reduced-motion:no-preference)")
             .next()
             .unwrap();
-        assert!(!still.contains("animation"), "who wants no motion has none");
+        assert!(
+            !still.contains("animation"),
+            "reduced motion must disable all animation"
+        );
     }
 }
 

@@ -1,5 +1,5 @@
-//! The trace, by the rules of its format: every number is a `#bigint`, functions are `#map`, sets
-//! are `#set`.
+//! Tests the export to ITF, the Informal Trace Format: numbers are `#bigint`, functions are `#map` and sets are `#set`,
+//! and the last state must match the simulated cluster.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use serde_json::{Map, Value};
 
 use super::{all, all_as, play, written};
 
-/// The variables of Paxos, and of a log.
+/// The state variables of single-decree Paxos and, below, of Multi-Paxos.
 const VARS: [&str; 4] = ["maxBal", "maxVBal", "maxVal", "msgs"];
 const LOG: [&str; 4] = ["maxBal", "vote", "view", "msgs"];
 
@@ -41,7 +41,7 @@ fn number(value: &Value) -> i64 {
 fn set(value: &Value) -> BTreeSet<String> {
     let items = value["#set"].as_array().unwrap();
     let set: BTreeSet<String> = items.iter().map(Value::to_string).collect();
-    assert_eq!(set.len(), items.len(), "a set has nothing twice");
+    assert_eq!(set.len(), items.len(), "a set must have no duplicates");
     set
 }
 
@@ -90,7 +90,6 @@ fn every_state_is_whole_and_differs_from_the_one_before() {
     }
 }
 
-/// The last state says what the acceptors have in the end.
 #[test]
 fn the_last_state_is_the_cluster() {
     for (id, played) in all_as(Format::Itf).filter(|(_, played)| vars(played) == VARS) {
@@ -99,7 +98,7 @@ fn the_last_state_is_the_cluster() {
         let (setup, cluster) = (&played.scenario().setup, played.cluster());
         let text = written(&played, Format::Itf);
         let trace: Value = serde_json::from_str(&text).unwrap();
-        // "0 is 1.P, 1 is 1.Q", or nothing.
+        // A legend such as "0 is 1.P, 1 is 1.Q", or empty.
         let ballots = trace["#meta"]["ballots"].as_str().unwrap_or_default();
         let called = |bal: i64| -> Option<&str> {
             let mut named = ballots.split(", ").filter_map(|one| one.split_once(" is "));
@@ -133,7 +132,7 @@ fn the_last_state_is_the_cluster() {
     }
 }
 
-/// So it does of a log, slot by slot. `script/validate-exports` has TLC look at each step.
+/// Compares only the last state. `script/validate-exports` has TLC check every step.
 #[test]
 fn the_last_state_of_a_log_is_the_cluster() {
     let mut voted = 0;
@@ -161,7 +160,7 @@ fn the_last_state_of_a_log_is_the_cluster() {
     assert!(voted > 50, "{voted}");
 }
 
-/// Somebody may propose what stands for no value.
+/// A user may propose the text "(none)", which ITF uses for the absence of a value.
 #[test]
 fn a_value_that_reads_like_none_is_told_apart() {
     let (_, awkward) = all().last().unwrap();
@@ -176,7 +175,7 @@ fn a_value_that_reads_like_none_is_told_apart() {
     assert!(!values.iter().any(|value| value.starts_with("\"(none)\"")));
 }
 
-/// Lamport's numbers keep the order of ballots: by round, then by proposer.
+/// The specification's integer ballots preserve the order of ours: by round, then by proposer.
 #[test]
 fn ballots_are_numbered_in_their_order() {
     let text = written(&play("duel"), Format::Itf);

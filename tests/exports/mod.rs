@@ -1,8 +1,8 @@
-//! Exports: what each format wants is kept, whatever users typed, and `hello` is written down.
+//! Tests the export formats: each must be well formed whatever names and values a user typed, and the exports of
+//! `hello` must match the golden files in this folder.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test native exports::` writes the files beside this one anew after a change
-//! that is meant, to be reviewed like code. `script/validate-exports` gives exports to the real
-//! tools.
+//! After an intended change, `UPDATE_EXPECT=1 cargo test --test native exports::` rewrites the golden files; review
+//! them like code. `script/validate-exports` feeds exports to the real tools.
 
 mod drawing;
 mod figure;
@@ -25,7 +25,7 @@ fn files(played: &Played, format: Format) -> Vec<ExportFile> {
     export(format, played).unwrap_or_else(|why| panic!("{format:?}: {why}"))
 }
 
-/// The only file, or the first.
+/// Returns the text of the export's first file.
 fn written(played: &Played, format: Format) -> String {
     let mut files = files(played, format).into_iter();
     files.next().expect("there is a file").text
@@ -35,7 +35,7 @@ fn play(id: &str) -> Played {
     Played::of(built_in(id).unwrap()).unwrap()
 }
 
-/// Those of them that this format can say something about.
+/// Returns the runs of [`all`] that `format` can export.
 fn all_as(format: Format) -> impl Iterator<Item = (&'static str, Played)> {
     all().filter(move |(id, played)| {
         if (format, *id) == (Format::Tla, "log-early-read") {
@@ -47,7 +47,7 @@ fn all_as(format: Format) -> impl Iterator<Item = (&'static str, Played)> {
     })
 }
 
-/// Every scenario of the library, and others in which everything has an awkward name.
+/// Returns a run of every built-in scenario, followed by runs whose names and values need escaping.
 fn all() -> impl Iterator<Item = (&'static str, Played)> {
     let built_in = BUILT_IN.iter().map(|(id, _)| (*id, play(id)));
     let nasty = nasty::nasty().into_iter().map(|played| ("nasty", played));
@@ -55,7 +55,7 @@ fn all() -> impl Iterator<Item = (&'static str, Played)> {
     built_in.chain(nasty).chain(ours)
 }
 
-/// Names and values that mean something to other tools. `script/validate-exports` has it too.
+/// A scenario whose names and values are syntax in other tools. `script/validate-exports` uses it too.
 pub const AWKWARD: &str = include_str!("awkward.json");
 
 fn awkward() -> Played {

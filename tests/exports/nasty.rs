@@ -1,6 +1,6 @@
-//! Names, values and titles made of what means something to one of the tools.
+//! Tests escaping in every export format, with names, values and titles that are syntax in one of the target tools.
 //!
-//! `nasty.json` lists them; `script/validate-exports` gives the same clusters to the real tools.
+//! `nasty.json` lists them; `script/validate-exports` feeds the same clusters to the real tools.
 
 use std::collections::BTreeSet;
 
@@ -11,10 +11,10 @@ use serde_json::{Value, json};
 
 use super::{files, written};
 
-/// Processes of each cluster: enough for a proposer, acceptors and a learner.
+/// The number of processes per cluster: enough for a proposer, acceptors and a learner.
 const SIZE: usize = 5;
 
-/// Clusters in which every name and every value is used, as `script/checks/nasty.mjs` writes them.
+/// Returns runs that together use every name and value. `script/checks/nasty.mjs` builds the same clusters.
 pub fn nasty() -> Vec<Played> {
     let lists: Value = serde_json::from_str(include_str!("nasty.json")).unwrap();
     let list = |name: &str| -> Vec<String> {
@@ -52,11 +52,14 @@ pub fn nasty() -> Vec<Played> {
 fn every_value_is_used() {
     let lists: Value = serde_json::from_str(include_str!("nasty.json")).unwrap();
     let values = lists["values"].as_array().unwrap().len();
-    assert!(nasty().len() >= values, "each cluster proposes one of them");
+    assert!(
+        nasty().len() >= values,
+        "each value needs a cluster that proposes it"
+    );
 }
 
-/// What TLC 2.15 reads between quotation marks: printable ASCII but the mark, the backslash and the
-/// backtick. Comments have nothing that could end them or begin something else.
+/// TLC 2.15 accepts printable ASCII in strings, except the double quote, the backslash and the backtick. A comment must
+/// not contain anything that ends it or starts another construct.
 #[test]
 fn a_module_has_no_sign_that_its_parser_does_not_know() {
     for played in nasty() {
@@ -86,7 +89,7 @@ fn a_module_has_no_sign_that_its_parser_does_not_know() {
     }
 }
 
-/// JavaScript's `.` ends at more line ends than one, and its `\S` knows one more space than Rust.
+/// In JavaScript, `.` also stops at `\r`, U+2028 and U+2029, and U+FEFF counts as whitespace.
 #[test]
 fn a_log_has_one_line_for_each_thing_in_javascript_too() {
     for played in nasty() {
@@ -99,14 +102,14 @@ fn a_log_has_one_line_for_each_thing_in_javascript_too() {
             let inherited = ["__proto__", "constructor", "hasOwnProperty"];
             assert!(
                 !inherited.contains(&host),
-                "every object of JavaScript has {host}"
+                "every JavaScript object inherits {host}"
             );
             assert!(clock.ends_with('}'));
         }
     }
 }
 
-/// No character that XML 1.0 forbids, also in what is no text node.
+/// The characters that XML 1.0 forbids must not appear anywhere, including outside text nodes.
 #[test]
 fn a_drawing_has_only_characters_of_xml() {
     for played in nasty() {
@@ -118,11 +121,11 @@ fn a_drawing_has_only_characters_of_xml() {
     }
 }
 
-/// Marks that are not seen, or turn the direction of writing, make a name read like another.
+/// Invisible characters and direction marks could make one name look like another.
 #[test]
 fn what_is_not_seen_is_shown() {
     for played in nasty() {
-        // Two signs by which Mermaid itself marks the numbers of characters.
+        // Mermaid uses these two characters internally to mark entity codes.
         assert!(!written(&played, Format::Mermaid).contains(['ﬂ', '¶']));
         for format in [Format::Svg, Format::Mermaid] {
             let text = written(&played, format);

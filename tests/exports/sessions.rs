@@ -1,4 +1,4 @@
-//! A run that was exported as a scenario plays again as it was.
+//! Checks that an interactive session, exported as a scenario file, replays with the same events.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use super::support::seeds::seeds;
 use super::support::trial::{any_kind, replay};
 use super::written;
 
-/// A session as a user has one: playing on, stepping, going back, and every command there is.
+/// Returns a run after random user actions: playing, stepping, stepping back, undoing, and commands of every kind.
 fn session(seed: u64) -> Run {
     let broken = match seed % 3 {
         0 => Mutations::of(
@@ -54,15 +54,15 @@ fn cluster_of(seed: u64) -> Cluster {
     Cluster::new(&any_kind(seed, Mutations::NONE)).unwrap()
 }
 
-/// What is recorded happens again, event by event; beyond it only what was left of its last
-/// instant.
+/// Asserts that the exported scenario replays all recorded events. It may add only events that were still due at the
+/// last instant.
 fn assert_replays(seed: u64, run: &Run) -> Played {
     let played = run.played().unwrap();
     let recorded = run.recorded().to_vec();
     let (cluster, events) = replay(&written(&played, Format::Scenario));
     assert!(
         events.len() >= recorded.len() && events[..recorded.len()] == recorded,
-        "PAXOS_SEED={seed}: other events"
+        "PAXOS_SEED={seed}: the replay has different events"
     );
     let end = run.end().time;
     assert!(events[recorded.len()..].iter().all(|event| event.at == end));
@@ -147,7 +147,7 @@ fn processes_stand_where_they_were_moved() {
     assert_ne!(run.played().unwrap().scenario().places[1], place);
 }
 
-/// As the page's module gets it.
+/// The page passes a run to the JavaScript module as a saved session.
 #[test]
 fn a_session_that_was_kept_gives_the_same_export() {
     let scenario = Arc::new(built_in("duel").unwrap());

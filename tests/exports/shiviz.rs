@@ -1,4 +1,4 @@
-//! The log for ShiViz, by its published rules.
+//! Tests the ShiViz export against ShiViz's published rules for host names and vector clocks.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,14 +8,14 @@ use super::{all, written};
 
 type Clock = BTreeMap<String, u64>;
 
-/// The hosts with their clocks, and the events, as the expression of the first line finds them.
+/// Parses a log into the host, vector clock and text of each event, as the regular expression in its first line would.
 fn read(log: &str) -> Vec<(String, Clock, String)> {
     let mut lines = log.lines();
     assert_eq!(
         lines.next(),
         Some(r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)")
     );
-    assert_eq!(lines.next(), Some(""), "one run, so nothing separates");
+    assert_eq!(lines.next(), Some(""), "a single run needs no delimiter");
     let lines: Vec<&str> = lines.collect();
     assert!(lines.len().is_multiple_of(2));
     let pairs = lines.chunks(2).map(|pair| {
@@ -44,7 +44,7 @@ fn clocks_count_their_own_events_and_know_what_reached_them() {
                     continue;
                 }
                 heard += 1;
-                // Whoever knows of an event knows all that was known there.
+                // A clock that includes an event must dominate that event's clock.
                 let there = &history[other][count as usize - 1];
                 for (process, count) in there {
                     assert!(clock[process] >= *count, "{id}: {event}");
@@ -52,7 +52,10 @@ fn clocks_count_their_own_events_and_know_what_reached_them() {
             }
             assert!(before.keys().all(|known| clock.contains_key(known)));
             let reaches = event.contains(" reaches ");
-            assert!(heard == 0 || reaches, "{id}: only a message tells: {event}");
+            assert!(
+                heard == 0 || reaches,
+                "{id}: only a delivery may advance another host's entry: {event}"
+            );
             history.get_mut(&host).unwrap().push(clock);
         }
     }

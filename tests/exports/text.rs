@@ -1,4 +1,5 @@
-//! What users typed stays text: in a drawing, a diagram and a module.
+//! Checks that the SVG, Mermaid and TLA+ exports are well formed and complete, and that user text in them is never
+//! interpreted as markup.
 
 use std::collections::BTreeSet;
 
@@ -48,7 +49,7 @@ fn a_drawing_shows_names_as_they_are() {
     }
 }
 
-/// The grammar ends a text at `;`, `#` and the end of the line, and reads `%%` as a comment.
+/// Mermaid ends a text at `;`, `#` and the end of the line, and reads `%%` as a comment.
 #[test]
 fn a_diagram_has_nothing_but_its_own_signs() {
     for (id, played) in all() {
@@ -100,7 +101,7 @@ fn a_module_is_ascii_and_named_like_its_files() {
         assert_eq!(cfg.name, format!("{name}.cfg"));
         assert!(module.text.contains(&format!(" MODULE {name} ")), "{id}");
         assert!(module.text.is_ascii(), "{id}");
-        // What the scenario expects to fail, or agreement.
+        // The invariant that the scenario expects to fail, or agreement by default.
         let asked = match id {
             "learner-adds-ballots" | "one-vote-learns" | "cs-104890-adding" => {
                 "LearnedImpliesChosen"

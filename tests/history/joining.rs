@@ -1,4 +1,5 @@
-//! Somebody joins a run that goes on, and what had happened stays as it was.
+//! Tests processes that join a run in progress, which must not change its past, and the cancellation of scripted
+//! commands.
 
 use std::sync::Arc;
 
@@ -62,25 +63,32 @@ fn whoever_joins_changes_nothing_of_what_has_happened() {
             Roles::PROPOSER.and(Roles::LEARNER),
         ];
         let new = run.join(roles[dice.below(3) as usize], SPOT).unwrap();
-        assert_eq!(run.id(), id, "it is the same run");
+        assert_eq!(run.id(), id, "joining must not start a new run");
         let events = run.events();
         assert_eq!(events.len(), before.events.len() + 1);
         assert_eq!(events.range(0..before.events.len()).to_vec(), before.events);
-        assert_eq!(run.cursor().time, before.cursor.time, "it joins now");
+        assert_eq!(
+            run.cursor().time,
+            before.cursor.time,
+            "joining must not move the cursor"
+        );
         assert!(run.cluster().process(new).is_some());
         let now = futures(&run);
         for known in &known {
-            // A branch that goes on with this has grown.
+            // The join may have extended a branch, so compare only the prefix.
             let same = now.iter().find(|(id, ..)| *id == known.0).unwrap();
             assert_eq!(same.2[..known.2.len()], known.2[..], "seed {seed}");
         }
-        // And by the meaning of positions alone it is the same.
+        // The oracle reaches the same state.
         let (cluster, events) = play(run.scenario(), &commands(&run), run.cursor());
         assert_eq!((run.cluster(), run.events().to_vec()), (&cluster, events));
 
         run.undo();
         let undone = shown(&run);
-        assert!(run.cluster().process(new).is_none(), "it was taken back");
+        assert!(
+            run.cluster().process(new).is_none(),
+            "undo removes the process"
+        );
         assert_eq!(
             (undone.cursor, undone.events),
             (before.cursor, before.events)
@@ -104,7 +112,11 @@ fn a_learner_that_joins_hears_of_the_votes_that_are_sent_from_then_on() {
     run.run_until(Millis(1_000));
     let late = run.join(Roles::LEARNER, SPOT).unwrap();
     run.run_until(Millis(2_000));
-    assert_eq!(learned(&run, late), None, "the votes were cast before");
+    assert_eq!(
+        learned(&run, late),
+        None,
+        "the votes were cast before the learner joined"
+    );
     propose(&mut run, ProcessId(0), "World");
     run.run_until(Millis(3_000));
     assert_eq!(learned(&run, late).as_deref(), Some("Hello"));
@@ -152,12 +164,12 @@ fn before_it_joins_nothing_can_be_done_to_it() {
     for command in [cut, crash] {
         assert_eq!(run.cluster().check(&command), Err(Refusal::NotJoined));
     }
-    // Nobody tells it anything either.
+    // No message is sent to a process that has not joined.
     run.run_until(Millis(1_000));
     let mut events = run.recorded();
     let is_to = |fact: &Fact| matches!(fact, Fact::Sent(envelope) if envelope.to == late);
     assert!(!events.iter().any(|event| is_to(&event.fact)));
-    // And whoever joins again is the same one.
+    // Joining again reuses the same process.
     assert_eq!(run.join(Roles::LEARNER, SPOT), Ok(late));
     assert_eq!(run.scenario().setup.processes.len(), 6);
     propose(&mut run, ProcessId(0), "World");
@@ -218,7 +230,7 @@ fn a_run_that_is_too_long_is_left_as_it_is() {
     scenario.until = Millis(u64::MAX / 2);
     let mut run = Run::new(Arc::new(scenario)).unwrap();
     while run.recorded().len() < 2_000_000 {
-        assert!(run.step(), "a duel goes on");
+        assert!(run.step(), "a duel never ends");
     }
     let before = (run.cursor(), run.scenario().clone());
     let why = run.join(Roles::LEARNER, SPOT).unwrap_err();
@@ -248,7 +260,7 @@ fn a_file_says_who_joins_and_when() {
                 if said == "L joins as learner" {
                     joined = Some(event.at);
                 }
-                assert!(!said.contains("crashes"), "that was dropped: {said}");
+                assert!(!said.contains("crashes"), "the crash was canceled: {said}");
             }
         })
         .unwrap();
@@ -296,9 +308,9 @@ fn entries_of_the_script_are_dropped_by_their_numbers_or_all_together() {
         !run.events()
             .iter()
             .any(|event| matches!(event.fact, Fact::Sent(_))),
-        "nobody asks"
+        "no proposal remains"
     );
     run.undo();
     run.undo();
-    assert_eq!(planned(&run), [0, 1], "and it can be taken back");
+    assert_eq!(planned(&run), [0, 1], "undo restores the script");
 }

@@ -1,11 +1,11 @@
-//! Sessions of many events: memory, and far seeks.
+//! Tests the memory use of very long runs, and seeking far within them.
 
 use paxos_playground::history::{BranchId, Run};
 use paxos_playground::simulation::{Command, Millis};
 
 use super::world::{Dice, command, commands, crash, play, restart, scenario};
 
-/// A session like that of a class that never ends: proposals and crashes at many times.
+/// Returns a run of at least `events` events, from random proposals, crashes and restarts.
 fn long(events: usize) -> Run {
     let mut run = Run::new(scenario(1)).unwrap();
     let dice = &mut Dice(7);
@@ -33,7 +33,7 @@ fn a_session_of_a_hundred_thousand_events_stays_within_its_memory() {
     let memory = run.memory();
     assert!(memory < 48 << 20, "{memory} bytes");
     assert!(run.keyframes() > 16, "{} keyframes", run.keyframes());
-    // Branches cost next to nothing, and copies share almost everything.
+    // Branches are cheap, because they share almost all their data.
     let mut many = run.clone();
     for index in 0..100 {
         many.switch(BranchId(0)).unwrap();

@@ -1,4 +1,4 @@
-//! Switching a run to manual delivery.
+//! Tests switching a run to manual delivery, which must preserve its processes and messages in flight.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use paxos_playground::scenario::{BUILT_IN, built_in};
 use paxos_playground::simulation::Millis;
 use paxos_playground::simulation::{Envelope, Names};
 
-/// What processes hold, and what is under way, in words.
+/// Returns the state of each process, and the sorted messages in flight, as text that can be compared across runs.
 fn state(run: &Run) -> (Vec<String>, Vec<String>) {
     let cluster = run.cluster();
     let processes = cluster.processes();

@@ -1,4 +1,5 @@
-//! Seeking equals playing: sessions against an oracle that knows no keyframes and no branches.
+//! Tests `history::Run`: seeking, branches, undo, late joins and saved sessions. Many tests compare a run with an
+//! oracle that replays its commands from the start, without keyframes or branches.
 
 mod joining;
 mod long;

@@ -1,4 +1,4 @@
-//! What undo, redo, branches and positions mean, one short story each.
+//! Specifies undo, redo, branches and positions in a run, with one short example per test.
 
 use std::sync::Arc;
 
@@ -16,7 +16,7 @@ fn run() -> Run {
 #[test]
 fn a_command_is_played_again_between_the_same_two_events_of_one_instant() {
     let mut run = run();
-    // Two messages to oneself and two others arrive when the delays are all the same.
+    // With equal delays, several messages arrive at the same instant.
     let mut same = Scenario::clone(run.scenario());
     same.setup.network = paxos_playground::simulation::Network::with_delay(10, 10).unwrap();
     same.script.clear();
@@ -24,7 +24,7 @@ fn a_command_is_played_again_between_the_same_two_events_of_one_instant() {
     run.apply(propose(0, "X"));
     assert!(run.step());
     let (at, due) = (run.cursor(), run.next_due().unwrap());
-    assert_eq!(at.time, due, "more happens at this very instant");
+    assert_eq!(at.time, due, "another event is due at the same instant");
     run.apply(crash(2));
     run.run_until(Millis(100));
     let (end, events) = (run.cursor(), run.events().to_vec());
@@ -48,7 +48,7 @@ fn time_that_only_passes_counts() {
     assert_eq!(run.cluster().now(), Millis(16));
     run.run_until(Millis(400));
     assert_eq!(run.events(), events);
-    assert_eq!(run.branches().len(), 1, "nothing new happened");
+    assert_eq!(run.branches().len(), 1, "replaying opens no branch");
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn acting_in_the_past_keeps_the_old_future() {
     let main = main.id();
     run.switch(main).unwrap();
     assert_eq!(run.recorded(), old);
-    assert_eq!(run.cursor().time, Millis(60), "where it was left");
+    assert_eq!(run.cursor().time, Millis(60), "the branch keeps its cursor");
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn undo_shows_the_moment_before_and_redo_where_one_was() {
     assert_eq!(
         run.recorded(),
         before.events,
-        "the crash is not ahead either"
+        "the undone crash is not in the recorded future"
     );
     assert!(run.redo());
     assert_eq!(shown(&run), after);
@@ -122,7 +122,11 @@ fn after_undo_one_can_play_on_without_the_command_and_still_redo() {
         run.undo();
         run.run_until(Millis(500));
         assert!(run.cluster().process(ProcessId(2)).unwrap().up);
-        assert_eq!(run.branches().len(), 2, "one for with, one for without");
+        assert_eq!(
+            run.branches().len(),
+            2,
+            "one branch with the crash and one without"
+        );
         run.redo();
         assert_eq!(shown(&run), with);
     }
@@ -139,7 +143,7 @@ fn undo_of_a_command_in_the_past_goes_back_to_the_future_that_it_left() {
     run.apply(crash(2));
     run.undo();
     assert_eq!(shown(&run), before);
-    // Undone in turn: the command before, on that branch.
+    // The next undo takes back the previous command on the original branch.
     assert_eq!(run.undoable(), Some(&propose(1, "X")));
     run.undo();
     assert_eq!(run.cursor().time, Millis(60));
@@ -228,7 +232,7 @@ fn what_was_undone_on_a_branch_that_is_deleted_cannot_be_redone() {
     run.delete(BranchId(1)).unwrap();
     assert_eq!(run.redoable(), None);
     assert!(!run.redo());
-    // Nor does undo go back to a branch that is gone: the command counts as one of its own.
+    // If the parent branch was deleted, undo stays on the command's own branch.
     run.seek(Millis(80));
     run.apply(crash(2));
     run.delete(BranchId(0)).unwrap();

@@ -1,4 +1,5 @@
-//! Random sessions against the oracle.
+//! Applies random user actions to a run and compares it with the oracle after each one. Also checks that sessions and
+//! links restore such runs, and that corrupted sessions are refused.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,7 +21,7 @@ fn check(run: &Run) {
     assert!(run.cursor() <= run.end());
 }
 
-/// Looks at every branch as a whole, and puts everything back by cloning.
+/// Checks every branch against the oracle, and returns its commands and its length in steps.
 fn futures(run: &Run) -> BTreeMap<BranchId, (Commands, u64)> {
     let futures = run.branches().iter().map(|branch| {
         let mut look = run.clone();
@@ -32,7 +33,7 @@ fn futures(run: &Run) -> BTreeMap<BranchId, (Commands, u64)> {
     futures.collect()
 }
 
-/// A deed of the user, by chance. `Some` is a branch that was deleted.
+/// Performs a random user action. Returns the branch that it deleted, if any.
 fn act(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
     let any = run.branches()[dice.below(run.branches().len() as u64) as usize].id();
     match dice.below(20) {
@@ -76,8 +77,8 @@ fn act(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
             if command.is_some() {
                 assert_eq!(run.redoable(), command.as_ref());
                 assert!(run.cursor().steps < before.cursor.steps);
-                // Looking around does not take redo away, and redo is exact. Playing on may open
-                // a branch, and may make the line that was left longer, so it is not tried here.
+                // Seeking keeps redo available, and redo restores the exact state. Running forward is not tried here,
+                // because it may open a branch or extend the original one.
                 let mut again = run.clone();
                 again.seek(Millis(dice.below(500)));
                 again.step_back();
@@ -104,7 +105,7 @@ fn act(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
     None
 }
 
-/// A whole session, checked after every deed.
+/// Performs `deeds` random actions and checks the run after each.
 fn session(seed: u64, deeds: u64) {
     println!("seed {seed}");
     let dice = &mut Dice(seed);
@@ -120,7 +121,7 @@ fn session(seed: u64, deeds: u64) {
         if deed % 8 != 7 && deleted.is_none() {
             continue;
         }
-        // Nothing is ever lost: every branch goes on from what it was.
+        // Nothing is lost: each branch extends its earlier self.
         let mut now = futures(&run);
         for (id, (commands, end)) in known {
             if Some(id) == deleted {
@@ -128,7 +129,7 @@ fn session(seed: u64, deeds: u64) {
             }
             let (commands_now, end_now) = &now[&id];
             assert!(commands_now.starts_with(&commands), "a command is lost");
-            assert!(*end_now >= end, "a future is lost");
+            assert!(*end_now >= end, "a branch got shorter");
         }
         if let Some(id) = deleted {
             assert!(now.remove(&id).is_none());
@@ -151,7 +152,7 @@ fn and_in_some_long_ones() {
     }
 }
 
-/// A session with this run alone.
+/// Returns a session that contains only this run.
 fn alone(run: &Run) -> Session {
     let mut session = Session::new(run.scenario().clone()).unwrap();
     *session.run_mut() = run.clone();
@@ -162,6 +163,7 @@ fn saved(run: &Run) -> String {
     alone(run).save()
 }
 
+/// Returns a run after `deeds` random actions.
 fn played(seed: u64, deeds: u64) -> Run {
     let dice = &mut Dice(seed);
     let mut run = Run::new(scenario(seed)).unwrap();
@@ -199,8 +201,8 @@ fn what_is_saved_is_restored_as_it_was() {
         };
         assert_eq!(names(back), names(&run));
         assert_eq!(back.undoable(), run.undoable());
-        assert_eq!(saved(back), text, "saved again it is the same");
-        // A link says the same, in fewer words.
+        assert_eq!(saved(back), text, "saving again gives the same text");
+        // A link restores the same run too.
         let link = run.to_link();
         let linked = Run::from_link(&link).unwrap_or_else(|error| panic!("{error}\n{link}"));
         assert!(saved(&linked) == text, "seed {seed}");
@@ -227,7 +229,7 @@ fn what_was_asked_for_in_a_scenario_is_a_choice() {
 fn a_broken_session_is_an_error_and_never_a_panic() {
     let dice = &mut Dice(11);
     let mut texts: Vec<String> = (0..8).map(|seed| saved(&played(seed, 40))).collect();
-    // The parts of version 1 are broken one by one, those of a link mostly by their checksum.
+    // Corrupting a link mostly just fails its checksum. The JSON of version 1 exposes each field to corruption.
     let old = include_str!("../links/session-of-version-1.json");
     texts.extend(std::iter::repeat_n(old.to_owned(), 8));
     let mut errors = 0;
@@ -290,7 +292,7 @@ fn what_is_proposed_again_and_again_is_kept_once() {
     let mut run = Run::new(scenario(1)).unwrap();
     let process = run.scenario().setup.ids().next().unwrap();
     let value: Arc<str> = "long".repeat(25_000).into();
-    // As a scenario file this would have more characters than a session may.
+    // Written out 60 times, the value would exceed the size limit of a session.
     for _ in 0..60 {
         let value = value.clone();
         run.apply(Command::Propose { process, value });

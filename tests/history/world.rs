@@ -1,4 +1,4 @@
-//! The cluster of these tests, and the oracle.
+//! The scenario and commands that the history tests share, and the oracle that they compare runs with.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ mod dice;
 
 pub use dice::Dice;
 
-/// Three proposers, three acceptors and two learners, with a script of its own.
+/// Returns a scenario with three proposers, three acceptors, two learners and a short script.
 pub fn scenario(seed: u64) -> Arc<Scenario> {
     let mut scenario = built_in("hello").unwrap();
     let middle = Place { x: 500.0, y: 300.0 };
@@ -46,6 +46,7 @@ pub fn restart(process: u16) -> Command {
     Command::Restart { process }
 }
 
+/// Returns a random crash, restart or proposal.
 pub fn command(dice: &mut Dice) -> Command {
     let process = dice.below(8) as u16;
     match dice.below(6) {
@@ -58,7 +59,7 @@ pub fn command(dice: &mut Dice) -> Command {
     }
 }
 
-/// The oracle: play everything from the start, by the meaning of a position and nothing else.
+/// The oracle: replays the scenario and `commands` from the start up to the position `to`, without using `Run`.
 pub fn play(
     scenario: &Scenario,
     commands: &[(Position, Command)],
@@ -90,6 +91,7 @@ pub fn play(
     (cluster, events)
 }
 
+/// The user's commands on a branch, with their positions.
 pub type Commands = Vec<(Position, Command)>;
 
 pub fn commands(run: &Run) -> Commands {
@@ -99,7 +101,7 @@ pub fn commands(run: &Run) -> Commands {
         .collect()
 }
 
-/// What is shown, all of it.
+/// A snapshot of everything that a run shows, for comparing runs.
 #[derive(Debug, PartialEq)]
 pub struct Shown {
     pub branch: BranchId,

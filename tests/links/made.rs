@@ -1,4 +1,5 @@
-//! Runs to be made links of.
+//! Sample runs that together use every feature of the link format, and assertions that compare two runs. The link
+//! fuzzer uses them too.
 
 use std::sync::Arc;
 
@@ -17,7 +18,7 @@ fn open(scenario: Scenario) -> Run {
     Run::new(Arc::new(scenario)).unwrap()
 }
 
-/// The same to look at, whichever branch is shown.
+/// Asserts that two runs are the same on every branch.
 pub fn same(one: &Run, other: &Run) {
     assert_eq!(one.scenario().notes, other.scenario().notes);
     assert_eq!(one.scenario().title, other.scenario().title);
@@ -25,7 +26,7 @@ pub fn same(one: &Run, other: &Run) {
     same_but_for_prose(one, other);
 }
 
-/// The same but for what there is to read.
+/// Asserts that two runs are the same, apart from their titles, summaries and notes.
 pub fn same_but_for_prose(one: &Run, other: &Run) {
     let untold = |run: &Run| Scenario {
         title: Default::default(),
@@ -54,20 +55,20 @@ pub fn same_but_for_prose(one: &Run, other: &Run) {
         other.switch(a.id()).unwrap();
         assert!(one.commands().eq(other.commands()));
         assert_eq!(one.recorded(), other.recorded());
-        assert_eq!(one.cursor(), other.cursor(), "where it was left");
+        assert_eq!(one.cursor(), other.cursor(), "each branch keeps its cursor");
     }
     assert_eq!(one.cluster(), other.cluster());
     assert_eq!(one.events(), other.events());
 }
 
-/// Hello, untouched, in the middle.
+/// Returns the `hello` scenario, paused halfway.
 pub fn hello() -> Run {
     let mut run = open(built_in("hello").unwrap());
     run.run_until(Millis(100));
     run
 }
 
-/// Another protocol than Paxos: a message is lost on a branch, and so one value has a majority.
+/// Returns a run of the first-vote protocol, with a branch on which a dropped message gives one value a majority.
 pub fn votes() -> Run {
     let mut run = open(built_in("first-vote-wins").unwrap());
     run.run_until(Millis(170));
@@ -85,7 +86,7 @@ pub fn votes() -> Run {
     run
 }
 
-/// A cluster of one's own, with everything set that can be set, and processes moved.
+/// Returns a run of a custom cluster, with non-default settings and moved processes.
 pub fn own() -> Run {
     let mut scenario = built_in("hello").unwrap();
     scenario.add(Roles::ACCEPTOR, Place { x: 120.5, y: 40.0 });
@@ -116,7 +117,7 @@ pub fn own() -> Run {
     run
 }
 
-/// Rules that are broken, and a storage that forgets.
+/// Returns a run with broken rules and a crash with amnesia.
 pub fn broken() -> Run {
     let mut scenario = built_in("amnesia").unwrap();
     let mutations = [
@@ -136,7 +137,7 @@ pub fn broken() -> Run {
     run
 }
 
-/// Quorums by weight and by name.
+/// Returns a run whose quorums are given by weights and by sets of names.
 pub fn uneven() -> Run {
     let mut scenario = built_in("hello").unwrap();
     let id = |name| scenario.setup.id_of(name).unwrap();
@@ -149,7 +150,7 @@ pub fn uneven() -> Run {
     run
 }
 
-/// Branches with names, one in another, commands taken back, and one branch deleted.
+/// Returns a run with named and nested branches, undone commands and a deleted branch.
 pub fn branches() -> Run {
     let mut run = open(built_in("hello").unwrap());
     let crash = |id| Command::Crash {
@@ -182,7 +183,7 @@ pub fn branches() -> Run {
     run
 }
 
-/// Everything that can be done to messages and links.
+/// Returns a run that uses every command on messages and network links.
 pub fn messages() -> Run {
     let mut scenario = built_in("hello").unwrap();
     scenario.setup.network.hold = true;
@@ -272,7 +273,7 @@ pub fn messages() -> Run {
     run
 }
 
-/// A learner joins, and on a branch of its own a proposer; an entry of the script is dropped.
+/// Returns a run in which a script entry is canceled, a learner joins, and a proposer joins on a branch.
 pub fn joined() -> Run {
     let mut run = open(built_in("duel").unwrap());
     let spot = |x: f64| Place { x, y: 300.0 };
@@ -291,14 +292,14 @@ pub fn joined() -> Run {
     run
 }
 
-/// One proposer, one learner and acceptors, so many in all.
+/// Returns a run with `processes` processes: one proposer, one learner, and the rest acceptors.
 pub fn crowd(processes: usize) -> Run {
     let mut scenario = built_in("hello").unwrap();
     scenario.id = "crowd".into();
     let middle = Place { x: 500.0, y: 300.0 };
     while scenario.setup.processes.len() < processes {
         let id = scenario.add(Roles::ACCEPTOR, middle);
-        // The stored link has the names of its release.
+        // Use the names that these acceptors had when the stored link was made.
         let acceptors = scenario.setup.processes.len() - 2;
         if acceptors > 8 {
             scenario.rename(id, &format!("A{acceptors}")).unwrap();
@@ -310,7 +311,7 @@ pub fn crowd(processes: usize) -> Run {
     run
 }
 
-/// A duel that does not end, so many steps of it.
+/// Returns the first `steps` steps of an endless duel.
 pub fn endless(steps: u32) -> Run {
     let mut run = open(built_in("duel").unwrap());
     for _ in 0..steps {
@@ -319,7 +320,7 @@ pub fn endless(steps: u32) -> Run {
     run
 }
 
-/// A hundred commands at random, of every kind, some of them in the past.
+/// Returns a run of the scenario `id` with a hundred random commands of every kind, some of them given in the past.
 pub fn hundred_deeds(id: &str) -> Run {
     let mut run = open(built_in(id).unwrap());
     let mut nemesis = Nemesis::with_every_fault(7);
@@ -358,15 +359,19 @@ fn links_show_what_was_shown() {
         assert_eq!(
             kept,
             Some(&*link),
-            "{name}: what was made once is made so today"
+            "{name}: the link differs from the stored one"
         );
         let back = Run::from_link(&link).unwrap_or_else(|why| panic!("{name}: {why}"));
-        assert_eq!(back.to_link(), link, "{name}: made again it is the same");
+        assert_eq!(
+            back.to_link(),
+            link,
+            "{name}: encoding the opened run gives the same link"
+        );
         same(&back, &run);
     }
 }
 
-/// A log whose leaders send heartbeats: on a branch the leader dies later.
+/// Returns a Multi-Paxos run with heartbeats and a branch.
 pub fn election() -> Run {
     let mut run = open(built_in("log-election").unwrap());
     run.run_until(Millis(900));
@@ -379,13 +384,13 @@ pub fn election() -> Run {
     run
 }
 
-/// Names that could once be given, and that are refused since.
+/// Returns a run with process names that were once allowed and are now refused.
 pub fn odd_names() -> Run {
     let mut scenario = built_in("hello").unwrap();
     for (index, name) in [(1, "A\u{202e}evil"), (4, "\u{3164}")] {
         scenario.setup.processes[index].name = name.into();
     }
-    // Notes refer to processes by the names that they have.
+    // Notes refer to processes by name, so they must be updated too.
     for note in &mut scenario.notes {
         for (old, new) in [("{A}", "{A\u{202e}evil}"), ("{L}", "{\u{3164}}")] {
             note.title = note.title.replace(old, new);

@@ -1,9 +1,10 @@
-//! Links that were made once open for ever, and what they show is written beside them.
+//! Checks that old links keep opening, and that bad links are refused with a reason.
 //!
-//! Each file of this folder is a link and what it shows. A link in a file is never made anew: if
-//! one does not open any more, or shows something else, people's links are broken. After a change
-//! of words that is meant, `UPDATE_EXPECT=1 cargo test --test native links::` writes what they show anew. A
-//! link that is to be kept for the first time is printed by the test that makes it.
+//! Each `.txt` file in this folder holds a link on its first line, followed by a description of the run that it opens.
+//! Never regenerate the link: if it no longer opens, or opens another run, then users' links are broken.
+//!
+//! After an intended change of wording, `UPDATE_EXPECT=1 cargo test --test native links::` rewrites the descriptions.
+//! To add a link, copy it from the output of the test in `sample_runs.rs`.
 
 use crate::support;
 
@@ -21,7 +22,8 @@ use paxos_playground::scenario::{Expect, Scenario, built_in};
 use paxos_playground::simulation::Cluster;
 use support::play::transcript;
 
-/// All that a link shows, for people. What is the library's to say is left out: it may change.
+/// Describes a run as readable text. Notes, expectations and summaries that come from the built-in library are omitted,
+/// because they may change.
 fn told(run: &Run) -> String {
     let mut scenario = Scenario::clone(run.scenario());
     if let Some(known) = built_in(&scenario.id) {
@@ -214,8 +216,8 @@ fn a_link_from_before_a_scenario_went_another_way_has_no_words_that_do_not_fit()
     assert_eq!(again.scenario().script, run.scenario().script);
 }
 
-/// Names that are refused since still stand in links and kept sessions, and are shown with what is
-/// not seen in them.
+/// Process names with invisible characters are now refused, but old links and sessions may contain them. They must
+/// open, and be shown escaped.
 #[test]
 fn names_that_could_once_be_given_open_are_kept_and_turn_nothing_around() {
     let mut run = Run::from_link(&written("odd-names")).unwrap();
@@ -258,7 +260,7 @@ fn names_that_could_once_be_given_open_are_kept_and_turn_nothing_around() {
     assert_eq!(
         run.rename(ProcessId(1), "A\u{202e}evil"),
         Ok(()),
-        "it has it already"
+        "keeping the same name is allowed"
     );
     let file = Scenario::parse(&run.scenario().to_json())
         .unwrap_err()
@@ -269,7 +271,7 @@ fn names_that_could_once_be_given_open_are_kept_and_turn_nothing_around() {
     );
 }
 
-/// The link of a file of this folder.
+/// Returns the link stored in one of this folder's files.
 fn written(name: &str) -> String {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links");
     let text = fs::read_to_string(folder.join(name).with_extension("txt")).unwrap();
@@ -281,13 +283,13 @@ fn only_a_run_of_another_protocol_has_to_name_it() {
     let link = made::votes().to_link();
     assert!(link.starts_with('2'), "{link}");
     made::same(&Run::from_link(&link).unwrap(), &made::votes());
-    // Whoever takes it for the other version is told that something is wrong with it.
+    // A link with the wrong version digit is refused instead of misread.
     let older = link.replacen('2', "1", 1);
     assert!(Run::from_link(&older).is_err());
     assert!(made::branches().to_link().starts_with('1'));
 }
 
-/// What browsers and files have from the time when sessions were written as JSON.
+/// Version 1 stored sessions as JSON, and users' browsers and files may still have them.
 #[test]
 fn a_session_that_was_kept_in_version_1_opens_and_is_kept_in_the_present_one() {
     let kept = include_str!("session-of-version-1.json");
@@ -303,7 +305,7 @@ fn a_session_that_was_kept_in_version_1_opens_and_is_kept_in_the_present_one() {
     ];
     assert_eq!(session.runs().len(), made.len());
     assert_eq!(session.number(), 4);
-    // The notes that were kept are not those of the library any more, which take no room.
+    // Links are far smaller than the old format, partly because the library's notes take no room in them.
     let links: usize = made.iter().map(|run| run.to_link().len()).sum();
     assert!(3 * links < kept.len(), "{links} characters");
     let now = session.save();

@@ -1,4 +1,5 @@
-//! Chaos keeps a correct cluster safe and moving, and finds broken rules.
+//! Tests chaos mode, in which `Cluster::fault` picks the faults: a correct cluster must stay safe and make progress,
+//! and broken rules must be exposed.
 
 use std::collections::BTreeSet;
 

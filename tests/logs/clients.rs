@@ -1,4 +1,5 @@
-//! Clients, who are told what one server would have told them, whatever happens to all.
+//! Tests Multi-Paxos from the clients' point of view: under any faults their replies must be linearizable, as if from a
+//! single server.
 
 use std::sync::Arc;
 
@@ -19,7 +20,7 @@ const COMMANDS: [&str; 6] = [
     "get y",
 ];
 
-/// Servers, and from one to five clients behind them.
+/// Returns a cluster of servers with one to five clients.
 pub fn with_clients(seed: u64) -> Setup {
     let mut setup = setup(seed, 3 + (seed / 2 % 3) as u16);
     setup
@@ -31,7 +32,7 @@ pub fn with_clients(seed: u64) -> Setup {
     setup
 }
 
-/// Clients ask while everything fails that can.
+/// Runs random faults while the clients send random commands.
 pub fn attacked(setup: &Setup, seed: u64) -> (Cluster, Vec<Event>) {
     let mut cluster = Cluster::new(setup).unwrap();
     let (mut nemesis, mut events) = (Nemesis::new(seed), Vec::new());
@@ -102,7 +103,7 @@ fn once_nothing_fails_every_client_has_its_answers() {
 
 #[test]
 fn clients_notice_what_broken_rules_do() {
-    // No invariant is asked: clients see numbers, and nothing else.
+    // No invariant is consulted: the bug must be visible in the clients' replies alone.
     for rule in [
         Mutation::NoSessions,
         Mutation::OwnValueAlways,
@@ -151,7 +152,7 @@ fn a_client_asks_again_where_servers_never_do() {
     cluster.run_until(Millis(10_000), &mut events);
     let asked = &History::of(&cluster).commands[0];
     assert!(asked.answer.is_some(), "{asked:?}");
-    // Whoever asks a server for what it has done wants it once more.
+    // Proposing an executed command again makes it a new command, with a number appended.
     let other = setup.ids().find(|id| *id != server && *id != ann).unwrap();
     assert_eq!(&*cluster.asked_anew(other, &value), "add x 5 #2");
     assert_eq!(&*cluster.asked_anew(other, &"add y 5".into()), "add y 5");

@@ -1,4 +1,4 @@
-//! Membership changes and leases in the simulator.
+//! Tests membership changes and leases in the simulator, with scripted scenarios and with random faults.
 
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::clients::{History, Linearizability};
@@ -46,6 +46,7 @@ fn members(cluster: &Cluster) -> Vec<u16> {
         .collect()
 }
 
+/// Returns the number of client operations that have a reply.
 fn answers(cluster: &Cluster) -> usize {
     cluster
         .operations()
@@ -54,12 +55,13 @@ fn answers(cluster: &Cluster) -> usize {
         .count()
 }
 
+/// Returns the number of steps in `events` whose summary has this name.
 fn count(events: &[Event], name: &str) -> usize {
     let is_meant = |event: &&Event| matches!(&event.fact, Fact::Step { step, .. } if step.summary().name == name);
     events.iter().filter(is_meant).count()
 }
 
-/// The live cluster with servers 0 to 2 and the client 3.
+/// Returns the live cluster, reduced to the servers 0 to 2 and the client 3.
 fn three_servers() -> Scenario {
     let mut scenario = live();
     scenario.remove(ProcessId(4));
@@ -283,7 +285,8 @@ fn every_broken_rule_has_a_scenario_that_is_safe_without_it() {
     }
 }
 
-/// Cuts a leaseholder off, perhaps with a slow clock and slow grants, while all servers get reads and writes.
+/// Cuts a leaseholder off, perhaps with a slow clock and delayed grants, while all servers get reads and the others get
+/// writes.
 fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>) {
     Nemesis::heal(cluster, events);
     let servers: Vec<_> = members(cluster).into_iter().map(ProcessId).collect();
@@ -391,7 +394,8 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
     Nemesis::heal(cluster, events);
 }
 
-/// Three servers, five spare ones and two busy clients under every fault, with membership changes or leases or both.
+/// Runs three servers and two busy clients under random faults. With `has_window`, membership changes bring in up to
+/// five spare servers; with `has_lease`, leaseholders are cut off.
 fn attacked(
     seed: u64,
     has_window: bool,

@@ -1,4 +1,5 @@
-//! Leaders that send heartbeats: nothing breaks, and once nothing fails one of them leads, and everything gets done.
+//! Tests Multi-Paxos with heartbeats and leader election: it stays safe under random faults, and after healing a single
+//! stable leader finishes all work.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::clients::History;
@@ -11,7 +12,7 @@ use super::support::nemesis::Nemesis;
 use super::support::seeds::seeds;
 use super::{attacked, broken, clients, replicas};
 
-/// Of every fifth seed messages take longer than it is from one heartbeat to the next.
+/// Turns heartbeats on. For every fifth seed, the interval is shorter than the message delay.
 fn with_heartbeats(setup: Setup, seed: u64) -> Setup {
     let every = if seed.is_multiple_of(5) { 30 } else { 100 };
     Setup {
@@ -25,14 +26,14 @@ fn setup(seed: u64) -> Setup {
     with_heartbeats(super::setup(seed, servers), seed)
 }
 
-/// The servers that may lead.
+/// Returns the leader state of each process that can lead.
 fn leaders(cluster: &Cluster) -> Vec<(ProcessId, &Leader)> {
     let ids = cluster.processes().map(|(id, _)| id);
     let leader = |id| Some((id, cluster.process(id)?.node.multi()?.leader.as_ref()?));
     ids.filter_map(leader).collect()
 }
 
-/// How many ballots began in these events.
+/// Returns the number of ballots started in `events`.
 fn ballots(events: &[Event]) -> usize {
     let begins = |event: &&Event| match &event.fact {
         Fact::Step { step, .. } => step.summary().name == "ballot-started",
@@ -61,7 +62,7 @@ fn no_schedule_breaks_a_log_whose_leaders_send_heartbeats() {
     }
     if seeds(2_000).count() >= 2_000 {
         assert!(chosen > 3_000, "only {chosen} slots were ever chosen");
-        assert!(heard > 10_000, "only {heard} heartbeats were heeded");
+        assert!(heard > 10_000, "only {heard} heartbeats were received");
     }
 }
 
@@ -81,7 +82,7 @@ fn once_nothing_fails_one_leads_and_everything_is_done_without_another_word() {
             assert_eq!(follows, leading[0], "seed {seed}: {id:?}");
         }
         let logs = replicas(&cluster);
-        // Behind the last choice there may be votes that were too few, and nobody has to know of them.
+        // Beyond the last chosen slot there may be votes without a quorum, which no replica needs to know.
         let chosen = (1..).take_while(|slot| cluster.chosen_in(*slot).is_some());
         let chosen = chosen.count() as u32;
         assert_eq!(cluster.chosen_in(chosen + 2), None, "seed {seed}: a gap");
@@ -89,7 +90,7 @@ fn once_nothing_fails_one_leads_and_everything_is_done_without_another_word() {
             assert_eq!(replica.executed(), chosen, "seed {seed}: {id:?}");
             assert_eq!(replica.done(), logs[0].1.done(), "seed {seed}: {id:?}");
         }
-        // And it stays the leader.
+        // The leader stays in place.
         let before = events.len();
         cluster.run_until(cluster.now().after(Millis(10_000)), &mut events);
         assert_eq!(ballots(&events[before..]), 0, "seed {seed}");
@@ -114,7 +115,8 @@ fn clients_of_leaders_with_heartbeats_see_one_server_and_have_their_answers() {
     }
 }
 
-/// Plays three servers for three seconds: A leads, and something is lost. Returns what was said.
+/// Runs three servers for three seconds, with A as the first leader and the extra entries in `script`. Returns the
+/// sentences of all events.
 fn played(script: &str) -> String {
     let server = |id| format!(r#"{{"id":"{id}","roles":["proposer","acceptor","learner"]}}"#);
     let servers = ["A", "B", "C"].map(server).join(",");
@@ -143,7 +145,10 @@ fn a_command_that_is_lost_on_the_way_to_the_leader_is_passed_on_again() {
     let passed_on = said.matches("B forwards “add x 1” to A").count();
     assert!(passed_on > 1, "{said}");
     assert!(said.contains("B tells the client that “add x 1” is done"));
-    assert!(!said.contains("2.A") && !said.contains(".B"), "A leads on");
+    assert!(
+        !said.contains("2.A") && !said.contains(".B"),
+        "A stays the leader"
+    );
 }
 
 #[test]
@@ -155,5 +160,8 @@ fn a_leader_whose_votes_do_not_come_asks_again_in_a_higher_ballot() {
     );
     assert!(said.contains("Ballot 1.A times out"), "{said}");
     assert!(said.contains("“add x 1” is chosen for slot 2: A and "));
-    assert!(!said.contains(".B") && !said.contains(".C"), "A leads on");
+    assert!(
+        !said.contains(".B") && !said.contains(".C"),
+        "A stays the leader"
+    );
 }

@@ -1,4 +1,5 @@
-//! The live cluster: its workload, and what its clients experience.
+//! Tests the built-in live cluster, whose client sends commands continuously, and the `Ledger` of that client's
+//! operations.
 
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::clients::{Answer, Linearizability};
@@ -16,6 +17,7 @@ pub fn live() -> Scenario {
     built_in(LIVE).unwrap()
 }
 
+/// Runs a scenario until `time`, in milliseconds.
 pub fn until(scenario: Scenario, time: u64) -> Run {
     let mut run = Run::new(scenario.into()).unwrap();
     run.run_until(Millis(time));

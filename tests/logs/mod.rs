@@ -1,4 +1,5 @@
-//! Multi-Paxos as the simulator plays it: a log that stays one whatever happens, and is executed in the end.
+//! Tests Multi-Paxos in the simulator. Under random faults, the replicated log must stay consistent, and once the
+//! faults are healed, every command must be executed. This file also has the helpers that the submodules share.
 
 mod chaos;
 mod clients;
@@ -25,7 +26,8 @@ use record::Record;
 use support::nemesis::Nemesis;
 use support::seeds::seeds;
 
-/// So many servers that play every role; or, of an odd seed, roles apart.
+/// Returns a cluster with `servers` acceptors. With an even seed each has all roles; with an odd seed, proposers and
+/// learners are separate processes.
 fn setup(seed: u64, servers: u16) -> Setup {
     let mut setup = match seed % 2 {
         0 => Setup {
@@ -47,7 +49,7 @@ fn setup(seed: u64, servers: u16) -> Setup {
     setup
 }
 
-/// What is broken after so many random commands with every fault.
+/// Runs `commands` random commands, including faults, and returns the cluster and its events.
 fn attacked(setup: &Setup, seed: u64, commands: u32) -> (Cluster, Vec<Event>) {
     let mut cluster = Cluster::new(setup).unwrap();
     let (mut nemesis, mut events) = (Nemesis::new(seed), Vec::new());
@@ -57,13 +59,14 @@ fn attacked(setup: &Setup, seed: u64, commands: u32) -> (Cluster, Vec<Event>) {
     (cluster, events)
 }
 
+/// Returns the invariants that the cluster has violated.
 fn broken(cluster: &Cluster) -> BTreeSet<Invariant> {
     let invariants = cluster.invariants();
     let broken = invariants.filter(|(_, failure)| failure.is_some());
     broken.map(|(invariant, _)| invariant).collect()
 }
 
-/// The replicas, by their processes.
+/// Returns each replica with the id of its process.
 fn replicas(cluster: &Cluster) -> Vec<(ProcessId, &Replica)> {
     let replica = |(id, process): (ProcessId, _)| {
         let process: &paxos_playground::simulation::Process = process;
@@ -79,7 +82,7 @@ fn no_schedule_breaks_a_log() {
         let setup = setup(seed, 3 + (seed / 2 % 3) as u16);
         let (cluster, events) = attacked(&setup, seed, 60);
         assert_eq!(broken(&cluster), BTreeSet::new(), "seed {seed}");
-        // What the cluster says of itself is compared with a record that is kept from messages alone.
+        // Compare the cluster's steps with a record built from its messages alone.
         let record = Record::of(&setup, &events);
         assert_eq!(record.problems, Vec::<String>::new(), "seed {seed}");
         chosen += record.chosen();
@@ -97,7 +100,7 @@ fn once_nothing_fails_every_command_is_executed_and_answered() {
         let (mut cluster, mut events) = attacked(&setup, seed, 60);
         let ids: Vec<ProcessId> = setup.ids().collect();
         Nemesis::heal(&mut cluster, &mut events);
-        // A client asks again, and now it is answered.
+        // Commands proposed after healing must be answered.
         let leads = |id: &&ProcessId| setup.spec(**id).roles.proposer;
         let process = *ids.iter().find(leads).unwrap();
         let before = events.len();
@@ -111,11 +114,7 @@ fn once_nothing_fails_every_command_is_executed_and_answered() {
             _ => false,
         });
         assert!(answered.count() >= 2, "seed {seed}");
-        assert_eq!(
-            cluster.next_due(),
-            None,
-            "seed {seed}: nobody has anything left to do"
-        );
+        assert_eq!(cluster.next_due(), None, "seed {seed}: no event remains");
         let (_, asked) = replicas(&cluster)
             .into_iter()
             .find(|(id, _)| *id == process)
@@ -125,7 +124,7 @@ fn once_nothing_fails_every_command_is_executed_and_answered() {
         assert_eq!(
             asked.slots().iter().take_while(|its| is_done(its)).count(),
             Record::of(&setup, &events).chosen(),
-            "seed {seed}: it has executed every chosen slot"
+            "seed {seed}: the proposer has executed every chosen slot"
         );
     }
 }

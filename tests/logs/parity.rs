@@ -1,4 +1,5 @@
-//! Features that began with single-decree Paxos say true things about a replicated log.
+//! Checks that features shared with single-decree Paxos are correct for Multi-Paxos too: comparisons, quizzes,
+//! challenges, exports, expectations and trace validation.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::compare::{Comparison, Side};
@@ -71,7 +72,7 @@ fn the_quiz_asks_about_the_gap_and_about_every_log() {
     }
 }
 
-/// Returns whether these commands solve a challenge, which must not solve itself.
+/// Returns whether the challenge is solved with `commands` and not solved without them.
 fn solves(id: &str, rule: Option<Mutation>, commands: Vec<(u64, Command)>) -> bool {
     let (started, mut scenario) =
         StartedGoal::begin(GOALS.iter().find(|goal| goal.id == id).unwrap());
@@ -221,7 +222,7 @@ fn expectations_see_the_whole_log_and_its_clients() {
     );
 }
 
-/// Validates a trace in which A and B vote in slots 10 and 11, and then do what these lines say.
+/// Validates a trace in which A and B each vote in slots 10 and 11, and then each log the lines in `more`.
 fn validated(more: &[&str]) -> Answer {
     let mut reader = Reader::default();
     reader

@@ -1,4 +1,5 @@
-//! What the stage says about a Multi-Paxos cluster, and whether it has room.
+//! Tests how a Multi-Paxos cluster is drawn: its status sentences, the roles shown for servers, the layout, and the
+//! marks in the log table.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;
@@ -16,6 +17,7 @@ use paxos_playground::view::wall::Split;
 
 use super::live::{A, ANN, crash, live, until};
 
+/// Returns the status sentences about the leader and about servers without a quorum.
 fn says(run: &Run) -> [String; 2] {
     let names = Names::new(&run.scenario().setup, run.cluster());
     [

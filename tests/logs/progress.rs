@@ -1,4 +1,4 @@
-//! A cluster whose membership changes makes progress once faults stop, with and without heartbeats.
+//! Checks that a cluster whose membership changes makes progress once faults stop, with and without heartbeats.
 
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::clients::{History, Linearizability, unanswered};
@@ -15,7 +15,7 @@ use crate::support::seeds::seeds;
 
 const CLIENT: ProcessId = ProcessId(0);
 
-/// The client Ann, the servers A, B and C, and the spare servers D to I, with these further fields.
+/// Returns a scenario with the client Ann, the servers A, B and C, the spare servers D to I, and the extra `fields`.
 fn scenario(fields: Value) -> Scenario {
     let server = |name: char| json!({"id": name, "roles": ["proposer", "acceptor", "learner"], "late": name > 'C'});
     let client = json!({"id": "Ann", "roles": ["client"]});
@@ -31,7 +31,7 @@ fn scenario(fields: Value) -> Scenario {
     Scenario::parse(&file.to_string()).unwrap()
 }
 
-/// Replaces all three servers at once, and then sends a read to this process.
+/// Returns a scenario that replaces all three servers at once, and then proposes a read at `reader`.
 fn replacing_all(reader: &str, backoff: &str) -> Scenario {
     scenario(
         json!({"retry": {"backoff": backoff}, "until": 5000, "script": [
@@ -92,7 +92,7 @@ fn a_server_is_shown_as_removed_only_once_its_successors_have_its_log() {
     assert_eq!(shown(&cluster), (Role::Removed, String::new()));
 }
 
-/// Crashes every server that is shown as removed.
+/// Crashes every server that is shown as removed, and returns their number.
 fn switch_off_removed(cluster: &mut Cluster, events: &mut Vec<Event>) -> usize {
     let is_removed = |id: &ProcessId| {
         Status::of(cluster, *id, None).is_some_and(|its| its.role == Role::Removed)
@@ -114,7 +114,7 @@ fn switch_off_removed(cluster: &mut Cluster, events: &mut Vec<Event>) -> usize {
     removed.len()
 }
 
-/// A change that adds up to three spare servers and removes up to three members.
+/// Returns a change that adds up to three spare servers and removes up to three members.
 fn random_change(nemesis: &mut Nemesis, cluster: &Cluster) -> Command {
     let spare = (4..10)
         .map(ProcessId)
@@ -183,7 +183,7 @@ fn commands_are_answered_once_faults_stop_although_removed_servers_are_switched_
     );
 }
 
-/// Whether the client still waits. It forgets its earlier commands in a crash.
+/// Returns whether the client is waiting for a reply. A crash makes it forget its earlier commands.
 fn unanswered_since_restart(cluster: &Cluster) -> bool {
     let node = cluster.process(CLIENT).unwrap().node.multi().unwrap();
     node.client.as_ref().unwrap().wanted().next().is_some()

@@ -1,5 +1,8 @@
-//! What follows from the messages of a run alone: slot by slot by the definitions of Lamport's module `Voting`, and for
-//! the log as a whole whether each message is a step of `tests/tla/MultiPaxos.tla`, in the style `view`.
+//! An independent check of a Multi-Paxos run that looks only at the messages sent.
+//!
+//! Each slot is checked against the definitions in Lamport's module `Voting`. Each message must also be a step of
+//! `tests/tla/MultiPaxos.tla` in its `view` style, in which a leader bases all its proposals in a ballot on one quorum
+//! of promises, its *view*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,34 +11,33 @@ use paxos_playground::protocol::AnyMessage;
 use paxos_playground::protocol::multi::{Message, NOOP, SlotVote};
 use paxos_playground::simulation::{Envelope, Event, Fact, Setup};
 
-/// Who voted for what, by slot and ballot.
+/// The value and the voters of each slot and ballot.
 type Votes = BTreeMap<(u32, Ballot), (Value, ProcessSet)>;
 
-/// What a leader can know.
+/// What the messages reveal about the leader of one ballot.
 #[derive(Default)]
 struct Leader {
-    /// The first slot that it asked about.
+    /// The first slot that its `Prepare` covers.
     from: u32,
     promises: BTreeMap<ProcessId, Vec<SlotVote>>,
-    /// The quorums whose promises allow all that it has sent; nothing before it has sent anything.
+    /// The quorums of promises that justify all its `Accept`s so far, or `None` before the first one.
     views: Option<Vec<Vec<ProcessId>>>,
 }
 
-/// What was said in a run.
+/// The promises, proposals and votes of a run, reconstructed from its messages.
 pub struct Record {
     quorums: Quorums,
     votes: Votes,
-    /// The highest ballot that each acceptor has taken part in.
+    /// The highest ballot that each acceptor has promised or voted in.
     promised: BTreeMap<ProcessId, Ballot>,
     asked: BTreeMap<(u32, Ballot), Value>,
-    /// Of each ballot the promises, and the quorums of them by which its leader may go.
     leaders: BTreeMap<Ballot, Leader>,
-    /// What cannot be, as sentences.
+    /// A description of each rule violation found.
     pub problems: Vec<String>,
 }
 
 impl Leader {
-    /// Whether the promises of this quorum allow a value, after what was sent in this ballot.
+    /// Returns whether the promises of `view` allow `value` in `slot`, given the values already `sent` in this ballot.
     fn allows(
         &self,
         view: &[ProcessId],
@@ -59,7 +61,7 @@ impl Leader {
 }
 
 impl Record {
-    /// What these events say.
+    /// Builds the record from a run's events.
     pub fn of(setup: &Setup, events: &[Event]) -> Self {
         let mut record = Self {
             quorums: setup.quorums().unwrap(),
@@ -73,7 +75,7 @@ impl Record {
         for event in events {
             if let Fact::Sent(envelope) = &event.fact
                 && let AnyMessage::Multi(message) = &envelope.message
-                // To several receivers it is still one message.
+                // A broadcast counts as one message.
                 && seen.insert((envelope.from, format!("{message:?}")))
             {
                 record.sent(envelope, message);
@@ -82,7 +84,7 @@ impl Record {
         record
     }
 
-    /// How many slots have a command that is chosen.
+    /// Returns the number of slots with a chosen command.
     pub fn chosen(&self) -> usize {
         let chosen = self
             .votes
@@ -150,17 +152,17 @@ impl Record {
                 vote.1.insert(from);
                 if self.asked.get(&(slot, ballot)) != Some(&value) {
                     self.problems
-                        .push(format!("{from:?} votes for what nobody asked for"));
+                        .push(format!("{from:?} votes for a value that was not proposed"));
                 }
             }
             _ => {}
         }
     }
 
-    /// The last vote of an acceptor in each slot from this one on.
+    /// Returns the acceptor's last vote in each slot, starting at slot `from`.
     fn last_votes(&self, acceptor: ProcessId, from: u32) -> Vec<SlotVote> {
         let mut last = BTreeMap::new();
-        // In the order of the ballots, so that a later one takes the place of those before.
+        // Ballots are visited in ascending order, so a later vote replaces an earlier one.
         for ((slot, ballot), (value, voted_by)) in &self.votes {
             if *slot >= from && voted_by.contains(acceptor) {
                 let vote = Vote {
@@ -173,10 +175,10 @@ impl Record {
         last.into_values().collect()
     }
 
-    /// `Phase2a` of the specification: one quorum's promises allow all that a leader asks for.
+    /// Checks `Phase2a` of the specification: a single quorum's promises must allow every `Accept` of the ballot.
     fn leads(&mut self, slot: u32, ballot: Ballot, value: Value) {
         if self.asked.contains_key(&(slot, ballot)) {
-            // What it says again is no step.
+            // A retransmission is not a new step.
             return;
         }
         let sent: BTreeMap<u32, Value> = self
@@ -205,7 +207,7 @@ impl Record {
         leader.views = Some(views);
     }
 
-    /// `Voting`: one value in a ballot, and only one that is safe there.
+    /// Checks the rules of `Voting`: a ballot has one value per slot, and that value is safe at the ballot.
     fn asks(&mut self, slot: u32, ballot: Ballot, value: Value) {
         let known = *self.asked.entry((slot, ballot)).or_insert(value);
         if known != value {
@@ -216,7 +218,7 @@ impl Record {
             if *of != slot || *lower >= ballot || *other == value {
                 continue;
             }
-            // Whoever has not gone on to a higher ballot may still vote there.
+            // An acceptor that has not promised a higher ballot may still vote in the lower one.
             let may = self.quorums.acceptors().iter().filter(|id| {
                 voted_by.contains(*id) || self.promised.get(id).is_none_or(|its| its <= lower)
             });

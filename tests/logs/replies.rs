@@ -1,4 +1,5 @@
-//! Every answered command is in the history, and its reply shows its result.
+//! Tests how Multi-Paxos reports results: every answered command is in the history, and sentences and tables show the
+//! right results, quorums and conflicts.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::clients::{Answer, History, Linearizability};
@@ -10,6 +11,7 @@ use paxos_playground::simulation::{Command, Millis, Names};
 use paxos_playground::view::ledger::Ledger;
 use paxos_playground::view::log_table::LogTable;
 
+/// Runs a scenario and returns the sentence of each event.
 pub(super) fn sentences(scenario: &Scenario) -> Vec<String> {
     let mut all = Vec::new();
     let played = scenario.play(|cluster, events| {
@@ -24,7 +26,7 @@ pub(super) fn sentences(scenario: &Scenario) -> Vec<String> {
     all
 }
 
-/// The lesson on leases, in which the deposed leader has a slow clock and is asked directly for the last read.
+/// Returns the lease scenario, changed so that the deposed leader has a slow clock and gets the last read directly.
 fn stale_read_at_a_server() -> Scenario {
     let mut scenario = built_in("log-lease").unwrap();
     scenario.script.pop();

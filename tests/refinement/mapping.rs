@@ -1,7 +1,7 @@
-//! A running cluster, followed in the variables of the specification, each step judged.
+//! The refinement mapping: tracks a running cluster in the variables of the specification, and checks each step.
 //!
-//! `scenario::lamport` follows the facts. In the end of each step of the cluster its acceptors have
-//! to be what they really are: nothing may have changed without a fact.
+//! `export::lamport` derives the variables from the events. After each step of the cluster, the derived acceptor states
+//! must equal the real ones, so no state can change without an event.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,11 +12,11 @@ use paxos_playground::simulation::{Cluster, Event, Fact};
 
 use super::spec::{Message, Paxos, State, Step, Vote};
 
-/// A cluster as the specification sees it, so far.
+/// The specification's state that corresponds to a running cluster.
 pub struct Shadow {
     pub paxos: Paxos,
     pub state: State,
-    /// How many steps of each action there were.
+    /// The number of steps taken, by action.
     pub taken: BTreeMap<Step, u32>,
 }
 
@@ -34,7 +34,7 @@ impl Shadow {
         }
     }
 
-    /// This is what happened since the last time, and the cluster as it is now.
+    /// Checks the `events` since the last call. `cluster` is the state after them.
     pub fn apply(&mut self, cluster: &Cluster, events: &[Event]) -> Result<(), String> {
         for (index, event) in events.iter().enumerate() {
             self.fact(cluster, &events[index..])
@@ -50,7 +50,7 @@ impl Shadow {
     fn fact(&mut self, cluster: &Cluster, events: &[Event]) -> Result<(), String> {
         let fact = &events[0].fact;
         if let Fact::Delivered(envelope) | Fact::Duplicated { envelope, .. } = fact {
-            // The network forges nothing.
+            // The network must not invent messages.
             let message = envelope.message.single();
             let message = message.and_then(|message| Message::of(envelope.from, *message));
             let sent = message.is_none_or(|message| self.state.msgs.contains(&message));
@@ -70,7 +70,7 @@ impl Shadow {
                 self.paxos.values.insert(*own_value);
                 Ok(())
             }
-            // What is chosen, and whoever believes it to be.
+            // A value that is reported or believed to be chosen must be chosen in the specification.
             Fact::Step {
                 step:
                     AnyStep::Single(single::Step::Proposer(ProposerStep::VoteQuorum {
@@ -96,7 +96,7 @@ impl Shadow {
 
     fn step(&mut self, after: State) -> Result<(), String> {
         let step = self.paxos.is_step(&self.state, &after);
-        let step = step.ok_or("is no step of the specification")?;
+        let step = step.ok_or("is not a step of the specification")?;
         *self.taken.entry(step).or_default() += 1;
         self.state = after;
         Ok(())
@@ -107,7 +107,7 @@ impl Shadow {
     }
 }
 
-/// Whether the specification has to allow this even if it changes nothing.
+/// Returns whether the specification must allow this fact as a step even if it changes no variable.
 fn is_a_step(fact: &Fact) -> bool {
     let acceptor = |step: &AcceptorStep| {
         matches!(

@@ -1,11 +1,11 @@
-//! Whatever a cluster does is a step of Lamport's specification, or changes nothing in it.
+//! Checks that the simulator refines Lamport's specification of Paxos: each of its steps is a step of the
+//! specification, or leaves the specification's variables unchanged.
 //!
-//! Random sessions with every fault are mapped, fact by fact, to `maxBal`, `maxVBal`, `maxVal` and
-//! `msgs` (see `mapping`), and each step is judged by the specification's `Next` (see `spec`). What
-//! processes believe to be chosen has to be chosen there.
+//! Random runs with every fault are mapped, event by event, to `maxBal`, `maxVBal`, `maxVal` and `msgs` (see
+//! `mapping`), and each step is checked against the specification's `Next` (see `spec`). A value that a process
+//! believes to be chosen must be chosen in the specification.
 //!
-//! `PAXOS_SEEDS=100000` tries more sessions, `PAXOS_SEED=17` one. What is no refinement is printed
-//! with its seed.
+//! `PAXOS_SEEDS=100000` tries more runs, and `PAXOS_SEED=17` just one. A failure is printed with its seed.
 
 pub mod mapping;
 pub mod spec;
@@ -21,7 +21,7 @@ use support::nemesis::Nemesis;
 use support::seeds::{number, seeds};
 use support::trial::{any_kind, fragile, is_met_by_chance};
 
-/// A session, what the specification makes of it, and which faults it had.
+/// A cluster, its state in the specification, and how often each kind of fault has occurred.
 struct Session {
     cluster: Cluster,
     shadow: Shadow,
@@ -30,7 +30,7 @@ struct Session {
 
 impl Session {
     fn new(setup: &Setup, forgets: bool) -> Self {
-        let cluster = Cluster::new(setup).expect("the setup is sound");
+        let cluster = Cluster::new(setup).expect("the setup is valid");
         Self {
             shadow: Shadow::new(&cluster, forgets),
             cluster,
@@ -38,7 +38,7 @@ impl Session {
         }
     }
 
-    /// What `Nemesis::inject` does, step by step.
+    /// Does the same as `Nemesis::inject`, but checks each step. With `loses`, crashes may lose stored state.
     fn inject(&mut self, nemesis: &mut Nemesis, longest: u32, loses: bool) -> Result<(), String> {
         let pause = Millis(u64::from(nemesis.between(0, longest)));
         let until = self.cluster.now().after(pause);
@@ -70,8 +70,7 @@ impl Session {
         Ok(())
     }
 
-    /// Lets a nemesis do so many things. The error is the sentence that says where the cluster left
-    /// the specification.
+    /// Injects `commands` random commands. The error says where the cluster departed from the specification.
     fn run(&mut self, seed: u64, commands: u32, longest: u32, loses: bool) -> Result<(), String> {
         let mut nemesis = Nemesis::new(seed);
         for _ in 0..commands {
@@ -81,6 +80,7 @@ impl Session {
     }
 }
 
+/// Returns the name under which a fact is counted, if it is one that the runs must cover.
 fn fault(fact: &Fact) -> Option<&'static str> {
     Some(match fact {
         Fact::Lost { why, .. } => match why {
@@ -104,7 +104,7 @@ fn fault(fact: &Fact) -> Option<&'static str> {
     })
 }
 
-/// The same as `Trial::of_fragile`.
+/// Runs the same schedule as `Trial::of_fragile`, checking each step.
 fn of_fragile(seed: u64, mutations: Mutations, forgets: bool) -> Result<Session, String> {
     let mut session = Session::new(&fragile(seed, mutations), forgets);
     session.run(!seed, 40, 150, false).map(|()| session)
@@ -143,7 +143,7 @@ fn every_step_of_a_fragile_cluster_is_one_of_the_specification() {
     }
 }
 
-/// Quorums are a constant of the specification: that they meet is what safety needs, and no step.
+/// Safety needs quorums to intersect, but the specification's steps do not.
 #[test]
 fn with_quorums_that_need_not_meet_too() {
     for seed in seeds(300) {
@@ -184,7 +184,7 @@ fn broken_storage_is_the_step_forget() {
     }
 }
 
-/// A seed with which this rule, broken, leads out of the specification.
+/// Returns whether, for some seed, breaking this rule makes the cluster depart from the specification.
 fn leads_out(mutation: Mutation, forgets: bool) -> bool {
     let found = (0..2_000).find_map(|seed| {
         let why = of_fragile(seed, Mutations::of([mutation]), forgets).err()?;
@@ -198,7 +198,7 @@ fn leads_out(mutation: Mutation, forgets: bool) -> bool {
 
 #[test]
 fn each_broken_rule_leads_out_of_the_specification() {
-    // Who votes less does nothing that the specification forbids.
+    // `FirstVoteOnly` only withholds votes, which the specification allows.
     let does_more = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
     let rules = Mutation::broken_rules().filter(does_more);
     for mutation in rules.filter(is_met_by_chance) {

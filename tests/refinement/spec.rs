@@ -1,4 +1,5 @@
-//! Lamport's specification as a judge: whether a step from one state to another is one of his.
+//! Lamport's TLA+ specification of Paxos as a predicate: decides whether a change from one state to another is a step
+//! that the specification allows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,7 +7,7 @@ use paxos_playground::base::{Ballot, ProcessId, Value};
 
 pub use paxos_playground::export::lamport::{Message, State, Vote};
 
-/// Which action a step is.
+/// The action of the specification that a step takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
     /// Nothing changed: a stuttering step.
@@ -18,22 +19,22 @@ pub enum Step {
     Forget,
 }
 
-/// The constants. Quorums are all sets of acceptors of at least these sizes.
+/// The specification's constants. A quorum is any set of at least `quorum1` acceptors in phase 1, or `quorum2` in phase
+/// 2.
 #[derive(Debug)]
 pub struct Paxos {
     pub quorum1: usize,
     pub quorum2: usize,
-    /// What may be proposed.
+    /// The values that may be proposed.
     pub values: BTreeSet<Value>,
-    /// Whether there is one more action, `Forget`: an acceptor loses its promise, its vote or
-    /// both. It may then promise a ballot again and report something else, and a proposer counts
-    /// only one promise of each acceptor. So `Phase2a` is then asked with one promise of each
-    /// member of the quorum, any one, where Lamport's looks at all.
+    /// Whether to add the action `Forget`, in which an acceptor loses its promise, its vote or both. The acceptor may
+    /// then promise a ballot twice with different reports, of which a proposer counts only one. So `Phase2a` then uses
+    /// any one promise per quorum member, whereas Lamport's uses all of them.
     pub forgets: bool,
 }
 
 impl Paxos {
-    /// `Next`, or nothing: the action that leads from one state to the other, if there is one.
+    /// Returns the action of `Next`, or the stuttering step, that leads from `before` to `after`, if there is one.
     pub fn is_step(&self, before: &State, after: &State) -> Option<Step> {
         if !before.msgs.is_subset(&after.msgs) {
             return None;
@@ -49,13 +50,13 @@ impl Paxos {
         if before == after {
             return Some(Step::Nothing);
         }
-        // An acceptor that has forgotten can say once more what it said before.
+        // After forgetting, an acceptor can resend a message that is already in `msgs`.
         let mut said = before.msgs.iter();
         let again = said.find_map(|message| self.sends(before, after, *message));
         again.or_else(|| (self.forgets && forget(before, after)).then_some(Step::Forget))
     }
 
-    /// The action that sends this message, if one leads from one state to the other.
+    /// Returns the action that sends `message`, if that action leads from `before` to `after`.
     fn sends(&self, before: &State, after: &State, message: Message) -> Option<Step> {
         let (step, allowed) = match message {
             Message::P1a(_) => (Step::Phase1a, before.acceptors == after.acceptors),
@@ -69,8 +70,8 @@ impl Paxos {
         allowed.then_some(step)
     }
 
-    /// No value was sent in this ballot, and there is a quorum of promises whose highest vote is
-    /// for this value; or they report none, and the value is any that may be proposed.
+    /// Returns whether `Phase2a` is enabled: the ballot has no value yet, and some quorum of promises either has its
+    /// highest vote for `val`, or reports no vote and `val` may be proposed.
     fn phase2a(&self, before: &State, bal: Ballot, val: Value) -> bool {
         let mut promises: BTreeMap<ProcessId, Vec<Option<Vote>>> = BTreeMap::new();
         for message in &before.msgs {
@@ -102,7 +103,7 @@ impl Paxos {
         }
     }
 
-    /// Whether a quorum has voted for this value in this ballot.
+    /// Returns whether a quorum has voted for this value in this ballot.
     pub fn is_chosen(&self, state: &State, (bal, val): Vote) -> bool {
         let acceptors = state.acceptors.keys();
         let voted = acceptors.filter(|&&a| state.msgs.contains(&Message::P2b(a, bal, val)));
@@ -110,7 +111,7 @@ impl Paxos {
     }
 }
 
-/// A 1a message of a ballot above all that the acceptor knows: it takes it, and reports its vote.
+/// Checks `Phase1b`: the acceptor answers a 1a message above its `maxBal` by raising `maxBal` and reporting its vote.
 fn phase1b(before: &State, after: &State, a: ProcessId, bal: Ballot, vote: Option<Vote>) -> bool {
     let (Some(was), Some(is)) = (before.acceptors.get(&a), after.acceptors.get(&a)) else {
         return false;
@@ -123,7 +124,7 @@ fn phase1b(before: &State, after: &State, a: ProcessId, bal: Ballot, vote: Optio
         && others_are_as_before(before, after, a)
 }
 
-/// A 2a message of a ballot not below the acceptor's: it takes the ballot and votes.
+/// Checks `Phase2b`: the acceptor answers a 2a message that is not below its `maxBal` by raising `maxBal` and voting.
 fn phase2b(before: &State, after: &State, a: ProcessId, bal: Ballot, val: Value) -> bool {
     let (Some(was), Some(is)) = (before.acceptors.get(&a), after.acceptors.get(&a)) else {
         return false;
@@ -135,7 +136,8 @@ fn phase2b(before: &State, after: &State, a: ProcessId, bal: Ballot, val: Value)
         && others_are_as_before(before, after, a)
 }
 
-/// One acceptor has lost its vote; or its promise, which falls back to the vote's ballot; or both.
+/// Checks `Forget`: one acceptor has lost its vote, its promise or both. A lost promise falls back to the vote's
+/// ballot.
 fn forget(before: &State, after: &State) -> bool {
     before.acceptors.iter().any(|(&a, was)| {
         let fallen = |vote: Option<Vote>| vote.map(|(ballot, _)| ballot);
@@ -159,7 +161,7 @@ fn others_are_as_before(before: &State, after: &State, a: ProcessId) -> bool {
     others(before) == others(after)
 }
 
-/// All sets of at least so many.
+/// Returns all subsets with at least `least` members.
 fn quorums<T>(all: &[T], least: usize) -> impl Iterator<Item = Vec<&T>> {
     let sets = (0..1_u32 << all.len()).map(move |set| {
         let members = all.iter().enumerate();
@@ -169,7 +171,7 @@ fn quorums<T>(all: &[T], least: usize) -> impl Iterator<Item = Vec<&T>> {
     sets.filter(move |set| set.len() >= least)
 }
 
-/// All ways to take one out of each.
+/// Returns the Cartesian product of the sets.
 fn one_of_each<T: Copy>(sets: &[&Vec<T>]) -> Vec<Vec<T>> {
     let mut ways = vec![Vec::new()];
     for set in sets {

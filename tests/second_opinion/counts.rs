@@ -1,4 +1,4 @@
-//! As many states, as many steps and as deep.
+//! Checks that this project's checker and `stateright` count the same states, transitions and depth.
 
 use paxos_playground::checker::Verdict;
 use paxos_playground::protocol::single::Invariant;
@@ -6,9 +6,9 @@ use stateright::Checker;
 
 use super::{Question, RULES};
 
-/// Whether both count the same states, the same steps and the same depth; how many states.
+/// Asserts that both checkers count the same states, transitions and depth. Returns the number of states.
 fn agree_on(question: &Question) -> u64 {
-    // Validity holds whatever is broken, so that all states are counted: the full ones.
+    // Validity holds with any broken rule, so this search covers all states. It uses the full encoding.
     let ours = question.ours(Invariant::Validity);
     assert_eq!(ours.verdict, Verdict::Holds, "{question:?}");
     let ours = ours.progress;
@@ -20,7 +20,7 @@ fn agree_on(question: &Question) -> u64 {
     );
     let counted = (ours.distinct, ours.generated, ours.depth);
     assert_eq!(counted, theirs, "{question:?}");
-    // For agreement the small states are counted, if there are such; all of them if it holds.
+    // Checking agreement uses the compact encoding where possible, and covers all states only if agreement holds.
     let small = question.ours(Invariant::Agreement);
     if small.verdict == Verdict::Holds {
         let small = small.progress;
@@ -30,7 +30,7 @@ fn agree_on(question: &Question) -> u64 {
     ours.distinct
 }
 
-/// The same where agreement holds, so that the small states are counted too.
+/// Like [`agree_on`], but also asserts that agreement holds, so that the compact encoding is compared too.
 fn agree_on_both_packings(question: &Question) {
     let small = question.ours(Invariant::Agreement);
     assert_eq!(small.verdict, Verdict::Holds, "{question:?}");
@@ -83,8 +83,8 @@ fn of_ballots_with_values_of_their_own() {
     }
 }
 
-/// With three ballots there can be two reported votes to choose from. Where all have to vote, not
-/// even the wrong choice breaks agreement so soon.
+/// With three ballots, a proposer can have two reported votes to choose from. When all acceptors must vote, even a
+/// wrong choice does not violate agreement within these bounds.
 #[test]
 fn of_three_ballots() {
     let three = Question::new(3, 2, 3).own_values(&[0, 1, 0]).quorums(2, 3);
@@ -110,8 +110,8 @@ fn of_each_broken_rule_of_the_messages() {
         .iter()
         .map(|mutation| agree_on(&Question::new(3, 2, 2).breaking(&[mutation])))
         .collect();
-    // A rule that changes nothing would be agreed on too. With two ballots there is one vote to
-    // choose from.
+    // Check that the rules have an effect, or the comparison would prove nothing. `lowest-vote` and `any-vote` have
+    // none, because with two ballots there is only one vote to choose from.
     let paxos = 3_921;
     let (lowest, any) = (changed[4], changed[5]);
     assert_eq!((lowest, any), (paxos, paxos));

@@ -1,5 +1,5 @@
-//! A second opinion: the crate `stateright` searches a model of Paxos that was written for it
-//! alone, and finds as many states, as many steps between them and counterexamples as short.
+//! Compares the model checker with the crate `stateright`, which searches an independently written model of Paxos. Both
+//! must find the same numbers of states and transitions, and counterexamples of the same length.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod counts;
@@ -11,7 +11,7 @@ use paxos_playground::checker::{Limits, Model, Outcome, Property, check};
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 use stateright::{Checker, Model as _};
 
-/// All names after `--break`: seven rules of the messages, three of storage and one of learning.
+/// The broken rules that both models have: seven about messages, three about storage and one about learning.
 const RULES: [&str; 11] = [
     "shared-ballots",
     "accept-ignores-promise",
@@ -26,7 +26,7 @@ const RULES: [&str; 11] = [
     "learner-adds-ballots",
 ];
 
-/// One question for both checkers.
+/// The bounds and rules of a model, for both checkers.
 #[derive(Clone, Debug)]
 struct Question {
     acceptors: u32,
@@ -64,7 +64,7 @@ impl Question {
         self
     }
 
-    /// What the playground's checker makes of it.
+    /// Runs this project's checker.
     fn ours(&self, property: Invariant) -> Outcome {
         let rules = self
             .broken
@@ -80,7 +80,7 @@ impl Question {
         check(&model, Limits::default()).unwrap()
     }
 
-    /// What the other one makes of it. One thread: with more it is not strictly breadth-first.
+    /// Runs `stateright` on one thread, because with more its search is not strictly breadth-first.
     fn theirs(&self, agreement: bool) -> impl Checker<Paxos> + use<> {
         let acceptors = self.acceptors as usize;
         let majority = acceptors / 2 + 1;

@@ -1,5 +1,5 @@
-//! Lamport's Paxos once more, for another checker: sets where the playground has bits, and not a
-//! line in common with it. Slow, and meant to be read beside his TLA+ module.
+//! Lamport's Paxos as a `stateright` model. It shares no code with this project's checker and uses plain sets instead
+//! of bit fields, so it is slow but can be read side by side with his TLA+ module.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ pub type Acceptor = usize;
 pub type Ballot = u32;
 pub type Value = u32;
 
-/// What an acceptor accepted: `maxVBal` and `maxVal`, or what a promise says of them.
+/// An acceptor's last vote (`maxVBal` and `maxVal`), as stored or as reported in a promise.
 pub type Vote = Option<(Ballot, Value)>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -20,7 +20,7 @@ pub enum Message {
     P2b(Acceptor, Ballot, Value),
 }
 
-/// The variables: `maxBal`, `maxVBal` with `maxVal`, and `msgs`, from which nothing is ever taken.
+/// The specification's variables: `maxBal`, `maxVBal` with `maxVal`, and `msgs`, which only grows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
     pub max_bal: Vec<Option<Ballot>>,
@@ -42,24 +42,24 @@ pub enum Action {
     },
 }
 
-/// The constants, and what is wrong.
+/// The specification's constants, and the broken rules.
 #[derive(Clone, Debug)]
 pub struct Paxos {
     pub acceptors: usize,
     pub values: Value,
     pub ballots: Ballot,
-    /// All sets of acceptors that are enough for a phase.
+    /// The quorums of phase 1 and, below, of phase 2.
     pub quorums1: Vec<Vec<Acceptor>>,
     pub quorums2: Vec<Vec<Acceptor>>,
-    /// What each ballot may propose when it is free; without, anything.
+    /// The value that each ballot proposes if no vote is reported. `None` allows any value.
     pub own_values: Option<Vec<Value>>,
     /// The names of the broken rules.
     pub broken: Vec<&'static str>,
-    /// Whether agreement is to hold. If not, something is that always does.
+    /// Whether to check agreement. Otherwise the property is trivially true, and the search covers all states.
     pub agreement: bool,
 }
 
-/// All sets of at least so many of the acceptors.
+/// Returns all sets of at least `least` acceptors.
 pub fn quorums(acceptors: usize, least: usize) -> Vec<Vec<Acceptor>> {
     let sets = (0..1_u32 << acceptors).map(|set| {
         let members = (0..acceptors).filter(|acceptor| set & 1 << acceptor != 0);
@@ -73,8 +73,8 @@ impl Paxos {
         self.broken.contains(&rule)
     }
 
-    /// The values that a ballot may propose if nothing binds it. Where all proposers number their
-    /// ballots alike, any of them may be the one that uses it.
+    /// Returns whether ballot `b` may propose `v` if no vote is reported. With shared ballots, any proposer may be
+    /// using `b`.
     fn wanted(&self, b: Ballot, v: Value) -> bool {
         match &self.own_values {
             None => true,
@@ -87,7 +87,7 @@ impl Paxos {
         Some(sending(state, Message::P1a(b)))
     }
 
-    /// An acceptor answers a 1a message of a ballot above all that it knows.
+    /// An acceptor answers a 1a message whose ballot is above its `maxBal`.
     fn phase1b(&self, state: &State, a: Acceptor, b: Ballot) -> Option<State> {
         let received = state.msgs.contains(&Message::P1a(b));
         let enabled = received && state.max_bal[a].is_none_or(|max| b > max);
@@ -100,8 +100,7 @@ impl Paxos {
         })
     }
 
-    /// A value is proposed in a ballot that has none yet, if some quorum has promised and what it
-    /// reports allows the value.
+    /// A ballot without a value proposes one that the promises of some quorum allow.
     fn phase2a(&self, state: &State, b: Ballot, v: Value) -> Option<State> {
         let in_this_ballot =
             |message: &Message| matches!(message, Message::P2a(ballot, _) if *ballot == b);
@@ -125,7 +124,7 @@ impl Paxos {
         enabled.then(|| sending(state, Message::P2a(b, v)))
     }
 
-    /// Whether these votes, reported by a quorum, let a ballot propose a value.
+    /// Returns whether the votes that a quorum has reported allow ballot `b` to propose `v`.
     fn allows(&self, reported: &[(Ballot, Value)], b: Ballot, v: Value) -> bool {
         if reported.is_empty() || self.has("own-value-always") {
             return self.wanted(b, v);
@@ -175,7 +174,7 @@ impl Paxos {
         })
     }
 
-    /// Whether all of a quorum voted for a value in one ballot.
+    /// Returns whether a whole quorum has voted for `v` in a single ballot.
     fn is_chosen(&self, state: &State, v: Value) -> bool {
         (0..self.ballots).any(|b| {
             let voted = |a: &Acceptor| state.msgs.contains(&Message::P2b(*a, b, v));
@@ -202,7 +201,7 @@ impl Model for Paxos {
         }]
     }
 
-    /// All that there are: whether one is enabled is the step's affair.
+    /// Lists every action; `next_state` filters out those that are not enabled.
     fn actions(&self, _: &State, actions: &mut Vec<Action>) {
         for b in 0..self.ballots {
             actions.push(Action::Phase1a(b));
@@ -239,7 +238,7 @@ impl Model for Paxos {
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        // The checker stops once nothing is left to be found, so it needs something to look for.
+        // `stateright` stops when no property is left to check, so there must always be one.
         vec![Property::always("property", |paxos: &Paxos, state| {
             let chosen = (0..paxos.values).filter(|&v| paxos.is_chosen(state, v));
             !paxos.agreement || chosen.count() <= 1

@@ -1,4 +1,5 @@
-//! Counterexamples as short, and ours is one in the other model too.
+//! Checks that this project's checker and `stateright` find counterexamples of the same length, and that ours is a
+//! valid counterexample in the `stateright` model.
 
 use paxos_playground::checker::{self, Verdict};
 use paxos_playground::protocol::single::Invariant;
@@ -23,12 +24,12 @@ fn theirs(action: checker::Action) -> Action {
             vote: lost.vote,
         },
         checker::Action::Suggest { .. } | checker::Action::Vote { .. } => {
-            unreachable!("no model here is of another protocol: {action:?}")
+            unreachable!("only Paxos is compared: {action:?}")
         }
     }
 }
 
-/// The steps to the shortest violation of agreement, on which both agree.
+/// Asserts that both checkers find a shortest violation of agreement of the same length, or none. Returns that length.
 fn agree_on(question: &Question) -> Option<usize> {
     let found = question.theirs(true);
     let shortest = found

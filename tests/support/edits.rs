@@ -1,4 +1,5 @@
-//! Bytes that are nearly right: good ones with a few edits, which shrink to the fewest that matter.
+//! `proptest` helpers for fuzzing parsers: valid inputs with a few random edits, which shrink to the edits that cause a
+//! failure.
 
 use std::fmt;
 
@@ -8,7 +9,7 @@ use proptest::sample::Index;
 use proptest::strategy::Just;
 use proptest::test_runner::{Config, RngSeed, TestCaseResult, TestRunner};
 
-/// What a reader is given. It is printed as text, for a test that fails.
+/// A parser's input. Its `Debug` form shows the bytes as text, so that a failing case is readable.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Input(pub Vec<u8>);
 
@@ -23,7 +24,7 @@ impl fmt::Debug for Input {
     }
 }
 
-/// One edit: what is done to some bytes.
+/// An edit to a byte or a range of bytes.
 #[derive(Clone, Debug)]
 enum Edit {
     Remove,
@@ -34,8 +35,8 @@ enum Edit {
     Insert(Vec<u8>),
 }
 
-/// Up to three edits of some of these, and where, of at most so many bytes each. What is put in is
-/// something that `inserted` gives, or a piece of another of them.
+/// Generates one of the `good` inputs with up to three edits, each on a range shorter than `longest` bytes. Inserted
+/// bytes come from `inserted` or from a piece of a `good` input.
 pub fn edited(
     good: Vec<Vec<u8>>,
     longest: usize,
@@ -87,8 +88,8 @@ impl Edit {
     }
 }
 
-/// Tries so many of these inputs, the same ones each time for a seed. If one fails the test, or has it
-/// panic, the smallest like it is printed.
+/// Runs `test` on `count` inputs, which depend only on `seed`. If it fails or panics, this panics with the shrunk
+/// input.
 pub fn try_all<S: Strategy>(
     count: u32,
     seed: u64,

@@ -1,4 +1,4 @@
-//! What happens in the scenarios of the library, as text that is at hand natively and in browsers.
+//! The golden transcripts of the built-in scenarios, compiled in so that browser tests can use them too.
 
 use paxos_playground::scenario::Scenario;
 use paxos_playground::simulation::Cluster;
@@ -11,7 +11,7 @@ macro_rules! transcripts {
     };
 }
 
-/// The ids of the built-in scenarios and what happens in them.
+/// The id and golden transcript of each built-in scenario.
 pub const TRANSCRIPTS: &[(&str, &str)] = transcripts![
     "hello",
     "chosen-is-not-learned",
@@ -93,11 +93,11 @@ pub const TRANSCRIPTS: &[(&str, &str)] = transcripts![
     "first-vote-wins",
 ];
 
-/// Plays a scenario to its end: every event with its sentence, and the cluster as it is then.
+/// Runs a scenario to its end. Returns the transcript of its events and the final cluster.
 pub fn perform(scenario: &Scenario) -> (String, Cluster) {
     let mut text = format!("# {}\n", scenario.title);
     let cluster = scenario.play(|cluster, events| {
         text += &transcript(&scenario.setup, cluster, events);
     });
-    (text, cluster.expect("the scenario was read and is sound"))
+    (text, cluster.expect("a parsed scenario is valid"))
 }

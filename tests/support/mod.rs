@@ -1,6 +1,6 @@
-//! What several tests share.
+//! Helpers shared by several test targets.
 //!
-//! Each test program uses its own part of it, so what is dead in one is alive in another.
+//! Each target uses only some of them, so dead code is allowed here.
 #![allow(dead_code)]
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,7 +1,7 @@
-//! Which source files use which. A file is named by its path within its crate, such as `src/base/ballot.rs`.
+//! Builds the import graph of the source files by scanning their text. A file is named by its path within its crate,
+//! such as `src/base/ballot.rs`.
 //!
-//! What a file uses is every path in its code, followed through the `pub use` of modules to the file
-//! that defines it. Unit tests may use anything.
+//! Each path in a file's code is followed through re-exports to the file that defines it. Unit tests are ignored.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -17,7 +17,7 @@ pub fn uses() -> BTreeMap<String, BTreeSet<String>> {
     // Each crate imports lower layers under their own names, so one root stands for all crates.
     modules.get_mut(&Vec::new()).unwrap().imports.clear();
     let mut uses = BTreeMap::<String, BTreeSet<String>>::new();
-    // The page is compiled twice, and `app::specific` is another module each time.
+    // The page is compiled twice, and `app::specific` names a different module in each build.
     for build in ["built_in", "program"] {
         let app = modules.get_mut(&vec!["app".to_owned()]).unwrap();
         app.imports
@@ -34,18 +34,18 @@ pub fn uses() -> BTreeMap<String, BTreeSet<String>> {
         }
     }
     let arrows: usize = uses.values().map(BTreeSet::len).sum();
-    assert!(arrows > 700, "paths are not found: {arrows}");
+    assert!(arrows > 700, "too few imports were resolved: {arrows}");
     uses
 }
 
-/// All modules, by their paths: `["simulation", "world"]`, `["bin", "paxos", "run"]`.
+/// All modules, keyed by their paths, such as `["simulation", "world"]` or `["bin", "paxos", "run"]`.
 type Modules = BTreeMap<Vec<String>, Module>;
 
 struct Module {
     file: String,
-    /// Its code without `use`, comments and unit tests.
+    /// The source without `use` items, comments and unit tests.
     code: String,
-    /// The names that it has from elsewhere: each with its path, and whether it only hands it on.
+    /// Each imported name, with its path and whether it is a re-export.
     imports: BTreeMap<String, (Vec<String>, bool)>,
 }
 
@@ -67,7 +67,7 @@ fn read(package: &Path, folder: &Path, modules: &mut Modules) {
         if !["lib", "main", "mod"].contains(&stem) {
             name.push(stem.into());
         }
-        // Of two programs in one folder the library has the name.
+        // `src/main.rs` would have the same module path as `src/lib.rs`, so it is skipped.
         if path != Path::new("src/main.rs") {
             modules.insert(name, module(package, &path));
         }
@@ -92,7 +92,7 @@ fn module(package: &Path, path: &Path) -> Module {
             }
             import(&[], tree.trim_end_matches(';'), public, &mut module.imports);
         } else if !line.starts_with("//") {
-            // For whom something is visible is no use of theirs.
+            // The path in a visibility restriction is not a dependency.
             let line = line.strip_prefix("pub(in crate::").unwrap_or(line);
             module.code += line;
             module.code.push('\n');
@@ -101,7 +101,7 @@ fn module(package: &Path, path: &Path) -> Module {
     module
 }
 
-/// Adds the names of one `use`: `a::{b, c::d as e}` has `b` and `e`.
+/// Adds the names that one `use` tree imports: `a::{b, c::d as e}` imports `b` and `e`.
 fn import(
     before: &[String],
     tree: &str,
@@ -142,7 +142,7 @@ fn import(
     }
 }
 
-/// Such as `super::limits::LINK` in the middle of a line.
+/// Returns the paths written directly in code, such as `super::limits::LINK`.
 fn inline_paths(code: &str) -> impl Iterator<Item = Vec<String>> {
     let words = code.split(|sign: char| !sign.is_alphanumeric() && sign != '_' && sign != ':');
     let paths = words.map(|word| {
@@ -154,7 +154,7 @@ fn inline_paths(code: &str) -> impl Iterator<Item = Vec<String>> {
     paths.filter(|path: &Vec<String>| path.len() > 1)
 }
 
-/// The file that defines what this path means in this module; none if it is not of `src/`.
+/// Resolves `path` from within `module` to the file that defines it, or `None` if it is external.
 fn defined_in<'a>(modules: &'a Modules, module: &[String], path: &[String]) -> Option<&'a str> {
     let (first, mut rest) = path.split_first()?;
     let mut at = match first.as_str() {

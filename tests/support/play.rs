@@ -1,9 +1,9 @@
-//! Plays: what is done to a cluster and what then happens, as text that a person can review.
+//! Parses and runs plays. A play is a golden file that shows commands to a cluster and the resulting events as readable
+//! text.
 //!
-//! A play begins with the cluster, one setting a line, and comments after `#`. Then each command
-//! stands after `> `, above the events that happen until the next one, each with its time in
-//! milliseconds. A summary of all processes ends it. Only what stands above the first command, the
-//! commands and the comments directly above them is read; the rest is what the cluster gives.
+//! A play begins with the cluster's settings, one per line, and comments after `#`. Each command follows `> `, and
+//! below it are the events up to the next command, each with its time in milliseconds. A summary of all processes ends
+//! the play. Only the header, the commands and the comments directly above them are parsed; the rest is output.
 
 use std::fmt::{Display, Write as _};
 use std::str::FromStr;
@@ -14,8 +14,7 @@ use paxos_playground::simulation::{
     Cluster, Command, Event, Millis, Names, Network, Process, ProcessSpec, Roles, Setup,
 };
 
-/// Lists the plays by name, with their texts, so that they are also at hand where there are no
-/// files.
+/// Lists plays by name and compiles in their texts, so that they are available in a browser too.
 macro_rules! plays {
     ($($name:ident),* $(,)?) => {
         &[$((stringify!($name), include_str!(concat!("../plays/", stringify!($name), ".play")))),*]
@@ -41,7 +40,7 @@ pub const ALL: &[(&str, &str)] = plays![
     what_cannot_be_done,
 ];
 
-/// A play that was read.
+/// A parsed play.
 pub struct Play {
     header: String,
     pub setup: Setup,
@@ -84,14 +83,14 @@ impl Play {
         Ok(play)
     }
 
-    /// The commands and their times.
+    /// Returns the commands and their times.
     pub fn script(&self) -> impl Iterator<Item = (Millis, Command)> {
         self.acts.iter().map(|act| (act.at, act.command.clone()))
     }
 
-    /// The whole text, with the events that really happen.
+    /// Runs the play and returns its full text, with the events that actually happened.
     pub fn perform(&self) -> String {
-        let mut cluster = Cluster::new(&self.setup).expect("the play's cluster is sound");
+        let mut cluster = Cluster::new(&self.setup).expect("the play's setup is valid");
         for (at, command) in self.script() {
             cluster.schedule(at, command);
         }
@@ -101,7 +100,7 @@ impl Play {
                 text += "\n";
             }
             text += &act.text;
-            // Commands were scheduled before anything was sent, so they come first at their time.
+            // The commands were scheduled before any message was sent, so each runs first at its time.
             text += &step(&self.setup, &mut cluster);
             let next = self.acts.get(index + 1).map(|act| act.at);
             while cluster
@@ -127,7 +126,7 @@ fn step(setup: &Setup, cluster: &mut Cluster) -> String {
     transcript(setup, cluster, &events)
 }
 
-/// One line for each event: its time and its sentence.
+/// Returns one line per event, with its time and its sentence.
 pub fn transcript(setup: &Setup, cluster: &Cluster, events: &[Event]) -> String {
     let names = Names::new(setup, cluster);
     let mut text = String::new();
@@ -137,7 +136,7 @@ pub fn transcript(setup: &Setup, cluster: &Cluster, events: &[Event]) -> String 
     text
 }
 
-/// A process in a few words.
+/// Describes a process's state for the summary at the end of a play.
 fn state(names: &Names, process: &Process) -> String {
     let ballot = |ballot| names.ballot_text(ballot);
     let vote = |vote: Vote| {
@@ -178,7 +177,7 @@ fn state(names: &Names, process: &Process) -> String {
     words.join(", ")
 }
 
-/// Processes such as `P proposer, A acceptor+learner`.
+/// Parses a list of processes such as `P proposer, A acceptor+learner`.
 pub fn processes(list: &str) -> Result<Vec<ProcessSpec>, String> {
     list.split(',').map(|entry| process(entry.trim())).collect()
 }

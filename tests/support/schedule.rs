@@ -1,4 +1,5 @@
-//! Random schedules: a cluster and what is done to it, all from one seed.
+//! Generates a random cluster and a script of proposals, crashes and restarts from one seed, and runs them under an
+//! independent observer.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,17 +14,17 @@ use rand_pcg::Pcg32;
 
 use super::watch::Watch;
 
-/// The digest of the events of the schedules with the seeds 0 to 99, healing included: the same on
+/// The hash of the events of the schedules with seeds 0 to 99, including their healing phase. It must be the same on
 /// every machine and in every browser.
 pub const DIGEST: u64 = 0x5094_e2b6_0ed7_3d44;
 
-/// What [`DIGEST`] should be.
+/// Computes the hash that must equal [`DIGEST`].
 pub fn digest() -> u64 {
     let mut hash = 0xcbf2_9ce4_8422_2325;
     for seed in 0..100 {
         let run = Schedule::random(seed).run();
         let events = run.unwrap_or_else(|why| panic!("seed {seed}: {why}"));
-        // What only a log has is left out.
+        // Omit the field that only Multi-Paxos uses.
         for byte in format!("{events:?}").replace("slot: None, ", "").bytes() {
             // FNV-1a.
             hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
@@ -32,7 +33,7 @@ pub fn digest() -> u64 {
     hash
 }
 
-/// A cluster and what is done to it.
+/// A cluster's setup and the timed commands to run on it.
 pub struct Schedule {
     pub setup: Setup,
     pub script: Vec<(Millis, Command)>,
@@ -55,8 +56,8 @@ impl Dice {
 }
 
 impl Schedule {
-    /// The schedule of this seed: 1 to 4 proposers, 1 to 7 acceptors, up to 2 learners, some of
-    /// them on one machine; proposals, crashes and restarts at any time.
+    /// Generates the schedule of a seed: 1 to 4 proposers, 1 to 7 acceptors and up to 2 learners, some of them sharing
+    /// a process, with proposals, crashes and restarts at random times.
     pub fn random(seed: u64) -> Self {
         let mut dice = Dice(Pcg32::seed_from_u64(seed));
         let setup = random_setup(&mut dice);
@@ -65,7 +66,7 @@ impl Schedule {
             .ids()
             .filter(|&id| setup.spec(id).roles.proposer)
             .collect();
-        // Short enough for ballots to meet, or nothing interesting would happen.
+        // Keep the schedule short, so that ballots overlap.
         let (_, longest) = setup.network.delay();
         let length = dice.between(1, 1 + 8 * longest);
         let mut script = Vec::new();
@@ -80,7 +81,7 @@ impl Schedule {
             let process = ProcessId(dice.below(count) as u16);
             let amnesia = Amnesia::NONE;
             script.push((Millis(at.into()), Command::Crash { process, amnesia }));
-            // Most miss a few messages, some many, some never come back.
+            // Most processes are down briefly, some for long, and some never restart.
             let away = match dice.below(8) {
                 0 => continue,
                 1 => length,
@@ -92,8 +93,8 @@ impl Schedule {
         Self { setup, script }
     }
 
-    /// Plays the schedule and then, with everybody restarted and one proposer alone, until all
-    /// have learned. The events, or what must never happen and did.
+    /// Runs the schedule, then restarts all processes and lets one proposer finish alone. Returns the events, or a
+    /// description of the first violation.
     pub fn run(&self) -> Result<Vec<Event>, String> {
         let mut stage = Stage::new(&self.setup);
         for (at, command) in &self.script {
@@ -123,7 +124,7 @@ impl Schedule {
         for &value in stage.watch.chosen().values() {
             let text = stage.cluster.text(value);
             if !asked.contains(&**text) {
-                return Err(format!("{text} is chosen, and no command asked for it"));
+                return Err(format!("{text} is chosen, but no command proposed it"));
             }
         }
         Ok(stage.events)
@@ -131,7 +132,7 @@ impl Schedule {
 }
 
 const VALUES: [&str; 4] = ["ash", "elm", "oak", "yew"];
-/// What is proposed in the end, when nothing is in the way.
+/// The value proposed in the healing phase.
 const LAST: &str = "last";
 
 fn random_setup(dice: &mut Dice) -> Setup {
@@ -148,7 +149,7 @@ fn random_setup(dice: &mut Dice) -> Setup {
     for _ in 0..dice.below(3) {
         settle(dice, &mut roles, Roles::LEARNER, |at| &mut at.learner);
     }
-    // Ballots of a round are in the order of the processes: let no role always come first.
+    // Shuffle the processes, because their order breaks ties between ballots.
     for last in (1..roles.len()).rev() {
         roles.swap(last, dice.below(last as u32 + 1) as usize);
     }
@@ -163,12 +164,12 @@ fn random_setup(dice: &mut Dice) -> Setup {
                 roles,
             })
             .collect(),
-        network: Network::with_delay(shortest, longest).expect("the shortest is not longer"),
+        network: Network::with_delay(shortest, longest).expect("the delay range is ordered"),
         ..Setup::default()
     };
     if dice.one_in(4) {
         let phase1 = dice.between(1, acceptors);
-        // Every two quorums have to meet.
+        // Phase 1 and phase 2 quorums must intersect.
         let phase2 = dice.between(acceptors - phase1 + 1, acceptors);
         setup.phase1 = Some(phase1 as u16);
         setup.phase2 = Some(phase2 as u16);
@@ -176,7 +177,7 @@ fn random_setup(dice: &mut Dice) -> Setup {
     setup
 }
 
-/// Gives the role to a machine that lacks it, or to a machine of its own.
+/// Adds a role either to an existing process that lacks it, or as a new process.
 fn settle(
     dice: &mut Dice,
     machines: &mut Vec<Roles>,
@@ -193,7 +194,7 @@ fn settle(
     }
 }
 
-/// A cluster under observation.
+/// A cluster whose every event is checked by a [`Watch`].
 struct Stage {
     cluster: Cluster,
     watch: Watch,
@@ -203,13 +204,13 @@ struct Stage {
 impl Stage {
     fn new(setup: &Setup) -> Self {
         Self {
-            cluster: Cluster::new(setup).expect("only sound setups are made"),
+            cluster: Cluster::new(setup).expect("generated setups are valid"),
             watch: Watch::new(setup),
             events: Vec::new(),
         }
     }
 
-    /// Until nothing is left to happen, looking after everything that does.
+    /// Runs until no event is pending, checking each step.
     fn play(&mut self) -> Result<(), String> {
         loop {
             let seen = self.events.len();
@@ -223,17 +224,20 @@ impl Stage {
         }
     }
 
-    /// Everybody comes back, and one proposer proposes alone.
+    /// Restarts all processes, lets one proposer propose alone, and checks that every learner learns.
     fn heal(&mut self, setup: &Setup) -> Result<(), String> {
         let now = self.cluster.now();
         let proposes = |&id: &ProcessId| setup.spec(id).roles.proposer;
-        let alone = setup.ids().find(proposes).expect("one at least is made");
+        let alone = setup
+            .ids()
+            .find(proposes)
+            .expect("every setup has a proposer");
         for process in setup.ids() {
             if !self.cluster.process(process).is_some_and(|p| p.up) {
                 self.cluster.schedule(now, Command::Restart { process });
             }
         }
-        // The first ballot may be too low; the refusals tell how high the second has to be.
+        // The first ballot may be too low; its refusals tell the proposer how high the second must be.
         for _ in 0..2 {
             let value: Arc<str> = LAST.into();
             let process = alone;
@@ -245,7 +249,7 @@ impl Stage {
                 return self.all_learned();
             }
         }
-        Err("the only proposer failed twice, and nothing was in its way".into())
+        Err("the only proposer failed twice, although no fault remained".into())
     }
 
     fn knows(&self, id: ProcessId) -> bool {

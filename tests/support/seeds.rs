@@ -1,13 +1,14 @@
-//! Which random runs to try: `PAXOS_SEEDS=100000` tries more of them, `PAXOS_SEED=17` one.
+//! Selects the seeds of randomized tests from the environment: `PAXOS_SEEDS=100000` runs more of them, and
+//! `PAXOS_SEED=17` just one.
 
-/// The number in an environment variable.
+/// Returns the number in an environment variable, if it is set.
 pub fn number(name: &str) -> Option<u64> {
     let text = std::env::var(name).ok()?;
     let number = text.parse();
     Some(number.unwrap_or_else(|_| panic!("{name} is {text}, and must be a number")))
 }
 
-/// The seeds to try: one, or from 0 as many as asked for.
+/// Returns the seeds to try: only `PAXOS_SEED` if it is set, or else the first `PAXOS_SEEDS` or `default` seeds.
 pub fn seeds(default: u64) -> std::ops::Range<u64> {
     match number("PAXOS_SEED") {
         Some(seed) => seed..seed + 1,
@@ -15,20 +16,20 @@ pub fn seeds(default: u64) -> std::ops::Range<u64> {
     }
 }
 
-/// Fewer of them, for what holds for all or for none.
+/// Like [`seeds`], but never returns more than `default`. For tests that gain nothing from more seeds.
 pub fn some_seeds(default: u64) -> std::ops::Range<u64> {
     let seeds = seeds(default);
     seeds.start..seeds.end.min(seeds.start + default)
 }
 
-/// Every `nth` case of an exhaustive test, or all of them in a long run.
+/// Returns every `nth` case of an exhaustive test, or all cases in a long run.
 pub fn sample<T>(cases: impl IntoIterator<Item = T>, nth: usize) -> impl Iterator<Item = T> {
     cases
         .into_iter()
         .step_by(if is_long_run() { 1 } else { nth })
 }
 
-/// Whether exhaustive tests try everything.
+/// Returns whether `PAXOS_SEEDS` is set, in which case exhaustive tests try every case.
 pub fn is_long_run() -> bool {
     number("PAXOS_SEEDS").is_some()
 }

@@ -1,4 +1,4 @@
-//! Shrinking: the smallest scenario that still breaks an invariant.
+//! Shrinks a scenario that violates an invariant to a minimal one that still does, using `proptest`'s shrinker.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::protocol::single::Invariant;
@@ -8,30 +8,29 @@ use proptest::bool::weighted;
 use proptest::strategy::Strategy as _;
 use proptest::test_runner::{Config, TestCaseError, TestError, TestRunner};
 
-/// What can be left out of a scenario.
+/// A part of a scenario that can be removed.
 #[derive(Clone, Copy)]
 enum Part {
     /// An entry of the script.
     Entry(usize),
-    /// A process, with what the script does to it.
+    /// A process, together with the script entries that refer to it.
     Process(ProcessId),
-    /// That messages are lost by chance.
+    /// Random message loss.
     Loss,
-    /// That messages are doubled by chance.
+    /// Random message duplication.
     Duplicates,
-    /// That some messages take longer than others.
+    /// Variation in message delays.
     Delays,
-    /// That proposers try again by themselves.
+    /// Automatic retries by proposers.
     Retries,
 }
 
-/// Leaves out of a scenario whatever is not needed for it to break this invariant, until nothing
-/// more can be left out alone.
+/// Removes parts of the scenario until removing any single further part would no longer violate `invariant`.
 pub fn smallest(scenario: &Scenario, invariant: Invariant) -> Scenario {
     let mut smallest = scenario.clone();
     loop {
         let parts = parts(&smallest);
-        // Shrinking a `true` makes it `false`: the part is left out.
+        // Each part has a flag, which `proptest` shrinks from `true` to `false` to remove the part.
         let all = vec![weighted(1.0); parts.len()];
         let mut runner = TestRunner::new(Config {
             failure_persistence: None,
@@ -48,7 +47,8 @@ pub fn smallest(scenario: &Scenario, invariant: Invariant) -> Scenario {
         let Err(TestError::Fail(_, kept)) = outcome else {
             panic!("the scenario does not break {}", invariant.name());
         };
-        let found = breaks(&with(&smallest, &parts, &kept), invariant).expect("it was tried");
+        let found = breaks(&with(&smallest, &parts, &kept), invariant)
+            .expect("the shrinker has tested this candidate");
         if found == smallest {
             return smallest;
         }
@@ -56,7 +56,7 @@ pub fn smallest(scenario: &Scenario, invariant: Invariant) -> Scenario {
     }
 }
 
-/// The scenario up to where it breaks this invariant, if it does.
+/// Returns the scenario cut off where it violates `invariant`, or `None` if it does not.
 fn breaks(scenario: &Scenario, invariant: Invariant) -> Option<Scenario> {
     let cluster = scenario.play(|_, _| {}).ok()?;
     let failure = cluster.failure(invariant)?;
@@ -66,7 +66,7 @@ fn breaks(scenario: &Scenario, invariant: Invariant) -> Option<Scenario> {
     Some(shorter)
 }
 
-/// The large ones first: without a process much of the script is gone.
+/// Lists the removable parts. Processes come first, because removing one also removes much of the script.
 fn parts(scenario: &Scenario) -> Vec<Part> {
     let processes = scenario.setup.ids().map(Part::Process);
     let settings = [Part::Loss, Part::Duplicates, Part::Delays, Part::Retries];
@@ -74,11 +74,11 @@ fn parts(scenario: &Scenario) -> Vec<Part> {
     processes.chain(settings).chain(entries).collect()
 }
 
-/// The scenario with those of its parts that are kept.
+/// Returns the scenario with only the parts whose flag in `kept` is set.
 fn with(scenario: &Scenario, parts: &[Part], kept: &[bool]) -> Scenario {
     let mut scenario = scenario.clone();
     let left_out = parts.iter().zip(kept).filter(|(_, kept)| !**kept);
-    // From the last to the first: the places of those before it stay as they are.
+    // Remove from last to first, so that earlier indices stay valid.
     for (part, _) in left_out.rev() {
         let setup = &mut scenario.setup;
         match *part {
@@ -87,7 +87,9 @@ fn with(scenario: &Scenario, parts: &[Part], kept: &[bool]) -> Scenario {
             Part::Loss => setup.network.loss = Chance::NEVER,
             Part::Duplicates => setup.network.duplicate = Chance::NEVER,
             Part::Delays => {
-                setup.network.delay = Network::with_delay(50, 50).expect("it is a range").delay
+                setup.network.delay = Network::with_delay(50, 50)
+                    .expect("the delay range is ordered")
+                    .delay
             }
             Part::Retries => setup.retry = Retry::default(),
         }

@@ -1,11 +1,11 @@
-//! A small cluster that is told what to do one thing after the other.
+//! A small cluster for example-based tests, which give it commands by process name, one at a time.
 
 use paxos_playground::base::{Amnesia, Durable, ProcessId};
 use paxos_playground::simulation::{Cluster, Command, Event, Millis, Network, Setup};
 
 use super::play::{processes, transcript};
 
-/// A cluster whose messages all take 10 ms.
+/// A cluster in which every message takes 10 ms, with all its events so far.
 pub struct Stage {
     pub setup: Setup,
     pub cluster: Cluster,
@@ -68,12 +68,13 @@ impl Stage {
         while self.cluster.step(&mut self.events) {}
     }
 
-    /// The text of what is chosen.
+    /// Returns the text of the chosen value.
     pub fn chosen(&self) -> Option<&str> {
         let vote = self.cluster.chosen()?;
         Some(self.cluster.text(vote.value))
     }
 
+    /// Returns whether any event's sentence contains `sentence`.
     pub fn said(&self, sentence: &str) -> bool {
         transcript(&self.setup, &self.cluster, &self.events).contains(sentence)
     }

@@ -1,4 +1,5 @@
-//! A cluster with a nemesis, and a record of it from which a scenario file is made that says the same.
+//! Trials: runs of a cluster under random commands from a `Nemesis`. A trial records its commands, so that a failure
+//! can be printed as a scenario file.
 
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 use paxos_playground::scenario::{Expected, Scenario};
@@ -9,13 +10,13 @@ use paxos_playground::simulation::{
 use super::nemesis::Nemesis;
 use super::smallest::smallest;
 
-/// Whether random schedules come across this mutation. A proposer that forgets its ballots has to crash
-/// between its votes and another proposal, and be heard once more: a search finds that, and chance does not.
+/// Returns whether random schedules expose this broken rule. `ForgetfulProposer` needs a crash between its votes and
+/// another proposal, which only the model checker finds reliably.
 pub fn is_met_by_chance(mutation: &Mutation) -> bool {
     *mutation != Mutation::ForgetfulProposer
 }
 
-/// A cluster, all that was done to it, and all that happened.
+/// A cluster with all the commands applied to it and all its events.
 pub struct Trial {
     pub setup: Setup,
     pub cluster: Cluster,
@@ -26,14 +27,14 @@ pub struct Trial {
 impl Trial {
     pub fn new(setup: Setup) -> Self {
         Self {
-            cluster: Cluster::new(&setup).expect("the setup is sound"),
+            cluster: Cluster::new(&setup).expect("the setup is valid"),
             setup,
             script: Vec::new(),
             events: Vec::new(),
         }
     }
 
-    /// Lets a nemesis do so many things, with at most so many milliseconds between two of them.
+    /// Injects `commands` random commands, at most `longest` milliseconds apart.
     pub fn run(&mut self, nemesis: &mut Nemesis, commands: u32, longest: u32) {
         for _ in 0..commands {
             let done = nemesis.inject(longest, &mut self.cluster, &mut self.events);
@@ -41,15 +42,15 @@ impl Trial {
         }
     }
 
-    /// A short trial of a cluster in which a mutation shows soon: once one value has won
-    /// everywhere, there is nothing left to be seen.
+    /// Runs a short trial on a [`fragile`] cluster. It is short because nothing more can go wrong once every acceptor
+    /// has the same value.
     pub fn of_fragile(seed: u64, mutations: Mutations) -> Self {
         let mut trial = Self::new(fragile(seed, mutations));
         trial.run(&mut Nemesis::new(!seed), 40, 150);
         trial
     }
 
-    /// Takes all faults back.
+    /// Heals all faults.
     pub fn heal(&mut self) {
         let now = self.cluster.now();
         let done = Nemesis::heal(&mut self.cluster, &mut self.events);
@@ -57,7 +58,7 @@ impl Trial {
             .extend(done.into_iter().map(|command| (now, command)));
     }
 
-    /// Does this, and lets a minute pass.
+    /// Applies `command` and runs for a simulated minute.
     pub fn then_a_minute(&mut self, command: Command) {
         let now = self.cluster.now();
         self.script.push((now, command.clone()));
@@ -66,7 +67,7 @@ impl Trial {
             .run_before(Millis(now.0 + 60_000), &mut self.events);
     }
 
-    /// The invariant that failed first.
+    /// Returns the invariant that failed first.
     pub fn first_failure(&self) -> Option<(Invariant, Failure)> {
         let failed = self.cluster.invariants();
         failed
@@ -74,14 +75,14 @@ impl Trial {
             .min_by_key(|(_, failure)| failure.event)
     }
 
-    /// All of it as a scenario.
+    /// Returns a scenario that replays the whole trial.
     pub fn scenario(&self) -> Scenario {
         let mut scenario = Scenario::new(self.setup.clone(), self.script.clone());
         scenario.until = self.cluster.now();
         scenario
     }
 
-    /// The part that breaks this invariant, as a scenario that says so.
+    /// Returns a scenario that replays the trial up to `failure`, and expects that violation.
     pub fn scenario_of(&self, invariant: Invariant, failure: Failure) -> Scenario {
         let mut scenario = self.scenario();
         scenario.script.retain(|(at, _)| *at <= failure.at);
@@ -97,11 +98,10 @@ impl Trial {
         scenario
     }
 
-    /// Asserts that nothing has failed.
+    /// Asserts that no invariant has failed.
     ///
     /// # Panics
-    /// With the seed, and with the smallest scenario file that still fails, for `paxos run` and the
-    /// page.
+    /// The message has the seed and a minimal failing scenario file, which `paxos run` and the page can open.
     pub fn assert_safe(&self) {
         if let Some((invariant, failure)) = self.first_failure() {
             let (seed, name) = (self.setup.seed, invariant.name());
@@ -110,11 +110,10 @@ impl Trial {
         }
     }
 
-    /// This file, read and played, gives the same events up to the one that breaks the invariant,
-    /// and breaks it there.
+    /// Asserts that replaying `file` gives the same events up to the violation of `invariant`, and the same violation.
     pub fn assert_shown_by(&self, file: &str, invariant: Invariant) {
         let failure = self.cluster.failure(invariant);
-        let until = failure.expect("it has failed").event as usize;
+        let until = failure.expect("the invariant has failed").event as usize;
         let (cluster, events) = replay(file);
         assert_eq!(cluster.failure(invariant), failure, "{file}");
         assert!(events[..=until] == self.events[..=until], "{file}");
@@ -123,7 +122,7 @@ impl Trial {
     }
 }
 
-/// A cluster of some random kind.
+/// Returns a setup with random sizes, roles, options and intersecting quorums.
 pub fn any_kind(seed: u64, mutations: Mutations) -> Setup {
     let mut random = Nemesis::new(seed);
     let mut up_to = |most: u32| random.between(1, most) as u16;
@@ -139,7 +138,7 @@ pub fn any_kind(seed: u64, mutations: Mutations) -> Setup {
         setup.prepare_to = PrepareTo::Majority;
     }
     if up_to(4) == 1 {
-        // Machines that are everything at once.
+        // Every process has all roles.
         let all = Roles {
             proposer: true,
             acceptor: true,
@@ -152,7 +151,7 @@ pub fn any_kind(seed: u64, mutations: Mutations) -> Setup {
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
     let acceptors = acceptors.count() as u16;
     if up_to(4) == 1 {
-        // Flexible quorums: any sizes that always meet.
+        // Flexible quorums: random sizes that always intersect.
         let phase1 = up_to(u32::from(acceptors));
         setup.phase1 = Some(phase1);
         setup.phase2 = Some(acceptors + 1 - phase1);
@@ -160,21 +159,20 @@ pub fn any_kind(seed: u64, mutations: Mutations) -> Setup {
     setup
 }
 
-/// A cluster in which a mutation shows soon: few acceptors, many proposers, messages that take
-/// so long that much happens while they are on their way, and acceptors that are asked to vote
-/// without having promised.
+/// Returns a setup that exposes broken rules quickly: few acceptors, many proposers, long message delays, and acceptors
+/// that get `Accept` without having seen `Prepare`.
 pub fn fragile(seed: u64, mutations: Mutations) -> Setup {
     let mut setup = Nemesis::setup(seed, 3, 3, 1);
-    setup.network = Network::with_delay(1, 300).expect("it is the right way round");
+    setup.network = Network::with_delay(1, 300).expect("the delay range is ordered");
     setup.prepare_to = PrepareTo::Majority;
     setup.mutations = mutations;
     setup
 }
 
-/// Reads a file and plays it to its end.
+/// Parses a scenario file and runs it to its end.
 pub fn replay(file: &str) -> (Cluster, Vec<Event>) {
     let scenario = Scenario::parse(file).unwrap_or_else(|why| panic!("{why}\n{file}"));
     let mut events = Vec::new();
     let cluster = scenario.play(|_, more| events.extend_from_slice(more));
-    (cluster.expect("what was read is sound"), events)
+    (cluster.expect("a parsed scenario is valid"), events)
 }

@@ -1,5 +1,5 @@
-//! What must hold in every run, found out from the events alone and in another way than the
-//! cluster does: it keeps every vote and counts.
+//! An observer that checks the safety of single-decree Paxos from a run's events. It is independent of the simulator's
+//! own monitor: it simply stores every promise and vote, and counts them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,7 @@ use paxos_playground::protocol::single::{AcceptorStep, LearnerStep, Message, Pro
 use paxos_playground::protocol::{AnyStep, single};
 use paxos_playground::simulation::{Cluster, Event, Fact, MessageId, Millis, Setup};
 
-/// Sees everything that happens in one run, and objects to what must never happen.
+/// Checks the events of one run in order, and returns an error at the first violation.
 #[derive(Default)]
 pub struct Watch {
     acceptors: BTreeSet<ProcessId>,
@@ -21,13 +21,14 @@ pub struct Watch {
     proposals: BTreeMap<Ballot, Value>,
     votes: BTreeMap<(Ballot, Value), BTreeSet<ProcessId>>,
     chosen: BTreeMap<Ballot, Value>,
-    /// A value was chosen, which the next event has to say.
+    /// A vote that has just reached a quorum. The next event must report it as chosen.
     unsaid: Option<Vote>,
     promises: BTreeMap<ProcessId, (Option<Ballot>, Option<Vote>)>,
 }
 
 type Verdict = Result<(), String>;
 
+/// Returns the error from `why` if `broken` is true.
 fn object(broken: bool, why: impl FnOnce() -> String) -> Verdict {
     if broken { Err(why()) } else { Ok(()) }
 }
@@ -47,12 +48,12 @@ impl Watch {
         }
     }
 
-    /// What was chosen, by ballot.
+    /// Returns the chosen value of each ballot.
     pub fn chosen(&self) -> &BTreeMap<Ballot, Value> {
         &self.chosen
     }
 
-    /// The next event.
+    /// Checks the next event.
     pub fn see(&mut self, event: &Event) -> Verdict {
         object(event.at < self.now, || "time goes back".into())?;
         self.now = event.at;
@@ -94,14 +95,13 @@ impl Watch {
                 })?;
                 self.has_voted(voted_by, *vote)?;
             }
-            // These schedules only crash and restart; and what the cluster's own monitor finds
-            // is compared in the end, when the watch has found the same or not.
+            // These schedules have no other faults than crashes. The caller compares the monitor's findings at the end.
             _ => {}
         }
         Ok(())
     }
 
-    /// The state of all acceptors, between two events.
+    /// Checks the stored state of all acceptors after a step.
     pub fn look(&mut self, cluster: &Cluster) -> Verdict {
         object(self.unsaid.is_some(), || {
             format!("nobody says that {:?} is chosen", self.unsaid)
@@ -114,7 +114,7 @@ impl Watch {
         Ok(())
     }
 
-    /// What an acceptor remembers now.
+    /// Checks that an acceptor's promise covers its vote, and that neither has decreased.
     pub fn promise(
         &mut self,
         id: ProcessId,
@@ -168,7 +168,8 @@ impl Watch {
         }
     }
 
-    /// P2c of the paper: the value of the highest vote that a quorum reports, or else any.
+    /// Checks P2c of Lamport's paper: a proposal has the value of the highest vote that a quorum reports, or else the
+    /// proposer's own.
     fn may_propose(&self, ballot: Ballot, value: Value, promised_by: &ProcessSet) -> Verdict {
         object(usize::from(promised_by.len()) < self.phase1, || {
             format!("{promised_by:?} are no quorum to promise {ballot:?}")
@@ -237,7 +238,7 @@ impl Watch {
         })
     }
 
-    /// P2b of the paper: above a chosen value, the same value.
+    /// Checks P2b of Lamport's paper: every proposal above a chosen ballot has the chosen value.
     fn bound(&self, ballot: Ballot, value: Value) -> Verdict {
         let mut lower = self.chosen.range(..ballot);
         let broken = lower.find(|&(_, &chosen)| chosen != value);
@@ -246,6 +247,7 @@ impl Watch {
         })
     }
 
+    /// Checks that a vote which a process believes to be chosen is chosen.
     fn knows(&self, process: ProcessId, vote: Vote, voted_by: &ProcessSet) -> Verdict {
         object(self.chosen.get(&vote.ballot) != Some(&vote.value), || {
             format!("{process:?} believes that {vote:?} is chosen, and it is not")
@@ -253,6 +255,7 @@ impl Watch {
         self.has_voted(voted_by, vote)
     }
 
+    /// Checks that `voted_by` is a quorum whose members have all cast `vote`.
     fn has_voted(&self, voted_by: &ProcessSet, vote: Vote) -> Verdict {
         let voters = self.votes.get(&(vote.ballot, vote.value));
         let stranger = voted_by

@@ -1,4 +1,4 @@
-//! What a learner was told, vote by vote.
+//! The oracle's model of a learner: computes the sentence for each vote that a learner receives.
 
 use paxos_playground::base::{Ballot, ProcessId, Value, Vote};
 use paxos_playground::protocol::single::{Invariant, Mutation};
@@ -6,7 +6,7 @@ use paxos_playground::simulation::{Fact, Names};
 
 use super::record::{Record, list, quoted};
 
-/// The votes that a learner heard of since its last crash.
+/// The votes that a learner has received since its last crash, and the value that it has learned.
 #[derive(Clone, Debug, Default)]
 pub struct Heard {
     votes: Vec<(ProcessId, Vote)>,
@@ -14,7 +14,7 @@ pub struct Heard {
 }
 
 impl Record {
-    /// A learner hears of a vote: what it has to say.
+    /// Records a vote that reaches a learner, and returns the kind and text of the expected sentence.
     pub fn learner(
         &mut self,
         process: ProcessId,
@@ -29,7 +29,7 @@ impl Record {
         let heard = self.heard.get_mut(&process).expect("it is a learner");
         let counts_with =
             |other: &Vote| other.value == vote.value && (adds || other.ballot == vote.ballot);
-        // Of each acceptor the first vote that counts.
+        // The first vote of each acceptor that counts together with this one.
         let mut counted: Vec<(ProcessId, Ballot)> = Vec::new();
         for (who, other) in heard.votes.iter().filter(|(_, other)| counts_with(other)) {
             if counted.iter().all(|(known, _)| known != who) {
@@ -111,7 +111,7 @@ impl Record {
     }
 }
 
-/// Who voted in which ballot, in the order of the ballots; and whether those differ.
+/// Returns whether the votes span several ballots, and a phrase that lists the voters by ballot.
 fn evidence(counted: &[(ProcessId, Ballot)], names: &Names) -> (bool, String) {
     let mut ballots: Vec<Ballot> = counted.iter().map(|(_, ballot)| *ballot).collect();
     ballots.sort();

@@ -1,9 +1,9 @@
-//! What is said is true: every sentence that names evidence is compared with a record of its own,
-//! over random schedules with every fault, every broken rule, and quorums of every size.
+//! Checks that the sentences which explain events are true, over random schedules with every fault, every broken rule
+//! and quorums of every size.
 //!
-//! The record ([`record`]) is kept from messages alone, by a plain reading of the papers, and says
-//! what the sentence has to be; the invariants that it judges itself are compared with the
-//! monitor's. `PAXOS_SEEDS=100000` tries more schedules, `PAXOS_SEED=17` one.
+//! An oracle ([`record`]) reimplements Paxos from the papers, follows the delivered messages, and computes the sentence
+//! that each event must have. It also evaluates some invariants itself, and compares the results with the monitor's.
+//! `PAXOS_SEEDS=100000` tries more schedules, and `PAXOS_SEED=17` just one.
 
 mod learners;
 mod obstacles;
@@ -24,7 +24,7 @@ use record::Record;
 use support::nemesis::Nemesis;
 use support::seeds::seeds;
 
-/// A cluster of any kind: proposers that share acceptors, quorums that meet or do not.
+/// Returns a setup with random sizes and options. Its quorums need not intersect.
 fn any_setup(seed: u64, mutations: Mutations) -> Setup {
     let mut random = Nemesis::with_every_fault(seed);
     let mut up_to = |most: u32| random.between(1, most) as u16;
@@ -49,9 +49,10 @@ fn any_setup(seed: u64, mutations: Mutations) -> Setup {
     setup
 }
 
-/// Kinds of sentences that were compared, so that none is missed in silence.
+/// The kinds of sentences compared so far, to show that the schedules cover all of them.
 type Seen = BTreeSet<&'static str>;
 
+/// Runs one random schedule and compares each sentence with the oracle's.
 fn play(seed: u64, mutations: Mutations, seen: &mut Seen) {
     let setup = any_setup(seed, mutations);
     let mut cluster = Cluster::new(&setup).unwrap();
@@ -78,7 +79,7 @@ fn play(seed: u64, mutations: Mutations, seen: &mut Seen) {
     }
 }
 
-/// Somebody's storage fails, whatever the rules.
+/// Crashes and restarts a random process with a random kind of amnesia, even if no storage rule is broken.
 fn forget(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>) {
     let count = cluster.processes().count() as u32;
     let process = ProcessId(nemesis.between(0, count - 1) as u16);
@@ -97,7 +98,7 @@ fn forget(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
     }
 }
 
-/// How many schedules of each broken rule.
+/// The number of schedules per broken rule.
 const EACH: u64 = 300;
 
 #[test]
@@ -130,8 +131,8 @@ fn and_whatever_two_rules_are_broken() {
     assert!(seen.len() > 20, "{seen:?}");
 }
 
-/// Without this the record could agree with anything: the sentence that leaves out in which
-/// ballot each vote was cast is another one.
+/// Shows that the comparison can fail: a sentence that hides that the votes came from different ballots must differ
+/// from the oracle's.
 #[test]
 fn a_learner_that_keeps_back_another_ballot_is_found_out() {
     let mutations = Mutations::of([Mutation::LearnerAddsBallots]);
@@ -153,7 +154,7 @@ fn a_learner_that_keeps_back_another_ballot_is_found_out() {
                 && let LearnerStep::Learned { elsewhere, .. } = step
                 && !std::mem::take(elsewhere).is_empty()
             {
-                let (kind, expected) = expected.expect("it is one of the kinds");
+                let (kind, expected) = expected.expect("a learner's step has an expected sentence");
                 assert_eq!(kind, "learned-across");
                 assert_ne!(names.fact(&false_one).to_string(), expected);
                 found += 1;

@@ -1,5 +1,5 @@
-//! When it is said that nothing can be chosen, nothing is: whatever is on its way or held arrives, and
-//! every proposer that is up goes on trying, and still no ballot succeeds.
+//! Checks `Cluster::obstacle`, which says that no value can be chosen. Whenever it does, the test heals the network and
+//! lets the run continue without restarts, and still no ballot may succeed.
 
 use paxos_playground::protocol::single::{Mutation, Mutations};
 use paxos_playground::simulation::{Cluster, Command, Event, Fact, Selector};
@@ -8,7 +8,7 @@ use super::any_setup;
 use super::support::nemesis::Nemesis;
 use super::support::seeds::seeds;
 
-/// What happens to a copy if nobody restarts or joins, and the network does what it can.
+/// Continues a copy of the cluster with a healed network but no restarts, and returns its events.
 fn goes_on(cluster: &Cluster, seed: u64) -> Vec<Event> {
     let (mut cluster, mut events) = (cluster.clone(), Vec::new());
     for command in [
@@ -21,7 +21,7 @@ fn goes_on(cluster: &Cluster, seed: u64) -> Vec<Event> {
     }
     let mut nemesis = Nemesis::with_every_fault(seed);
     for _ in 0..300 {
-        // Now and then a message overtakes the others.
+        // Sometimes deliver a message early, so that it overtakes others.
         let some = cluster.in_flight().nth(nemesis.between(0, 20) as usize);
         if let Some(id) = some.map(|envelope| envelope.id) {
             let message = Selector::Id(id);

@@ -1,4 +1,4 @@
-//! What a proposer did and was told in its current ballot.
+//! The oracle's model of a proposer: tracks its current ballot, and computes the sentence for each of its steps.
 
 use paxos_playground::base::{Ballot, ProcessId, Value, Vote};
 use paxos_playground::protocol::single::{Invariant, Message, Mutation, ProposerStep};
@@ -6,18 +6,19 @@ use paxos_playground::simulation::{Envelope, Fact, Names, PrepareTo};
 
 use super::record::{Record, cast, list, quoted};
 
+/// The kind and text of an expected sentence, or `None` if the event is not compared.
 type Said = Option<(&'static str, String)>;
 
-/// A proposer's current ballot, from what it sent and what reached it.
+/// A proposer's state in its current ballot, reconstructed from the messages that it sent and received.
 #[derive(Clone, Debug)]
 pub struct Attempt {
-    /// Whose id its ballots bear.
+    /// The process id in this proposer's ballots. With shared ballots, it is the first proposer's.
     pub bears: ProcessId,
-    /// The highest round that it ever used.
+    /// The highest round that the proposer remembers using.
     pub last_round: u32,
     pub ballot: Option<Ballot>,
     own_value: Option<Value>,
-    /// To whom this ballot's Prepare went.
+    /// The recipients of this ballot's `Prepare`.
     asked: Vec<ProcessId>,
     promises: Vec<(ProcessId, Ballot, Option<Vote>)>,
     pub value: Option<Value>,
@@ -42,7 +43,7 @@ impl Attempt {
         }
     }
 
-    /// A crash leaves only the round.
+    /// Resets everything but the last round, as a crash does.
     pub fn forget(&mut self) {
         let last_round = self.last_round;
         *self = Self::of(self.bears);
@@ -84,7 +85,7 @@ impl Record {
         {
             return self.started(process, ballot, own_value, names);
         }
-        let (from, message) = arrived.expect("something came");
+        let (from, message) = arrived.expect("a message was delivered before this step");
         let (of, attempt) = (message.ballot(), &self.attempts[&process]);
         let ballot = names.ballot_text(of);
         let kind = match message {
@@ -181,7 +182,10 @@ impl Record {
         let attempt = self.attempts.get_mut(&process).expect("it is a proposer");
         attempt.promises.push(promise);
         let (from, given, vote) = promise;
-        let (me, of) = (names.name(process), attempt.ballot.expect("it is current"));
+        let (me, of) = (
+            names.name(process),
+            attempt.ballot.expect("the proposer has a current ballot"),
+        );
         let ballot = names.ballot_text(of);
         let (have, need) = (attempt.promises.len(), self.phase1);
         if have < need {
@@ -200,9 +204,9 @@ impl Record {
             );
             return Some(("promise-counted", said));
         }
-        let own_value = attempt.own_value.expect("it began with one");
+        let own_value = attempt.own_value.expect("a ballot starts with a value");
         let reports = attempt.promises.iter().filter_map(|(.., vote)| *vote);
-        // Of votes in one ballot the first that was reported.
+        // Among votes of the same ballot, take the one reported first.
         let ballots = || reports.clone().map(|vote| vote.ballot);
         let first_in = |ballot: Option<Ballot>| {
             let mut reports = reports.clone();
@@ -296,7 +300,7 @@ impl Record {
         names: &Names,
     ) -> Said {
         let attempt = self.attempts.get_mut(&process).expect("it is a proposer");
-        let of = attempt.ballot.expect("it is current");
+        let of = attempt.ballot.expect("the proposer has a current ballot");
         assert!(
             self.cast.contains(&(of, value, from)),
             "{from:?} did not vote"
@@ -347,7 +351,7 @@ impl Record {
             ),
         };
         let (me, from) = (names.name(process), names.name(from));
-        let ballot = names.ballot_text(attempt.ballot.expect("it is current"));
+        let ballot = names.ballot_text(attempt.ballot.expect("the proposer has a current ballot"));
         let promised = names.ballot_text(promised);
         let said =
             format!("{me} hears that {from} refuses {ballot}: it has promised {promised}. {rest}");

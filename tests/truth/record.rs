@@ -1,5 +1,5 @@
-//! What really happened, from the messages alone: who promised what, who voted for what in which
-//! ballot, and who was told so.
+//! The oracle: reconstructs every promise and vote of a run from its messages, and computes the sentence that each
+//! event must have. This file covers acceptors, chosen values, crashes and timeouts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -51,15 +51,17 @@ pub const KINDS: &[&str] = &[
     "backs-off",
 ];
 
+/// The kind and text of an expected sentence, or `None` if the event is not compared.
 type Said = Option<(&'static str, String)>;
 
-/// What an acceptor holds.
+/// An acceptor's stored state.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Held {
     pub promised: Option<Ballot>,
     pub vote: Option<Vote>,
 }
 
+/// The state of a run, reconstructed from its messages.
 pub struct Record {
     pub mutations: Mutations,
     pub prepare_to: PrepareTo,
@@ -67,20 +69,20 @@ pub struct Record {
     pub phase1: usize,
     pub phase2: usize,
     pub held: BTreeMap<ProcessId, Held>,
-    /// Before the last crash of each, and after it.
+    /// Each process's stored state before and after its last crash.
     storage: BTreeMap<ProcessId, (Held, Held)>,
     /// Every vote that was ever cast.
     pub cast: BTreeSet<(Ballot, Value, ProcessId)>,
     pub chosen: Vec<Vote>,
-    /// Every Accept that was ever sent.
+    /// The ballot and value of every `Accept` sent.
     pub sent: Vec<Vote>,
     pub asked_for: BTreeSet<Value>,
     pub attempts: BTreeMap<ProcessId, Attempt>,
     pub heard: BTreeMap<ProcessId, Heard>,
-    /// What is due to be answered.
+    /// The message delivered last, which the next step handles.
     arrived: Option<Envelope>,
     retries: BTreeMap<ProcessId, Millis>,
-    /// The invariants that have failed, by name.
+    /// The names of the invariants that have failed.
     pub failed: BTreeSet<&'static str>,
 }
 
@@ -121,7 +123,8 @@ impl Record {
         }
     }
 
-    /// The next event, and the one after it: what kind of sentence it is, and what it has to say.
+    /// Records an event, and returns the kind and text of its expected sentence if it is one that is compared. `next`
+    /// is the following event's fact.
     pub fn see(&mut self, event: &Event, next: Option<&Fact>, names: &Names) -> Said {
         match &event.fact {
             Fact::Delivered(envelope) => {
@@ -150,7 +153,10 @@ impl Record {
                 process,
                 step: AnyStep::Single(single::Step::Learner(_)),
             } => {
-                let envelope = self.arrived.as_ref().expect("something came");
+                let envelope = self
+                    .arrived
+                    .as_ref()
+                    .expect("a message was delivered before this step");
                 let (from, message) = (envelope.from, of_paxos(envelope));
                 let Message::Accepted { ballot, value } = message else {
                     panic!("a learner hears {message:?}");
@@ -167,7 +173,8 @@ impl Record {
                 process, by_hand, ..
             } => {
                 let left = self.attempts[process].unfinished();
-                let ballot = names.ballot_text(left.expect("there is something to give up"));
+                let ballot =
+                    names.ballot_text(left.expect("the proposer has an unfinished ballot"));
                 let who = names.name(*process);
                 let due = self.retries.remove(process);
                 assert!(
@@ -182,7 +189,8 @@ impl Record {
             }
             Fact::BacksOff { process, until, .. } => {
                 let left = self.attempts[process].unfinished();
-                let ballot = names.ballot_text(left.expect("there is something to give up"));
+                let ballot =
+                    names.ballot_text(left.expect("the proposer has an unfinished ballot"));
                 self.retries.insert(*process, *until);
                 let who = names.name(*process);
                 Some((
@@ -197,7 +205,7 @@ impl Record {
         }
     }
 
-    /// Whoever stopped has nothing to retry.
+    /// Cancels the proposer's pending retry.
     pub fn stops_waiting(&mut self, process: ProcessId) {
         self.retries.remove(&process);
     }
@@ -210,7 +218,11 @@ impl Record {
         names: &Names,
     ) -> Said {
         let who = names.name(process);
-        let message = of_paxos(self.arrived.as_ref().expect("something came"));
+        let message = of_paxos(
+            self.arrived
+                .as_ref()
+                .expect("a message was delivered before this step"),
+        );
         let ballot = message.ballot();
         let (mutations, held) = (self.mutations, self.held[&process]);
         let of = |ballot: Ballot| names.ballot_text(ballot);
@@ -299,7 +311,7 @@ impl Record {
                     true => String::new(),
                     false => format!(
                         ". It keeps its vote for {}",
-                        cast(now.vote.expect("it has a higher one"), names)
+                        cast(now.vote.expect("the acceptor has a higher vote"), names)
                     ),
                 };
                 Some((
@@ -311,7 +323,7 @@ impl Record {
         }
     }
 
-    /// What a promise says of the vote.
+    /// Returns the part of a promise's sentence that describes the reported vote.
     fn report(&self, held: Held, names: &Names) -> String {
         let Some(vote) = held.vote else {
             return String::new();
@@ -332,7 +344,7 @@ impl Record {
         }
     }
 
-    /// Why an acceptor does not vote that would, but for a mutation.
+    /// Returns the sentence kind and the reason, if a changed rule keeps the acceptor from voting.
     fn silent(&self, held: Held, vote: Vote, names: &Names) -> Option<(&'static str, String)> {
         let has = |mutation| self.mutations.has(mutation);
         let strict = has(Mutation::StrictAccept) && !has(Mutation::AcceptIgnoresPromise);
@@ -346,7 +358,7 @@ impl Record {
         (once || one).then(|| ("has-voted", why()))
     }
 
-    /// A vote is cast: the next event has to say whether that is a choice.
+    /// Records a vote, and asserts that the next event reports a chosen value exactly if this vote completes a quorum.
     fn votes(&mut self, process: ProcessId, vote: Vote, next: Option<&Fact>) {
         let new = self.cast.insert((vote.ballot, vote.value, process));
         let complete = new && self.voters(vote).len() == self.phase2;
@@ -354,7 +366,7 @@ impl Record {
         assert_eq!(complete, said, "{vote:?} and then {next:?}");
     }
 
-    /// Who voted for this value in this ballot.
+    /// Returns the acceptors that voted for this value in this ballot.
     pub fn voters(&self, vote: Vote) -> Vec<ProcessId> {
         let of = |&&(ballot, value, _): &&(Ballot, Value, ProcessId)| {
             (ballot, value) == (vote.ballot, vote.value)
@@ -441,19 +453,22 @@ impl Record {
     }
 }
 
-/// A vote that tells of a lost promise, or of a higher one, is no harm.
+/// Returns whether a crash lost any information. A lost promise that the remaining vote implies does not count.
 fn is_harmed(before: Held, after: Held) -> bool {
     before.promised > after.promised || before.vote != after.vote
 }
 
+/// Describes what a crash has lost and what remains.
 fn harm(before: Held, after: Held, names: &Names) -> String {
     let mut lost = Vec::new();
     if before.promised > after.promised {
-        let ballot = before.promised.expect("what is lost was there");
+        let ballot = before
+            .promised
+            .expect("lost state existed before the crash");
         lost.push(format!("its promise for {}", names.ballot_text(ballot)));
     }
     if before.vote != after.vote {
-        let vote = before.vote.expect("what is lost was there");
+        let vote = before.vote.expect("lost state existed before the crash");
         lost.push(format!("its vote for {}", cast(vote, names)));
     }
     let left = match (after.vote, after.promised) {
@@ -468,12 +483,13 @@ pub fn quoted(value: Value, names: &Names) -> String {
     format!("“{}”", names.value_text(value))
 }
 
+/// Formats a vote as in “Hello” in ballot 1.P.
 pub fn cast(vote: Vote, names: &Names) -> String {
     let ballot = names.ballot_text(vote.ballot);
     format!("{} in ballot {ballot}", quoted(vote.value, names))
 }
 
-/// Such as "A, B and C".
+/// Formats names as in "A, B and C".
 pub fn list(who: &[ProcessId], names: &Names) -> String {
     let all: Vec<_> = who.iter().map(|&id| names.name(id).to_string()).collect();
     match all.split_last() {
@@ -483,7 +499,7 @@ pub fn list(who: &[ProcessId], names: &Names) -> String {
     }
 }
 
-/// What a message says: all runs here are of Paxos.
+/// Returns the envelope's message. All runs here use single-decree Paxos.
 fn of_paxos(envelope: &Envelope) -> Message {
     *envelope.message.single().expect("a message of Paxos")
 }

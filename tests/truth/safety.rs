@@ -1,4 +1,4 @@
-//! The invariants that the record judges by itself.
+//! The oracle's own evaluation of invariants, which is compared with the violations that the simulator reports.
 
 use paxos_playground::base::{Ballot, ProcessId, Round, Value, Vote};
 use paxos_playground::protocol::single::Invariant;
@@ -7,17 +7,17 @@ use paxos_playground::simulation::Fact;
 use super::record::Record;
 
 impl Record {
-    /// The event after this step has to say that the invariant is broken, or not to say it.
+    /// Asserts that the next event reports a violation of `invariant` exactly if it has just failed for the first time.
     pub fn expect(&mut self, invariant: Invariant, holds: bool, next: Option<&Fact>) {
         let new = !holds && self.failed.insert(invariant.name());
         let mut said =
             matches!(next, Some(Fact::Violated { invariant: said }) if *said == invariant);
-        // Two that break at once are said in their order, this one after the other.
+        // If two invariants fail in one step, the other may be reported first.
         said |= new && matches!(next, Some(Fact::Violated { .. }));
         assert_eq!(new, said, "{invariant:?}, and then {next:?}");
     }
 
-    /// `AcceptIsSafe` as it is written: every ballot there could be is looked at.
+    /// Evaluates `AcceptIsSafe` literally, by enumerating every possible lower ballot.
     pub fn is_safe(&self, accept: Vote) -> bool {
         let Vote { ballot, value } = accept;
         let other = |other: &Value| *other != value;
@@ -47,7 +47,8 @@ impl Record {
         all.filter(|lower| *lower < ballot).collect()
     }
 
-    /// Whether somebody may still send an Accept in it: who is in its phase 1, or below it.
+    /// Returns whether an `Accept` may still be sent in `ballot`: its proposer is in its phase 1, or has not reached
+    /// its round.
     fn is_undecided(&self, ballot: Ballot) -> bool {
         self.attempts.values().any(|its| {
             let preparing = its.ballot == Some(ballot) && its.value.is_none();
@@ -55,7 +56,8 @@ impl Record {
         })
     }
 
-    /// Whether as many as phase 2 needs voted for it or have promised no more.
+    /// Returns whether `value` could still be chosen in `ballot`: a quorum of acceptors have each voted for it or
+    /// promised nothing higher.
     fn could(&self, ballot: Ballot, value: Value) -> bool {
         let could = self.acceptors.iter().filter(|&&who| {
             self.cast.contains(&(ballot, value, who))

@@ -1,4 +1,4 @@
-//! The sentences of faults, retries and broken rules.
+//! Pins the wording of the sentences for faults, retries, broken rules and refused commands.
 
 use paxos_playground::protocol::single::{
     Acceptor, AcceptorStep, Amnesia, Invariant, Kind, Message, ProposerStep, Report, ValueSource,

@@ -1,4 +1,5 @@
-//! Every fact has a sentence, and this is it.
+//! Pins the exact wording of the sentences that describe events, in tables of facts and their sentences. This file
+//! covers messages, chosen values and commands.
 
 mod faults;
 mod steps;
@@ -36,7 +37,8 @@ fn vote(round: u32, value: Value) -> Vote {
     }
 }
 
-/// Asks what each fact is in words; a new variant has to be added, and then to the tables below.
+/// Does nothing. Its exhaustive `match` stops compiling when a variant is added, as a reminder to add that variant to a
+/// table.
 fn is_in_a_table(fact: &Fact) {
     use AcceptorStep as AS;
     use LearnerStep as LS;
@@ -68,7 +70,7 @@ fn is_in_a_table(fact: &Fact) {
             Refusal::OwnMessage | Refusal::AlreadyHeld | Refusal::NotHeld => {}
             Refusal::NoChange | Refusal::AlreadyThere | Refusal::NotPlanned => {}
             Refusal::NoSuchMessage | Refusal::InHand => {}
-            // Their sentences are in `logs/extensions.rs`.
+            // These belong to membership changes and leases; see `multi_paxos/extensions.rs`.
             Refusal::FixedMembership | Refusal::ChangePending | Refusal::EmptyConfiguration => {}
             Refusal::ReusedName | Refusal::NotAMember | Refusal::AlreadyAMember => {}
             Refusal::NotAnAcceptor | Refusal::NoLeases | Refusal::FastClock => {}
@@ -104,12 +106,13 @@ fn is_in_a_table(fact: &Fact) {
     }
 }
 
-/// The sentences, in a cluster that knows “Hello”, “World” and a value of 10,000 characters.
+/// Asserts that each fact has its sentence, in a cluster whose values are “Hello”, “World” and one of 10,000
+/// characters.
 fn check(table: Vec<(Fact, &str)>) {
     check_with(Mutations::NONE, table);
 }
 
-/// The same with broken rules.
+/// Like [`check`], with changed rules.
 fn check_with(mutations: Mutations, table: Vec<(Fact, &str)>) {
     let setup = Setup {
         mutations,

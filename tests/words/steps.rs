@@ -1,4 +1,4 @@
-//! What the roles of Paxos do.
+//! Pins the wording of the sentences for the steps of proposers, acceptors and learners.
 
 use paxos_playground::base::ProcessSet;
 use paxos_playground::protocol::single::{
