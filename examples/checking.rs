@@ -1,6 +1,6 @@
 //! Benchmarks the model checker, on one thread and on several: `cargo run --release --example checking`.
 
-#[path = "../tests/second_opinion/paxos.rs"]
+#[path = "../tests/stateright_comparison/paxos.rs"]
 #[allow(dead_code)]
 mod paxos;
 #[path = "support/plain.rs"]

@@ -109,7 +109,7 @@ fn the_space_time_diagram_has_lanes_labels_and_faults() {
 }
 
 #[test]
-fn a_step_without_a_sentence_says_what_it_sends() {
+fn a_step_without_a_sentence_is_described_by_the_message_it_sends() {
     let mut run = begin().unwrap();
     run.run_until(Millis(50));
     let names = Names::of_protocol(&run.scenario().setup, run.cluster());

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use paxos_playground::export::{ExportFile, Format, export};
 use paxos_playground::history::Session;
 use paxos_playground::scenario::built_in;
-use support::library::{TRANSCRIPTS, perform};
+use support::library::{TRANSCRIPTS, run_scenario};
 use support::play::{ALL, Play, transcript};
 use support::schedule::{DIGEST, digest};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -19,7 +19,7 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
-fn every_play_gives_the_events_that_are_written_in_it() {
+fn every_play_matches_its_golden_transcript() {
     for (name, written) in ALL {
         let play = Play::parse(written).unwrap();
         assert_eq!(play.perform(), *written, "{name}.play");
@@ -27,7 +27,7 @@ fn every_play_gives_the_events_that_are_written_in_it() {
 }
 
 #[wasm_bindgen_test]
-fn the_hello_scenario_is_the_hello_play() {
+fn the_hello_scenario_gives_the_events_of_the_hello_play() {
     let scenario = Arc::new(built_in("hello").unwrap());
     let mut session = Session::new(scenario.clone()).unwrap();
     while session.run_mut().step() {}
@@ -39,22 +39,22 @@ fn the_hello_scenario_is_the_hello_play() {
 }
 
 #[wasm_bindgen_test]
-fn a_hundred_random_schedules_give_the_events_that_they_give_natively() {
+fn random_schedules_give_the_same_events_as_natively() {
     assert_eq!(digest(), DIGEST);
 }
 
 #[wasm_bindgen_test]
-fn every_scenario_of_the_library_gives_the_events_that_it_gives_natively() {
-    for (id, told) in TRANSCRIPTS {
+fn built_in_scenarios_give_the_same_events_as_natively() {
+    for (id, expected) in TRANSCRIPTS {
         let scenario = built_in(id).unwrap();
-        assert_eq!(perform(&scenario).0, *told, "{id}");
+        assert_eq!(run_scenario(&scenario).0, *expected, "{id}");
         let again = paxos_playground::scenario::Scenario::parse(&scenario.to_json());
         assert_eq!(again.as_ref(), Ok(&scenario), "{id}");
     }
 }
 
 #[wasm_bindgen_test]
-fn exports_have_the_bytes_that_they_have_natively() {
+fn exports_have_the_same_bytes_as_natively() {
     let written = [
         ("hello.mmd", include_str!("exports/hello.mmd")),
         ("hello.svg", include_str!("exports/hello.svg")),

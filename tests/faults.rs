@@ -15,8 +15,8 @@ use paxos_playground::scenario::Scenario;
 use paxos_playground::simulation::{Backoff, Cluster, Millis, Names, Network, Setup};
 use support::nemesis::Nemesis;
 use support::seeds::{number, seeds, some_seeds};
-use support::smallest::smallest;
-use support::trial::{Trial, any_kind, is_met_by_chance, replay};
+use support::shrink::shrink;
+use support::trial::{Trial, is_found_by_random_runs, random_setup, replay};
 
 /// The number of random commands in a trial.
 const COMMANDS: u32 = 120;
@@ -34,7 +34,7 @@ fn trial(seed: u64, setup: Setup) -> Trial {
     trial
 }
 
-fn everybody_learned(cluster: &Cluster) -> bool {
+fn all_learners_learned(cluster: &Cluster) -> bool {
     let mut learners = cluster
         .processes()
         .filter_map(|(_, its)| its.node.learner());
@@ -46,7 +46,7 @@ fn heal_and_learn(trial: &mut Trial) -> bool {
     trial.heal();
     let mut client = Nemesis::new(7);
     for _ in 0..10 {
-        if everybody_learned(&trial.cluster) {
+        if all_learners_learned(&trial.cluster) {
             return true;
         }
         let proposal = loop {
@@ -55,25 +55,25 @@ fn heal_and_learn(trial: &mut Trial) -> bool {
                 break command;
             }
         };
-        trial.then_a_minute(proposal);
+        trial.apply_and_run_a_minute(proposal);
     }
     false
 }
 
 #[test]
-fn a_fragile_cluster_is_safe_with_all_rules() {
+fn a_fragile_cluster_is_safe_with_correct_rules() {
     for seed in seeds(5_000) {
         Trial::of_fragile(seed, Mutations::NONE).assert_safe();
     }
 }
 
 #[test]
-fn no_schedule_breaks_an_invariant_and_after_it_everybody_learns() {
+fn no_schedule_violates_an_invariant_and_all_learners_learn_after_healing() {
     let mut chosen = 0;
     let seeds = seeds(2_000);
     let count = seeds.end - seeds.start;
     for seed in seeds {
-        let mut trial = trial(seed, any_kind(seed, Mutations::NONE));
+        let mut trial = trial(seed, random_setup(seed, Mutations::NONE));
         trial.assert_safe();
         chosen += u64::from(trial.cluster.chosen().is_some());
         let learned = heal_and_learn(&mut trial);
@@ -90,8 +90,8 @@ fn no_schedule_breaks_an_invariant_and_after_it_everybody_learns() {
 #[test]
 fn the_same_seed_gives_the_same_events() {
     for seed in some_seeds(200) {
-        let one = trial(seed, any_kind(seed, Mutations::NONE));
-        let two = trial(seed, any_kind(seed, Mutations::NONE));
+        let one = trial(seed, random_setup(seed, Mutations::NONE));
+        let two = trial(seed, random_setup(seed, Mutations::NONE));
         assert_eq!(one.events, two.events, "PAXOS_SEED={seed}");
         assert_eq!(one.cluster.recorded(), one.events.len() as u64);
         assert_eq!(two.cluster.now(), one.cluster.now());
@@ -100,9 +100,9 @@ fn the_same_seed_gives_the_same_events() {
 
 /// This includes simultaneous commands, and commands that wait for a message to be sent.
 #[test]
-fn a_schedule_that_is_written_down_gives_the_same_events_when_it_is_read_and_played() {
+fn a_schedule_saved_as_a_scenario_replays_with_the_same_events() {
     for seed in some_seeds(500) {
-        let mut trial = trial(seed, any_kind(seed, Mutations::NONE));
+        let mut trial = trial(seed, random_setup(seed, Mutations::NONE));
         heal_and_learn(&mut trial);
         let (_, events) = replay(&trial.scenario().to_json());
         // The replay also runs the events that were still due at the last instant.
@@ -112,9 +112,9 @@ fn a_schedule_that_is_written_down_gives_the_same_events_when_it_is_read_and_pla
 }
 
 #[test]
-fn a_copy_of_a_cluster_goes_the_same_way() {
+fn a_cloned_cluster_produces_the_same_events() {
     for seed in some_seeds(200) {
-        let mut one = trial(seed, any_kind(seed, Mutations::NONE)).cluster;
+        let mut one = trial(seed, random_setup(seed, Mutations::NONE)).cluster;
         let mut two = one.clone();
         let (mut first, mut second) = (Vec::new(), Vec::new());
         for (cluster, events) in [(&mut one, &mut first), (&mut two, &mut second)] {
@@ -129,7 +129,10 @@ fn a_copy_of_a_cluster_goes_the_same_way() {
 
 /// Returns whether any of the trials violates `invariant`. Shrinks the first that does, prints it, and asserts that the
 /// shrunk scenario still violates it.
-fn first_to_break(invariant: Invariant, mut trials: impl Iterator<Item = Trial>) -> bool {
+fn find_and_shrink_violation(
+    invariant: Invariant,
+    mut trials: impl Iterator<Item = Trial>,
+) -> bool {
     let found = trials.find_map(|trial| {
         let failure = trial.cluster.failure(invariant)?;
         Some((trial, failure))
@@ -138,16 +141,16 @@ fn first_to_break(invariant: Invariant, mut trials: impl Iterator<Item = Trial>)
         return false;
     };
     let whole = trial.scenario_of(invariant, failure);
-    trial.assert_shown_by(&whole.to_json(), invariant);
-    let file = smallest(&whole, invariant).to_json();
+    trial.assert_reproduced_by(&whole.to_json(), invariant);
+    let file = shrink(&whole, invariant).to_json();
     println!("seed {}:\n{file}", trial.setup.seed);
-    assert_eq!(how_many_commands_fail(&file).1, Some(invariant));
+    assert_eq!(replay_failing_file(&file).1, Some(invariant));
     true
 }
 
 /// Replays a scenario file and asserts that it meets its expectations. Returns its number of commands and the violation
 /// that it expects.
-fn how_many_commands_fail(file: &str) -> (usize, Option<Invariant>) {
+fn replay_failing_file(file: &str) -> (usize, Option<Invariant>) {
     let (cluster, _) = replay(file);
     let scenario = Scenario::parse(file).unwrap();
     assert_eq!(scenario.expect.missed(&cluster), [], "{file}");
@@ -163,7 +166,7 @@ fn a_failing_schedule_is_printed_as_the_smallest_file_that_still_fails() {
     let panic = std::panic::catch_unwind(AssertUnwindSafe(|| failed.assert_safe()));
     let message = panic.unwrap_err().downcast::<String>().unwrap();
     let (_, file) = message.split_once(":\n").unwrap();
-    let (commands, violated) = how_many_commands_fail(file);
+    let (commands, violated) = replay_failing_file(file);
     assert_eq!(
         violated,
         failed.first_failure().map(|(invariant, _)| invariant)
@@ -175,9 +178,9 @@ fn a_failing_schedule_is_printed_as_the_smallest_file_that_still_fails() {
 }
 
 #[test]
-fn with_any_rule_broken_the_search_finds_what_the_rule_is_for_and_a_file_that_shows_it() {
+fn the_random_search_finds_and_shrinks_a_violation_for_each_broken_rule() {
     let limit = number("PAXOS_SEEDS").unwrap_or(0).max(20_000);
-    for mutation in Mutation::ALL.into_iter().filter(is_met_by_chance) {
+    for mutation in Mutation::ALL.into_iter().filter(is_found_by_random_runs) {
         let own = match mutation {
             Mutation::SharedBallots => Invariant::OneValuePerBallot,
             Mutation::AcceptIgnoresPromise | Mutation::Amnesia | Mutation::AmnesiaPromise => {
@@ -208,7 +211,7 @@ fn with_any_rule_broken_the_search_finds_what_the_rule_is_for_and_a_file_that_sh
         let agreement = (own != Invariant::LearnedImpliesChosen).then_some(Invariant::Agreement);
         for invariant in std::iter::once(own).chain(agreement) {
             let trials = (0..limit).map(|seed| Trial::of_fragile(seed, Mutations::of([mutation])));
-            let found = first_to_break(invariant, trials);
+            let found = find_and_shrink_violation(invariant, trials);
             assert!(
                 found,
                 "{} never breaks {}",
@@ -221,7 +224,7 @@ fn with_any_rule_broken_the_search_finds_what_the_rule_is_for_and_a_file_that_sh
 
 /// A variant is a safe alternative to a rule, so the same random search must find no violation.
 #[test]
-fn with_any_variant_no_two_values_are_chosen_and_none_is_learned_that_is_not() {
+fn no_variant_violates_agreement_or_learns_an_unchosen_value() {
     let others = [Mutation::FirstVoteOnly].into_iter();
     for mutation in Mutation::variants().chain(others) {
         for seed in seeds(2_000) {
@@ -235,17 +238,17 @@ fn with_any_variant_no_two_values_are_chosen_and_none_is_learned_that_is_not() {
 }
 
 #[test]
-fn quorums_that_need_not_meet_are_found_out() {
+fn the_random_search_catches_non_intersecting_quorums() {
     let trials = (0..2_000).map(|seed| {
-        let mut setup = any_kind(seed, Mutations::NONE);
+        let mut setup = random_setup(seed, Mutations::NONE);
         (setup.phase1, setup.phase2) = (Some(1), Some(1));
         trial(seed, setup)
     });
-    assert!(first_to_break(Invariant::Agreement, trials));
+    assert!(find_and_shrink_violation(Invariant::Agreement, trials));
 }
 
 #[test]
-fn two_proposers_that_wait_a_fixed_time_can_be_stuck_and_a_random_time_frees_them() {
+fn dueling_proposers_livelock_with_fixed_backoff_but_not_with_random_backoff() {
     // All delays are equal, so that only the backoff can break the tie.
     let stuck = |backoff| {
         let duels = (0..100).filter(|&seed| {

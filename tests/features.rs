@@ -174,9 +174,9 @@ fn compare_rule(scenario: Scenario) -> Result<(), String> {
     Ok(())
 }
 
-fn check(scenario: Scenario, ask: fn(&mut Query), verdict: &str) -> Result<(), String> {
+fn check(scenario: Scenario, edit_query: fn(&mut Query), verdict: &str) -> Result<(), String> {
     let mut query = Query::default();
-    ask(&mut query);
+    edit_query(&mut query);
     let mut check = query
         .start(Some(scenario), Limits::default(), 1)
         .map_err(|why| why.to_string())?;

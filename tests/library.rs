@@ -14,15 +14,15 @@ use expect_test::expect_file;
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::scenario::{BUILT_IN, Expected, Occasion, Scenario, When, built_in};
 use paxos_playground::simulation::Command;
-use support::library::{TRANSCRIPTS, perform};
+use support::library::{TRANSCRIPTS, run_scenario};
 
 #[test]
-fn every_scenario_gives_the_events_that_are_written_down() {
+fn every_scenario_matches_its_golden_transcript() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/library");
     let ids = |list: &[(&'static str, &str)]| list.iter().map(|(id, _)| *id).collect::<Vec<_>>();
     assert_eq!(ids(TRANSCRIPTS), ids(BUILT_IN));
     for (id, _) in TRANSCRIPTS {
-        let (happened, _) = perform(&built_in(id).unwrap());
+        let (happened, _) = run_scenario(&built_in(id).unwrap());
         expect_file![folder.join(id).with_extension("txt")].assert_eq(&happened);
     }
     let files = fs::read_dir(folder).unwrap();
@@ -37,10 +37,13 @@ fn every_scenario_gives_the_events_that_are_written_down() {
 fn every_scenario_meets_its_expectations_and_names_only_messages_that_are_sent() {
     for (id, text) in BUILT_IN {
         let scenario = Scenario::parse(text).unwrap_or_else(|why| panic!("{id}: {why}"));
-        let (told, cluster) = perform(&scenario);
+        let (transcript, cluster) = run_scenario(&scenario);
         assert_eq!(scenario.expect.missed(&cluster), [], "{id}");
         assert!(cluster.waiting().is_empty(), "{id}");
-        assert!(!told.contains(" cannot "), "{id}: a command is refused");
+        assert!(
+            !transcript.contains(" cannot "),
+            "{id}: a command is refused"
+        );
         assert_ne!(scenario.expect.violation, Expected::Anything, "{id}");
         let broken = scenario.title.starts_with("Broken");
         let expected = matches!(scenario.expect.violation, Expected::Just(_));
@@ -52,7 +55,7 @@ fn every_scenario_meets_its_expectations_and_names_only_messages_that_are_sent()
 }
 
 #[test]
-fn every_note_has_its_moment_and_is_short() {
+fn every_note_is_shown_at_its_own_moment_and_is_short() {
     for (id, _) in BUILT_IN {
         let scenario = built_in(id).unwrap();
         assert!(
@@ -72,11 +75,11 @@ fn every_note_has_its_moment_and_is_short() {
             .play(|_, events| facts.extend_from_slice(events))
             .unwrap();
         for note in &scenario.notes {
-            let comes = match note.when {
+            let is_shown = match note.when {
                 When::At(at) => at <= cluster.now(),
                 When::On(occasion) => facts.iter().any(|event| occasion.is(&event.fact)),
             };
-            assert!(comes, "{id}: “{}” is never shown", note.title);
+            assert!(is_shown, "{id}: “{}” is never shown", note.title);
             let text = scenario.filled_in(&note.text);
             assert!(text.chars().count() <= 160, "{id}: {text}");
             // The title must fit under a segment of the timeline.
@@ -98,7 +101,7 @@ fn every_note_has_its_moment_and_is_short() {
 }
 
 #[test]
-fn every_scenario_is_read_again_as_it_was_written() {
+fn every_scenario_round_trips_through_json() {
     for (id, _) in BUILT_IN {
         let scenario = built_in(id).unwrap();
         let written = scenario.to_json();
@@ -107,7 +110,7 @@ fn every_scenario_is_read_again_as_it_was_written() {
 }
 
 /// For each scenario, the sentences that show its point. Its transcript must contain them in this order.
-const PROMISES: &[(&str, &[&str])] = &[
+const KEY_SENTENCES: &[(&str, &[&str])] = &[
     ("hello", &["“Hello” is chosen", "L learns “Hello”"]),
     (
         "chosen-is-not-learned",
@@ -709,11 +712,11 @@ const PROMISES: &[(&str, &[&str])] = &[
 ];
 
 #[test]
-fn every_scenario_keeps_its_promise() {
-    assert_eq!(PROMISES.len(), BUILT_IN.len());
-    for (id, sentences) in PROMISES {
-        let (told, _) = perform(&built_in(id).unwrap());
-        let mut rest = told.as_str();
+fn every_transcript_has_its_key_sentences_in_order() {
+    assert_eq!(KEY_SENTENCES.len(), BUILT_IN.len());
+    for (id, sentences) in KEY_SENTENCES {
+        let (transcript, _) = run_scenario(&built_in(id).unwrap());
+        let mut rest = transcript.as_str();
         for sentence in *sentences {
             let Some(at) = rest.find(sentence) else {
                 panic!("{id}: “{sentence}” is missing or out of order");
@@ -721,22 +724,22 @@ fn every_scenario_keeps_its_promise() {
             rest = &rest[at..];
         }
     }
-    let (duel, _) = perform(&built_in("duel").unwrap());
+    let (duel, _) = run_scenario(&built_in("duel").unwrap());
     assert!(!duel.contains("votes for"), "no acceptor ever votes");
-    let (stuck, cluster) = perform(&built_in("first-vote-wins").unwrap());
+    let (stuck, cluster) = run_scenario(&built_in("first-vote-wins").unwrap());
     assert!(!stuck.contains("is chosen"), "no value ever has two votes");
     let why = cluster.obstacle().unwrap().to_string();
     assert_eq!(
         why,
         "the vote is split: no value can get more than 1 of the 2 votes needed"
     );
-    let (_, mut decided) = perform(&built_in("one-boss").unwrap());
+    let (_, mut decided) = run_scenario(&built_in("one-boss").unwrap());
     for process in [ProcessId(0), ProcessId(1)] {
         let amnesia = Amnesia::NONE;
         decided.apply(Command::Crash { process, amnesia }, &mut Vec::new());
     }
     assert_eq!(decided.obstacle(), None, "there is nothing more to choose");
-    let (one_way, _) = perform(&built_in("one-way-link").unwrap());
+    let (one_way, _) = run_scenario(&built_in("one-way-link").unwrap());
     assert!(
         !one_way.contains("P knows that"),
         "P never hears that its value is chosen"

@@ -3,7 +3,7 @@
 //! `PAXOS_LINKS=1000000 cargo test --release --test native link_fuzz::` tries a million links. A failing link is shrunk
 //! before it is printed.
 
-use crate::links::made;
+use crate::links::sample_runs;
 use crate::support;
 
 use std::cell::Cell;
@@ -17,7 +17,7 @@ use proptest::prelude::{Strategy, any, prop_assert, prop_oneof};
 use proptest::sample::{Index, select};
 use proptest::strategy::Just;
 
-use support::edits::{edited, try_all};
+use support::fuzz::{edited, try_all};
 use support::seeds::number;
 
 /// The number of threads that share the cases. Each has its own seed.
@@ -26,11 +26,11 @@ const SEED: u64 = 0x5eed;
 
 /// Generates links from edited valid payloads, and sometimes from random bytes. Their checksums are correct, but one
 /// link in ten then has a character changed.
-fn links(sound: Vec<Vec<u8>>) -> impl Strategy<Value = String> {
+fn links(valid_payloads: Vec<Vec<u8>>) -> impl Strategy<Value = String> {
     // The varint encoding of `u64::MAX`.
     let number = [&[0xff; 9][..], &[1]].concat();
     let bytes = prop_oneof![
-        19 => edited(sound, 12, Just(number)),
+        19 => edited(valid_payloads, 12, Just(number)),
         1 => vec(any::<u8>(), 0..200),
     ];
     let signs = select(vec!["", "<", "%", "=", "ż", "0", "2", " "]);
@@ -46,14 +46,14 @@ fn links(sound: Vec<Vec<u8>>) -> impl Strategy<Value = String> {
 }
 
 #[test]
-fn no_link_makes_the_reader_panic_and_what_is_read_is_a_run_like_any_other() {
+fn no_link_causes_a_panic_and_every_opened_run_is_usable() {
     let count = number("PAXOS_LINKS").unwrap_or(10_000);
     let count = u32::try_from(count).expect("PAXOS_LINKS fits in a u32");
     let each = count / PARTS as u32;
-    let sound = &sound();
+    let valid_payloads = &valid_payloads();
     let read: u32 = thread::scope(|scope| {
         let parts: Vec<_> = (0..PARTS)
-            .map(|part| scope.spawn(move || how_many_are_read(each, SEED + part, sound)))
+            .map(|part| scope.spawn(move || fuzz(each, SEED + part, valid_payloads)))
             .collect();
         parts.into_iter().map(|part| part.join().unwrap()).sum()
     });
@@ -65,9 +65,9 @@ fn no_link_makes_the_reader_panic_and_what_is_read_is_a_run_like_any_other() {
 }
 
 /// Tries `count` generated links and returns how many of them opened.
-fn how_many_are_read(count: u32, seed: u64, sound: &[Vec<u8>]) -> u32 {
+fn fuzz(count: u32, seed: u64, valid_payloads: &[Vec<u8>]) -> u32 {
     let read = Cell::new(0_u32);
-    try_all(count, seed, &links(sound.to_vec()), |link| {
+    try_all(count, seed, &links(valid_payloads.to_vec()), |link| {
         match Run::from_link(&link) {
             Err(why) => {
                 let fits = why.0.starts_with("the link") && why.0.len() < 500;
@@ -76,7 +76,7 @@ fn how_many_are_read(count: u32, seed: u64, sound: &[Vec<u8>]) -> u32 {
             Ok(run) => {
                 read.set(read.get() + 1);
                 if read.get().is_multiple_of(16) {
-                    is_a_run_like_any_other(run, &link);
+                    assert_usable(run, &link);
                 }
             }
         }
@@ -86,11 +86,11 @@ fn how_many_are_read(count: u32, seed: u64, sound: &[Vec<u8>]) -> u32 {
 }
 
 /// Asserts that the run round-trips through a link, and that every branch can be shown and continued.
-fn is_a_run_like_any_other(run: Run, what: &str) {
+fn assert_usable(run: Run, what: &str) {
     let again = run.to_link();
     let back = Run::from_link(&again).unwrap_or_else(|why| panic!("{what}: {why}"));
     assert_eq!(back.to_link(), again, "{what}");
-    made::same(&back, &run);
+    sample_runs::assert_same_run(&back, &run);
     for branch in run.branches() {
         let mut shown = run.clone();
         shown.switch(branch.id()).unwrap();
@@ -105,24 +105,24 @@ fn is_a_run_like_any_other(run: Run, what: &str) {
 }
 
 /// Returns the payloads of valid links, without their version and checksum.
-fn sound() -> Vec<Vec<u8>> {
+fn valid_payloads() -> Vec<Vec<u8>> {
     let alone = |run: Run| run.to_link();
     let links = [
-        alone(made::own()),
-        alone(made::hello()),
-        alone(made::broken()),
-        alone(made::uneven()),
-        alone(made::branches()),
-        alone(made::messages()),
-        alone(made::crowd(30)),
-        alone(made::hundred_deeds("duel")),
-        alone(made::hundred_deeds("rough-network")),
+        alone(sample_runs::custom_cluster()),
+        alone(sample_runs::hello()),
+        alone(sample_runs::broken_rules()),
+        alone(sample_runs::uneven_quorums()),
+        alone(sample_runs::branches()),
+        alone(sample_runs::messages()),
+        alone(sample_runs::crowd(30)),
+        alone(sample_runs::hundred_commands("duel")),
+        alone(sample_runs::hundred_commands("rough-network")),
     ];
-    let said = |link: &String| {
+    let payload = |link: &String| {
         let bytes = BASE64URL_NOPAD.decode(&link.as_bytes()[1..]).unwrap();
         bytes[..bytes.len() - 2].to_vec()
     };
-    links.iter().map(said).collect()
+    links.iter().map(payload).collect()
 }
 
 /// Encodes any payload as a version 1 link with a correct checksum.

@@ -3,40 +3,40 @@
 //! `cargo test --test native plays::` runs one module.
 
 mod actors;
-mod boundary;
+mod ballot_order;
 mod budgets;
-mod canvas;
 mod checker;
-mod circles;
-mod colours;
+mod color_contrast;
+mod common_mistakes;
 mod conform;
 mod exports;
 mod faults;
 mod features;
 mod history;
-mod knowledge;
+mod import_cycles;
 mod library;
 mod link_fuzz;
 mod links;
-mod logs;
-mod mistakes;
+mod multi_paxos;
 mod nemesis;
 mod notes;
-mod order_of_ballots;
+mod observer;
 mod plays;
-mod poses;
-mod predictions;
+mod process_knowledge;
+mod protocol_boundary;
+mod quiz;
 mod refinement;
 mod rules;
+mod sandbox_layout;
 mod scenario_files;
 mod scenario_fuzz;
 mod scene;
 mod schedules;
-mod second_opinion;
+mod sentence_oracle;
+mod sentence_wording;
+mod stage_layout;
+mod stateright_comparison;
 mod support;
-mod truth;
-mod watch;
-mod words;
 
 /// Cargo's test discovery is off, so a file that is declared nowhere would never run.
 #[test]

@@ -8,14 +8,14 @@ use std::collections::BTreeSet;
 use nemesis::Nemesis;
 use paxos_playground::simulation::{Chance, Cluster, Command, Event, Millis, Network};
 
-/// The hash of [`everything`], which must be the same on every machine.
+/// The hash of [`sample_text`], which must be the same on every machine.
 const DIGEST: u64 = 0x4fb8_bc34_86ee_6bfb;
 
 /// A command's name, and whether it has its optional argument: a link to heal, a message to hold or release, or a
 /// link's delay.
-type Sort = (&'static str, bool);
+type CommandKind = (&'static str, bool);
 
-fn sort(command: &Command) -> Sort {
+fn kind_of(command: &Command) -> CommandKind {
     let special = match command {
         Command::Heal { link } => link.is_some(),
         Command::Hold { message } | Command::Release { message } => message.is_some(),
@@ -25,12 +25,15 @@ fn sort(command: &Command) -> Sort {
     (command.name(), special)
 }
 
-fn sorts(commands: &[(Millis, Command)]) -> BTreeSet<Sort> {
-    commands.iter().map(|(_, command)| sort(command)).collect()
+fn kinds_of(commands: &[(Millis, Command)]) -> BTreeSet<CommandKind> {
+    commands
+        .iter()
+        .map(|(_, command)| kind_of(command))
+        .collect()
 }
 
 /// Injects `commands` commands into a new cluster. Returns the cluster, the commands and the events.
-fn attacked(
+fn run_with_faults(
     nemesis: &mut Nemesis,
     seed: u64,
     commands: u32,
@@ -43,10 +46,11 @@ fn attacked(
 }
 
 #[test]
-fn one_has_every_fault_and_others_leave_some_out() {
-    let all = sorts(&attacked(&mut Nemesis::with_every_fault(1), 1, 2_000).1);
+fn with_every_fault_uses_all_command_kinds_and_new_uses_a_subset() {
+    let all = kinds_of(&run_with_faults(&mut Nemesis::with_every_fault(1), 1, 2_000).1);
     assert_eq!(all.len(), 19, "{all:?}");
-    let others = (0..20).map(|seed| sorts(&attacked(&mut Nemesis::new(seed), seed, 1_000).1));
+    let others =
+        (0..20).map(|seed| kinds_of(&run_with_faults(&mut Nemesis::new(seed), seed, 1_000).1));
     let others: BTreeSet<_> = others.collect();
     assert!(
         others.len() > 10,
@@ -59,22 +63,22 @@ fn one_has_every_fault_and_others_leave_some_out() {
 }
 
 #[test]
-fn whoever_comes_back_at_once_is_away_for_one_command() {
-    let (_, commands, _) = attacked(&mut Nemesis::with_every_fault(3), 3, 2_000);
+fn many_crashes_are_followed_by_an_immediate_restart() {
+    let (_, commands, _) = run_with_faults(&mut Nemesis::with_every_fault(3), 3, 2_000);
     let names: Vec<_> = commands.iter().map(|(_, command)| command.name()).collect();
     let crashes = names.iter().filter(|name| **name == "crash").count();
-    let moments = names
+    let immediate_restarts = names
         .windows(2)
         .filter(|two| *two == ["crash", "restart"])
         .count();
     assert!(
-        (crashes / 3..=crashes * 3 / 4).contains(&moments),
-        "{moments} of {crashes}"
+        (crashes / 3..=crashes * 3 / 4).contains(&immediate_restarts),
+        "{immediate_restarts} of {crashes}"
     );
 }
 
 #[test]
-fn no_more_than_five_commands_wait() {
+fn at_most_five_commands_wait_for_a_message() {
     let most = (0..20).map(|seed| {
         let mut nemesis = Nemesis::with_every_fault(seed);
         let mut cluster = Cluster::new(&Nemesis::setup(seed, 2, 3, 1)).unwrap();
@@ -88,9 +92,10 @@ fn no_more_than_five_commands_wait() {
 }
 
 #[test]
-fn healed_all_is_as_it_should_be() {
+fn heal_removes_all_faults() {
     for seed in 0..50 {
-        let (mut cluster, _, mut events) = attacked(&mut Nemesis::with_every_fault(seed), seed, 60);
+        let (mut cluster, _, mut events) =
+            run_with_faults(&mut Nemesis::with_every_fault(seed), seed, 60);
         let done = Nemesis::heal(&mut cluster, &mut events);
         assert!(
             done.iter().all(|command| cluster.check(command).is_err()),
@@ -108,7 +113,7 @@ fn healed_all_is_as_it_should_be() {
 }
 
 #[test]
-fn a_cluster_to_be_attacked_has_those_who_were_asked_for_and_loses_messages() {
+fn setup_has_the_requested_processes_and_a_lossy_network() {
     let setup = Nemesis::setup(7, 2, 3, 1);
     let names: Vec<_> = setup.processes.iter().map(|spec| &*spec.name).collect();
     assert_eq!(names, ["P1", "P2", "A1", "A2", "A3", "L1"]);
@@ -121,7 +126,7 @@ fn a_cluster_to_be_attacked_has_those_who_were_asked_for_and_loses_messages() {
 }
 
 #[test]
-fn a_run_counts_events_and_choices_watched_or_not() {
+fn run_gives_the_same_counts_with_and_without_the_monitor() {
     let (events, chosen) = Nemesis::run(5, 20_000, true);
     assert!((20_000..20_200).contains(&events), "{events}");
     assert!(chosen > 10, "further ballots choose the same: {chosen}");
@@ -134,7 +139,7 @@ fn a_run_counts_events_and_choices_watched_or_not() {
 }
 
 /// Returns the commands and events of forty nemeses as text: twenty with a subset of the faults and twenty with all.
-fn everything() -> String {
+fn sample_text() -> String {
     let all = (0..20).flat_map(|seed| {
         [
             (seed, Nemesis::new(seed)),
@@ -142,7 +147,7 @@ fn everything() -> String {
         ]
     });
     let words = all.map(|(seed, mut nemesis)| {
-        let (mut cluster, commands, mut events) = attacked(&mut nemesis, seed, 100);
+        let (mut cluster, commands, mut events) = run_with_faults(&mut nemesis, seed, 100);
         let healed = Nemesis::heal(&mut cluster, &mut events);
         format!("{commands:?} {healed:?} {events:?}")
             .replace(", hand: false", "")
@@ -155,9 +160,9 @@ fn everything() -> String {
 }
 
 #[test]
-fn a_seed_means_the_same_for_ever() {
+fn seeds_produce_the_recorded_digest() {
     // FNV-1a.
-    let digest = everything()
+    let digest = sample_text()
         .bytes()
         .fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
             (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)

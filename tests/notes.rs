@@ -37,7 +37,7 @@ fn has_come(run: &Run, note: &Note) -> bool {
 }
 
 /// Returns the note's title and text, with placeholders filled in.
-fn told(run: &Run, note: usize) -> String {
+fn note_text(run: &Run, note: usize) -> String {
     let scenario = run.scenario();
     let note = &scenario.notes[note];
     format!(
@@ -74,9 +74,9 @@ fn false_claims(run: &Run, text: &str) -> Vec<String> {
     for value in &values {
         let says = |what: &str| {
             let sentence = format!("“{value}” {what}");
-            let asks = format!("{sentence}?");
+            let question = format!("{sentence}?");
             let later = format!("until {sentence}");
-            text.contains(&sentence) && !text.contains(&asks) && !text.contains(&later)
+            text.contains(&sentence) && !text.contains(&question) && !text.contains(&later)
         };
         claim(
             !says("is chosen") || chosen(value),
@@ -125,13 +125,13 @@ fn false_claims(run: &Run, text: &str) -> Vec<String> {
 }
 
 #[test]
-fn no_note_is_shown_before_its_moment_while_a_run_goes_on() {
+fn no_note_is_shown_early_or_makes_a_false_claim() {
     for (id, mut run) in library() {
         let mut seen = Vec::new();
         loop {
-            let beat = run.beat();
+            let step = run.beat();
             let notes = &run.scenario().notes;
-            if let Some(note) = beat.map(|beat| run.beats()[beat].note) {
+            if let Some(note) = step.map(|step| run.beats()[step].note) {
                 assert!(
                     has_come(&run, &notes[note]),
                     "{id}: {} at {}",
@@ -139,7 +139,7 @@ fn no_note_is_shown_before_its_moment_while_a_run_goes_on() {
                     run.cursor().time
                 );
                 assert_eq!(
-                    false_claims(&run, &told(&run, note)),
+                    false_claims(&run, &note_text(&run, note)),
                     [""; 0],
                     "{id}: {}",
                     notes[note].title
@@ -148,8 +148,8 @@ fn no_note_is_shown_before_its_moment_while_a_run_goes_on() {
                 let come = notes.iter().any(|note| has_come(&run, note));
                 assert!(!come, "{id}: a note is missing at {}", run.cursor().time);
             }
-            if seen.last() != Some(&beat) {
-                seen.push(beat);
+            if seen.last() != Some(&step) {
+                seen.push(step);
             }
             // Advance as the page does: to the next event, or to the time of the next note.
             let until = run.scenario().until;
@@ -183,13 +183,13 @@ const FRAME: f64 = 16.0;
 
 /// Plays a run frame by frame, as the page does. Returns each note with the time for which it pauses the run, and the
 /// time that each message was in flight, in real milliseconds.
-fn perform(run: &mut Run) -> (Vec<(usize, f64)>, Vec<f64>) {
+fn play_frame_by_frame(run: &mut Run) -> (Vec<(usize, f64)>, Vec<f64>) {
     let (mut read, mut flights) = (Vec::new(), Vec::new());
     let mut flying: BTreeMap<MessageId, f64> = BTreeMap::new();
-    for beat in 0..run.beats().len() {
+    for step in 0..run.beats().len() {
         let mut instant = run.cluster().now().0 as f64;
-        while !run.play_to_beat(beat, Millis(instant as u64), u64::MAX) {
-            assert!(run.beat() < Some(beat), "a note was skipped");
+        while !run.play_to_beat(step, Millis(instant as u64), u64::MAX) {
+            assert!(run.beat() < Some(step), "a note was skipped");
             instant += FRAME * pace(run);
             let now = run.cluster().in_flight().filter(|its| !its.is_own());
             let now: BTreeSet<MessageId> = now.map(|its| its.id).collect();
@@ -205,28 +205,28 @@ fn perform(run: &mut Run) -> (Vec<(usize, f64)>, Vec<f64>) {
                 flies
             });
         }
-        assert_eq!(run.beat(), Some(beat), "a note is shown at its moment");
+        assert_eq!(run.beat(), Some(step), "a note is shown at its moment");
         read.push((
-            run.beats()[beat].note,
-            run.beats()[beat].reading.as_millis() as f64,
+            run.beats()[step].note,
+            run.beats()[step].reading.as_millis() as f64,
         ));
     }
     (read, flights)
 }
 
 #[test]
-fn a_run_that_plays_shows_every_note_for_as_long_as_it_takes_to_read() {
+fn playback_shows_every_note_long_enough_to_read() {
     for (id, mut run) in library() {
         let scenario = run.scenario().clone();
         assert_eq!(run.story().left_out, [], "{id}");
-        let (read, flights) = perform(&mut run);
+        let (read, flights) = play_frame_by_frame(&mut run);
         let notes: Vec<usize> = read.iter().map(|(note, _)| *note).collect();
         assert!(
             notes.into_iter().eq(0..scenario.notes.len()),
             "{id}: none is skipped"
         );
         for (note, time) in read {
-            let words = told(&run, note).split_whitespace().count() as f64;
+            let words = note_text(&run, note).split_whitespace().count() as f64;
             assert!(
                 time >= 250.0 * words && time >= 2_500.0,
                 "{id}: {time} ms for {words} words"
@@ -242,7 +242,7 @@ fn a_run_that_plays_shows_every_note_for_as_long_as_it_takes_to_read() {
 }
 
 #[test]
-fn in_a_crowd_time_passes_slowly_enough_to_follow_what_arrives() {
+fn playback_slows_down_when_many_messages_are_in_flight() {
     let processes = |letter: &str, role: &str, count: usize| -> Vec<String> {
         let process = |i| format!(r#"{{"id":"{letter}{i}","roles":["{role}"]}}"#);
         (0..count).map(process).collect()
@@ -286,7 +286,7 @@ fn in_a_crowd_time_passes_slowly_enough_to_follow_what_arrives() {
 }
 
 #[test]
-fn next_and_back_go_through_every_note_and_to_its_moment() {
+fn stepping_forward_and_back_visits_every_note_at_its_moment() {
     for (id, mut run) in library() {
         let count = run.scenario().notes.len();
         let walk: Vec<usize> = (0..count).chain((0..count).rev()).chain(0..count).collect();
@@ -301,7 +301,7 @@ fn next_and_back_go_through_every_note_and_to_its_moment() {
                 "{id}: another note has the same moment"
             );
             assert_eq!(
-                false_claims(&run, &told(&run, note)),
+                false_claims(&run, &note_text(&run, note)),
                 [""; 0],
                 "{id}: {}",
                 notes[note].title
@@ -321,7 +321,7 @@ fn next_and_back_go_through_every_note_and_to_its_moment() {
 }
 
 #[test]
-fn a_beat_that_does_not_come_any_more_moves_nothing() {
+fn going_to_an_unreachable_note_does_not_move_the_cursor() {
     let mut run = run(built_in("hello").unwrap());
     run.run_until(Millis(100));
     run.apply(Command::Crash {
@@ -343,7 +343,7 @@ fn a_beat_that_does_not_come_any_more_moves_nothing() {
 
 /// The budget limits only new simulation; notes that were reached before can always be revisited.
 #[test]
-fn no_beat_makes_a_run_longer_than_it_may_be() {
+fn going_to_a_note_respects_the_work_budget() {
     let mut run = run(built_in("duel").unwrap());
     let last = run.beats().len() - 1;
     assert!(!run.go_to_beat(last, run.work() + 20));
@@ -360,7 +360,7 @@ fn notes_out_of_order_are_shown_in_the_order_of_their_moments() {
     let mut hello = built_in("hello").unwrap();
     hello.notes.reverse();
     let mut run = run(hello);
-    let notes: Vec<_> = run.beats().iter().map(|beat| beat.note).collect();
+    let notes: Vec<_> = run.beats().iter().map(|step| step.note).collect();
     assert_eq!(notes, [6, 5, 4, 3, 2, 1, 0]);
     let mut seen = vec![run.beat()];
     while run.step() {
@@ -372,7 +372,7 @@ fn notes_out_of_order_are_shown_in_the_order_of_their_moments() {
 }
 
 #[test]
-fn notes_give_way_once_somebody_did_something_and_come_back_before_it() {
+fn a_user_command_marks_the_run_as_changed_from_then_on() {
     for (id, mut run) in library() {
         let last = run.scenario().notes.len() - 1;
         assert!(
@@ -398,7 +398,7 @@ fn notes_give_way_once_somebody_did_something_and_come_back_before_it() {
 }
 
 #[test]
-fn notes_give_way_in_a_run_that_was_saved_as_a_scenario_too() {
+fn a_user_command_still_counts_as_a_change_after_saving_as_a_scenario() {
     let mut run = run(built_in("hello").unwrap());
     run.run_until(Millis(100));
     run.apply(Command::Crash {
@@ -421,7 +421,7 @@ fn words(text: &str) -> Vec<&str> {
 }
 
 #[test]
-fn notes_of_the_library_follow_other_names_and_other_values() {
+fn built_in_notes_follow_renamed_processes_and_changed_values() {
     for (id, run) in library() {
         let mut scenario = Scenario::clone(run.scenario());
         let names: Vec<_> = scenario
@@ -461,7 +461,7 @@ fn notes_of_the_library_follow_other_names_and_other_values() {
 }
 
 #[test]
-fn no_note_says_that_a_value_is_chosen_which_nobody_proposes() {
+fn notes_stay_true_when_a_proposed_value_is_replaced() {
     for (id, _) in BUILT_IN {
         let mut scenario = built_in(id).unwrap();
         let proposers: Vec<_> = scenario
@@ -474,16 +474,16 @@ fn no_note_says_that_a_value_is_chosen_which_nobody_proposes() {
             .collect();
         for process in proposers {
             let old = scenario.proposes(process).unwrap().clone();
-            let goes_on = scenario.propose_instead(process, &"another one".into());
+            let keeps_notes = scenario.propose_instead(process, &"another one".into());
             let mut run = run(scenario.clone());
             let count = run.scenario().notes.len();
-            assert!(goes_on || count == 0, "{id}");
+            assert!(keeps_notes || count == 0, "{id}");
             for note in 0..count {
                 assert!(
                     run.go_to_beat(note, u64::MAX),
                     "{id}: note {note} with another value"
                 );
-                let text = told(&run, note);
+                let text = note_text(&run, note);
                 assert_eq!(false_claims(&run, &text), [""; 0], "{id}: {text}");
                 assert!(
                     !text.contains(&format!("“{old}” is chosen")),
@@ -510,5 +510,8 @@ fn a_link_of_a_renamed_run_is_short_and_its_notes_have_the_new_names() {
     );
     let opened = Run::from_link(&link).unwrap();
     assert_eq!(opened.scenario().notes, plain.scenario().notes);
-    assert_eq!(told(&opened, 0).split('.').next(), Some("A late proposer"));
+    assert_eq!(
+        note_text(&opened, 0).split('.').next(),
+        Some("A late proposer")
+    );
 }

@@ -19,7 +19,7 @@ fn folder() -> PathBuf {
 }
 
 #[test]
-fn every_play_gives_the_events_that_are_written_in_it() {
+fn every_play_produces_its_recorded_events() {
     for (name, _) in ALL {
         // Read the file, because the compiled-in copy may predate an update.
         let file = expect_file![folder().join(name).with_extension("play")];
@@ -29,7 +29,7 @@ fn every_play_gives_the_events_that_are_written_in_it() {
 }
 
 #[test]
-fn no_play_is_forgotten() {
+fn every_play_file_is_listed() {
     let files: BTreeSet<String> = fs::read_dir(folder())
         .unwrap()
         .map(|entry| entry.unwrap().file_name().into_string().unwrap())
@@ -39,7 +39,7 @@ fn no_play_is_forgotten() {
 }
 
 #[test]
-fn the_hello_play_is_the_scenario_that_the_page_opens_on() {
+fn the_hello_play_matches_the_built_in_scenario() {
     let (_, text) = ALL[0];
     let play = Play::parse(text).unwrap();
     let hello = built_in("hello").unwrap();
@@ -48,12 +48,12 @@ fn the_hello_play_is_the_scenario_that_the_page_opens_on() {
 }
 
 #[test]
-fn a_play_that_cannot_be_read_says_where_and_why() {
+fn a_malformed_play_is_refused_with_its_line_and_reason() {
     let why = |text: &str| Play::parse(text).err().unwrap();
-    let cast = "processes: P proposer\n";
+    let processes = "processes: P proposer\n";
     assert!(why("colour: red").starts_with("line 1: unknown setting"));
     assert!(why("processes: P king").contains("king is no role"));
-    assert!(why(&format!("{cast}> at 0 dance P")).starts_with("line 2: unknown command"));
-    assert!(why(&format!("{cast}> at 0 crash Z")).contains("no such process"));
-    assert!(why(&format!("{cast}> at 1 crash P\n> at 0 restart P")).contains("is later"));
+    assert!(why(&format!("{processes}> at 0 dance P")).starts_with("line 2: unknown command"));
+    assert!(why(&format!("{processes}> at 0 crash Z")).contains("no such process"));
+    assert!(why(&format!("{processes}> at 1 crash P\n> at 0 restart P")).contains("is later"));
 }

@@ -17,7 +17,7 @@ use paxos_playground::scenario::{Place, built_in};
 use paxos_playground::simulation::{Cluster, Envelope, Fact, Millis, Roles};
 use support::play::transcript;
 use support::schedule::Schedule;
-use support::stage::Stage;
+use support::test_cluster::TestCluster;
 
 const P: ProcessId = ProcessId(0);
 const ABC: [ProcessId; 3] = [ProcessId(1), ProcessId(2), ProcessId(3)];
@@ -36,50 +36,50 @@ fn n(round: u32) -> Ballot {
 
 #[test]
 fn an_acceptor_that_votes_also_raises_its_promise() {
-    let mut stage = Stage::new("P proposer, Q proposer, A acceptor, B acceptor, C acceptor");
+    let mut sim = TestCluster::new("P proposer, Q proposer, A acceptor, B acceptor, C acceptor");
     // C misses Q's `Prepare`, but gets Q's `Accept`.
-    stage.crash("C");
-    stage.propose("Q", "World");
-    stage.until(15);
-    stage.restart("C");
-    assert_eq!(stage.acceptor("C").promised(), None);
-    stage.until(35);
-    let vote = stage.acceptor("C").vote().expect("it got the Accept");
-    assert_eq!(stage.acceptor("C").promised(), Some(vote.ballot));
+    sim.crash("C");
+    sim.propose("Q", "World");
+    sim.until(15);
+    sim.restart("C");
+    assert_eq!(sim.acceptor("C").promised(), None);
+    sim.until(35);
+    let vote = sim.acceptor("C").vote().expect("it got the Accept");
+    assert_eq!(sim.acceptor("C").promised(), Some(vote.ballot));
     // 1.P is lower than 1.Q, which C has promised only implicitly, by voting.
-    stage.propose("P", "Hello");
-    stage.finish();
-    assert!(stage.said("C refuses Prepare(1.P): it has promised 1.Q"));
-    assert_eq!(stage.chosen(), Some("World"));
+    sim.propose("P", "Hello");
+    sim.finish();
+    assert!(sim.has_sentence("C refuses Prepare(1.P): it has promised 1.Q"));
+    assert_eq!(sim.chosen(), Some("World"));
 }
 
 #[test]
 fn a_promise_is_durable_before_it_is_sent() {
-    let mut stage = Stage::new("P proposer, Q proposer, A acceptor, B acceptor, C acceptor");
-    stage.propose("Q", "World");
-    while !stage.said("A sends Promise(1.Q)") {
-        assert!(stage.cluster.step(&mut stage.events));
+    let mut sim = TestCluster::new("P proposer, Q proposer, A acceptor, B acceptor, C acceptor");
+    sim.propose("Q", "World");
+    while !sim.has_sentence("A sends Promise(1.Q)") {
+        assert!(sim.cluster.step(&mut sim.events));
     }
     // A crashes at the instant at which it has sent its promise.
-    stage.crash("A");
-    stage.restart("A");
-    stage.propose("P", "Hello");
-    stage.finish();
-    assert!(stage.said("A refuses Prepare(1.P): it has promised 1.Q"));
+    sim.crash("A");
+    sim.restart("A");
+    sim.propose("P", "Hello");
+    sim.finish();
+    assert!(sim.has_sentence("A refuses Prepare(1.P): it has promised 1.Q"));
 }
 
 #[test]
-fn a_promise_carries_the_vote_and_a_crash_does_not_change_that() {
-    let mut stage = Stage::new("P proposer, A acceptor");
-    stage.propose("P", "Hello");
-    stage.finish();
-    let before = stage.acceptor("A");
-    stage.crash("A");
-    stage.restart("A");
-    assert_eq!(stage.acceptor("A"), before);
-    stage.propose("P", "World");
-    stage.finish();
-    assert!(stage.said("A sends Promise(2.P, 1.P Hello) to P"));
+fn a_promise_reports_the_vote_even_after_a_crash() {
+    let mut sim = TestCluster::new("P proposer, A acceptor");
+    sim.propose("P", "Hello");
+    sim.finish();
+    let before = sim.acceptor("A");
+    sim.crash("A");
+    sim.restart("A");
+    assert_eq!(sim.acceptor("A"), before);
+    sim.propose("P", "World");
+    sim.finish();
+    assert!(sim.has_sentence("A sends Promise(2.P, 1.P Hello) to P"));
 }
 
 /// Tries every combination of votes of three acceptors, with their promises arriving in every order.
@@ -94,7 +94,7 @@ fn a_proposer_takes_the_value_of_the_highest_vote_of_a_quorum_or_else_its_own() 
         [2, 0, 1],
         [2, 1, 0],
     ];
-    for (a, b, c) in cube(votes) {
+    for (a, b, c) in triples(votes) {
         for order in orders {
             let mut proposer = Proposer::new(P);
             // Raise the proposer's ballot above those of all the votes.
@@ -121,13 +121,13 @@ fn a_proposer_takes_the_value_of_the_highest_vote_of_a_quorum_or_else_its_own() 
 }
 
 /// Returns all triples of the given items.
-fn cube<T: Copy>(of: [T; 4]) -> impl Iterator<Item = (T, T, T)> {
+fn triples<T: Copy>(of: [T; 4]) -> impl Iterator<Item = (T, T, T)> {
     let pairs = of.into_iter().flat_map(move |a| of.map(|b| (a, b)));
     pairs.flat_map(move |(a, b)| of.map(|c| (a, b, c)))
 }
 
 #[test]
-fn what_arrives_twice_counts_once() {
+fn a_duplicated_message_is_counted_once() {
     let mut acceptor = Acceptor::default();
     let mut proposer = Proposer::new(P);
     let mut learner = Learner::default();
@@ -136,46 +136,49 @@ fn what_arrives_twice_counts_once() {
     let [a, b, _] = ABC;
 
     acceptor.on_prepare(n(1), Mutations::NONE);
-    unchanged(&mut acceptor, |acceptor| {
+    assert_unchanged(&mut acceptor, |acceptor| {
         acceptor.on_prepare(n(1), Mutations::NONE)
     });
     acceptor.on_accept(n(1), OWN, Mutations::NONE);
-    unchanged(&mut acceptor, |acceptor| {
+    assert_unchanged(&mut acceptor, |acceptor| {
         acceptor.on_accept(n(1), OWN, Mutations::NONE)
     });
-    unchanged(&mut acceptor, |acceptor| {
+    assert_unchanged(&mut acceptor, |acceptor| {
         acceptor.on_prepare(n(1), Mutations::NONE)
     });
 
     proposer.on_promise(a, n(1), None, &quorums, Mutations::NONE);
-    unchanged(&mut proposer, |p| {
+    assert_unchanged(&mut proposer, |p| {
         p.on_promise(a, n(1), None, &quorums, Mutations::NONE)
     });
     assert!(matches!(proposer.phase(), Phase::Preparing { .. }));
     proposer.on_promise(b, n(1), None, &quorums, Mutations::NONE);
     proposer.on_accepted(a, n(1), OWN, &quorums);
-    unchanged(&mut proposer, |p| p.on_accepted(a, n(1), OWN, &quorums));
-    unchanged(&mut proposer, |p| {
+    assert_unchanged(&mut proposer, |p| p.on_accepted(a, n(1), OWN, &quorums));
+    assert_unchanged(&mut proposer, |p| {
         p.on_promise(b, n(1), None, &quorums, Mutations::NONE)
     });
     assert!(matches!(proposer.phase(), Phase::Accepting { .. }));
 
     learner.on_accepted(a, n(1), OWN, &quorums, Mutations::NONE);
-    unchanged(&mut learner, |l| {
+    assert_unchanged(&mut learner, |l| {
         l.on_accepted(a, n(1), OWN, &quorums, Mutations::NONE)
     });
     assert_eq!(learner.learned(), None);
 }
 
 /// Asserts that `act` leaves `state` unchanged.
-fn unchanged<T: Clone + PartialEq + Debug, Step>(state: &mut T, act: impl FnOnce(&mut T) -> Step) {
+fn assert_unchanged<T: Clone + PartialEq + Debug, Step>(
+    state: &mut T,
+    act: impl FnOnce(&mut T) -> Step,
+) {
     let before = state.clone();
     act(state);
     assert_eq!(*state, before);
 }
 
 #[test]
-fn what_belongs_to_an_old_ballot_changes_nothing() {
+fn messages_of_an_old_ballot_change_nothing() {
     let quorums = three();
     let [a, b, c] = ABC;
     let mut proposer = Proposer::new(P);
@@ -186,13 +189,13 @@ fn what_belongs_to_an_old_ballot_changes_nothing() {
         ballot: n(1),
         value: Value(1),
     });
-    unchanged(&mut proposer, |p| {
+    assert_unchanged(&mut proposer, |p| {
         p.on_promise(b, n(1), None, &quorums, Mutations::NONE)
     });
-    unchanged(&mut proposer, |p| {
+    assert_unchanged(&mut proposer, |p| {
         p.on_promise(c, n(1), old, &quorums, Mutations::NONE)
     });
-    unchanged(&mut proposer, |p| p.on_accepted(c, n(1), OWN, &quorums));
+    assert_unchanged(&mut proposer, |p| p.on_accepted(c, n(1), OWN, &quorums));
     // A late refusal does not end the current ballot; it only raises the next one.
     let phase = proposer.phase().clone();
     proposer.on_nack(c, n(1), n(7), &quorums, quorums.acceptors());
@@ -200,10 +203,10 @@ fn what_belongs_to_an_old_ballot_changes_nothing() {
 
     let mut acceptor = Acceptor::default();
     acceptor.on_accept(n(2), OWN, Mutations::NONE);
-    unchanged(&mut acceptor, |acceptor| {
+    assert_unchanged(&mut acceptor, |acceptor| {
         acceptor.on_prepare(n(1), Mutations::NONE)
     });
-    unchanged(&mut acceptor, |acceptor| {
+    assert_unchanged(&mut acceptor, |acceptor| {
         acceptor.on_accept(n(1), Value(1), Mutations::NONE)
     });
 
@@ -216,16 +219,16 @@ fn what_belongs_to_an_old_ballot_changes_nothing() {
 
 #[test]
 fn a_restarted_proposer_never_reuses_a_ballot() {
-    let mut stage = Stage::new("P proposer, Q proposer, A acceptor, B acceptor, C acceptor");
+    let mut sim = TestCluster::new("P proposer, Q proposer, A acceptor, B acceptor, C acceptor");
     for time in 1..100 {
         for name in ["P", "Q"] {
-            stage.propose(name, "Hello");
-            stage.crash(name);
-            stage.restart(name);
+            sim.propose(name, "Hello");
+            sim.crash(name);
+            sim.restart(name);
         }
-        stage.until(time);
+        sim.until(time);
     }
-    let started: Vec<Ballot> = stage
+    let started: Vec<Ballot> = sim
         .events
         .iter()
         .filter_map(|event| match &event.fact {
@@ -242,26 +245,26 @@ fn a_restarted_proposer_never_reuses_a_ballot() {
 
 #[test]
 fn quorums_are_decided_over_all_acceptors_crashed_ones_included() {
-    let cast = "P proposer, A acceptor, B acceptor, C acceptor, D acceptor, E acceptor";
-    let mut stage = Stage::new(cast);
+    let processes = "P proposer, A acceptor, B acceptor, C acceptor, D acceptor, E acceptor";
+    let mut sim = TestCluster::new(processes);
     for name in ["C", "D", "E"] {
-        stage.crash(name);
+        sim.crash(name);
     }
     // A and B are all of the live acceptors, but only two of five.
-    stage.propose("P", "Hello");
-    stage.finish();
-    assert_eq!(stage.chosen(), None);
-    assert_eq!(stage.cluster.quorums().acceptors().len(), 5);
-    assert_eq!(stage.cluster.quorums().phase1(), 3);
-    assert!(stage.said("promise reaches P: 2 of 3 needed for 1.P"));
-    stage.restart("E");
-    stage.propose("P", "Hello");
-    stage.finish();
-    assert_eq!(stage.chosen(), Some("Hello"));
+    sim.propose("P", "Hello");
+    sim.finish();
+    assert_eq!(sim.chosen(), None);
+    assert_eq!(sim.cluster.quorums().acceptors().len(), 5);
+    assert_eq!(sim.cluster.quorums().phase1(), 3);
+    assert!(sim.has_sentence("promise reaches P: 2 of 3 needed for 1.P"));
+    sim.restart("E");
+    sim.propose("P", "Hello");
+    sim.finish();
+    assert_eq!(sim.chosen(), Some("Hello"));
 }
 
 #[test]
-fn another_acceptor_means_another_run_and_the_old_one_is_kept() {
+fn adding_an_acceptor_starts_a_new_run_and_preserves_the_old_one() {
     let mut session = Session::new(Arc::new(built_in("hello").unwrap())).unwrap();
     session.run_mut().run_until(Millis(150));
     let old = session.run().clone();
@@ -276,14 +279,14 @@ fn another_acceptor_means_another_run_and_the_old_one_is_kept() {
 }
 
 #[test]
-fn a_message_to_oneself_takes_no_time_is_not_lost_and_is_shown() {
-    let mut stage = Stage::new("X proposer+acceptor+learner, A acceptor, B acceptor");
-    stage.propose("X", "Hello");
-    stage.finish();
-    let x = stage.id("X");
+fn a_message_to_the_sender_itself_is_delivered_instantly_and_recorded() {
+    let mut sim = TestCluster::new("X proposer+acceptor+learner, A acceptor, B acceptor");
+    sim.propose("X", "Hello");
+    sim.finish();
+    let x = sim.id("X");
     let to_oneself = |envelope: &Envelope| (envelope.from, envelope.to) == (x, x);
     let (mut sent, mut delivered) = (Vec::new(), Vec::new());
-    for event in &stage.events {
+    for event in &sim.events {
         match &event.fact {
             Fact::Sent(envelope) if to_oneself(envelope) => sent.push((event.at, envelope.clone())),
             Fact::Delivered(envelope) if to_oneself(envelope) => {
@@ -298,7 +301,7 @@ fn a_message_to_oneself_takes_no_time_is_not_lost_and_is_shown() {
 }
 
 #[test]
-fn what_is_refused_or_ignored_says_why() {
+fn the_sentence_of_a_refused_or_ignored_message_gives_the_reason() {
     let mut seen = BTreeSet::new();
     for seed in 0..200 {
         let schedule = Schedule::random(seed);
@@ -363,7 +366,7 @@ fn reason(fact: &Fact) -> Option<&'static str> {
 }
 
 #[test]
-fn the_same_seed_gives_the_same_events_and_another_one_does_not() {
+fn the_same_seed_gives_the_same_events_and_another_seed_does_not() {
     let run = |seed| {
         let mut scenario = built_in("hello").unwrap();
         scenario.setup.seed = seed;

@@ -4,18 +4,18 @@
 use paxos_playground::scenario::{Scenario, built_in, limits};
 
 /// Returns a minimal valid file with `fields` added.
-fn with(fields: &str) -> String {
+fn with_fields(fields: &str) -> String {
     format!(
         r#"{{"version": 1, "processes": [{{"id": "P", "roles": ["proposer"]}}, {{"id": "A", "roles": ["acceptor"]}}, {{"id": "B", "roles": ["acceptor"]}}]{}{fields}}}"#,
         if fields.is_empty() { "" } else { ", " }
     )
 }
 
-fn script(entry: &str) -> String {
-    with(&format!(r#""script": [{entry}]"#))
+fn with_script(entry: &str) -> String {
+    with_fields(&format!(r#""script": [{entry}]"#))
 }
 
-fn cast(processes: &str) -> String {
+fn with_processes(processes: &str) -> String {
     format!(r#"{{"version": 1, "processes": [{processes}]}}"#)
 }
 
@@ -27,8 +27,8 @@ fn error(text: &str) -> String {
 }
 
 #[test]
-fn a_small_file_is_enough() {
-    let scenario = Scenario::parse(&with("")).unwrap();
+fn a_minimal_file_gets_default_settings() {
+    let scenario = Scenario::parse(&with_fields("")).unwrap();
     assert_eq!(scenario.setup.processes.len(), 3);
     assert_eq!(scenario.until.0, 60_000);
     assert_ne!(scenario.places[1], scenario.places[2]);
@@ -37,7 +37,7 @@ fn a_small_file_is_enough() {
 #[test]
 fn every_error_names_its_field() {
     let message = |fields: &str| {
-        script(&format!(
+        with_script(&format!(
             r#"{{"at": 0, "do": "drop", "message": {{{fields}}}}}"#
         ))
     };
@@ -65,215 +65,225 @@ fn every_error_names_its_field() {
         ),
         (r#"{"version": 1}"#.into(), "processes is missing"),
         (
-            with(r#""colour": 1"#),
+            with_fields(r#""colour": 1"#),
             "colour is not a known field; expected version, id,",
         ),
         (
-            with(r#""seed": -1"#),
+            with_fields(r#""seed": -1"#),
             "seed is -1, but must be a whole number from 0 to 9007199254740991",
         ),
         (
-            with(r#""seed": 0.5"#),
+            with_fields(r#""seed": 0.5"#),
             "seed is 0.5, but must be a whole number",
         ),
         (
-            with(r#""seed": "7""#),
+            with_fields(r#""seed": "7""#),
             "seed is \"7\", but must be a number",
         ),
-        (with(r#""title": 7"#), "title is 7, but must be a string"),
-        (cast(""), "processes must include an acceptor"),
         (
-            cast(r#"{"id": "P", "roles": ["proposer"]}"#),
+            with_fields(r#""title": 7"#),
+            "title is 7, but must be a string",
+        ),
+        (with_processes(""), "processes must include an acceptor"),
+        (
+            with_processes(r#"{"id": "P", "roles": ["proposer"]}"#),
             "processes must include an acceptor",
         ),
         (
-            cast(r#"{"roles": ["acceptor"]}"#),
+            with_processes(r#"{"roles": ["acceptor"]}"#),
             "processes[0].id is missing",
         ),
-        (cast(r#"{"id": "A"}"#), "processes[0].roles is missing"),
         (
-            cast(r#"{"id": "", "roles": ["acceptor"]}"#),
+            with_processes(r#"{"id": "A"}"#),
+            "processes[0].roles is missing",
+        ),
+        (
+            with_processes(r#"{"id": "", "roles": ["acceptor"]}"#),
             "processes[0].id must have a visible character",
         ),
         (
-            cast(r#"{"id": "A\n", "roles": ["acceptor"]}"#),
+            with_processes(r#"{"id": "A\n", "roles": ["acceptor"]}"#),
             "processes[0].id must have a visible character, and no control",
         ),
         (
-            cast(r#"{"id": "A\u202eevil", "roles": ["acceptor"]}"#),
+            with_processes(r#"{"id": "A\u202eevil", "roles": ["acceptor"]}"#),
             "processes[0].id must have a visible character, and no control, invisible or text-direction characters",
         ),
         (
-            cast(r#"{"id": "A", "roles": ["acceptor"]}, {"id": "\u3164", "roles": ["learner"]}"#),
+            with_processes(
+                r#"{"id": "A", "roles": ["acceptor"]}, {"id": "\u3164", "roles": ["learner"]}"#,
+            ),
             "processes[1].id must have a visible character",
         ),
         (
-            cast(
+            with_processes(
                 r#"{"id": "a b", "roles": ["acceptor"]}, {"id": " a\u00a0 b", "roles": ["learner"]}"#,
             ),
             "processes[1].id is \" a\u{a0} b\", which is already in use",
         ),
         (
-            cast(r#"{"id": "P\u200b", "roles": ["acceptor"]}"#),
+            with_processes(r#"{"id": "P\u200b", "roles": ["acceptor"]}"#),
             "processes[0].id must have a visible character",
         ),
         (
-            cast(r#"{"id": "\u009b1m", "roles": ["acceptor"]}"#),
+            with_processes(r#"{"id": "\u009b1m", "roles": ["acceptor"]}"#),
             "processes[0].id must have a visible character",
         ),
         (
-            cast(r#"{"id": "A", "roles": []}"#),
+            with_processes(r#"{"id": "A", "roles": []}"#),
             "processes[0].roles must name a proposer, acceptor, learner or client",
         ),
         (
-            cast(r#"{"id": "A", "roles": ["king"]}"#),
+            with_processes(r#"{"id": "A", "roles": ["king"]}"#),
             "processes[0].roles[0] is \"king\", but must be proposer, acceptor, learner or client",
         ),
         (
-            cast(r#"{"id": "A", "roles": ["acceptor", "acceptor"]}"#),
+            with_processes(r#"{"id": "A", "roles": ["acceptor", "acceptor"]}"#),
             "processes[0].roles[1] is listed twice",
         ),
         (
-            cast(r#"{"id": "A", "roles": ["acceptor"]}, {"id": "A", "roles": ["acceptor"]}"#),
+            with_processes(
+                r#"{"id": "A", "roles": ["acceptor"]}, {"id": "A", "roles": ["acceptor"]}"#,
+            ),
             "processes[1].id is \"A\", which is already in use",
         ),
         (
-            cast(r#"{"id": "A", "roles": ["acceptor"], "x": 1}"#),
+            with_processes(r#"{"id": "A", "roles": ["acceptor"], "x": 1}"#),
             "processes[0] must have both x and y, or neither",
         ),
         (
-            cast(r#"{"id": "A", "roles": ["acceptor"], "x": -1, "y": 0}"#),
+            with_processes(r#"{"id": "A", "roles": ["acceptor"], "x": -1, "y": 0}"#),
             "processes[0].x is -1, but must be from 0 to 1000",
         ),
         (
-            cast(r#"{"id": "A", "roles": ["acceptor"], "x": 1, "y": 1e999}"#),
+            with_processes(r#"{"id": "A", "roles": ["acceptor"], "x": 1, "y": 1e999}"#),
             "processes[0].y is 1e999, but must be from 0 to 600",
         ),
         (
-            cast(r#"{"id": "A", "roles": ["acceptor"], "x": NaN, "y": 0}"#),
+            with_processes(r#"{"id": "A", "roles": ["acceptor"], "x": NaN, "y": 0}"#),
             "the scenario is not valid JSON: expected a value",
         ),
         (
-            with(r#""quorum": {"phase1": 3}"#),
+            with_fields(r#""quorum": {"phase1": 3}"#),
             "quorum.phase1 is 3, but must not exceed the number of acceptors, 2",
         ),
         (
-            with(r#""quorum": {"phase2": 0}"#),
+            with_fields(r#""quorum": {"phase2": 0}"#),
             "quorum.phase2 is 0, but must be a whole number from 1 to 2",
         ),
         (
-            with(r#""quorum": {"phase2": 5000000000}"#),
+            with_fields(r#""quorum": {"phase2": 5000000000}"#),
             "quorum.phase2 is 5000000000, but must be a whole number from 1 to 2",
         ),
         (
-            with(r#""network": {"delay": [5, 4]}"#),
+            with_fields(r#""network": {"delay": [5, 4]}"#),
             "network.delay is [5, 4], but must list the shorter delay first",
         ),
         (
-            with(r#""network": {"delay": [5]}"#),
+            with_fields(r#""network": {"delay": [5]}"#),
             "network.delay must have two entries",
         ),
         (
-            with(r#""network": {"delay": [5, 6, 7]}"#),
+            with_fields(r#""network": {"delay": [5, 6, 7]}"#),
             "network.delay has 3 entries, but the limit is 2",
         ),
         (
-            with(r#""network": {"delay": [0.5, 1]}"#),
+            with_fields(r#""network": {"delay": [0.5, 1]}"#),
             "network.delay[0] is 0.5, but must be a whole number",
         ),
         (
-            with(r#""network": {"loss": 1.5}"#),
+            with_fields(r#""network": {"loss": 1.5}"#),
             "network.loss is 1.5, but must be from 0 to 1",
         ),
         (
-            with(r#""network": {"hold": 1}"#),
+            with_fields(r#""network": {"hold": 1}"#),
             "network.hold is 1, but must be true or false",
         ),
         (
-            with(r#""rules": {"break": ["all"]}"#),
+            with_fields(r#""rules": {"break": ["all"]}"#),
             "rules.break[0] is \"all\", but must be shared-ballots, ",
         ),
         (
-            with(r#""rules": {"break": ["amnesia", "amnesia"]}"#),
+            with_fields(r#""rules": {"break": ["amnesia", "amnesia"]}"#),
             "rules.break[1] is listed twice",
         ),
         (
-            with(r#""rules": {"prepareTo": "some"}"#),
+            with_fields(r#""rules": {"prepareTo": "some"}"#),
             "rules.prepareTo is \"some\", but must be all or majority",
         ),
         (
-            with(r#""retry": {"timeout": 0}"#),
+            with_fields(r#""retry": {"timeout": 0}"#),
             "retry.timeout is 0, but must be a whole number from 1",
         ),
         (
-            with(r#""retry": {"backoff": "linear"}"#),
+            with_fields(r#""retry": {"backoff": "linear"}"#),
             "retry.backoff is \"linear\", but must be none, fixed or random",
         ),
         (
-            with(r#""heartbeat": 0"#),
+            with_fields(r#""heartbeat": 0"#),
             "heartbeat is 0, but must be a whole number from 1",
         ),
         (
-            with(r#""heartbeat": 100"#),
+            with_fields(r#""heartbeat": 100"#),
             "heartbeat requires multi-paxos",
         ),
         (
-            with(r#""protocol": "multi-paxos", "heartbeat": 400"#),
+            with_fields(r#""protocol": "multi-paxos", "heartbeat": 400"#),
             "heartbeat is 400 but must be at least 1 and less than retry.timeout (400)",
         ),
         (
-            with(r#""asked": [{"at": 0, "do": "heal"}]"#),
+            with_fields(r#""asked": [{"at": 0, "do": "heal"}]"#),
             "asked[0].after is missing",
         ),
         (
-            with(r#""asked": [{"at": 0, "after": -1, "do": "heal"}]"#),
+            with_fields(r#""asked": [{"at": 0, "after": -1, "do": "heal"}]"#),
             "asked[0].after is -1, but must be a whole number from 0 to",
         ),
         (
-            script(r#"{"at": 0, "after": 1, "do": "heal"}"#),
+            with_script(r#"{"at": 0, "after": 1, "do": "heal"}"#),
             "script[0].after is not a known field",
         ),
-        (script("7"), "script[0] is 7, but must be an object"),
-        (script(r#"{"at": 0}"#), "script[0].do is missing"),
+        (with_script("7"), "script[0] is 7, but must be an object"),
+        (with_script(r#"{"at": 0}"#), "script[0].do is missing"),
         (
-            script(r#"{"at": 0, "do": "dance"}"#),
+            with_script(r#"{"at": 0, "do": "dance"}"#),
             "script[0].do is \"dance\", but must be propose, crash,",
         ),
-        (script(r#"{"do": "heal"}"#), "script[0].at is missing"),
+        (with_script(r#"{"do": "heal"}"#), "script[0].at is missing"),
         (
-            script(r#"{"at": -5, "do": "heal"}"#),
+            with_script(r#"{"at": -5, "do": "heal"}"#),
             "script[0].at is -5, but must be a whole number from 0 to 1000000000",
         ),
         (
-            script(r#"{"at": 0, "do": "crash", "process": "Z"}"#),
+            with_script(r#"{"at": 0, "do": "crash", "process": "Z"}"#),
             "script[0].process is \"Z\", but there is no such process",
         ),
         (
-            script(r#"{"at": 0, "do": "crash", "process": "A", "value": "x"}"#),
+            with_script(r#"{"at": 0, "do": "crash", "process": "A", "value": "x"}"#),
             "script[0].value is not a known field; expected at, do, process or amnesia",
         ),
         (
-            script(r#"{"at": 0, "do": "crash", "process": "A", "amnesia": true}"#),
+            with_script(r#"{"at": 0, "do": "crash", "process": "A", "amnesia": true}"#),
             "script[0].amnesia must be false, \"all\", \"promise\" or \"vote\"",
         ),
         (
-            script(r#"{"at": 0, "do": "propose", "process": "P", "value": " "}"#),
+            with_script(r#"{"at": 0, "do": "propose", "process": "P", "value": " "}"#),
             "script[0].value must not be empty",
         ),
         (
-            script(r#"{"at": 0, "do": "cut", "from": "A", "to": "A"}"#),
+            with_script(r#"{"at": 0, "do": "cut", "from": "A", "to": "A"}"#),
             "script[0].to must differ from the sender",
         ),
         (
-            script(r#"{"at": 0, "do": "heal", "from": "A"}"#),
+            with_script(r#"{"at": 0, "do": "heal", "from": "A"}"#),
             "script[0].to is missing",
         ),
         (
-            script(r#"{"at": 0, "do": "partition", "groups": [["P"], ["A", "Z"]]}"#),
+            with_script(r#"{"at": 0, "do": "partition", "groups": [["P"], ["A", "Z"]]}"#),
             "script[0].groups[1][1] is \"Z\", but there is no such process",
         ),
         (
-            script(r#"{"at": 0, "do": "network"}"#),
+            with_script(r#"{"at": 0, "do": "network"}"#),
             "script[0] must have at least one of delay, loss and duplicate",
         ),
         (
@@ -293,24 +303,27 @@ fn every_error_names_its_field() {
             "script[0].message must have either id, or kind, from, to and nth",
         ),
         (
-            with(r#""notes": [{"text": "x"}]"#),
+            with_fields(r#""notes": [{"text": "x"}]"#),
             "notes[0] must have either at or on",
         ),
         (
-            with(r#""notes": [{"on": "noon", "text": "x"}]"#),
+            with_fields(r#""notes": [{"on": "noon", "text": "x"}]"#),
             "notes[0].on is \"noon\", but must be chosen, adopted, learned or violation",
         ),
-        (with(r#""notes": [{"at": 1}]"#), "notes[0].text is missing"),
         (
-            with(r#""expect": {"chosen": 1}"#),
+            with_fields(r#""notes": [{"at": 1}]"#),
+            "notes[0].text is missing",
+        ),
+        (
+            with_fields(r#""expect": {"chosen": 1}"#),
             "expect.chosen is 1, but must be a string",
         ),
         (
-            with(r#""expect": {"violation": "x"}"#),
+            with_fields(r#""expect": {"violation": "x"}"#),
             "expect.violation is \"x\", but must be agreement, ",
         ),
         (
-            with(r#""until": "soon""#),
+            with_fields(r#""until": "soon""#),
             "until is \"soon\", but must be a number",
         ),
     ] {
@@ -322,7 +335,7 @@ fn every_error_names_its_field() {
 }
 
 #[test]
-fn every_form_of_the_script_is_read_and_written_again() {
+fn every_kind_of_script_entry_round_trips() {
     let message = r#""message": {"kind": "accept", "from": "P", "to": "A", "nth": 2}"#;
     let mut entries: Vec<String> = [
         r#""do": "propose", "process": "P", "value": "x\n\"ż\"""#,
@@ -352,7 +365,7 @@ fn every_form_of_the_script_is_read_and_written_again() {
         .iter()
         .map(|entry| entry.replacen('{', "{\"after\": 2, ", 1));
     let asked: Vec<String> = asked.collect();
-    let text = with(&format!(
+    let text = with_fields(&format!(
         r#""seed": 3, "quorum": {{"phase1": 2, "phase2": 1}}, "until": 5,
         "network": {{"loss": 0.1, "duplicate": 0.000001, "hold": true}},
         "rules": {{"break": ["amnesia", "any-vote"], "nack": false, "prepareTo": "majority"}},
@@ -378,7 +391,7 @@ fn every_form_of_the_script_is_read_and_written_again() {
 }
 
 #[test]
-fn what_is_too_large_is_refused_at_once() {
+fn oversized_input_is_refused() {
     let ten = 10_000_000;
     let why = error(&" ".repeat(ten));
     assert_eq!(
@@ -386,7 +399,7 @@ fn what_is_too_large_is_refused_at_once() {
         "the scenario has 10000000 bytes, but the limit is 1000000"
     );
     let many = |count: usize, item: &str| vec![item; count].join(",");
-    let why = error(&with(&format!(
+    let why = error(&with_fields(&format!(
         r#""script": [{}]"#,
         many(limits::SCRIPT + 1, r#"{"at":0,"do":"heal"}"#)
     )));
@@ -394,25 +407,27 @@ fn what_is_too_large_is_refused_at_once() {
         why.starts_with("script has 10001 entries, but the limit is 10000"),
         "{why}"
     );
-    let why = error(&with(&format!(
+    let why = error(&with_fields(&format!(
         r#""notes": [{}]"#,
         many(limits::NOTES + 1, "1")
     )));
     assert!(why.starts_with("notes has 1001 entries"), "{why}");
-    let why = error(&cast(&many(limits::PROCESSES + 1, "1")));
+    let why = error(&with_processes(&many(limits::PROCESSES + 1, "1")));
     assert!(
         why.starts_with("processes has 1001 entries, but the limit is 1000"),
         "{why}"
     );
     let long = "x".repeat(limits::VALUE + 1);
-    let why = error(&script(&format!(
+    let why = error(&with_script(&format!(
         r#"{{"at": 0, "do": "propose", "process": "P", "value": "{long}"}}"#
     )));
     assert!(
         why.starts_with("script[0].value must be at most 100000 characters long"),
         "{why}"
     );
-    let why = error(&cast(&format!(r#"{{"id": "{long}", "roles": []}}"#)));
+    let why = error(&with_processes(&format!(
+        r#"{{"id": "{long}", "roles": []}}"#
+    )));
     assert!(
         why.starts_with("processes[0].id must be at most 40 characters long"),
         "{why}"
@@ -424,13 +439,13 @@ fn what_is_too_large_is_refused_at_once() {
 }
 
 #[test]
-fn bytes_that_are_no_text_are_refused() {
+fn invalid_utf8_is_refused() {
     let why = Scenario::from_bytes(b"{\"id\": \"\xff\"}").unwrap_err().0;
     assert_eq!(why, "the scenario is not valid UTF-8 at byte 9");
 }
 
 #[test]
-fn a_command_by_itself_is_read_as_one_of_a_script_and_its_errors_name_the_field() {
+fn a_single_command_parses_like_a_script_entry_and_its_errors_name_the_field() {
     let hello = built_in("hello").unwrap();
     let propose = hello.command("propose", r#"{"process": "P", "value": "Hello"}"#);
     assert_eq!(propose.as_ref(), Ok(&hello.script[0].1));

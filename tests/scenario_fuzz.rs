@@ -12,7 +12,7 @@ use paxos_playground::scenario::{BUILT_IN, Scenario};
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, any, prop_assert, prop_assert_eq, prop_oneof};
 use proptest::sample::select;
-use support::edits::{Input, edited, try_all};
+use support::fuzz::{Input, edited, try_all};
 use support::seeds::number;
 
 /// Generates built-in scenario files with a few edits, and sometimes random bytes.
@@ -27,7 +27,7 @@ fn inputs() -> impl Strategy<Value = Input> {
 }
 
 #[test]
-fn no_input_makes_the_reader_panic_and_what_is_read_can_be_written() {
+fn no_input_causes_a_panic_and_parsed_scenarios_round_trip() {
     let count = number("PAXOS_FUZZ").unwrap_or(20_000);
     let count = u32::try_from(count).expect("PAXOS_FUZZ fits in a u32");
     let (read, refused) = (Cell::new(0_u32), Cell::new(0_u32));

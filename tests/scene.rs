@@ -17,7 +17,7 @@ use paxos_playground::view::geometry::Point;
 use paxos_playground::view::scene::{Extent, Focus, Layer, Layout, Scene, Stage};
 use paxos_playground::view::server::caption_area;
 
-fn played(id: &str, until: u64) -> Run {
+fn run_until(id: &str, until: u64) -> Run {
     let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
     run.run_until(Millis(until));
     run
@@ -70,7 +70,7 @@ fn texts(scene: &Scene, class: &str) -> Vec<String> {
 #[test]
 fn the_last_frame_of_an_export_has_every_part_of_the_scene() {
     for (id, until, width) in [("late-proposer", 700, 688.0), ("log-lease", 900, 550.0)] {
-        let run = played(id, until);
+        let run = run_until(id, until);
         let (scene, film) = (scene(&run, (width, 376.0)), Film::of_run(&run).unwrap());
         let still = film.still(film.duration());
         let tree = roxmltree::Document::parse(&still).unwrap();
@@ -93,8 +93,8 @@ fn the_last_frame_of_an_export_has_every_part_of_the_scene() {
 }
 
 #[test]
-fn small_cards_keep_their_words_and_the_displaced_value() {
-    let run = played("late-proposer", 5_000);
+fn small_cards_show_their_labels_and_the_displaced_value() {
+    let run = run_until("late-proposer", 5_000);
     for size in [
         (1040.0, 470.0),
         (680.0, 340.0),
@@ -115,7 +115,7 @@ fn small_cards_keep_their_words_and_the_displaced_value() {
 }
 
 #[test]
-fn a_long_ballot_shortens_its_label_and_stays_whole() {
+fn a_long_ballot_is_not_truncated_on_a_card() {
     let mut scenario = built_in("late-proposer").unwrap();
     for spec in scenario
         .setup
@@ -137,14 +137,14 @@ fn a_long_ballot_shortens_its_label_and_stays_whole() {
 
 #[test]
 fn a_phone_shows_an_adopted_value_in_full() {
-    let run = played("highest-ballot-wins", 60_000);
+    let run = run_until("highest-ballot-wins", 60_000);
     let says = texts(&scene(&run, (390.0, 470.0)), "says");
     assert!(says.iter().any(|it| it == "Tuesday"), "{says:?}");
     assert!(!says.iter().any(|it| it.contains('…')), "{says:?}");
 }
 
 #[test]
-fn a_replacement_takes_the_seat_of_its_predecessor_and_the_others_stay() {
+fn a_replacement_takes_the_position_of_its_predecessor_and_the_others_stay() {
     let seats = |run: &Run| {
         let scene = scene(run, (690.0, 620.0));
         let seat = |it| {
@@ -158,7 +158,7 @@ fn a_replacement_takes_the_seat_of_its_predecessor_and_the_others_stay() {
             .filter_map(seat)
             .collect::<std::collections::BTreeMap<_, _>>()
     };
-    let mut run = played("live-cluster", 2_000);
+    let mut run = run_until("live-cluster", 2_000);
     let mut expected = seats(&run);
     for (old, new) in [("A", "F"), ("B", "G"), ("C", "H"), ("D", "J"), ("F", "K")] {
         let (id, now) = (run.scenario().setup.id_of(old), run.cursor().time);
@@ -178,7 +178,7 @@ fn a_replacement_takes_the_seat_of_its_predecessor_and_the_others_stay() {
 #[test]
 fn a_server_and_its_client_are_inside_one_boundary() {
     for server in ["A", "B", "C", "D", "E"] {
-        let mut run = played("live-cluster", 2_000);
+        let mut run = run_until("live-cluster", 2_000);
         let setup = run.scenario().setup.clone();
         let is_inside = |id: &ProcessId| [server, "Ann"].contains(&&*setup.spec(*id).name);
         let (inside, outside) = setup.ids().partition(is_inside);
@@ -196,7 +196,7 @@ fn a_server_and_its_client_are_inside_one_boundary() {
 
 #[test]
 fn a_candidate_shows_who_has_promised() {
-    let mut run = played("live-cluster", 0);
+    let mut run = run_until("live-cluster", 0);
     let mut seen = Vec::new();
     while run.cursor().time < Millis(1_000) && run.step() {
         seen.extend(texts(&scene(&run, (690.0, 620.0)), "caption"));
@@ -226,7 +226,7 @@ fn crosses_and_the_boundary_cover_no_caption_and_stay_on_the_stage() {
         &["B", "C"],
         &["E", "Ben"],
     ] {
-        let mut run = played("live-cluster", 2_000);
+        let mut run = run_until("live-cluster", 2_000);
         let setup = run.scenario().setup.clone();
         let (one, other) = setup
             .ids()
@@ -296,7 +296,7 @@ fn five_processes_with_combined_roles_have_cards_on_a_phone() {
 #[test]
 fn a_waiting_replacement_covers_no_other_server() {
     for old in ["A", "B", "C", "D", "E"] {
-        let mut run = played("live-cluster", 2_000);
+        let mut run = run_until("live-cluster", 2_000);
         let id = run.scenario().setup.id_of(old);
         let roles = run.cluster().roles(id.unwrap());
         run.add_server(roles, Place { x: 0.0, y: 0.0 }, id).unwrap();
@@ -318,8 +318,8 @@ fn a_waiting_replacement_covers_no_other_server() {
 }
 
 #[test]
-fn the_boundary_of_a_single_server_has_no_corridor() {
-    let mut run = played("live-cluster", 2_000);
+fn the_boundary_around_a_single_server_is_closed_and_tight() {
+    let mut run = run_until("live-cluster", 2_000);
     let (inside, outside) = run.scenario().setup.ids().partition(|id| id.0 == 0);
     run.apply(Command::Partition {
         groups: vec![inside, outside],
@@ -337,7 +337,7 @@ fn the_boundary_of_a_single_server_has_no_corridor() {
 
 #[test]
 fn a_new_value_redraws_only_what_it_changes() {
-    let mut run = played("duel", 0);
+    let mut run = run_until("duel", 0);
     let (layout, _) = laid_out(&run, (900.0, 500.0));
     let mut stage = Stage::default();
     let mut links = Vec::new();
@@ -355,7 +355,7 @@ fn a_new_value_redraws_only_what_it_changes() {
 
 #[test]
 fn messages_fly_under_the_captions_of_processes_without_cards() {
-    let (layout, scene) = laid_out(&played("duel", 960), (390.0, 240.0));
+    let (layout, scene) = laid_out(&run_until("duel", 960), (390.0, 240.0));
     assert!(layout.frame.cards().is_none());
     let captions = |layer| {
         let all = drawn(&scene, layer).into_iter();
@@ -374,7 +374,7 @@ fn the_stage_has_one_emphasis_at_a_time() {
         "own-value-always",
         "ps-five-acceptors",
     ] {
-        let (mut run, mut emphasized) = (played(id, 0), 0);
+        let (mut run, mut emphasized) = (run_until(id, 0), 0);
         while run.cursor().time < Millis(3_000) && run.step() {
             let scene = scene(&run, (1040.0, 470.0));
             let count = |layer, class: Option<&str>| {
@@ -401,6 +401,6 @@ fn a_crashed_card_says_down() {
             .iter()
             .any(|it| it.text == "down")
     };
-    assert!(!says_down(&played("one-boss", 10)));
-    assert!(says_down(&played("one-boss", 100)));
+    assert!(!says_down(&run_until("one-boss", 10)));
+    assert!(says_down(&run_until("one-boss", 100)));
 }

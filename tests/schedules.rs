@@ -15,10 +15,10 @@ use support::schedule::{DIGEST, Schedule, digest};
 use support::seeds::seeds;
 
 #[test]
-fn at_most_one_value_is_chosen_and_in_the_end_everybody_learns_it() {
+fn at_most_one_value_is_chosen_and_every_learner_eventually_learns_it() {
     let seeds = seeds(5_000);
     let complete = seeds.end - seeds.start >= 1_000;
-    let mut missing = sights();
+    let mut missing = required_events();
     let mut events = 0;
     for seed in seeds.clone() {
         let happened = Schedule::random(seed).run().unwrap_or_else(|why| {
@@ -33,16 +33,16 @@ fn at_most_one_value_is_chosen_and_in_the_end_everybody_learns_it() {
 }
 
 /// The name of a kind of event, and a predicate that recognizes it.
-type Sight = (&'static str, fn(&Fact) -> bool);
+type RequiredEvent = (&'static str, fn(&Fact) -> bool);
 
 /// Returns the kinds of events that the schedules must produce, as a check of their coverage.
-fn sights() -> Vec<Sight> {
+fn required_events() -> Vec<RequiredEvent> {
     use AcceptorStep::{AcceptRefused, PrepareRefused, Promised, Voted};
     use LearnerStep::{Confirmed, Learned};
     use ProposerStep::{
         NackNoted, PromiseIgnored, PromiseQuorum, Started, VoteIgnored, VoteQuorum,
     };
-    macro_rules! sight {
+    macro_rules! step_event {
         ($role:ident, $step:pat) => {{
             let seen: fn(&Fact) -> bool = |fact| {
                 matches!(
@@ -57,69 +57,69 @@ fn sights() -> Vec<Sight> {
         }};
     }
     vec![
-        sight!(
+        step_event!(
             Proposer,
             Started {
                 abandoned: Some(_),
                 ..
             }
         ),
-        sight!(
+        step_event!(
             Proposer,
             PromiseQuorum {
                 source: ValueSource::Adopted { .. },
                 ..
             }
         ),
-        sight!(
+        step_event!(
             Proposer,
             PromiseIgnored {
                 why: Ignored::PhaseOver,
                 ..
             }
         ),
-        sight!(
+        step_event!(
             Proposer,
             PromiseIgnored {
                 why: Ignored::OtherBallot { current: None },
                 ..
             }
         ),
-        sight!(
+        step_event!(
             Proposer,
             PromiseIgnored {
                 why: Ignored::OtherBallot { current: Some(_) },
                 ..
             }
         ),
-        sight!(
+        step_event!(
             Proposer,
             VoteIgnored {
                 why: Ignored::OtherBallot { .. },
                 ..
             }
         ),
-        sight!(Proposer, VoteQuorum { .. }),
-        sight!(
+        step_event!(Proposer, VoteQuorum { .. }),
+        step_event!(
             Proposer,
             NackNoted {
                 hopeless: false,
                 ..
             }
         ),
-        sight!(Proposer, NackNoted { hopeless: true, .. }),
-        sight!(
+        step_event!(Proposer, NackNoted { hopeless: true, .. }),
+        step_event!(
             Acceptor,
             Promised {
                 report: Report { vote: Some(_), .. },
                 ..
             }
         ),
-        sight!(Acceptor, PrepareRefused { .. }),
-        sight!(Acceptor, AcceptRefused { .. }),
-        sight!(Acceptor, Voted { before: None, .. }),
-        sight!(Learner, Learned { .. }),
-        sight!(Learner, Confirmed { .. }),
+        step_event!(Acceptor, PrepareRefused { .. }),
+        step_event!(Acceptor, AcceptRefused { .. }),
+        step_event!(Acceptor, Voted { before: None, .. }),
+        step_event!(Learner, Learned { .. }),
+        step_event!(Learner, Confirmed { .. }),
         ("Lost", |fact| {
             matches!(
                 fact,
@@ -151,7 +151,7 @@ fn the_same_schedule_gives_the_same_events() {
 }
 
 #[test]
-fn the_events_are_those_of_every_other_machine() {
+fn the_events_match_the_recorded_digest() {
     let now = digest();
     assert_eq!(
         now, DIGEST,
@@ -160,8 +160,8 @@ fn the_events_are_those_of_every_other_machine() {
 }
 
 #[test]
-fn quorums_that_do_not_meet_are_found_out() {
-    let objections: Vec<String> = (0..1_000)
+fn the_observer_catches_non_intersecting_quorums() {
+    let violations: Vec<String> = (0..1_000)
         .filter_map(|seed| {
             let mut schedule = Schedule::random(seed);
             schedule.setup.phase1 = Some(1);
@@ -169,15 +169,15 @@ fn quorums_that_do_not_meet_are_found_out() {
             schedule.run().err()
         })
         .collect();
-    let two_values = objections
+    let two_values = violations
         .iter()
         .filter(|why| why.contains("two values are chosen"));
     // Most are caught before two values are chosen, by an `Accept` that is not safe at its ballot.
     let two_values = two_values.count();
     assert!(
-        objections.len() > 450 && two_values > 20,
+        violations.len() > 450 && two_values > 20,
         "{} violations, {two_values} of them with two values",
-        objections.len()
+        violations.len()
     );
 }
 
@@ -190,14 +190,14 @@ fn deliver_all(cluster: &mut Cluster, events: &mut Vec<Event>) {
 }
 
 #[test]
-fn by_hand_any_order_is_safe_and_every_run_can_be_brought_to_its_end() {
+fn any_manual_delivery_order_is_safe_and_can_be_completed() {
     let mut chosen_early = 0;
     for seed in seeds(1_000) {
         let mut schedule = Schedule::random(seed);
         schedule.setup.network = Network::in_hand();
         let mut cluster = Cluster::new(&schedule.setup).unwrap();
-        let wishes = schedule.script.into_iter();
-        cluster.schedule_all(wishes.filter(|its| matches!(its.1, Command::Propose { .. })));
+        let script = schedule.script.into_iter();
+        cluster.schedule_all(script.filter(|its| matches!(its.1, Command::Propose { .. })));
         let (mut chance, mut events) = (Nemesis::with_every_fault(seed), Vec::new());
         for _ in 0..100 {
             let possible = cluster.possible();

@@ -20,7 +20,7 @@ fn now() -> f64 {
 }
 
 #[wasm_bindgen_test]
-fn simulated_events() {
+fn measure_simulated_events_per_second() {
     console_log!("5 acceptors, 2 proposers, 1 learner, all faults; one thread");
     for (length, watched) in [
         (20_000, true),
@@ -45,7 +45,7 @@ fn simulated_events() {
 }
 
 #[wasm_bindgen_test]
-fn seeking() {
+fn measure_seek_latency() {
     for events in [10_000, 100_000] {
         let mut run = session(cluster(2, 5, 1), 2, events);
         let dice = &mut Dice(2);

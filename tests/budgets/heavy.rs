@@ -28,16 +28,16 @@ pub fn partitions(processes: usize, count: u64) -> String {
 
 /// Returns a scenario in which all processes propose while messages are held, and `commands` commands then each select
 /// a held message and duplicate it.
-pub fn named(processes: usize, commands: usize) -> String {
+pub fn duplicates_of_held_messages(processes: usize, commands: usize) -> String {
     let hold = String::from(r#"{"at":0,"do":"hold"}"#);
-    let double = |number| {
+    let duplicate = |number| {
         let (from, to) = (number % (processes - 1), processes - 1);
         format!(
             r#"{{"at":1,"do":"duplicate","message":{{"kind":"prepare","from":"p{from}","to":"p{to}"}}}}"#
         )
     };
     let script = [hold, proposals(processes)].into_iter();
-    let script: Vec<String> = script.chain((0..commands).map(double)).collect();
+    let script: Vec<String> = script.chain((0..commands).map(duplicate)).collect();
     scenario(processes, &script.join(","), 2)
 }
 

@@ -22,19 +22,19 @@ fn read(text: &str) -> Scenario {
 }
 
 /// Runs a scenario to its end and asserts that it reached no limit.
-fn played(text: &str) -> Cluster {
+fn play_to_end(text: &str) -> Cluster {
     let (cluster, reached) = read(text).play_within(Limit::default(), |_, _| ()).unwrap();
     assert_eq!(reached, None);
     cluster
 }
 
 /// Returns the work that a run has done in addition to recording its events.
-fn beyond(cluster: &Cluster) -> u64 {
+fn extra_work(cluster: &Cluster) -> u64 {
     cluster.work() - cluster.recorded()
 }
 
 /// Runs the scenario, saves it as a session, and restores that session.
-fn kept(scenario: Scenario) -> Result<Session, String> {
+fn save_and_restore(scenario: Scenario) -> Result<Session, String> {
     let scenario = Arc::new(scenario);
     let mut run = Run::new(scenario.clone()).unwrap();
     run.run_until(scenario.until);
@@ -43,7 +43,7 @@ fn kept(scenario: Scenario) -> Result<Session, String> {
 }
 
 #[test]
-fn a_run_without_an_end_is_played_up_to_a_limit() {
+fn an_endless_run_stops_at_the_event_limit() {
     let endless = read(ENDLESS);
     let mut events = 0;
     let (cluster, reached) = endless
@@ -63,7 +63,7 @@ fn a_run_without_an_end_is_played_up_to_a_limit() {
 }
 
 #[test]
-fn an_export_of_a_run_without_an_end_is_refused_before_it_takes_the_memory() {
+fn exporting_an_endless_run_is_refused_at_the_event_limit() {
     let endless = read(ENDLESS);
     let Err(PlayError::Limit(reached)) = Played::of(endless.clone()) else {
         panic!("an endless run must reach the limit");
@@ -79,7 +79,7 @@ fn an_export_of_a_run_without_an_end_is_refused_before_it_takes_the_memory() {
 
 /// Each event in a ShiViz log has a vector clock with an entry per process, and so does each message in flight.
 #[test]
-fn a_log_that_grows_with_events_times_processes_is_refused() {
+fn an_oversized_shiviz_export_is_refused() {
     let crowd = |count| Played::of(read(&heavy::scenario(count, &heavy::proposals(1), 1_000)));
     let log = |count| export(Format::ShiViz, &crowd(count).unwrap());
     assert!(log(20).unwrap()[0].text.len() > 100_000);
@@ -89,7 +89,7 @@ fn a_log_that_grows_with_events_times_processes_is_refused() {
 }
 
 #[test]
-fn what_a_run_keeps_has_a_limit_too() {
+fn retained_messages_and_votes_are_limited() {
     // Each message is in flight for eleven days, and another is sent every millisecond.
     let slow = ENDLESS.replace(r#""loss":1"#, r#""delay":[1000000000,1000000000]"#);
     let kept = 5_000;
@@ -111,10 +111,10 @@ fn what_a_run_keeps_has_a_limit_too() {
 }
 
 #[test]
-fn a_session_that_takes_too_long_to_open_says_which_run_it_is() {
+fn a_session_over_the_replay_limit_names_the_run() {
     let mut endless = read(ENDLESS);
     endless.until.0 = 2_000_000;
-    let why = kept(endless).unwrap_err();
+    let why = save_and_restore(endless).unwrap_err();
     assert_eq!(
         why,
         "runs[0] cannot be opened: the link's branch 1 exceeds the replay limit of 2000000 events (line 2, column 1)"
@@ -122,7 +122,7 @@ fn a_session_that_takes_too_long_to_open_says_which_run_it_is() {
 }
 
 #[test]
-fn what_a_session_will_cost_is_known_before_it_is_kept() {
+fn session_work_is_exactly_the_budget_needed_to_restore_it() {
     let scenario = Arc::new(read(&heavy::duel(50, "")));
     let mut run = Run::new(scenario.clone()).unwrap();
     for number in 0..5 {
@@ -146,7 +146,7 @@ fn what_a_session_will_cost_is_known_before_it_is_kept() {
 }
 
 #[test]
-fn each_branch_of_a_session_is_charged_for_though_nothing_happens_in_it() {
+fn empty_branches_count_toward_the_replay_limit() {
     let scenario = heavy::scenario(1_000, "", 0);
     let branch = |id| format!("{{\"id\":{id},\"places\":[0,0,0,0,0,0]}}");
     let branches: Vec<String> = (0..3_000).map(branch).collect();
@@ -164,7 +164,7 @@ fn each_branch_of_a_session_is_charged_for_though_nothing_happens_in_it() {
 }
 
 #[test]
-fn a_link_is_charged_for_its_partitions() {
+fn partitions_in_a_link_count_toward_the_replay_limit() {
     let why = Run::from_link(HEAVY_LINK.trim()).unwrap_err().to_string();
     let (which, why) = why.split_at("the link's branch ".len() + 1);
     assert!(which.starts_with("the link's branch "), "{which}");
@@ -172,35 +172,43 @@ fn a_link_is_charged_for_its_partitions() {
 }
 
 #[test]
-fn thousands_of_partitions_of_a_thousand_cost_what_they_take() {
-    let cluster = played(&heavy::partitions(1_000, 9_000));
+fn the_cost_of_a_partition_grows_with_the_number_of_processes() {
+    let cluster = play_to_end(&heavy::partitions(1_000, 9_000));
     assert_eq!(cluster.recorded(), 9_000);
-    let each = beyond(&cluster) / 9_000;
+    let each = extra_work(&cluster) / 9_000;
     assert!(
         (50..150).contains(&each),
         "work per partition of 1,000 processes: {each}"
     );
-    let few = played(&heavy::partitions(10, 9_000));
-    assert!(beyond(&few) <= 9_000, "{}", beyond(&few));
+    let few = play_to_end(&heavy::partitions(10, 9_000));
+    assert!(extra_work(&few) <= 9_000, "{}", extra_work(&few));
 }
 
 #[test]
-fn a_message_is_found_among_a_quarter_of_a_million_without_looking_at_all() {
-    let scenario = read(&heavy::named(500, 5_000));
+fn selecting_a_held_message_does_not_scan_all_messages() {
+    let scenario = read(&heavy::duplicates_of_held_messages(500, 5_000));
     let (cluster, _) = scenario.play_within(Limit::default(), |_, _| ()).unwrap();
     assert_eq!(cluster.held().count(), 500 * 499 + 5_000);
     // The index of messages is built only once.
-    assert!(beyond(&cluster) <= 500 * 500, "{}", beyond(&cluster));
-    assert!(kept(scenario).is_ok());
+    assert!(
+        extra_work(&cluster) <= 500 * 500,
+        "{}",
+        extra_work(&cluster)
+    );
+    assert!(save_and_restore(scenario).is_ok());
 }
 
 #[test]
-fn holding_and_releasing_everything_finds_each_message_by_itself() {
+fn holding_and_releasing_all_messages_takes_linear_work() {
     let mut script = heavy::proposals(300);
     script.push_str(r#",{"at":1,"do":"hold"},{"at":2,"do":"release"}"#);
-    let cluster = played(&heavy::scenario(300, &script, 3));
+    let cluster = play_to_end(&heavy::scenario(300, &script, 3));
     assert!(cluster.recorded() > 3 * 300 * 299, "{}", cluster.recorded());
-    assert!(beyond(&cluster) <= 300 * 300, "{}", beyond(&cluster));
+    assert!(
+        extra_work(&cluster) <= 300 * 300,
+        "{}",
+        extra_work(&cluster)
+    );
 }
 
 #[test]
@@ -213,13 +221,13 @@ fn a_duel_of_twice_the_length_costs_twice_as_much() {
     ];
     for mutation in mutations {
         let [short, long] =
-            [1_000, 2_000].map(|turns| played(&heavy::duel(turns, mutation)).work());
+            [1_000, 2_000].map(|turns| play_to_end(&heavy::duel(turns, mutation)).work());
         assert!(long * 10 <= short * 23, "{mutation}: {short} and {long}");
     }
 }
 
 #[test]
-fn values_are_copied_once_however_many_there_are() {
+fn a_run_lists_the_same_values_as_its_cluster_also_on_a_branch() {
     let duel = Arc::new(read(&heavy::duel(2_000, "")));
     let mut run = Run::new(duel.clone()).unwrap();
     run.run_until(duel.until);
@@ -236,7 +244,7 @@ fn values_are_copied_once_however_many_there_are() {
 }
 
 #[test]
-fn what_a_script_costs_is_not_copied_with_each_state() {
+fn a_long_script_is_not_copied_into_each_branch() {
     let [short, long] = [10, 9_000].map(|count| {
         // A long script, due long after the run ends.
         let script: Vec<String> = (0..count)
@@ -266,7 +274,7 @@ fn what_a_script_costs_is_not_copied_with_each_state() {
 }
 
 #[test]
-fn commands_that_wait_for_one_message_are_followed_in_their_order() {
+fn all_commands_that_wait_for_the_same_message_are_executed() {
     let wait = r#"{"at":0,"do":"duplicate","message":{"kind":"prepare","from":"p0","to":"p1"}}"#;
     let script: Vec<&str> = vec![wait; 3_000];
     let script = format!(
@@ -275,13 +283,13 @@ fn commands_that_wait_for_one_message_are_followed_in_their_order() {
         heavy::proposals(1).replace(":0,", ":1,")
     );
     let scenario = read(&heavy::scenario(2, &script, 2));
-    let mut doubled = 0;
+    let mut duplicated = 0;
     let count = |_: &Cluster, events: &[_]| {
         let is = |event: &&Event| matches!(event.fact, Fact::Duplicated { .. });
-        doubled += events.iter().filter(is).count();
+        duplicated += events.iter().filter(is).count();
     };
     scenario.play(count).unwrap();
-    assert_eq!(doubled, 3_000);
+    assert_eq!(duplicated, 3_000);
 }
 
 /// Returns a Multi-Paxos scenario whose servers have all roles and send a heartbeat every `every` ms.
@@ -296,7 +304,7 @@ fn heartbeats(servers: usize, every: u32, until: u32) -> Scenario {
 }
 
 #[test]
-fn heartbeats_go_on_up_to_a_limit() {
+fn endless_heartbeats_stop_at_the_event_limit() {
     let crowd = heartbeats(100, 1, limits::MILLIS);
     let limit = Limit::of_events(100_000);
     let (cluster, reached) = crowd.play_within(limit, |_, _| ()).unwrap();
@@ -306,7 +314,7 @@ fn heartbeats_go_on_up_to_a_limit() {
 }
 
 #[test]
-fn a_minute_of_heartbeats_has_a_link() {
+fn a_minute_of_heartbeats_round_trips_through_a_link() {
     let scenario = Arc::new(heartbeats(7, 100, 60_000));
     let mut run = Run::new(scenario.clone()).unwrap();
     run.run_until(scenario.until);

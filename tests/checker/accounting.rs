@@ -17,7 +17,7 @@ use crate::support::seeds::seeds;
 const SCRIPTED_AT: Millis = Millis(2_000);
 
 /// Runs a check on at most 100,000 states, or returns `None` if the query is refused.
-fn finished(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check>> {
+fn run_check(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check>> {
     let limits = Limits {
         states: 100_000,
         ..Limits::default()
@@ -29,7 +29,7 @@ fn finished(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check>
 
 /// Returns the verdict of a check, or the reason it is inconclusive. Only "holds" and "reachable" exit with status 0.
 fn outcome(query: &Query, scenario: Option<&Scenario>) -> String {
-    finished(query, scenario).map_or("refused".into(), |check| {
+    run_check(query, scenario).map_or("refused".into(), |check| {
         let report = check.report(0.0).unwrap();
         report.vacuous.unwrap_or(report.verdict.into())
     })
@@ -174,9 +174,9 @@ fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
         };
         // The check must detect the problem from the settings, not by running the scenario.
         scenario.until = Millis(0);
-        let mut asked = Query::default();
-        asked.property = Some(violated.into());
-        for query in [Query::default(), asked] {
+        let mut targeted = Query::default();
+        targeted.property = Some(violated.into());
+        for query in [Query::default(), targeted] {
             let outcome = outcome(&query, Some(&scenario));
             assert_ne!(
                 outcome,
@@ -198,7 +198,7 @@ fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
 }
 
 /// Returns the built-in lease scenario with `edit` applied and a run length of zero.
-fn leased(edit: impl FnOnce(&mut Scenario)) -> Scenario {
+fn lease_scenario(edit: impl FnOnce(&mut Scenario)) -> Scenario {
     let mut scenario = built_in("log-lease").unwrap();
     scenario.until = Millis(0);
     edit(&mut scenario);
@@ -206,9 +206,9 @@ fn leased(edit: impl FnOnce(&mut Scenario)) -> Scenario {
 }
 
 #[test]
-fn whatever_a_model_leaves_out_is_named() {
+fn a_report_names_the_settings_that_the_model_leaves_out() {
     let clock = |speed| {
-        leased(|its| {
+        lease_scenario(|its| {
             its.script.push((
                 Millis(9),
                 Command::Clock {
@@ -218,10 +218,11 @@ fn whatever_a_model_leaves_out_is_named() {
             ))
         })
     };
-    let quorums =
-        |one, two| leased(|its| (its.setup.phase1, its.setup.phase2) = (Some(one), Some(two)));
+    let quorums = |one, two| {
+        lease_scenario(|its| (its.setup.phase1, its.setup.phase2) = (Some(one), Some(two)))
+    };
     for (scenario, expected) in [
-        (leased(|_| {}), "holds"),
+        (lease_scenario(|_| {}), "holds"),
         (quorums(2, 2), "holds"),
         (quorums(1, 1), "violated"),
         (quorums(3, 1), "quorums of 3 and 1 among 3"),
@@ -231,7 +232,7 @@ fn whatever_a_model_leaves_out_is_named() {
             "clock of A at 25% speed (beyond the clock error)",
         ),
         (
-            leased(|its| its.setup.processes[3].roles = Roles::PROPOSER),
+            lease_scenario(|its| its.setup.processes[3].roles = Roles::PROPOSER),
             "which is not an acceptor",
         ),
         (
@@ -245,7 +246,7 @@ fn whatever_a_model_leaves_out_is_named() {
 }
 
 #[test]
-fn a_change_that_the_model_contains_passes() {
+fn a_membership_change_passes_only_if_the_model_covers_its_window() {
     let file = |window: u32| {
         format!(
             r#"{{"version": 1, "protocol": "multi-paxos", "window": {window},
@@ -264,7 +265,7 @@ fn a_change_that_the_model_contains_passes() {
 }
 
 /// Returns a query for Multi-Paxos with one acceptor.
-fn log(values: u32, ballots: u32, slots: u32) -> Query {
+fn multi_paxos_query(values: u32, ballots: u32, slots: u32) -> Query {
     let mut query = Query::default();
     (query.protocol, query.acceptors) = (Some(ProtocolName::MultiPaxos), Some(1));
     (query.values, query.ballots, query.slots) = (Some(values), Some(ballots), Some(slots));
@@ -272,10 +273,10 @@ fn log(values: u32, ballots: u32, slots: u32) -> Query {
 }
 
 #[test]
-fn the_headline_names_the_slots_that_the_search_fills() {
+fn the_scope_says_when_the_search_cannot_fill_every_slot() {
     for (values, ballots, usable) in [(1, 2, 1), (2, 1, 2), (2, 2, 3), (3, 1, 3)] {
         let [fewer, exact, more] = [usable - 1, usable, usable + 1].map(|slots| {
-            let check = finished(&log(values, ballots, slots), None)?;
+            let check = run_check(&multi_paxos_query(values, ballots, slots), None)?;
             let report = check.report(0.0).unwrap();
             assert_eq!(report.verdict, "holds");
             Some((report.distinct, report.about.scope()))
@@ -306,14 +307,14 @@ fn a_state_that_needs_more_commands_is_not_called_unreachable() {
         ),
         (3, "reachable"),
     ] {
-        let mut query = log(values, 2, 3);
+        let mut query = multi_paxos_query(values, 2, 3);
         query.reach = Some("A[3]=1:x".into());
         assert_eq!(outcome(&query, None), expected);
     }
 }
 
 #[test]
-fn a_counterexample_shows_its_cause() {
+fn a_counterexample_explains_its_broken_rule() {
     for (rule, step, note) in [
         (
             "forgetful-proposer",
@@ -349,7 +350,7 @@ fn a_counterexample_shows_its_cause() {
     ] {
         let mut query = Query::default();
         query.broken.push(rule.into());
-        let check = finished(&query, None).unwrap();
+        let check = run_check(&query, None).unwrap();
         let trace = check.report(0.0).unwrap().trace;
         assert!(
             trace.iter().any(|its| its.says.contains(step)),

@@ -95,7 +95,7 @@ const KNOWN: [Known; 54] = [
 const LARGE: [&str; 2] = ["cs-104890", "ps-five-acceptors"];
 
 #[test]
-fn each_is_checked_with_two_values_and_breaks_as_it_promises_or_holds_and_says_something() {
+fn each_single_decree_scenario_gets_its_expected_conclusive_verdict() {
     let known = KNOWN.iter().map(|(id, ..)| *id).chain(LARGE);
     // Multi-Paxos scenarios use another model and have their own test below.
     let built_in_ids = BUILT_IN.iter().map(|(id, _)| *id);
@@ -123,12 +123,12 @@ fn each_is_checked_with_two_values_and_breaks_as_it_promises_or_holds_and_says_s
 }
 
 #[test]
-fn with_any_rule_broken_each_is_violated_or_says_that_it_says_nothing() {
+fn no_scenario_passes_with_a_broken_rule() {
     let mut violated = 0;
     for (id, ..) in KNOWN {
         // `FirstVoteOnly` can split the votes forever, but that violates no invariant.
-        let harms = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
-        for mutation in Mutation::broken_rules().filter(harms) {
+        let is_unsafe = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
+        for mutation in Mutation::broken_rules().filter(is_unsafe) {
             let question = Question {
                 mutations: vec![mutation],
                 ..Question::default()
@@ -146,8 +146,8 @@ fn with_any_rule_broken_each_is_violated_or_says_that_it_says_nothing() {
             }
             let posed = posed.unwrap();
             let report = Report::of(&posed, &outcome(&posed, 20_000), 0.0);
-            let comforts = report.verdict == "holds" && report.vacuous.is_none();
-            assert!(!comforts, "{id} {mutation:?}: {report:?}");
+            let passes = report.verdict == "holds" && report.vacuous.is_none();
+            assert!(!passes, "{id} {mutation:?}: {report:?}");
             violated += usize::from(report.verdict == "violated");
         }
     }
@@ -155,7 +155,7 @@ fn with_any_rule_broken_each_is_violated_or_says_that_it_says_nothing() {
 }
 
 #[test]
-fn logs_break_as_they_promise_or_hold() {
+fn each_multi_paxos_scenario_gets_its_expected_verdict() {
     let logs = BUILT_IN
         .iter()
         .map(|(id, _)| *id)
@@ -187,8 +187,8 @@ fn logs_break_as_they_promise_or_hold() {
         let expected = scenario.expected_violation().map(|its| its.name());
         let broken = report.steps.map(|_| report.property);
         assert_eq!(broken, expected, "{id}");
-        let of_one_value = Question::default().pose(Some(&scenario));
-        assert_eq!(of_one_value.err(), Some(ModelError::OfALog));
+        let single_decree = Question::default().pose(Some(&scenario));
+        assert_eq!(single_decree.err(), Some(ModelError::OfALog));
     }
     assert!(decided >= 8, "{decided}");
 }

@@ -7,7 +7,7 @@ use paxos_playground::checker::{
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
 /// Searches the whole state space and asserts that the property holds.
-fn explored(model: &Model) -> Progress {
+fn explore(model: &Model) -> Progress {
     let outcome = check(model, Limits::default()).unwrap();
     assert_eq!(outcome.verdict, Verdict::Holds, "{model:?}");
     assert_eq!(outcome.progress.frontier, 0);
@@ -16,7 +16,7 @@ fn explored(model: &Model) -> Progress {
 
 /// Returns the number of distinct states and the depth of the state space.
 fn count(model: &Model) -> (u64, u32) {
-    let progress = explored(model);
+    let progress = explore(model);
     (progress.distinct, progress.depth)
 }
 
@@ -34,7 +34,7 @@ const KNOWN: [(u32, u32, u32, u64, u32); 5] = [
 fn distinct_states_and_depth_are_those_that_tlc_counts() {
     for (acceptors, values, ballots, distinct, depth) in KNOWN {
         let model = Model::new(acceptors, values, ballots);
-        let progress = explored(&model);
+        let progress = explore(&model);
         assert_eq!(
             (progress.distinct, progress.depth),
             (distinct, depth),
@@ -48,7 +48,7 @@ fn distinct_states_and_depth_are_those_that_tlc_counts() {
 }
 
 #[test]
-fn the_full_states_are_as_many_as_the_small_ones() {
+fn the_full_and_compact_encodings_have_the_same_counts() {
     let sizes = [
         (1, 1, 2),
         (3, 2, 2),
@@ -64,10 +64,10 @@ fn the_full_states_are_as_many_as_the_small_ones() {
             }
             let mut model = Model::new(acceptors, values, ballots);
             model.mutations = Mutations::of(mutation);
-            let small = explored(&model);
+            let small = explore(&model);
             // Any property other than agreement selects the full state encoding.
             model.property = Property::One(Invariant::LearnedImpliesChosen);
-            let full = explored(&model);
+            let full = explore(&model);
             assert_eq!(
                 (small.distinct, small.generated, small.depth),
                 (full.distinct, full.generated, full.depth),
@@ -82,12 +82,12 @@ fn every_invariant_holds_in_every_state_of_paxos() {
     for (acceptors, values, ballots) in [(3, 2, 2), (4, 2, 2), (2, 2, 3), (3, 3, 2)] {
         let mut model = Model::new(acceptors, values, ballots);
         model.property = Property::All;
-        explored(&model);
+        explore(&model);
     }
     let mut flexible = Model::new(4, 2, 2);
     (flexible.phase1, flexible.phase2) = (3, 2);
     flexible.property = Property::All;
-    explored(&flexible);
+    explore(&flexible);
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn symmetry_counts_fewer_states_and_reaches_the_same_verdict() {
 }
 
 #[test]
-fn both_packings_have_the_same_classes() {
+fn both_encodings_have_the_same_counts_under_symmetry() {
     for name in ["acceptors", "values", "both"] {
         let mut model = Model::new(3, 2, 2);
         model.symmetry = Symmetry::named(name).unwrap();
@@ -122,7 +122,7 @@ fn both_packings_have_the_same_classes() {
 }
 
 #[test]
-fn ballots_with_values_of_their_own_have_fewer_states() {
+fn fixing_the_value_of_each_ballot_reduces_the_state_count() {
     let any = Model::new(3, 2, 2);
     let mut owned = any.clone();
     owned.own_values = Some(vec![0, 1]);
@@ -133,7 +133,7 @@ fn ballots_with_values_of_their_own_have_fewer_states() {
 }
 
 #[test]
-fn wide_states_are_searched_until_the_limit_says_stop() {
+fn a_search_of_states_wider_than_128_bits_stops_at_the_state_limit() {
     // 1 + 2 + 2 * 9 bits for each of 8 ballots: more than 128.
     let model = Model::new(9, 2, 8);
     let limits = Limits {
@@ -151,7 +151,7 @@ fn wide_states_are_searched_until_the_limit_says_stop() {
 }
 
 #[test]
-fn memory_beyond_the_limit_is_not_used() {
+fn a_search_stops_at_its_memory_limit() {
     for bytes in [0, 10_000, 1_000_000, 20_000_000] {
         for property in [Property::One(Invariant::Agreement), Property::All] {
             let mut model = Model::new(3, 2, 4);
@@ -171,7 +171,7 @@ fn memory_beyond_the_limit_is_not_used() {
 }
 
 #[test]
-fn a_search_can_be_taken_in_small_steps() {
+fn an_incremental_search_gives_the_same_result() {
     let model = Model::new(3, 2, 2);
     let mut search = search(&model, Limits::default()).unwrap();
     let mut calls = 0;

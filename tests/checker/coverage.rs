@@ -12,7 +12,7 @@ use crate::support::nemesis::Nemesis;
 
 /// The result of a check, as the command line would classify it.
 #[derive(Debug, PartialEq)]
-enum Ending {
+enum CheckResult {
     /// Exit status 0, with the description of the model.
     Passed(String),
     Vacuous(String),
@@ -20,9 +20,9 @@ enum Ending {
     Incomplete,
     Refused,
 }
-use Ending::*;
+use CheckResult::*;
 
-fn ending(report: Report) -> Ending {
+fn classify(report: Report) -> CheckResult {
     match (report.verdict, report.vacuous) {
         ("holds", None) => Passed(report.about.says.join("\n")),
         ("holds", Some(why)) => Vacuous(why),
@@ -38,24 +38,34 @@ fn limits(states: u64) -> Limits {
     }
 }
 
-fn ask(question: &Question, scenario: Option<&Scenario>, states: u64) -> Ending {
-    question.pose(scenario).map_or(Refused, |posed| {
-        let outcome = check(&posed.model, limits(states));
-        outcome.map_or(Refused, |outcome| ending(Report::of(&posed, &outcome, 0.0)))
-    })
-}
-
-fn ask_log(question: &LogQuestion, scenario: Option<&Scenario>, states: u64) -> Ending {
+fn check_single_decree(
+    question: &Question,
+    scenario: Option<&Scenario>,
+    states: u64,
+) -> CheckResult {
     question.pose(scenario).map_or(Refused, |posed| {
         let outcome = check(&posed.model, limits(states));
         outcome.map_or(Refused, |outcome| {
-            ending(Report::of_log(&posed, &outcome, 0.0))
+            classify(Report::of(&posed, &outcome, 0.0))
+        })
+    })
+}
+
+fn check_multi_paxos(
+    question: &LogQuestion,
+    scenario: Option<&Scenario>,
+    states: u64,
+) -> CheckResult {
+    question.pose(scenario).map_or(Refused, |posed| {
+        let outcome = check(&posed.model, limits(states));
+        outcome.map_or(Refused, |outcome| {
+            classify(Report::of_log(&posed, &outcome, 0.0))
         })
     })
 }
 
 /// Checks a scenario of any protocol, for its default property if `property` is empty.
-fn checked(scenario: &Scenario, property: &str, ballots: Option<u32>) -> Ending {
+fn check_scenario(scenario: &Scenario, property: &str, ballots: Option<u32>) -> CheckResult {
     const STATES: u64 = 10_000;
     if scenario.setup.protocol == ProtocolName::MultiPaxos {
         let property = multi::Property::named(property);
@@ -64,7 +74,7 @@ fn checked(scenario: &Scenario, property: &str, ballots: Option<u32>) -> Ending 
             ballots,
             ..LogQuestion::default()
         };
-        return ask_log(&question, Some(scenario), STATES);
+        return check_multi_paxos(&question, Some(scenario), STATES);
     }
     let property = Property::named(property);
     let question = Question {
@@ -72,7 +82,7 @@ fn checked(scenario: &Scenario, property: &str, ballots: Option<u32>) -> Ending 
         ballots,
         ..Question::default()
     };
-    ask(&question, Some(scenario), STATES)
+    check_single_decree(&question, Some(scenario), STATES)
 }
 
 fn two_acceptors(protocol: ProtocolName) -> Scenario {
@@ -98,7 +108,7 @@ fn no_single_decree_check_passes_with_an_unsafe_rule_or_a_foreign_property() {
                         ..Question::default()
                     };
                     question.quorums.phase2 = sets;
-                    let found = ask(&question, Some(&scenario), 20_000);
+                    let found = check_single_decree(&question, Some(&scenario), 20_000);
                     let safe =
                         rule.is_none_or(|its| its.is_variant() || its == Mutation::FirstVoteOnly);
                     let applies = protocol.invariants().iter().any(|one| property.asks(one));
@@ -110,7 +120,7 @@ fn no_single_decree_check_passes_with_an_unsafe_rule_or_a_foreign_property() {
                 }
             }
         }
-        assert!(matches!(checked(&scenario, "", None), Passed(_)));
+        assert!(matches!(check_scenario(&scenario, "", None), Passed(_)));
     }
 }
 
@@ -128,7 +138,7 @@ fn a_multi_paxos_check_passes_only_without_unsafe_rules() {
                 symmetry: Symmetry::named("both"),
                 ..LogQuestion::default()
             };
-            let found = ask_log(&question, None, 100_000);
+            let found = check_multi_paxos(&question, None, 100_000);
             let safe = rule
                 .is_none_or(|rule| rule.is_variant() || rule == multi::Mutation::GapGetsCommand);
             assert_ne!(found, Incomplete, "{rule:?} {property:?}");
@@ -167,20 +177,20 @@ fn an_early_answer_alone_reorders_commands_with_three_ballots() {
 
 /// Asserts that no check passes if the scenario's own run has a violation. Returns whether the run had one and the
 /// default check finished.
-fn assert_violations_are_named(scenario: &Scenario) -> bool {
+fn assert_no_check_hides_violation(scenario: &Scenario) -> bool {
     let cluster = scenario.play(|_, _| {}).unwrap();
     let Some((violated, _)) = cluster.invariants().find(|(_, failure)| failure.is_some()) else {
         return false;
     };
     let name = violated.name();
     let found = [("", None), ("", Some(1)), (name, Some(2))]
-        .map(|(property, ballots)| checked(scenario, property, ballots));
+        .map(|(property, ballots)| check_scenario(scenario, property, ballots));
     assert!(
         !found.iter().any(|its| matches!(its, Passed(_))),
         "{found:?}\n{}",
         scenario.to_json()
     );
-    if let Passed(says) = checked(scenario, "decides", None) {
+    if let Passed(says) = check_scenario(scenario, "decides", None) {
         assert!(says.contains(&format!("run violates {name}")), "{says}");
     }
     matches!(found[0], Violated(_) | Vacuous(_))
@@ -193,7 +203,7 @@ fn no_check_hides_a_violation_in_the_library() {
         let mut scenario = built_in(id).unwrap();
         // The check must not rely on the scenario's expected violation.
         scenario.expect = Expect::default();
-        decided += usize::from(assert_violations_are_named(&scenario));
+        decided += usize::from(assert_no_check_hides_violation(&scenario));
     }
     assert!(decided >= 10, "{decided}");
 }
@@ -235,7 +245,7 @@ fn random_scenario(protocol: ProtocolName, seed: u64) -> Scenario {
 fn no_check_hides_a_violation_in_a_random_scenario() {
     for protocol in ProtocolName::ALL {
         let decided = (0..200)
-            .filter(|seed| assert_violations_are_named(&random_scenario(protocol, *seed)))
+            .filter(|seed| assert_no_check_hides_violation(&random_scenario(protocol, *seed)))
             .count();
         assert!(decided >= 10, "{protocol:?}: {decided}");
     }

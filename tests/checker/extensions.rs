@@ -24,26 +24,26 @@ fn change(old: &str, new: &str) -> Query {
     query
 }
 
-fn breaking(mut query: Query, rule: &str) -> Query {
+fn with_broken_rule(mut query: Query, rule: &str) -> Query {
     query.broken.push(rule.into());
     query
 }
 
 /// Runs the check in two parts, exchanging messages between them as the page does with its workers.
-fn in_parts(query: &Query) -> Box<dyn Check> {
+fn run_in_parts(query: &Query) -> Box<dyn Check> {
     let mut check = query.start(None, Limits::default(), 1).unwrap();
     check.divide(2).unwrap();
     let mut parts = [0, 1].map(|me| query.part(None, Limits::default(), me, 2).unwrap());
-    let (mut received, mut told) = ([Vec::new(), Vec::new()], Vec::new());
-    while let Some(order) = check.lead(&told, 500) {
+    let (mut received, mut reports) = ([Vec::new(), Vec::new()], Vec::new());
+    while let Some(order) = check.lead(&reports, 500) {
         let answers = [0, 1].map(|me| parts[me].round(&order, &received[me]));
         let sent_to = |to: usize| answers.iter().map(|answer| answer[to].clone()).collect();
-        (told, received) = (sent_to(0), [sent_to(1), sent_to(2)]);
+        (reports, received) = (sent_to(0), [sent_to(1), sent_to(2)]);
     }
     check
 }
 
-fn finished(query: &Query, threads: usize) -> Box<dyn Check> {
+fn run_check(query: &Query, threads: usize) -> Box<dyn Check> {
     let mut check = query.start(None, Limits::default(), threads).unwrap();
     while !check.advance(100_000) {}
     check
@@ -51,12 +51,16 @@ fn finished(query: &Query, threads: usize) -> Box<dyn Check> {
 
 /// Runs the check on one thread, on two threads and in two parts.
 fn every_search(query: &Query) -> [Box<dyn Check>; 3] {
-    [finished(query, 1), finished(query, 2), in_parts(query)]
+    [
+        run_check(query, 1),
+        run_check(query, 2),
+        run_in_parts(query),
+    ]
 }
 
 /// Asserts that the counterexample violates `property` in the simulator after a round trip through JSON, and that it
 /// does not once the broken rule is restored.
-fn plays(check: &dyn Check, property: &str) {
+fn assert_replays(check: &dyn Check, property: &str) {
     let found = check.counterexample().unwrap().unwrap();
     let mut scenario = Scenario::parse(&found.to_json()).unwrap();
     assert_eq!(scenario.story().left_out, []);
@@ -73,7 +77,7 @@ fn plays(check: &dyn Check, property: &str) {
 }
 
 #[test]
-fn counterexamples_of_other_sizes_play() {
+fn counterexamples_of_various_model_sizes_replay() {
     let mut played = 0;
     let wide = |alpha| {
         let mut query = change("A", "B");
@@ -91,7 +95,7 @@ fn counterexamples_of_other_sizes_play() {
     ] {
         let extension = query.extension.unwrap();
         for (rule, _) in extension.rules() {
-            let mut query = breaking(query.clone(), rule);
+            let mut query = with_broken_rule(query.clone(), rule);
             query.values = query
                 .values
                 .or(Some(1))
@@ -99,10 +103,10 @@ fn counterexamples_of_other_sizes_play() {
             if rule == "reads-before-recovery" {
                 (query.lease, query.clock_error) = (None, None);
             }
-            let check = finished(&query, 1);
+            let check = run_check(&query, 1);
             let report = check.report(0.0).unwrap();
             if report.verdict == "violated" {
-                plays(&*check, report.property);
+                assert_replays(&*check, report.property);
                 played += 1;
             }
         }
@@ -188,7 +192,7 @@ fn every_broken_rule_has_its_shortest_counterexample() {
     ] {
         assert_eq!(rules.len(), query.extension.unwrap().rules().len());
         for &(rule, steps) in rules {
-            let mut query = breaking(query.clone(), rule);
+            let mut query = with_broken_rule(query.clone(), rule);
             if rule == "reads-before-recovery" {
                 (query.lease, query.clock_error) = (None, None);
             }
@@ -200,7 +204,7 @@ fn every_broken_rule_has_its_shortest_counterexample() {
                     "{rule}"
                 );
                 assert!(report.trace[steps - 1].action.contains(last), "{rule}");
-                plays(&*check, property);
+                assert_replays(&*check, property);
             }
         }
     }
@@ -208,7 +212,10 @@ fn every_broken_rule_has_its_shortest_counterexample() {
 
 #[test]
 fn counting_from_the_answer_fails_even_with_perfect_clocks() {
-    let check = finished(&breaking(lease(3, 2, 0), "counts-from-the-answer"), 1);
+    let check = run_check(
+        &with_broken_rule(lease(3, 2, 0), "counts-from-the-answer"),
+        1,
+    );
     let report = check.report(0.0).unwrap();
     assert_eq!(report.verdict, "violated");
     assert!(report.trace.iter().all(|step| step.action != "SlowTick"));
@@ -216,7 +223,7 @@ fn counting_from_the_answer_fails_even_with_perfect_clocks() {
 
 #[test]
 fn a_decision_names_the_configuration_that_made_it() {
-    let check = finished(&breaking(change("A", "B"), "window-ignored"), 1);
+    let check = run_check(&with_broken_rule(change("A", "B"), "window-ignored"), 1);
     let trace = check.report(0.0).unwrap().trace;
     let decisions = trace
         .iter()
@@ -229,16 +236,16 @@ fn a_decision_names_the_configuration_that_made_it() {
 }
 
 #[test]
-fn a_check_that_could_not_fail_says_so() {
-    let with = |change_it: fn(&mut Query)| {
+fn a_check_that_could_not_fail_is_reported_as_vacuous() {
+    let with = |edit: fn(&mut Query)| {
         let mut query = change("A", "B");
-        change_it(&mut query);
+        edit(&mut query);
         query
     };
     for (query, why) in [
         (lease(2, 2, 1), "every majority includes the leaseholder"),
         (
-            breaking(lease(3, 2, 0), "no-guard"),
+            with_broken_rule(lease(3, 2, 0), "no-guard"),
             "no-guard is unsafe in general",
         ),
         (change("A", "A"), "are the same"),
@@ -249,11 +256,11 @@ fn a_check_that_could_not_fail_says_so() {
         ),
         // Every majority of the new configuration contains a majority of the old one.
         (
-            breaking(change("A", "AB"), "takes-effect-at-once"),
+            with_broken_rule(change("A", "AB"), "takes-effect-at-once"),
             "unsafe in general",
         ),
     ] {
-        let check = finished(&query, 1);
+        let check = run_check(&query, 1);
         let vacuous = check.report(0.0).unwrap().vacuous;
         assert!(
             vacuous.as_ref().is_some_and(|its| its.contains(why)),
@@ -263,7 +270,7 @@ fn a_check_that_could_not_fail_says_so() {
 }
 
 #[test]
-fn any_sizes_are_searched_or_refused() {
+fn extreme_sizes_are_searched_or_refused_without_panicking() {
     let limits = Limits {
         states: 300,
         ..Limits::default()

@@ -2,18 +2,18 @@
 //! check that proves nothing.
 
 mod accounting;
-mod alike;
-mod asked;
 mod built_in;
-mod comfort;
 mod counts;
 mod coverage;
 mod extensions;
-mod log_features;
-mod logs;
+mod first_vote;
+mod known_answers;
+mod multi_paxos;
+mod multi_paxos_options;
+mod no_missed_violations;
 mod parts;
 mod replays;
+mod symmetry;
 mod threads;
 mod vacuous;
 mod violations;
-mod votes;

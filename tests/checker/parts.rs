@@ -7,14 +7,14 @@ use paxos_playground::checker::{
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
 /// Runs the search in `parts` parts, passing messages between them as the page does with its workers.
-fn together(parts: usize, model: &Model, limits: Limits) -> Outcome {
+fn search_in_parts(parts: usize, model: &Model, limits: Limits) -> Outcome {
     let mut lead = lead(model, limits, parts).unwrap();
     let mut searchers: Vec<_> = (0..parts)
         .map(|me| part(model, limits, me, parts).unwrap())
         .collect();
     let mut received = vec![Vec::new(); parts];
-    let mut told = Vec::new();
-    while let Some(order) = lead.next(&told, 500) {
+    let mut reports = Vec::new();
+    while let Some(order) = lead.next(&reports, 500) {
         let answers: Vec<Vec<Vec<u8>>> = searchers
             .iter_mut()
             .zip(&received)
@@ -23,7 +23,7 @@ fn together(parts: usize, model: &Model, limits: Limits) -> Outcome {
         received = (1..=parts)
             .map(|to| answers.iter().map(|answer| answer[to].clone()).collect())
             .collect();
-        told = answers.iter().map(|answer| answer[0].clone()).collect();
+        reports = answers.iter().map(|answer| answer[0].clone()).collect();
     }
     lead.outcome().unwrap()
 }
@@ -36,7 +36,7 @@ fn length(verdict: &Verdict) -> Option<usize> {
 }
 
 #[test]
-fn counts_and_lengths_are_those_of_one_search() {
+fn counts_and_trace_lengths_match_a_single_search() {
     let mut models = vec![Model::new(1, 1, 2), Model::new(3, 2, 3)];
     let of = |change: &dyn Fn(&mut Model)| {
         let mut model = Model::new(3, 2, 2);
@@ -65,7 +65,7 @@ fn counts_and_lengths_are_those_of_one_search() {
     for model in models {
         let alone = check(&model, Limits::default()).unwrap();
         for parts in [1, 2, 3] {
-            let found = together(parts, &model, Limits::default());
+            let found = search_in_parts(parts, &model, Limits::default());
             assert_eq!(
                 length(&found.verdict),
                 length(&alone.verdict),
@@ -86,43 +86,43 @@ fn counts_and_lengths_are_those_of_one_search() {
 }
 
 #[test]
-fn a_choice_that_need_not_come_is_found() {
+fn a_liveness_violation_is_found() {
     // The two acceptors vote only once each, and may vote for different values.
     let mut model = Model::new(2, 2, 2);
     model.mutations = Mutations::of([Mutation::FirstVoteOnly]);
     model.property = Property::Decides;
     model.wanted = Some(Wanted::Rest(paxos_playground::checker::Fair::ALL));
     let alone = check(&model, Limits::default()).unwrap();
-    let found = together(2, &model, Limits::default());
+    let found = search_in_parts(2, &model, Limits::default());
     assert!(length(&alone.verdict).is_some());
     assert_eq!(length(&found.verdict), length(&alone.verdict));
 }
 
 #[test]
-fn limits_are_kept_together() {
+fn state_and_memory_limits_apply_to_all_parts_together() {
     let model = Model::new(3, 2, 3);
     let states = Limits {
         states: 10_000,
         ..Limits::default()
     };
-    let found = together(2, &model, states);
+    let found = search_in_parts(2, &model, states);
     assert_eq!(found.verdict, Verdict::Incomplete(Stop::States));
     assert_eq!(found.progress.distinct, 10_000);
     let bytes = Limits {
         bytes: 1 << 20,
         ..Limits::default()
     };
-    let found = together(2, &model, bytes);
+    let found = search_in_parts(2, &model, bytes);
     assert_eq!(found.verdict, Verdict::Incomplete(Stop::Memory));
     assert!(found.progress.bytes <= 1 << 20, "{:?}", found.progress);
 }
 
 #[test]
-fn what_is_broken_is_named() {
+fn the_violated_invariant_is_reported() {
     let mut model = Model::new(3, 2, 2);
     model.mutations = Mutations::of([Mutation::Amnesia]);
     model.property = Property::One(Invariant::PromiseNeverFalls);
-    let found = together(3, &model, Limits::default()).verdict;
+    let found = search_in_parts(3, &model, Limits::default()).verdict;
     let invariant = Invariant::PromiseNeverFalls;
     assert!(matches!(found, Verdict::Violated { invariant: broken, .. } if broken == invariant));
 }

@@ -12,17 +12,17 @@ use paxos_playground::simulation::{Cluster, Command, Millis, PROCESS_LIMIT};
 use crate::support::seeds::is_long_run;
 
 /// Checks the model and replays its counterexample, if any. Returns whether there was one.
-fn plays(model: &Model) -> bool {
-    plays_with(model, &ModelNames::usual(model))
+fn check_and_replay(model: &Model) -> bool {
+    check_and_replay_with_names(model, &ModelNames::usual(model))
 }
 
-fn plays_with(model: &Model, cast: &ModelNames) -> bool {
+fn check_and_replay_with_names(model: &Model, model_names: &ModelNames) -> bool {
     let outcome = check(model, Limits::default()).unwrap();
     let Verdict::Violated { invariant, trace } = outcome.verdict else {
         assert_eq!(outcome.verdict, Verdict::Holds);
         return false;
     };
-    let replay = replay(model, &trace, invariant, cast)
+    let replay = replay(model, &trace, invariant, model_names)
         .unwrap_or_else(|why| panic!("{why}: {:?} {trace:#?}", model.mutations));
     // Round-trip through JSON, as if the user had saved the counterexample.
     let scenario = Scenario::new(replay.setup, replay.script);
@@ -51,14 +51,14 @@ fn plays_with(model: &Model, cast: &ModelNames) -> bool {
 }
 
 #[test]
-fn every_rule_switch_leads_the_cluster_astray() {
+fn every_unsafe_rule_has_a_counterexample_that_replays() {
     for mutation in Mutation::ALL {
         let broken = |ballots| Model {
             mutations: Mutations::of([mutation]),
             ..Model::new(3, 2, ballots)
         };
         // Symmetry reduction makes it much faster to show that a rule is harmless.
-        let harms = |model: &Model| {
+        let is_violated = |model: &Model| {
             let symmetry = Symmetry::usual(model);
             let alike = Model {
                 symmetry,
@@ -74,27 +74,28 @@ fn every_rule_switch_leads_the_cluster_astray() {
         ];
         let is_harmful = !mutation.is_variant() && !harmless.contains(&mutation);
         let most = if is_harmful || is_long_run() { 3 } else { 2 };
-        let found = (1..=most).any(|ballots| harms(&broken(ballots)) && plays(&broken(ballots)));
+        let found = (1..=most)
+            .any(|ballots| is_violated(&broken(ballots)) && check_and_replay(&broken(ballots)));
         assert_eq!(found, is_harmful, "{mutation:?}");
     }
 }
 
 #[test]
-fn every_bad_quorum_leads_the_cluster_astray() {
+fn non_intersecting_quorums_have_a_counterexample_that_replays() {
     for acceptors in 1..=4 {
         for phase1 in 1..=acceptors {
             for phase2 in 1..=acceptors {
                 let mut model = Model::new(acceptors, 2, 2);
                 (model.phase1, model.phase2) = (phase1, phase2);
                 let bad = phase1 + phase2 <= acceptors;
-                assert_eq!(plays(&model), bad, "{model:?}");
+                assert_eq!(check_and_replay(&model), bad, "{model:?}");
             }
         }
     }
 }
 
 #[test]
-fn every_invariant_that_the_model_breaks_the_cluster_breaks_too() {
+fn counterexamples_of_every_invariant_replay() {
     let mut found = 0;
     for mutation in Mutation::ALL {
         for invariant in Invariant::ALL {
@@ -107,7 +108,7 @@ fn every_invariant_that_the_model_breaks_the_cluster_breaks_too() {
                 let mut model = Model::new(acceptors, 2, 2);
                 model.mutations = Mutations::of([mutation]);
                 model.property = Property::One(invariant);
-                found += u32::from(plays(&model));
+                found += u32::from(check_and_replay(&model));
             }
         }
     }
@@ -116,7 +117,7 @@ fn every_invariant_that_the_model_breaks_the_cluster_breaks_too() {
 
 /// An `Accept` is unsafe while a lower ballot could still choose another value, even if that ballot has not started.
 #[test]
-fn what_is_unsafe_with_quorums_that_do_not_meet_is_so_in_the_cluster() {
+fn unsafe_accepts_with_non_intersecting_quorums_replay() {
     for acceptors in 1..=3 {
         for (phase1, phase2) in (1..=acceptors).flat_map(|p| (1..=acceptors).map(move |q| (p, q))) {
             for own_values in [None, Some(vec![0, 1]), Some(vec![1, 1]), Some(vec![1, 0])] {
@@ -126,14 +127,14 @@ fn what_is_unsafe_with_quorums_that_do_not_meet_is_so_in_the_cluster() {
                 let alike = own_values == Some(vec![1, 1]);
                 model.own_values = own_values;
                 let bad = phase1 + phase2 <= acceptors && !alike;
-                assert_eq!(plays(&model), bad, "{model:?}");
+                assert_eq!(check_and_replay(&model), bad, "{model:?}");
             }
         }
     }
 }
 
 #[test]
-fn two_broken_rules_are_played_too() {
+fn counterexamples_with_two_broken_rules_replay() {
     for first in Mutation::ALL {
         for second in Mutation::ALL.into_iter().filter(|&second| second > first) {
             // With `StalePromise` one proposer owns all ballots, so there is no second proposer to share one with.
@@ -142,13 +143,13 @@ fn two_broken_rules_are_played_too() {
             }
             let mut model = Model::new(3, 2, 2);
             model.mutations = Mutations::of([first, second]);
-            plays(&model);
+            check_and_replay(&model);
         }
     }
 }
 
 #[test]
-fn values_of_their_own_and_symmetry_are_played_too() {
+fn counterexamples_replay_with_symmetry_and_fixed_values() {
     for mutation in [
         Mutation::SharedBallots,
         Mutation::OwnValueAlways,
@@ -158,23 +159,23 @@ fn values_of_their_own_and_symmetry_are_played_too() {
         model.mutations = Mutations::of([mutation]);
         model.symmetry.acceptors = true;
         model.symmetry.values = true;
-        assert!(plays(&model), "{mutation:?}");
+        assert!(check_and_replay(&model), "{mutation:?}");
         model.symmetry.values = false;
         model.own_values = Some(vec![1, 0]);
-        assert!(plays(&model), "{mutation:?}");
+        assert!(check_and_replay(&model), "{mutation:?}");
     }
 }
 
 #[test]
-fn a_learner_that_is_called_in_takes_a_name_and_a_place_that_are_free() {
+fn an_added_learner_gets_an_unused_name_and_process_id() {
     let mut model = Model::new(3, 2, 2);
     model.mutations = Mutations::of([Mutation::LearnerAddsBallots]);
     model.property = Property::One(Invariant::LearnedImpliesChosen);
-    let mut cast = ModelNames::usual(&model);
-    cast.acceptors[0] = "L".into();
-    assert!(plays_with(&model, &cast));
-    cast.learners = (0..996).map(|number| format!("L{number}").into()).collect();
-    assert!(plays_with(&model, &cast));
+    let mut model_names = ModelNames::usual(&model);
+    model_names.acceptors[0] = "L".into();
+    assert!(check_and_replay_with_names(&model, &model_names));
+    model_names.learners = (0..996).map(|number| format!("L{number}").into()).collect();
+    assert!(check_and_replay_with_names(&model, &model_names));
 }
 
 /// A trace in which acceptors 0 and 1 promise and vote in ballot 0.
@@ -205,7 +206,7 @@ const VOTED: [Action; 6] = [
 ];
 
 #[test]
-fn a_replay_has_what_the_trace_needs_and_no_more() {
+fn a_replay_has_only_the_processes_and_commands_that_the_trace_needs() {
     let mut model = Model::new(3, 2, 2);
     model.phase2 = 3;
     let of = |invariant| replay(&model, &VOTED, invariant, &ModelNames::usual(&model)).unwrap();
@@ -239,25 +240,29 @@ fn a_replay_has_what_the_trace_needs_and_no_more() {
     let times: Vec<u64> = played.script.iter().map(|(at, _)| at.0).collect();
     assert_eq!(times, [0, 100, 200, 300, 300, 400, 500]);
 
-    let told = of(Invariant::LearnedImpliesChosen);
-    assert_eq!(&*told.setup.processes.last().unwrap().name, "L");
-    assert_eq!(told.script.len(), wanted.len() + 2, "L receives both votes");
-    assert_eq!(told.end, Millis(700));
+    let with_learner = of(Invariant::LearnedImpliesChosen);
+    assert_eq!(&*with_learner.setup.processes.last().unwrap().name, "L");
+    assert_eq!(
+        with_learner.script.len(),
+        wanted.len() + 2,
+        "L receives both votes"
+    );
+    assert_eq!(with_learner.end, Millis(700));
 }
 
 #[test]
-fn learners_leave_room_for_proposers_and_take_all_that_is_left() {
+fn learners_are_cut_off_at_the_process_limit() {
     let model = Model::new(3, 2, 2);
-    let mut cast = ModelNames::usual(&model);
-    cast.learners = (0..PROCESS_LIMIT)
+    let mut model_names = ModelNames::usual(&model);
+    model_names.learners = (0..PROCESS_LIMIT)
         .map(|number| format!("L{number}").into())
         .collect();
-    let played = replay(&model, &VOTED, Invariant::Agreement, &cast).unwrap();
+    let played = replay(&model, &VOTED, Invariant::Agreement, &model_names).unwrap();
     assert_eq!(played.setup.processes.len(), PROCESS_LIMIT);
 }
 
 #[test]
-fn what_is_received_twice_is_doubled_before_the_first_time() {
+fn a_message_received_twice_is_duplicated_before_its_first_delivery() {
     let model = Model::new(3, 2, 2);
     let mut trace = VOTED.to_vec();
     trace.push(VOTED[4]);
@@ -268,14 +273,14 @@ fn what_is_received_twice_is_doubled_before_the_first_time() {
         &ModelNames::usual(&model),
     )
     .unwrap();
-    let doubled =
+    let duplicated =
         |(at, command): &(Millis, Command)| (command.name() == "duplicate").then_some(at.0);
-    let doubled: Vec<u64> = played.script.iter().filter_map(doubled).collect();
-    assert_eq!(doubled, [400]);
+    let duplicated: Vec<u64> = played.script.iter().filter_map(duplicated).collect();
+    assert_eq!(duplicated, [400]);
 }
 
 #[test]
-fn who_forgets_is_back_before_the_next_step() {
+fn an_acceptor_that_forgets_restarts_before_the_next_step() {
     let mut model = Model::new(3, 2, 2);
     model.mutations = Mutations::of([Mutation::Amnesia]);
     let lost = Amnesia::ALL;
@@ -296,7 +301,7 @@ fn who_forgets_is_back_before_the_next_step() {
 }
 
 #[test]
-fn what_the_cluster_cannot_do_is_said_with_its_step() {
+fn an_impossible_step_is_reported_with_its_number() {
     let model = Model::new(3, 2, 2);
     let early = Action::Phase1b {
         acceptor: 0,
@@ -317,12 +322,12 @@ fn what_the_cluster_cannot_do_is_said_with_its_step() {
 }
 
 #[test]
-fn a_shared_ballot_has_a_proposer_for_each_value_under_names_that_are_free() {
+fn a_shared_ballot_gets_a_uniquely_named_proposer_for_each_value() {
     let mut model = Model::new(3, 2, 2);
     model.mutations = Mutations::of([Mutation::SharedBallots]);
     let names = |trace: &[Action]| {
-        let cast = ModelNames::usual(&model);
-        let played = replay(&model, trace, Invariant::Agreement, &cast).unwrap();
+        let model_names = ModelNames::usual(&model);
+        let played = replay(&model, trace, Invariant::Agreement, &model_names).unwrap();
         let proposers = played.setup.processes.into_iter();
         let proposers = proposers.filter(|spec| spec.roles.proposer);
         proposers

@@ -6,7 +6,7 @@ use paxos_playground::checker::{
 };
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
-fn on(threads: usize, model: &Model, limits: Limits) -> (Verdict, Progress) {
+fn search_with_threads(threads: usize, model: &Model, limits: Limits) -> (Verdict, Progress) {
     let mut search = search_on(threads, model, limits).unwrap();
     loop {
         if let Some(verdict) = search.advance(50_000) {
@@ -28,7 +28,7 @@ fn counts_and_depth_do_not_depend_on_the_number_of_threads() {
         let least = 12 * alone.distinct;
         assert!(alone.bytes > least, "{alone:?} {model:?}");
         for threads in [2, 3, 8] {
-            let (verdict, progress) = on(threads, &model, Limits::default());
+            let (verdict, progress) = search_with_threads(threads, &model, Limits::default());
             assert_eq!(verdict, Verdict::Holds);
             let bytes = progress.bytes;
             assert_eq!(progress, Progress { bytes, ..alone }, "{threads} {model:?}");
@@ -38,7 +38,7 @@ fn counts_and_depth_do_not_depend_on_the_number_of_threads() {
 }
 
 #[test]
-fn violations_are_as_short() {
+fn counterexample_length_does_not_depend_on_the_number_of_threads() {
     for (mutation, ballots) in [
         (Mutation::SharedBallots, 1),
         (Mutation::AcceptIgnoresPromise, 2),
@@ -56,7 +56,7 @@ fn violations_are_as_short() {
             panic!("{mutation:?} {alone:?}")
         };
         for threads in [2, 3] {
-            let (verdict, progress) = on(threads, &model, Limits::default());
+            let (verdict, progress) = search_with_threads(threads, &model, Limits::default());
             let Verdict::Violated { trace, .. } = verdict else {
                 panic!("{mutation:?} {verdict:?}")
             };
@@ -74,7 +74,7 @@ fn violations_are_as_short() {
 }
 
 #[test]
-fn a_small_limit_of_memory_is_kept_by_all_threads_together() {
+fn the_memory_limit_applies_to_all_threads_together() {
     for property in [Property::One(Invariant::Agreement), Property::All] {
         let mut model = Model::new(3, 2, 4);
         model.property = property;
@@ -84,7 +84,7 @@ fn a_small_limit_of_memory_is_kept_by_all_threads_together() {
                 bytes,
                 ..Limits::default()
             };
-            let (verdict, progress) = on(threads, &model, limits);
+            let (verdict, progress) = search_with_threads(threads, &model, limits);
             assert_eq!(verdict, Verdict::Incomplete(Stop::Memory));
             let case = format!("{threads} threads, {bytes}: {progress:?}");
             assert!(progress.bytes <= bytes, "{case}");
@@ -95,17 +95,17 @@ fn a_small_limit_of_memory_is_kept_by_all_threads_together() {
 }
 
 #[test]
-fn limits_end_it_too() {
+fn a_threaded_search_stops_at_its_limits() {
     let model = Model::new(3, 2, 4);
     let few = Limits {
         states: 50_000,
         ..Limits::default()
     };
-    let alone = on(1, &model, few).1;
+    let alone = search_with_threads(1, &model, few).1;
     assert_eq!(alone.distinct, 50_000);
     assert!((1..50_000).contains(&alone.frontier), "{alone:?}");
     for threads in [2, 3] {
-        let (verdict, progress) = on(threads, &model, few);
+        let (verdict, progress) = search_with_threads(threads, &model, few);
         assert_eq!(verdict, Verdict::Incomplete(Stop::States));
         let bytes = progress.bytes;
         assert_eq!(progress, Progress { bytes, ..alone }, "{threads}");
@@ -115,20 +115,20 @@ fn limits_end_it_too() {
         ..Limits::default()
     };
     for threads in [1, 2] {
-        let (verdict, _) = on(threads, &Model::new(3, 2, 2), enough);
+        let (verdict, _) = search_with_threads(threads, &Model::new(3, 2, 2), enough);
         assert_eq!(verdict, Verdict::Holds, "{threads}");
     }
     let little = Limits {
         bytes: 10_000_000,
         ..Limits::default()
     };
-    let (verdict, progress) = on(2, &model, little);
+    let (verdict, progress) = search_with_threads(2, &model, little);
     assert_eq!(verdict, Verdict::Incomplete(Stop::Memory));
     assert!(progress.bytes < 20_000_000, "{progress:?}");
 }
 
 #[test]
-fn a_search_expands_as_many_states_as_it_is_asked_to() {
+fn advance_expands_exactly_the_requested_number_of_states() {
     let model = Model::new(3, 2, 2);
     for threads in [1, 2, 3] {
         let mut search = search_on(threads, &model, Limits::default()).unwrap();

@@ -7,7 +7,7 @@ use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 use crate::support::seeds::sample;
 
 /// Returns whether the property is violated, or `None` if the search reaches its limit of `states` first.
-fn breaks(model: &Model, states: u64) -> Option<bool> {
+fn is_violated(model: &Model, states: u64) -> Option<bool> {
     let model = Model {
         symmetry: Symmetry {
             acceptors: true,
@@ -28,7 +28,7 @@ fn breaks(model: &Model, states: u64) -> Option<bool> {
 }
 
 /// Returns a model whose `sizes` are its numbers of acceptors, values and ballots.
-fn asked(mutation: Option<Mutation>, property: Property, sizes: (u32, u32, u32)) -> Model {
+fn model_of(mutation: Option<Mutation>, property: Property, sizes: (u32, u32, u32)) -> Model {
     let (acceptors, values, ballots) = sizes;
     Model {
         mutations: Mutations::of(mutation),
@@ -38,64 +38,64 @@ fn asked(mutation: Option<Mutation>, property: Property, sizes: (u32, u32, u32))
 }
 
 fn agreement(mutation: Option<Mutation>, sizes: (u32, u32, u32)) -> Model {
-    asked(mutation, Property::One(Invariant::Agreement), sizes)
+    model_of(mutation, Property::One(Invariant::Agreement), sizes)
 }
 
 /// Returns the broken rules that can violate some invariant.
-fn harmful() -> impl Iterator<Item = Mutation> {
+fn unsafe_rules() -> impl Iterator<Item = Mutation> {
     Mutation::broken_rules().filter(|rule| *rule != Mutation::FirstVoteOnly)
 }
 
 /// Returns every pair of an unsafe rule and a property.
-fn questions() -> impl Iterator<Item = (Mutation, Property)> {
+fn rules_and_properties() -> impl Iterator<Item = (Mutation, Property)> {
     let properties = || Invariant::ALL.into_iter().map(Property::One);
     let properties = move || properties().chain([Property::All]);
-    harmful().flat_map(move |mutation| properties().map(move |property| (mutation, property)))
+    unsafe_rules().flat_map(move |mutation| properties().map(move |property| (mutation, property)))
 }
 
 /// Returns the phase 1 and phase 2 quorum sizes for which quorums of `acceptors` always intersect.
-fn quorums(acceptors: u32) -> impl Iterator<Item = (u32, u32)> {
+fn intersecting_quorums(acceptors: u32) -> impl Iterator<Item = (u32, u32)> {
     let sizes = move || 1..=acceptors;
     let pairs = sizes().flat_map(move |phase1| sizes().map(move |phase2| (phase1, phase2)));
     pairs.filter(move |(phase1, phase2)| phase1 + phase2 > acceptors)
 }
 
 #[test]
-fn a_broken_rule_that_holds_says_nothing_and_one_that_does_harm_is_not_said_to_be_harmless() {
-    let (mut told, mut open) = (0, 0);
-    for (mutation, property) in sample(questions(), 7) {
+fn a_check_with_a_broken_rule_is_vacuous_exactly_if_it_holds() {
+    let (mut decided, mut undecided) = (0, 0);
+    for (mutation, property) in sample(rules_and_properties(), 7) {
         for acceptors in 2..=3 {
-            for (phase1, phase2) in quorums(acceptors) {
+            for (phase1, phase2) in intersecting_quorums(acceptors) {
                 for ballots in 2..=3 {
-                    let mut model = asked(Some(mutation), property, (acceptors, 2, ballots));
+                    let mut model = model_of(Some(mutation), property, (acceptors, 2, ballots));
                     (model.phase1, model.phase2) = (phase1, phase2);
-                    let Some(breaks) = breaks(&model, 6_000) else {
-                        open += 1;
+                    let Some(breaks) = is_violated(&model, 6_000) else {
+                        undecided += 1;
                         continue;
                     };
                     let says = model.vacuous();
                     assert_eq!(breaks, says.is_none(), "{says:?} of {model:?}");
-                    told += 1;
+                    decided += 1;
                 }
             }
         }
     }
-    assert!(told > 2 * open, "{told} {open}");
+    assert!(decided > 2 * undecided, "{decided} {undecided}");
 }
 
 #[test]
-fn two_broken_rules_that_hold_say_nothing_though_one_may_undo_the_other() {
-    let pairs = harmful().flat_map(|one| {
-        let others = harmful().filter(move |&other| other > one);
+fn a_check_that_holds_with_two_broken_rules_is_vacuous() {
+    let pairs = unsafe_rules().flat_map(|one| {
+        let others = unsafe_rules().filter(move |&other| other > one);
         others.map(move |other| [one, other])
     });
     for mutations in sample(pairs, 3) {
         for invariant in Invariant::ALL {
             for own_values in [None, Some(vec![0, 1])] {
-                let mut model = asked(None, Property::One(invariant), (2, 2, 2));
+                let mut model = model_of(None, Property::One(invariant), (2, 2, 2));
                 model.mutations = Mutations::of(mutations);
                 (model.phase1, model.own_values) = (1, own_values);
-                let harmless = breaks(&model, 20_000) == Some(false);
+                let harmless = is_violated(&model, 20_000) == Some(false);
                 assert!(!harmless || model.vacuous().is_some(), "{model:?}");
             }
         }
@@ -103,7 +103,7 @@ fn two_broken_rules_that_hold_say_nothing_though_one_may_undo_the_other() {
 }
 
 #[test]
-fn the_order_in_which_ballots_want_values_is_taken_into_account() {
+fn vacuity_depends_on_the_order_in_which_ballots_propose_values() {
     for mutation in [
         Mutation::AcceptKeepsPromise,
         Mutation::LowestVote,
@@ -123,7 +123,7 @@ fn the_order_in_which_ballots_want_values_is_taken_into_account() {
         for own_values in orders {
             let mut model = agreement(Some(mutation), (3, 2, own_values.len() as u32));
             model.own_values = Some(own_values.to_vec());
-            if let Some(breaks) = breaks(&model, 60_000) {
+            if let Some(breaks) = is_violated(&model, 60_000) {
                 assert_eq!(breaks, model.vacuous().is_none(), "{model:?}");
             }
         }
@@ -137,14 +137,14 @@ fn the_order_in_which_ballots_want_values_is_taken_into_account() {
     late.ballots = 4;
     late.own_values = Some(vec![0, 0, 1, 0]);
     assert_eq!(
-        (late.vacuous(), breaks(&late, 1_000_000)),
+        (late.vacuous(), is_violated(&late, 1_000_000)),
         (None, Some(true))
     );
 }
 
 #[test]
-fn one_value_one_ballot_and_one_acceptor_say_nothing_of_agreement() {
-    for (mutation, property) in questions() {
+fn agreement_is_vacuous_with_one_value_ballot_or_acceptor() {
+    for (mutation, property) in rules_and_properties() {
         let speaks_of_values = [
             Invariant::Agreement,
             Invariant::OneValuePerBallot,
@@ -156,15 +156,15 @@ fn one_value_one_ballot_and_one_acceptor_say_nothing_of_agreement() {
         // With a single value there can be no disagreement, whichever rule is broken.
         if speaks_of_values.contains(&invariant) {
             for ballots in 1..=2 {
-                let model = asked(Some(mutation), property, (3, 1, ballots));
-                assert_ne!(breaks(&model, 20_000), Some(true), "{model:?}");
+                let model = model_of(Some(mutation), property, (3, 1, ballots));
+                assert_ne!(is_violated(&model, 20_000), Some(true), "{model:?}");
                 assert!(model.vacuous().is_some(), "{model:?}");
             }
         }
         // No broken rule violates validity.
         if invariant == Invariant::Validity {
-            let model = asked(Some(mutation), property, (2, 2, 2));
-            assert_ne!(breaks(&model, 20_000), Some(true), "{model:?}");
+            let model = model_of(Some(mutation), property, (2, 2, 2));
+            assert_ne!(is_violated(&model, 20_000), Some(true), "{model:?}");
             assert_eq!(model.vacuous(), Some(Vacuous::Validity));
         }
     }
@@ -178,9 +178,9 @@ fn one_value_one_ballot_and_one_acceptor_say_nothing_of_agreement() {
 }
 
 #[test]
-fn paxos_with_two_values_two_ballots_and_several_acceptors_says_something() {
+fn paxos_with_two_values_two_ballots_and_several_acceptors_is_not_vacuous() {
     for acceptors in 2..=5 {
-        for (phase1, phase2) in quorums(acceptors) {
+        for (phase1, phase2) in intersecting_quorums(acceptors) {
             let mut model = agreement(None, (acceptors, 2, 2));
             (model.phase1, model.phase2) = (phase1, phase2);
             assert_eq!(model.vacuous(), None, "{model:?}");
@@ -190,7 +190,7 @@ fn paxos_with_two_values_two_ballots_and_several_acceptors_says_something() {
     }
     // With correct rules, a check is meaningful if some mistake could have violated the invariant.
     for invariant in Invariant::ALL {
-        let model = asked(None, Property::One(invariant), (3, 2, 2));
+        let model = model_of(None, Property::One(invariant), (3, 2, 2));
         let always = [Invariant::Validity, Invariant::LearnedImpliesChosen];
         assert_eq!(
             model.vacuous().is_some(),
@@ -201,21 +201,21 @@ fn paxos_with_two_values_two_ballots_and_several_acceptors_says_something() {
 }
 
 #[test]
-fn a_limited_number_of_crashes_that_forget_may_be_survived_and_that_says_something() {
+fn surviving_a_limited_amount_of_amnesia_is_not_vacuous() {
     let mut model = agreement(Some(Mutation::Amnesia), (3, 2, 2));
     (model.phase1, model.phase2) = (3, 3);
-    assert_eq!(breaks(&model, 500_000), Some(true));
+    assert_eq!(is_violated(&model, 500_000), Some(true));
     model.forgets = Some(vec![1, 0, 0]);
     assert_eq!(
-        (breaks(&model, 500_000), model.vacuous()),
+        (is_violated(&model, 500_000), model.vacuous()),
         (Some(false), None)
     );
     model.forgets = Some(vec![1, 1, 1]);
-    assert_eq!(breaks(&model, 500_000), Some(true));
+    assert_eq!(is_violated(&model, 500_000), Some(true));
 }
 
 #[test]
-fn the_reason_is_a_sentence_with_the_names_and_the_numbers() {
+fn the_reason_for_vacuity_names_the_rule_and_the_bounds() {
     let reason = |model: &Model| model.vacuous().map_or(String::new(), |why| why.to_string());
     let one = agreement(None, (3, 1, 2));
     assert_eq!(

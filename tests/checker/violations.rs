@@ -21,7 +21,7 @@ fn shortest(model: &Model) -> Option<(Invariant, usize)> {
     }
 }
 
-fn breaking(mutation: Mutation, ballots: u32) -> Model {
+fn with_broken_rule(mutation: Mutation, ballots: u32) -> Model {
     Model {
         mutations: Mutations::of([mutation]),
         ..Model::new(3, 2, ballots)
@@ -47,7 +47,7 @@ fn a_broken_rule_is_caught_in_the_fewest_steps() {
     ];
     for (mutation, ballots, fewest) in known {
         assert_eq!(
-            steps(&breaking(mutation, ballots)),
+            steps(&with_broken_rule(mutation, ballots)),
             Some(fewest),
             "{mutation:?}"
         );
@@ -55,45 +55,56 @@ fn a_broken_rule_is_caught_in_the_fewest_steps() {
 }
 
 #[test]
-fn quorums_that_need_not_meet_are_caught_in_eight_steps() {
+fn non_intersecting_quorums_are_caught_in_eight_steps() {
     let mut model = Model::new(3, 2, 2);
     (model.phase1, model.phase2) = (1, 1);
     assert_eq!(steps(&model), Some(8));
 }
 
 #[test]
-fn some_mistakes_take_three_ballots_to_show() {
+fn some_broken_rules_need_three_ballots_to_violate_agreement() {
     for mutation in [
         Mutation::LowestVote,
         Mutation::AnyVote,
         Mutation::AcceptKeepsPromise,
     ] {
-        assert_eq!(steps(&breaking(mutation, 2)), None, "{mutation:?}");
-        assert_eq!(steps(&breaking(mutation, 3)), Some(17), "{mutation:?}");
+        assert_eq!(steps(&with_broken_rule(mutation, 2)), None, "{mutation:?}");
+        assert_eq!(
+            steps(&with_broken_rule(mutation, 3)),
+            Some(17),
+            "{mutation:?}"
+        );
     }
 }
 
 #[test]
-fn forgetting_half_is_enough() {
+fn forgetting_either_the_promise_or_the_vote_violates_agreement() {
     for mutation in [Mutation::AmnesiaPromise, Mutation::AmnesiaVote] {
-        assert_eq!(steps(&breaking(mutation, 1)), None, "{mutation:?}");
-        assert_eq!(steps(&breaking(mutation, 2)), Some(13), "{mutation:?}");
+        assert_eq!(steps(&with_broken_rule(mutation, 1)), None, "{mutation:?}");
+        assert_eq!(
+            steps(&with_broken_rule(mutation, 2)),
+            Some(13),
+            "{mutation:?}"
+        );
     }
 }
 
 #[test]
-fn a_shared_ballot_needs_no_second_one() {
-    assert_eq!(steps(&breaking(Mutation::SharedBallots, 2)), Some(9));
+fn a_second_ballot_does_not_change_the_shared_ballot_counterexample_length() {
+    assert_eq!(
+        steps(&with_broken_rule(Mutation::SharedBallots, 2)),
+        Some(9)
+    );
 }
 
 #[test]
-fn symmetry_finds_ways_as_short() {
+fn symmetry_preserves_the_counterexample_length() {
     for mutation in [
         Mutation::SharedBallots,
         Mutation::Amnesia,
         Mutation::PromiseHidesVote,
     ] {
-        let mut model = breaking(mutation, 2);
+        let mut model = with_broken_rule(mutation, 2);
         let fewest = steps(&model);
         model.symmetry.acceptors = true;
         model.symmetry.values = true;
@@ -102,7 +113,7 @@ fn symmetry_finds_ways_as_short() {
 }
 
 #[test]
-fn each_invariant_falls_with_the_rule_that_it_rests_on() {
+fn each_invariant_is_violated_when_its_rule_is_broken() {
     let known = [
         (Mutation::SharedBallots, Invariant::OneValuePerBallot, 7),
         (
@@ -129,23 +140,23 @@ fn each_invariant_falls_with_the_rule_that_it_rests_on() {
         (Mutation::Amnesia, Invariant::PromiseNeverFalls, 3),
     ];
     for (mutation, invariant, steps) in known {
-        let mut model = breaking(mutation, 2);
+        let mut model = with_broken_rule(mutation, 2);
         model.property = Property::One(invariant);
         assert_eq!(shortest(&model), Some((invariant, steps)), "{mutation:?}");
     }
 }
 
 #[test]
-fn all_properties_together_find_whatever_falls_first() {
-    let mut model = breaking(Mutation::PromiseHidesVote, 2);
+fn property_all_reports_the_invariant_with_the_shortest_counterexample() {
+    let mut model = with_broken_rule(Mutation::PromiseHidesVote, 2);
     model.property = Property::All;
     let found = shortest(&model);
     assert_eq!(found, Some((Invariant::ReportedVotesWereCast, 7)));
 }
 
 #[test]
-fn a_violation_is_told_though_a_limit_is_reached_at_the_same_time() {
-    let model = breaking(Mutation::SharedBallots, 1);
+fn a_violation_is_reported_even_if_the_limit_is_reached_in_the_same_level() {
+    let model = with_broken_rule(Mutation::SharedBallots, 1);
     let all = check(&model, Limits::default()).unwrap();
     let with = |states| {
         let limits = Limits {

@@ -2,14 +2,14 @@
 
 use serde_json::Value;
 
-use super::{lines, run};
+use super::{json_lines, run};
 
 /// Runs `paxos check --json` and returns its exit status and its single line of JSON.
 pub fn check(args: &[&str]) -> (i32, Value) {
     let args = [&["check"], args, &["--json"]].concat();
     let (status, out, err) = run(&args, "");
     assert_eq!(err, "", "{args:?}");
-    let lines = lines(&out);
+    let lines = json_lines(&out);
     assert_eq!(lines.len(), 1, "{out}");
     (status, lines[0].clone())
 }
@@ -24,7 +24,7 @@ pub fn refused(args: &[&str]) -> String {
 }
 
 #[test]
-fn what_holds_is_counted_and_exits_0() {
+fn a_passing_check_prints_its_counts_and_exits_0() {
     let (status, line) = check(&["--acceptors", "3", "--values", "2", "--ballots", "2"]);
     assert_eq!(status, 0);
     assert_eq!(line["verdict"], "holds");
@@ -52,7 +52,7 @@ fn a_violation_exits_1_with_the_fewest_steps() {
 }
 
 #[test]
-fn several_rules_may_be_broken_and_any_property_asked_for() {
+fn several_broken_rules_can_be_combined_with_any_property() {
     let broken = ["--break", "lowest-vote", "--break", "promise-hides-vote"];
     let (status, line) = check(&[&broken[..], &["--property", "all"]].concat());
     assert_eq!((status, &line["steps"]), (1, &7.into()));
@@ -64,7 +64,7 @@ fn several_rules_may_be_broken_and_any_property_asked_for() {
 }
 
 #[test]
-fn a_scenario_for_one_value_is_asked_about_two() {
+fn a_scenario_with_one_value_is_checked_with_a_second() {
     for (broken, steps) in [("amnesia", 13), ("own-value-always", 12)] {
         let (status, line) = check(&["hello", "--break", broken]);
         assert_eq!((status, &line["steps"]), (1, &steps.into()), "{line}");
@@ -83,7 +83,7 @@ fn a_scenario_for_one_value_is_asked_about_two() {
 }
 
 #[test]
-fn more_ballots_are_advised_only_where_they_would_say_more() {
+fn more_ballots_are_suggested_only_if_they_would_help() {
     let (_, out, _) = run(
         &[
             "check",
@@ -116,7 +116,7 @@ fn more_ballots_are_advised_only_where_they_would_say_more() {
 }
 
 #[test]
-fn what_holds_and_says_nothing_exits_3_and_says_why() {
+fn a_vacuous_check_exits_3_and_says_why() {
     for (args, why) in [
         (
             &["hello", "--values", "1"][..],
@@ -153,7 +153,7 @@ fn what_holds_and_says_nothing_exits_3_and_says_why() {
 }
 
 #[test]
-fn a_file_is_asked_about_the_invariant_that_it_expects_to_fail() {
+fn a_scenario_is_checked_for_the_invariant_that_it_expects_to_fail() {
     let (status, line) = check(&["learner-adds-ballots"]);
     assert_eq!((status, &line["steps"]), (1, &10.into()));
     assert_eq!(line["property"], "learned-implies-chosen");
@@ -234,7 +234,7 @@ fn a_scenario_is_checked_with_its_own_quorums_rules_and_crashes() {
 }
 
 #[test]
-fn a_saved_counterexample_plays_to_the_violation() {
+fn a_saved_counterexample_replays_to_the_violation() {
     let folder = std::env::temp_dir().join(format!("paxos-check-{}", std::process::id()));
     std::fs::create_dir_all(&folder).unwrap();
     let file = folder.join("found.json");
@@ -253,7 +253,7 @@ fn a_saved_counterexample_plays_to_the_violation() {
 }
 
 #[test]
-fn what_was_found_is_said_even_if_it_cannot_be_saved() {
+fn the_verdict_is_printed_even_if_the_counterexample_cannot_be_saved() {
     let file = std::env::temp_dir()
         .join("no such folder")
         .join("found.json");
@@ -271,7 +271,7 @@ fn what_was_found_is_said_even_if_it_cannot_be_saved() {
 }
 
 #[test]
-fn a_mistake_that_takes_more_ballots_is_said_to() {
+fn a_broken_rule_that_needs_more_ballots_says_how_many() {
     let (status, out, _) = run(&["check", "--break", "accept-keeps-promise"], "");
     assert_eq!(status, 3);
     assert!(

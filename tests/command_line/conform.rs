@@ -11,7 +11,7 @@ const HIDES: &str = include_str!("../conform/cases/hides.jsonl");
 const GOOD: &str = include_str!("../conform/cases/good.jsonl");
 
 #[test]
-fn the_exit_status_says_what_came_out() {
+fn the_exit_status_reflects_the_verdict() {
     let (status, out, err) = run(&["conform", "-"], GOOD);
     assert_eq!((status, &*err), (0, ""));
     assert!(
@@ -41,7 +41,7 @@ fn the_exit_status_says_what_came_out() {
 }
 
 #[test]
-fn the_harm_and_the_rule_are_there_for_programs() {
+fn the_json_names_the_violated_rule_and_the_counterexample_length() {
     let (status, out, _) = run(&["conform", "-", "--json"], HIDES);
     assert_eq!(status, 1);
     let answer: Value = serde_json::from_str(&out).unwrap();
@@ -59,7 +59,7 @@ fn the_harm_and_the_rule_are_there_for_programs() {
 }
 
 #[test]
-fn other_names_can_be_told() {
+fn map_translates_custom_field_and_step_names() {
     let foreign = GOOD
         .replace("\"promise\"", "\"Promised\"")
         .replace("\"node\"", "\"host\"");
@@ -83,7 +83,7 @@ fn other_names_can_be_told() {
 }
 
 #[test]
-fn a_line_without_end_is_not_kept() {
+fn an_overlong_line_or_a_missing_file_is_refused() {
     let header = GOOD.lines().next().unwrap();
     let (status, _, err) = run(
         &["conform", "-"],
@@ -100,7 +100,7 @@ fn a_line_without_end_is_not_kept() {
 }
 
 #[test]
-fn what_a_run_prints_can_be_read() {
+fn the_json_output_of_run_can_be_validated() {
     let (_, log, _) = run(&["run", "own-value-always", "--json"], "");
     let (status, out, _) = run(&["conform", "-"], &log);
     assert_eq!(status, 1);
@@ -189,7 +189,7 @@ fn compressed_utf16_is_read_and_a_cut_archive_is_refused() {
 }
 
 #[test]
-fn lines_are_located_and_quoted_whatever_ends_them() {
+fn line_numbers_and_quotes_are_the_same_for_lf_crlf_and_cr() {
     let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/line-breaks.jsonl");
     let outputs = ["\n", "\r\n", "\r"].map(|end| {
         std::fs::write(path, HIDES.replacen('\n', "\n\n", 1).replace('\n', end)).unwrap();

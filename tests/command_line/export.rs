@@ -33,7 +33,7 @@ fn a_violation_is_exported_like_anything_else() {
 }
 
 #[test]
-fn a_scenario_comes_from_standard_input_and_what_is_exported_plays() {
+fn an_exported_scenario_round_trips_through_standard_input_and_runs() {
     let (_, hello, _) = run(&["export", "hello", "--as", "scenario"], "");
     let (status, again, _) = run(&["export", "-", "--as", "scenario"], &hello);
     assert_eq!((status, &again), (0, &hello));
@@ -42,20 +42,20 @@ fn a_scenario_comes_from_standard_input_and_what_is_exported_plays() {
 }
 
 #[test]
-fn a_file_is_written_where_it_is_wanted() {
+fn out_writes_to_a_file_or_into_a_folder() {
     let folder = folder("export-file");
     let (path, inside) = (folder.join("x.svg"), folder.join("hello.svg"));
     let (svg, into) = (path.to_str().unwrap(), folder.to_str().unwrap());
     let (_, text, _) = run(&["export", "hello", "--as", "svg"], "");
     for (out, written) in [(svg, &path), (into, &inside)] {
-        let (status, said, err) = run(&["export", "hello", "--as", "svg", "--out", out], "");
-        assert_eq!((status, said.as_str(), err.as_str()), (0, "", ""));
+        let (status, printed, err) = run(&["export", "hello", "--as", "svg", "--out", out], "");
+        assert_eq!((status, printed.as_str(), err.as_str()), (0, "", ""));
         assert_eq!(fs::read_to_string(written).unwrap(), text);
     }
 }
 
 #[test]
-fn a_model_is_two_files_in_a_folder() {
+fn a_tla_export_writes_a_module_and_a_configuration() {
     let folder = folder("export-model").join("new");
     let out = folder.to_str().unwrap();
     let args = ["export", "hello", "--as", "tla", "--ballots", "3", "--out"];
@@ -71,7 +71,7 @@ fn a_model_is_two_files_in_a_folder() {
 }
 
 #[test]
-fn the_options_of_a_model_mean_what_its_protocol_says() {
+fn tla_options_apply_only_to_their_own_protocol() {
     let log = [
         "export",
         "log-gap",
@@ -121,8 +121,8 @@ const ENDLESS: &str = r#"{"version": 1, "until": 30000, "processes": [
   "script": [{"at": 0, "do": "propose", "process": "P", "value": "x"}]}"#;
 
 #[test]
-fn a_diagram_that_mermaid_refuses_says_so_in_it_and_beside_it() {
-    let (status, long, said) = run(&["export", "-", "--as", "mermaid"], ENDLESS);
+fn an_oversized_mermaid_diagram_warns_and_can_be_cut_to_a_time_range() {
+    let (status, long, printed) = run(&["export", "-", "--as", "mermaid"], ENDLESS);
     assert_eq!(status, 0);
     let (first, diagram) = long.split_once('\n').unwrap();
     let characters = diagram.encode_utf16().count();
@@ -133,13 +133,13 @@ fn a_diagram_that_mermaid_refuses_says_so_in_it_and_beside_it() {
          and --to"
     );
     assert_eq!(first, format!("%% Note: {note}."));
-    assert_eq!(said, format!("paxos: {note}\n"));
+    assert_eq!(printed, format!("paxos: {note}\n"));
 
     let part = [
         "export", "-", "--as", "mermaid", "--from", "500", "--to", "2000",
     ];
-    let (status, short, said) = run(&part, ENDLESS);
-    assert_eq!((status, said.as_str()), (0, ""));
+    let (status, short, printed) = run(&part, ENDLESS);
+    assert_eq!((status, printed.as_str()), (0, ""));
     assert!(short.starts_with("sequenceDiagram\n") && short.len() < 50_000);
     assert!(short.contains("Note over p0,p3: from 500 ms to 2000 ms of the run\n"));
     let times = |text: &str| -> Vec<u64> {
@@ -157,7 +157,7 @@ fn a_diagram_that_mermaid_refuses_says_so_in_it_and_beside_it() {
 }
 
 #[test]
-fn what_is_wrong_is_said_in_one_sentence() {
+fn usage_errors_exit_2_with_one_sentence() {
     let missing = folder("export-wrong").join("none/x.svg");
     let missing = missing.to_str().unwrap();
     for (args, why) in [

@@ -11,7 +11,7 @@ fn words(line: &str) -> Vec<&str> {
 }
 
 #[test]
-fn the_options_reach_the_model() {
+fn the_report_reflects_the_model_options() {
     let (status, line) = check(&words(
         "--model lease --lease 3 --clock-error 2 --break no-guard",
     ));
@@ -132,7 +132,7 @@ fn a_trace_can_declare_new_acceptors() {
 }
 
 #[test]
-fn the_simulator_s_own_membership_changes_are_validated() {
+fn membership_changes_in_simulator_traces_are_validated() {
     for (id, expected) in [
         ("log-replace", 0),
         ("log-lease", 0),

@@ -2,19 +2,19 @@
 //! helpers that run it.
 
 mod arguments;
-mod asked;
 mod check;
+mod check_queries;
+mod check_report;
 mod conform;
 mod docs;
 mod export;
 mod extensions;
 mod install;
-mod logs;
+mod multi_paxos;
 mod programs;
-mod questions;
+mod reference;
 mod run;
 mod seeds;
-mod shells;
 mod terminal;
 mod verdicts;
 
@@ -25,7 +25,7 @@ use serde_json::Value;
 
 /// Removes the environment variables that affect colored output. With `CI` set, even `TERM=dumb` counts as a color
 /// terminal.
-fn without_wishes_about_colours(command: &mut Command) -> &mut Command {
+fn without_color_settings(command: &mut Command) -> &mut Command {
     let names = ["NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "CI"];
     names
         .iter()
@@ -34,7 +34,7 @@ fn without_wishes_about_colours(command: &mut Command) -> &mut Command {
 
 fn paxos(args: &[&str], input: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos"));
-    let mut child = without_wishes_about_colours(&mut command)
+    let mut child = without_color_settings(&mut command)
         .args(args)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -58,7 +58,7 @@ fn run(args: &[&str], input: &str) -> (i32, String, String) {
 }
 
 /// Parses each line of `text` as JSON.
-fn lines(text: &str) -> Vec<Value> {
+fn json_lines(text: &str) -> Vec<Value> {
     text.lines()
         .map(|line| serde_json::from_str(line).unwrap())
         .collect()

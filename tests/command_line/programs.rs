@@ -1,7 +1,7 @@
 //! Tests `paxos run`, `test`, `check` and `export` on a user's JavaScript program. `crates/program` tests the verdicts
 //! themselves.
 
-use super::{lines, run};
+use super::{json_lines, run};
 
 const PAXOS: &str = "examples/programs/paxos.js";
 const RAFT: &str = "tests/programs/samples/raft.js";
@@ -21,7 +21,7 @@ fn a_run_prints_messages_and_changed_variables() {
     );
     assert!(status == 0 && text.contains("\nlearned: “"), "{text}");
     assert_ne!(run(&["run", PAXOS, "--seed", "4"], "").1, text);
-    let events = lines(&run(&["run", PAXOS, "--json"], "").1);
+    let events = json_lines(&run(&["run", PAXOS, "--json"], "").1);
     assert_eq!(events[0]["changes"]["myValue"], "\"x\"");
     assert_eq!(events.last().unwrap()["met"], true);
 }
@@ -59,7 +59,7 @@ fn a_saved_counterexample_replays() {
         status == 0 && text.contains("\nviolated: agreement\n"),
         "{text}"
     );
-    let report = &lines(&run(&["check", &saved, "--json"], "").1)[0];
+    let report = &json_lines(&run(&["check", &saved, "--json"], "").1)[0];
     assert_eq!(
         (&report["property"], &report["steps"]),
         (&"agreement".into(), &18.into())
@@ -77,7 +77,7 @@ fn a_saved_counterexample_replays() {
 }
 
 #[test]
-fn what_does_not_apply_is_refused() {
+fn inapplicable_options_are_refused() {
     for (args, why) in [
         (
             &["check", PAXOS, "--ballots", "3"][..],
@@ -135,7 +135,7 @@ fn a_seed_gives_the_recorded_run() {
 }
 
 #[test]
-fn a_test_that_passes_says_what_its_runs_did_and_claims_no_more() {
+fn a_passing_test_reports_its_coverage_without_claiming_safety() {
     let (status, text, _) = run(&["test", RAFT, "--steps", "3000"], "");
     assert!(status == 0 && text.contains("\nno violation in "), "{text}");
     assert!(
@@ -181,7 +181,7 @@ fn a_test_has_the_same_result_on_any_number_of_threads() {
                 &saved,
             ];
             let (status, text, _) = run(&args, &raft.replacen(old, new, 1));
-            let mut report = lines(&text).remove(0);
+            let mut report = json_lines(&text).remove(0);
             report["seconds"].take();
             (status, report)
         });

@@ -3,10 +3,10 @@
 use paxos_playground::scenario::BUILT_IN;
 use serde_json::json;
 
-use super::{lines, run};
+use super::{json_lines, run};
 
 /// The start of a scenario with one proposer and one acceptor. Tests append fields and the closing brace.
-const CAST: &str = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]}]"#;
+const TWO_PROCESSES: &str = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]}]"#;
 
 #[test]
 fn every_built_in_scenario_ends_as_it_expects() {
@@ -28,9 +28,9 @@ fn events_are_printed_with_their_times_and_then_the_outcome() {
 }
 
 #[test]
-fn a_note_that_speaks_of_what_is_not_there_is_said_and_changes_nothing_of_the_status() {
+fn an_unresolvable_note_is_reported_without_changing_the_exit_status() {
     let file = format!(
-        r#"{CAST}, "notes": [{{"at": 0, "text": "Hello.", "about": ["Z"]}}, {{"on": "chosen", "text": "Done."}}]}}"#
+        r#"{TWO_PROCESSES}, "notes": [{{"at": 0, "text": "Hello.", "about": ["Z"]}}, {{"on": "chosen", "text": "Done."}}]}}"#
     );
     let sentences = [
         "notes[0] is left out: it refers to “Z”, but there is no such process",
@@ -40,14 +40,14 @@ fn a_note_that_speaks_of_what_is_not_there_is_said_and_changes_nothing_of_the_st
     assert_eq!(status, 0);
     assert!(out.contains(&sentences.join("\n")), "{out}");
     let (_, out, _) = run(&["run", "--json", "-"], &file);
-    let summary = lines(&out).pop().unwrap();
+    let summary = json_lines(&out).pop().unwrap();
     assert_eq!(summary["notesLeftOut"], json!(sentences));
 }
 
 #[test]
-fn json_is_one_object_a_line_and_a_summary() {
+fn json_output_has_one_object_per_event_and_a_summary() {
     let (status, out, _) = run(&["run", "--json", "amnesia"], "");
-    let lines = lines(&out);
+    let lines = json_lines(&out);
     let (summary, events) = lines.split_last().unwrap();
     assert_eq!(status, 0);
     assert_eq!(summary["event"], "end");
@@ -103,7 +103,7 @@ fn json_is_one_object_a_line_and_a_summary() {
 }
 
 #[test]
-fn a_violation_that_nobody_expects_and_a_missed_expectation_end_with_1() {
+fn an_unexpected_violation_or_a_missed_expectation_exits_1() {
     let (_, text) = BUILT_IN.iter().find(|(id, _)| *id == "amnesia").unwrap();
     let (status, out, _) = run(
         &["run", "-"],
@@ -127,7 +127,7 @@ fn a_violation_that_nobody_expects_and_a_missed_expectation_end_with_1() {
         .1
         .replace("\"chosen\": \"Hello\"", "\"chosen\": null");
     let (status, out, _) = run(&["run", "--json", "-"], &hello);
-    let missed = lines(&out).pop().unwrap();
+    let missed = json_lines(&out).pop().unwrap();
     assert_eq!(status, 1);
     assert_eq!(missed["met"], false);
     assert_eq!(
@@ -137,7 +137,7 @@ fn a_violation_that_nobody_expects_and_a_missed_expectation_end_with_1() {
 }
 
 #[test]
-fn a_value_that_is_called_nothing_is_not_taken_for_none() {
+fn a_value_named_nothing_is_distinguished_from_no_value() {
     let text = r#"{"version": 1, "processes": [{"id": "P", "roles": ["proposer"]},
         {"id": "A", "roles": ["acceptor"]}], "until": 1000, "script": [
         {"at": 0, "do": "propose", "process": "P", "value": "nothing"}]}"#;
@@ -153,7 +153,7 @@ fn a_value_that_is_called_nothing_is_not_taken_for_none() {
 }
 
 #[test]
-fn what_failed_beside_the_expected_violation_is_said() {
+fn violations_other_than_the_expected_one_are_listed() {
     let (status, out, _) = run(&["run", "amnesia"], "");
     assert_eq!(status, 0);
     let said = "\nas expected: “Hello” chosen, agreement violated\n\
@@ -162,7 +162,7 @@ fn what_failed_beside_the_expected_violation_is_said() {
     // In every scenario, each violated invariant is either the expected one or listed under "also failed".
     for (id, _) in BUILT_IN {
         let (_, out, _) = run(&["run", "--json", id], "");
-        let summary = lines(&out).pop().unwrap();
+        let summary = json_lines(&out).pop().unwrap();
         let expected = summary["expect"]["violation"].as_str();
         let violations = summary["violations"].as_array().unwrap().iter();
         let failed = violations.map(|violation| violation["invariant"].as_str().unwrap());
@@ -176,7 +176,7 @@ fn what_failed_beside_the_expected_violation_is_said() {
     // If the expected invariant holds, all violated ones are listed.
     let (_, text) = BUILT_IN.iter().find(|(id, _)| *id == "amnesia").unwrap();
     let other = text.replace("\"agreement\"", "\"validity\"");
-    let summary = lines(&run(&["run", "-", "--json"], &other).1)
+    let summary = json_lines(&run(&["run", "-", "--json"], &other).1)
         .pop()
         .unwrap();
     assert_eq!(
@@ -203,7 +203,7 @@ fn the_help_says_when_the_exit_status_is_0() {
 }
 
 #[test]
-fn the_status_is_the_same_if_nobody_reads_to_the_end() {
+fn a_closed_output_pipe_does_not_change_the_exit_status() {
     let (_, text) = BUILT_IN.iter().find(|(id, _)| *id == "hello").unwrap();
     let wrong = text.replace("\"chosen\": \"Hello\"", "\"chosen\": null");
     for (input, status) in [(*text, 0), (wrong.as_str(), 1)] {
@@ -221,12 +221,12 @@ fn the_status_is_the_same_if_nobody_reads_to_the_end() {
 }
 
 #[test]
-fn a_seed_of_ones_own_takes_the_place_of_the_scenarios() {
+fn the_seed_option_overrides_the_scenario_seed() {
     let outcome = |args: &[&str]| run(&[&["run", "rough-network", "--json"], args].concat(), "").1;
     let (own, other) = (outcome(&[]), outcome(&["--seed", "12"]));
     assert_ne!(own, other);
-    assert_eq!(lines(&other).pop().unwrap()["seed"], 12);
-    let seed = lines(&own).pop().unwrap()["seed"].to_string();
+    assert_eq!(json_lines(&other).pop().unwrap()["seed"], 12);
+    let seed = json_lines(&own).pop().unwrap()["seed"].to_string();
     assert_eq!(outcome(&["--seed", &seed]), own);
     let svg = |seed| {
         run(
@@ -239,7 +239,7 @@ fn a_seed_of_ones_own_takes_the_place_of_the_scenarios() {
 }
 
 #[test]
-fn a_slip_is_answered_with_what_was_meant() {
+fn a_typo_gets_a_suggestion() {
     for (args, hint) in [
         (&["chekc"][..], "; did you mean check?"),
         (&["run", "rough-netwrok"], "; did you mean rough-network?"),
@@ -277,7 +277,7 @@ fn a_message_that_is_never_sent_is_reported_and_so_is_an_early_end() {
     let script = r#""until": 60, "script": [
         {"at": 0, "do": "propose", "process": "P", "value": "x"},
         {"at": 0, "do": "drop", "message": {"kind": "nack", "from": "A", "to": "P", "nth": 3}}]}"#;
-    let (status, out, _) = run(&["run", "-"], &format!("{CAST}, {script}"));
+    let (status, out, _) = run(&["run", "-"], &format!("{TWO_PROCESSES}, {script}"));
     assert_eq!(status, 0);
     assert!(
         out.contains("never sent: drop the 3rd nack from A to P\n"),
@@ -290,7 +290,7 @@ fn a_message_that_is_never_sent_is_reported_and_so_is_an_early_end() {
 }
 
 #[test]
-fn a_run_without_an_end_is_printed_up_to_the_limit_and_ends_with_3() {
+fn an_endless_run_is_printed_up_to_the_event_limit_and_exits_3() {
     let endless = include_str!("../budgets/endless.json");
     let (status, out, err) = run(&["run", "-", "--max-events", "1000"], endless);
     assert_eq!(status, 3);
@@ -312,7 +312,7 @@ fn a_run_without_an_end_is_printed_up_to_the_limit_and_ends_with_3() {
     );
     let (status, out, _) = run(&["run", "-", "--json", "--max-events", "1000"], endless);
     assert_eq!(status, 3);
-    let end = lines(&out).pop().unwrap();
+    let end = json_lines(&out).pop().unwrap();
     assert_eq!(
         (&end["event"], &end["events"], &end["next"]),
         (&"end".into(), &1_003.into(), &251.into())
@@ -330,7 +330,7 @@ fn a_run_without_an_end_is_printed_up_to_the_limit_and_ends_with_3() {
 }
 
 #[test]
-fn a_run_within_its_limit_is_as_it_was() {
+fn max_events_is_validated_and_does_not_affect_a_shorter_run() {
     let (status, out, err) = run(&["run", "hello", "--max-events", "1000"], "");
     assert_eq!((status, &*err), (0, ""));
     assert_eq!(out, run(&["run", "hello"], "").1);
@@ -342,8 +342,8 @@ fn a_run_within_its_limit_is_as_it_was() {
 }
 
 #[test]
-fn bad_input_ends_with_2_and_one_sentence() {
-    let broken = format!("{CAST},\n \"until\": -1}}");
+fn bad_input_exits_2_with_one_sentence() {
+    let broken = format!("{TWO_PROCESSES},\n \"until\": -1}}");
     for (args, input, expected) in [
         (
             &["run", "-"][..],
@@ -382,7 +382,7 @@ fn bad_input_ends_with_2_and_one_sentence() {
 }
 
 #[test]
-fn help_says_what_there_is() {
+fn help_lists_the_commands_and_the_built_in_scenarios() {
     let (status, out, _) = run(&["--help"], "");
     assert_eq!(status, 0);
     assert!(out.contains("run          run a scenario"), "{out}");

@@ -2,19 +2,19 @@
 
 use serde_json::{Value, json};
 
-use super::{lines, run};
+use super::{json_lines, run};
 
 /// Runs `paxos run --json` and returns its exit status and its single line of JSON.
 fn seeds(args: &[&str], input: &str) -> (i32, Value) {
     let (status, out, err) = run(&[&["run", "--json"], args].concat(), input);
     assert_eq!(err, "", "{args:?}");
-    let lines = lines(&out);
+    let lines = json_lines(&out);
     assert_eq!(lines.len(), 1, "{out}");
     (status, lines[0].clone())
 }
 
 #[test]
-fn each_seed_is_played_as_it_would_be_by_itself() {
+fn statistics_match_running_each_seed_separately() {
     let (status, all) = seeds(&["rough-network", "--seeds", "0..39"], "");
     let mut missed = Vec::new();
     let (mut times, mut messages) = (Vec::new(), Vec::new());
@@ -29,7 +29,7 @@ fn each_seed_is_played_as_it_would_be_by_itself() {
             ],
             "",
         );
-        let events = lines(&out);
+        let events = json_lines(&out);
         if let Some(chosen) = events.iter().position(|event| event["event"] == "chosen") {
             times.push(events[chosen]["at"].as_u64().unwrap());
             let sent = events[..chosen]
@@ -77,7 +77,7 @@ const RIVALS: &str = r#"{"version": 1, "processes": [{"id": "P", "roles": ["prop
   "#;
 
 #[test]
-fn what_is_missed_is_named_with_the_command_that_plays_it() {
+fn a_missed_expectation_is_listed_with_a_command_to_reproduce_it() {
     let wants = format!("{RIVALS}, \"expect\": {{\"chosen\": \"Hello\"}}}}");
     let (status, all) = seeds(&["-", "--seeds", "1..50"], &wants);
     assert_eq!((status, &all["met"]), (1, &false.into()));
@@ -108,7 +108,7 @@ fn what_is_missed_is_named_with_the_command_that_plays_it() {
 }
 
 #[test]
-fn violations_are_counted_and_an_expected_one_is_no_miss() {
+fn violations_are_counted_and_an_expected_one_is_not_a_failure() {
     let (status, all) = seeds(&["quorums-that-do-not-meet", "--seeds", "1..20"], "");
     assert_eq!((status, &all["met"]), (0, &true.into()));
     let agreement = &all["violations"][0];
@@ -148,7 +148,7 @@ fn a_run_that_does_not_end_is_stopped() {
 }
 
 #[test]
-fn what_is_wrong_with_seeds_is_said() {
+fn bad_seed_options_are_refused_with_a_reason() {
     for (args, why) in [
         (
             &["--seeds", "9..1"][..],
@@ -176,7 +176,7 @@ fn what_is_wrong_with_seeds_is_said() {
 
 #[test]
 #[cfg(target_os = "linux")]
-fn ctrl_c_prints_how_the_seeds_went_that_were_played() {
+fn ctrl_c_reports_the_seeds_completed_so_far() {
     use std::process::{Command, Stdio};
 
     let args = [
@@ -207,7 +207,7 @@ fn ctrl_c_prints_how_the_seeds_went_that_were_played() {
     let output = paxos.wait_with_output().unwrap();
     assert!(sent.success());
     assert_eq!(output.status.code(), Some(3));
-    let report = &lines(&String::from_utf8(output.stdout).unwrap())[0];
+    let report = &json_lines(&String::from_utf8(output.stdout).unwrap())[0];
     let number = |name: &str| report[name].as_u64().unwrap();
     assert!(number("left") > 0, "{report}");
     assert_eq!(number("runs") + number("left"), 1_000_000);

@@ -6,28 +6,28 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use super::{lines, paxos, run};
+use super::{json_lines, paxos, run};
 
 /// U+009B and ESC start terminal escape sequences, and U+202E reverses the text direction.
-const EVIL: &str = "\u{9b}31m\u{1b}]0;x\u{7}\u{202e}\u{7f}\u{61c}";
+const CONTROL_TEXT: &str = "\u{9b}31m\u{1b}]0;x\u{7}\u{202e}\u{7f}\u{61c}";
 
 /// Returns whether a terminal would interpret `c` instead of displaying it. Newlines are allowed.
-fn is_order(c: char) -> bool {
+fn is_terminal_control(c: char) -> bool {
     c != '\n' && c.is_control()
         || "\u{61c}\u{200e}\u{200f}\u{2028}\u{2029}\u{202a}\u{202e}\u{2066}\u{2067}".contains(c)
 }
 
-/// Returns a scenario with [`EVIL`] in every free-text field. Process names cannot contain it.
-fn evil() -> String {
+/// Returns a scenario with [`CONTROL_TEXT`] in every free-text field. Process names cannot contain it.
+fn scenario_with_control_text() -> String {
     let scenario = json!({
-        "version": 1, "id": EVIL, "title": EVIL, "summary": EVIL,
+        "version": 1, "id": CONTROL_TEXT, "title": CONTROL_TEXT, "summary": CONTROL_TEXT,
         "processes": [{"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor", "learner"]}],
         "script": [
-            {"at": 0, "do": "propose", "process": "P", "value": format!("v{EVIL}")},
+            {"at": 0, "do": "propose", "process": "P", "value": format!("v{CONTROL_TEXT}")},
             {"at": 0, "do": "drop", "message": {"kind": "nack", "from": "A", "to": "P", "nth": 9}}
         ],
-        "notes": [{"at": 0, "title": EVIL, "text": EVIL}],
-        "expect": {"chosen": format!("w{EVIL}"), "learned": EVIL}
+        "notes": [{"at": 0, "title": CONTROL_TEXT, "text": CONTROL_TEXT}],
+        "expect": {"chosen": format!("w{CONTROL_TEXT}"), "learned": CONTROL_TEXT}
     });
     // The file escapes only what JSON requires.
     let text = scenario.to_string();
@@ -36,8 +36,8 @@ fn evil() -> String {
 }
 
 #[test]
-fn runs_and_checks_print_no_order_to_a_terminal() {
-    let file = evil();
+fn run_and_check_print_no_control_characters() {
+    let file = scenario_with_control_text();
     for args in [
         &["run", "-"][..],
         &["run", "-", "--color", "always"],
@@ -54,51 +54,60 @@ fn runs_and_checks_print_no_order_to_a_terminal() {
         } else {
             &out
         };
-        let found = text.chars().find(|c| is_order(*c));
+        let found = text.chars().find(|c| is_terminal_control(*c));
         assert_eq!(found, None, "{args:?}\n{out:?}");
     }
 }
 
 #[test]
-fn json_prints_none_either_and_says_the_same() {
-    let file = evil();
+fn json_escapes_control_characters_and_preserves_the_text() {
+    let file = scenario_with_control_text();
     for args in [
         &["run", "-", "--json"][..],
         &["run", "-", "--seeds", "1..9", "--json"],
     ] {
         let (_, out, _) = run(args, &file);
-        assert_eq!(out.chars().find(|c| is_order(*c)), None, "{out:?}");
-        let last = lines(&out).pop().unwrap();
-        assert_eq!(last["scenario"], EVIL);
-        assert_eq!(last["expect"]["chosen"], format!("w{EVIL}"));
+        assert_eq!(
+            out.chars().find(|c| is_terminal_control(*c)),
+            None,
+            "{out:?}"
+        );
+        let last = json_lines(&out).pop().unwrap();
+        assert_eq!(last["scenario"], CONTROL_TEXT);
+        assert_eq!(last["expect"]["chosen"], format!("w{CONTROL_TEXT}"));
     }
     let (_, out, _) = run(&["run", "-", "--json"], &file);
-    let chosen: Value = lines(&out).pop().unwrap();
-    assert_eq!(chosen["chosen"], format!("v{EVIL}"));
+    let chosen: Value = json_lines(&out).pop().unwrap();
+    assert_eq!(chosen["chosen"], format!("v{CONTROL_TEXT}"));
     assert!(
         out.contains("v\\u009b31m\\u001b]0;x\\u0007\\u202e\\u007f\\u061c"),
         "{out}"
     );
     let (_, out, _) = run(&["check", "-", "--json"], &file);
-    assert_eq!(out.chars().find(|c| is_order(*c)), None, "{out:?}");
+    assert_eq!(
+        out.chars().find(|c| is_terminal_control(*c)),
+        None,
+        "{out:?}"
+    );
 }
 
 #[test]
-fn errors_repeat_arguments_and_files_without_orders() {
+fn errors_escape_control_characters_in_arguments_and_files() {
     let folder = std::path::PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("terminal");
     fs::create_dir_all(&folder).unwrap();
-    let named = folder.join(format!("a\n{EVIL}.json"));
+    let named = folder.join(format!("a\n{CONTROL_TEXT}.json"));
     fs::write(&named, "{").unwrap();
     let named = named.to_str().unwrap();
-    let unknown = format!("{{\"version\": 1, \"{EVIL}\": 1}}").replace(['\u{1b}', '\u{7}'], "");
+    let unknown =
+        format!("{{\"version\": 1, \"{CONTROL_TEXT}\": 1}}").replace(['\u{1b}', '\u{7}'], "");
     let wrong = r#"{"version": 1, "processes": [{"id": "A", "roles": ["NAME"]}]}"#
         .replace("NAME", "\u{9b}31m\u{202e}");
     for (args, input) in [
-        (&["run", EVIL][..], ""),
+        (&["run", CONTROL_TEXT][..], ""),
         (&["run", named], ""),
         (&["check", named], ""),
         (&["export", named, "--as", "svg"], ""),
-        (&["export", "hello", "--as", EVIL], ""),
+        (&["export", "hello", "--as", CONTROL_TEXT], ""),
         (
             &[
                 "export",
@@ -106,18 +115,18 @@ fn errors_repeat_arguments_and_files_without_orders() {
                 "--as",
                 "svg",
                 "--out",
-                &format!("none/{EVIL}\n/x"),
+                &format!("none/{CONTROL_TEXT}\n/x"),
             ],
             "",
         ),
-        (&[EVIL], ""),
-        (&["run", "hello", &format!("--{EVIL}")], ""),
-        (&["run", "hello", EVIL], ""),
-        (&["run", "hello", "--seed", EVIL], ""),
-        (&["check", "--break", EVIL], ""),
-        (&["check", "--ballots", EVIL], ""),
-        (&["completions", EVIL], ""),
-        (&["--color", EVIL], ""),
+        (&[CONTROL_TEXT], ""),
+        (&["run", "hello", &format!("--{CONTROL_TEXT}")], ""),
+        (&["run", "hello", CONTROL_TEXT], ""),
+        (&["run", "hello", "--seed", CONTROL_TEXT], ""),
+        (&["check", "--break", CONTROL_TEXT], ""),
+        (&["check", "--ballots", CONTROL_TEXT], ""),
+        (&["completions", CONTROL_TEXT], ""),
+        (&["--color", CONTROL_TEXT], ""),
         (&["run", "-"], &unknown),
         (&["run", "-"], &wrong),
     ] {
@@ -126,7 +135,7 @@ fn errors_repeat_arguments_and_files_without_orders() {
         assert_eq!(
             err.trim_end_matches('\n')
                 .chars()
-                .find(|c| is_order(*c) || *c == '\n'),
+                .find(|c| is_terminal_control(*c) || *c == '\n'),
             None,
             "{err:?}"
         );
@@ -134,8 +143,8 @@ fn errors_repeat_arguments_and_files_without_orders() {
 }
 
 #[test]
-fn an_export_is_exact_in_a_file_and_harmless_on_a_terminal() {
-    let file = evil();
+fn an_export_is_exact_in_a_file_and_escaped_on_a_terminal() {
+    let file = scenario_with_control_text();
     let (status, out, err) = run(&["export", "-", "--as", "shiviz"], &file);
     assert_eq!((status, err.as_str()), (0, ""));
     let folder = std::path::PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("terminal-export");
@@ -163,7 +172,7 @@ fn an_export_is_exact_in_a_file_and_harmless_on_a_terminal() {
                 &[],
             );
             assert_eq!(
-                shown.chars().find(|c| is_order(*c)),
+                shown.chars().find(|c| is_terminal_control(*c)),
                 None,
                 "{format:?}: {shown:?}"
             );
@@ -177,7 +186,7 @@ fn on_a_terminal(args: &str, environment: &[(&str, &str)]) -> String {
     let command = format!("{} {args}", env!("CARGO_BIN_EXE_paxos"));
     let mut script = Command::new("script");
     script.args(["--quiet", "--return", "--command", &command, "/dev/null"]);
-    crate::without_wishes_about_colours(&mut script).env("TERM", "xterm");
+    crate::without_color_settings(&mut script).env("TERM", "xterm");
     let output = script.envs(environment.iter().copied()).output().unwrap();
     // A terminal inserts a carriage return before each newline.
     String::from_utf8(output.stdout)
@@ -186,25 +195,25 @@ fn on_a_terminal(args: &str, environment: &[(&str, &str)]) -> String {
 }
 
 #[test]
-fn colours_are_for_terminals_unless_somebody_says_otherwise() {
-    let coloured = |args: &[&str]| {
+fn colors_appear_only_on_a_terminal_unless_overridden() {
+    let colored = |args: &[&str]| {
         let output = paxos(args, "");
         let text =
             String::from_utf8(output.stdout).unwrap() + &String::from_utf8(output.stderr).unwrap();
         text.contains("\u{1b}[")
     };
-    assert!(!coloured(&["run", "amnesia"]));
-    assert!(!coloured(&["run", "amnesia", "--color", "never"]));
-    assert!(coloured(&["run", "amnesia", "--color", "always"]));
-    assert!(coloured(&["--color=always", "check", "--break", "amnesia"]));
-    assert!(coloured(&["--color=always", "run", "no-such"]));
-    assert!(!coloured(&["--color=always", "run", "amnesia", "--json"]));
+    assert!(!colored(&["run", "amnesia"]));
+    assert!(!colored(&["run", "amnesia", "--color", "never"]));
+    assert!(colored(&["run", "amnesia", "--color", "always"]));
+    assert!(colored(&["--color=always", "check", "--break", "amnesia"]));
+    assert!(colored(&["--color=always", "run", "no-such"]));
+    assert!(!colored(&["--color=always", "run", "amnesia", "--json"]));
     if cfg!(target_os = "linux") {
-        let coloured =
+        let colored =
             |environment: &[_]| on_a_terminal("run amnesia", environment).contains("\u{1b}[");
-        assert!(coloured(&[]));
-        assert!(!coloured(&[("NO_COLOR", "1")]));
-        assert!(!coloured(&[("TERM", "dumb")]));
+        assert!(colored(&[]));
+        assert!(!colored(&[("NO_COLOR", "1")]));
+        assert!(!colored(&[("TERM", "dumb")]));
         let without = on_a_terminal("run amnesia --color never", &[]);
         assert_eq!(without, run(&["run", "amnesia"], "").1);
     }

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::{lines, run};
+use super::{json_lines, run};
 
 /// Returns a Multi-Paxos scenario with servers S0, S1, …, clients c0, c1, …, and the extra `fields`.
 fn scenario(servers: usize, clients: usize, mut fields: Value) -> String {
@@ -22,7 +22,7 @@ fn propose(at: u32, process: &str, value: &str) -> Value {
 
 /// Runs `paxos` with `scenario` on standard input, and asserts its exit status and that it prints `text`.
 #[track_caller]
-fn assert_says(args: &str, scenario: &str, status: i32, text: &str) {
+fn assert_prints(args: &str, scenario: &str, status: i32, text: &str) {
     let (found, out, err) = run(&args.split(' ').collect::<Vec<_>>(), scenario);
     let said = out + &err;
     assert!(found == status && said.contains(text), "{found}: {said}");
@@ -30,7 +30,7 @@ fn assert_says(args: &str, scenario: &str, status: i32, text: &str) {
 
 /// Returns the final JSON object that `paxos run --json` prints.
 fn summary(scenario: &str) -> Value {
-    lines(&run(&["run", "-", "--json"], scenario).1)
+    json_lines(&run(&["run", "-", "--json"], scenario).1)
         .pop()
         .unwrap()
 }
@@ -42,15 +42,15 @@ fn every_kind_of_amnesia_in_a_script_is_modeled() {
     for kind in ["all", "promise", "vote"] {
         let crash = json!({"at": 0, "do": "crash", "process": "S0", "amnesia": kind});
         let file = scenario(3, 0, json!({"script": [crash]}));
-        assert_says(CHECK, &file, 1, "violated: agreement, in 13 steps");
-        assert_says(
+        assert_prints(CHECK, &file, 1, "violated: agreement, in 13 steps");
+        assert_prints(
             &format!("{CHECK} --forgets S2:1"),
             &file,
             1,
             "S2 crashes, forgets",
         );
-        assert_says("export - --as tla", &file, 0, "Acceptors : Forget(a, ");
-        assert_says(
+        assert_prints("export - --as tla", &file, 0, "Acceptors : Forget(a, ");
+        assert_prints(
             "export - --as tla --forgets S2:1",
             &file,
             0,
@@ -66,8 +66,8 @@ fn the_threatened_property_is_checked_or_named() {
         ("ack-at-first-vote", "acked-is-chosen"),
     ] {
         let file = scenario(2, 0, json!({"rules": {"break": [rule]}}));
-        assert_says(CHECK, &file, 1, &format!("violated: {property}"));
-        assert_says(
+        assert_prints(CHECK, &file, 1, &format!("violated: {property}"));
+        assert_prints(
             &format!("{CHECK} --property agreement"),
             &file,
             3,
@@ -77,15 +77,15 @@ fn the_threatened_property_is_checked_or_named() {
 }
 
 #[test]
-fn a_log_property_does_not_pass_for_a_single_decree() {
+fn a_multi_paxos_property_does_not_pass_for_single_decree_paxos() {
     let why = "exactly-once applies only to multi-paxos";
-    assert_says("check hello --property exactly-once", "", 3, why);
-    assert_says("export hello --as tla --property exactly-once", "", 2, why);
+    assert_prints("check hello --property exactly-once", "", 3, why);
+    assert_prints("export hello --as tla --property exactly-once", "", 2, why);
 }
 
 #[test]
-fn a_run_does_not_count_against_a_cluster_with_repaired_quorums() {
-    assert_says(
+fn a_check_with_repaired_quorums_passes_although_the_scenario_run_fails() {
+    assert_prints(
         "check four-2-2 --phase1 3",
         "",
         0,
@@ -96,9 +96,9 @@ fn a_run_does_not_count_against_a_cluster_with_repaired_quorums() {
 #[test]
 fn errors_name_the_field_of_the_file() {
     let sets = scenario(2, 0, json!({"quorum": {"phase1": "S0", "phase2": "S1"}}));
-    assert_says(CHECK, &sets, 1, "{S0} and {S1} do not intersect");
+    assert_prints(CHECK, &sets, 1, "{S0} and {S1} do not intersect");
     for command in [CHECK, "export - --as tla"] {
-        assert_says(
+        assert_prints(
             command,
             &scenario(7, 0, json!({})),
             2,
@@ -116,10 +116,10 @@ fn expect_learned_refers_to_slot_1() {
             0,
             json!({"script": script, "expect": {"learned": learned}}),
         );
-        assert_says("run -", &file, status, "learned");
+        assert_prints("run -", &file, status, "learned");
         assert_eq!(summary(&file)["learned"][2]["value"], "set x 1");
     }
-    assert_says(
+    assert_prints(
         "run -",
         &scenario(3, 0, json!({"expect": {"learned": null}})),
         0,
@@ -135,7 +135,7 @@ fn an_add_that_overflows_has_no_effect_and_is_reported() {
             propose(1, "c0", add),
         ];
         let file = scenario(3, 1, json!({"script": script}));
-        assert_says("run -", &file, 0, &format!("overflow: “{add}”"));
+        assert_prints("run -", &file, 0, &format!("overflow: “{add}”"));
         let log = &summary(&file)["log"];
         assert_eq!(log["servers"][0]["numbers"]["x"], limit);
         assert_eq!(log["overflows"], json!([add]));
@@ -167,6 +167,6 @@ fn a_run_without_answers_is_not_called_linearizable() {
         1,
         json!({"script": [propose(0, "c0", "get x")], "until": 10}),
     );
-    assert_says("run -", &file, 0, "linearizability not checked");
+    assert_prints("run -", &file, 0, "linearizability not checked");
     assert_eq!(summary(&file)["log"]["linearizable"], Value::Null);
 }

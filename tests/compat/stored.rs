@@ -13,7 +13,7 @@ use crate::fixtures::{RELEASES, cases, folder, json};
 use crate::matching::assert_compatible;
 
 #[test]
-fn links_open_whole_and_can_be_shared_again() {
+fn links_open_without_loss_and_can_be_shared_again() {
     for release in RELEASES {
         for case in cases(release, "links.jsonl") {
             let link = case["link"].as_str().unwrap();
@@ -27,7 +27,7 @@ fn links_open_whole_and_can_be_shared_again() {
 }
 
 #[test]
-fn sessions_open_whole_and_can_be_saved_again() {
+fn sessions_open_without_loss_and_can_be_saved_again() {
     for release in RELEASES {
         for case in cases(release, "sessions.jsonl") {
             let session = Session::restore(case["session"].as_str().unwrap()).expect(release);

@@ -65,7 +65,7 @@ fn disturb(run: &Run, seed: u64, loses: bool) -> Vec<String> {
 }
 
 /// Validates the files, feeding them to the reader in small chunks.
-fn judge(files: &[String]) -> Answer {
+fn validate_files(files: &[String]) -> Answer {
     let mut reader = Reader::default();
     for (number, text) in files.iter().enumerate() {
         reader.file(&number.to_string()).unwrap();
@@ -85,7 +85,7 @@ fn a_correct_run_conforms_with_any_variants_and_is_never_violated_if_lines_are_m
             !run.diverges,
             "the variants are unsafe together: PAXOS_SEED={seed}"
         );
-        let whole = judge(&disturb(&run, seed, false));
+        let whole = validate_files(&disturb(&run, seed, false));
         assert_eq!(
             whole.verdict,
             Verdict::Conforms,
@@ -93,7 +93,7 @@ fn a_correct_run_conforms_with_any_variants_and_is_never_violated_if_lines_are_m
         );
         variants.extend(whole.variants);
         let files = disturb(&run, seed, true);
-        let part = judge(&files);
+        let part = validate_files(&files);
         assert_ne!(
             part.verdict,
             Verdict::Violated,
@@ -119,11 +119,14 @@ fn a_bug_that_diverges_is_always_violated() {
             }
             let files = disturb(&run, seed, false);
             // The verdict does not depend on the claim that the trace is complete.
-            let modest: Vec<String> = files
+            let not_declared_complete: Vec<String> = files
                 .iter()
                 .map(|text| text.replace("\"complete\":true,", ""))
                 .collect();
-            for answer in [judge(&files), judge(&modest)] {
+            for answer in [
+                validate_files(&files),
+                validate_files(&not_declared_complete),
+            ] {
                 assert_eq!(
                     answer.verdict,
                     Verdict::Violated,
@@ -131,13 +134,13 @@ fn a_bug_that_diverges_is_always_violated() {
                 );
             }
             // The `learn` lines alone reveal the divergence, so check that the other lines are enough without them.
-            let silent = files.iter().map(|text| {
+            let without_learn_lines = files.iter().map(|text| {
                 text.lines()
                     .filter(|line| !line.contains("learn"))
                     .collect::<Vec<_>>()
                     .join("\n")
             });
-            let answer = judge(&silent.collect::<Vec<_>>());
+            let answer = validate_files(&without_learn_lines.collect::<Vec<_>>());
             assert_eq!(
                 answer.verdict == Verdict::Violated,
                 bug != super::implementation::Bug::LearnsFromOneVote,
@@ -189,7 +192,7 @@ fn a_vote_that_is_logged_after_the_promise_that_reports_it_conforms() {
                 swaps += 1;
             }
         }
-        let answer = judge(&[timed(&run, &lines)]);
+        let answer = validate_files(&[timed(&run, &lines)]);
         assert_eq!(
             answer.verdict,
             Verdict::Conforms,
@@ -216,7 +219,7 @@ fn with_a_shared_clock_every_vote_before_its_quorum_is_violated() {
         };
         if lines.iter().enumerate().any(is_early) {
             early += 1;
-            let answer = judge(&[timed(&run, &lines)]);
+            let answer = validate_files(&[timed(&run, &lines)]);
             assert_eq!(
                 answer.verdict,
                 Verdict::Violated,

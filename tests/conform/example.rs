@@ -13,7 +13,7 @@ mod paxos_over_udp;
 use paxos_over_udp::{Bug, run};
 
 /// Runs the example and validates its trace.
-fn logged(bug: Option<Bug>) -> Answer {
+fn run_and_validate(bug: Option<Bug>) -> Answer {
     let log = Mutex::new(Vec::new());
     run(bug, &log).unwrap();
     let text = String::from_utf8(log.into_inner().unwrap()).unwrap();
@@ -21,20 +21,20 @@ fn logged(bug: Option<Bug>) -> Answer {
 }
 
 #[test]
-fn a_small_paxos_of_its_own_conforms() {
-    let answer = logged(None);
+fn the_udp_example_conforms() {
+    let answer = run_and_validate(None);
     assert_eq!(answer.verdict, Verdict::Conforms, "{answer:?}");
     assert!(answer.steps > 100);
 }
 
 #[test]
-fn each_bug_that_is_planted_in_it_is_found() {
+fn each_planted_bug_is_found() {
     for (bug, mutation) in [
         (Bug::HidesVote, "promise-hides-vote"),
         (Bug::IgnoresPromise, "accept-ignores-promise"),
         (Bug::Insists, "own-value-always"),
     ] {
-        let found = logged(Some(bug));
+        let found = run_and_validate(Some(bug));
         assert_eq!(found.verdict, Verdict::Violated, "{bug:?}");
         assert!(found.mutations.contains(&mutation), "{found:?}");
     }

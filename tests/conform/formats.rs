@@ -24,13 +24,13 @@ fn read(text: &str, map: &[&str]) -> Result<Answer, String> {
     ))
 }
 
-fn each(text: &str, change: impl Fn(&str) -> String) -> String {
+fn map_lines(text: &str, change: impl Fn(&str) -> String) -> String {
     text.lines().map(|line| change(line) + "\n").collect()
 }
 
 /// Asserts that applying `rewrite` to a conforming and a violating trace does not change their results.
 #[track_caller]
-fn same(map: &[&str], rewrite: impl Fn(&str) -> String) {
+fn assert_same_result(map: &[&str], rewrite: impl Fn(&str) -> String) {
     for clean in [GOOD, HIDES] {
         let text = rewrite(clean);
         let (expected, found) = (
@@ -53,42 +53,42 @@ fn objects(text: &str) -> Vec<Value> {
 }
 
 #[test]
-fn wrappers_and_layout_change_nothing() {
-    same(&[], |text| format!("```json\n{text}```"));
-    same(&[], |text| {
+fn wrappers_and_layout_do_not_change_the_result() {
+    assert_same_result(&[], |text| format!("```json\n{text}```"));
+    assert_same_result(&[], |text| {
         format!("\u{feff}{}\0\0\0", text.replace('\n', "\r\n"))
     });
-    same(&[], |text| {
-        each(text, |line| {
+    assert_same_result(&[], |text| {
+        map_lines(text, |line| {
             format!("// {line}\n/* two\nlines */ {line}, // note {{\"step\":1}}")
         })
     });
-    same(&[], |text| text.replace("}\n", ",}\n"));
-    same(&[], |text| {
-        each(text, |line| {
+    assert_same_result(&[], |text| text.replace("}\n", ",}\n"));
+    assert_same_result(&[], |text| {
+        map_lines(text, |line| {
             format!("\x1b[32mnode-1 |\x1b[0m 12:00:01 [main] {{t1}} level=info {line}\x1b[0m")
         })
     });
-    same(&[], |text| {
-        each(text, |line| {
+    assert_same_result(&[], |text| {
+        map_lines(text, |line| {
             json!({"log": format!("{line}\n"), "stream": "stdout"}).to_string()
         })
     });
-    same(&[], |text| {
-        each(text, |line| {
+    assert_same_result(&[], |text| {
+        map_lines(text, |line| {
             format!("{line}\n{HEADER}\n{{\"event\":\"tick\"}}\nError: connection refused")
         })
     });
-    same(&[], |text| json!(objects(text)).to_string());
-    same(&[], |text| format!("{:#}", json!(objects(text))));
-    same(&[], |text| {
+    assert_same_result(&[], |text| json!(objects(text)).to_string());
+    assert_same_result(&[], |text| format!("{:#}", json!(objects(text))));
+    assert_same_result(&[], |text| {
         format!("[\n{}\n]", text.trim().replace('\n', ",\n"))
     });
-    same(&[], |text| {
+    assert_same_result(&[], |text| {
         text.replace("\"node\"", "\"Node\"")
             .replace("\"ballot\"", "\"Ballot\"")
     });
-    same(&[], |text| {
+    assert_same_result(&[], |text| {
         text.lines()
             .skip(1)
             .chain([HEADER])
@@ -106,7 +106,7 @@ fn logfmt_and_mapped_fields_are_read() {
             .map(|(name, value)| format!("{name}={value} "))
             .collect::<String>()
     };
-    same(&[], |text| {
+    assert_same_result(&[], |text| {
         objects(text)
             .iter()
             .map(|line| format!("INFO {}\n", pairs(line)))
@@ -119,13 +119,13 @@ fn logfmt_and_mapped_fields_are_read() {
         "value=f.value",
         "vote=f.vote",
     ];
-    same(&map, |text| {
+    assert_same_result(&map, |text| {
         objects(text)
             .iter()
             .map(|line| format!("{}\n", json!({"level": "INFO", "f": line})))
             .collect()
     });
-    same(
+    assert_same_result(
         &["ballot=round+by", "vote.ballot=last", "vote.value=was"],
         |text| {
             let flat = |mut line: Value| {
@@ -160,7 +160,7 @@ fn ballots_and_missing_votes_have_many_spellings() {
             r#""00000001-0001-11f0-8000-000000000001""#,
         ],
     ] {
-        same(&[], |text| {
+        assert_same_result(&[], |text| {
             text.replace(r#"[1,"P"]"#, low).replace(r#"[1,"Q"]"#, high)
         });
     }
@@ -178,7 +178,7 @@ fn ballots_and_missing_votes_have_many_spellings() {
         r#"{"ballot":[-1,-1],"value":""}"#,
         r#"{"ballot":{"n":0,"node":""},"value":""}"#,
     ] {
-        same(&[], |text| text.replace("null", none));
+        assert_same_result(&[], |text| text.replace("null", none));
     }
 }
 
@@ -273,7 +273,7 @@ fn a_trace_that_is_cut_anywhere_is_read_and_never_violated() {
 }
 
 #[test]
-fn a_membership_change_is_named() {
+fn an_undeclared_membership_change_is_undecided() {
     for change in [
         r#"{"paxos":1,"acceptors":["A","B","D"]}"#,
         r#"{"node":"A","step":"reconfigure"}"#,
@@ -314,7 +314,7 @@ fn a_reported_vote_that_was_never_cast_does_not_conform() {
 }
 
 #[test]
-fn a_pasted_scenario_names_what_is_not_json() {
+fn a_pasted_scenario_with_invalid_json_gets_a_specific_error() {
     for (text, why) in [
         ("```json\n{}\n```", "Markdown"),
         ("{ // five\n}", "comments"),
@@ -327,7 +327,7 @@ fn a_pasted_scenario_names_what_is_not_json() {
 }
 
 #[test]
-fn colored_logfmt_is_read_and_has_no_types() {
+fn logfmt_may_be_colored_and_its_values_are_untyped() {
     let colored =
         format!("{GOOD}\x1b[36mnode\x1b[0m=C \x1b[36mstep\x1b[0m=learn \x1b[36mvalue\x1b[0m=y\n");
     assert_eq!(read(&colored, &[]).unwrap().verdict, Verdict::Violated);
@@ -417,7 +417,7 @@ fn long_odd_lines_are_skipped_and_mutated_traces_never_panic() {
 }
 
 #[test]
-fn a_leader_that_relies_on_the_old_configuration_is_told_so() {
+fn relying_on_the_old_configuration_is_a_violation() {
     let trace = |rest: &[&'static str]| {
         let start = [
             r#"{"paxos":1,"acceptors":["A","B","C"],"protocol":"multi-paxos","complete":true}"#,
@@ -425,7 +425,7 @@ fn a_leader_that_relies_on_the_old_configuration_is_told_so() {
             r#"{"node":"A","step":"promise","ballot":1,"votes":[]}"#,
             r#"{"node":"B","step":"promise","ballot":1,"votes":[]}"#,
         ];
-        super::judged(&[&start[..], rest].concat(), Default::default())
+        super::validate(&[&start[..], rest].concat(), Default::default())
     };
     for (last, cause) in [
         (

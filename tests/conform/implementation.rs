@@ -161,11 +161,11 @@ pub fn run(seed: u64, bug: Option<Bug>) -> Run {
             (_, Some(value)) if Some(ballot) >= acceptor.promised || has(Bug::IgnoresPromise) => {
                 let keeps_promise = keeps_highest || has(Bug::OverwritesHigherVote);
                 acceptor.promised = acceptor.promised.max((!keeps_promise).then_some(ballot));
-                let kept = acceptor.votes.entry(slot).or_insert((ballot, value));
-                *kept = if has(Bug::OverwritesHigherVote) {
+                let stored = acceptor.votes.entry(slot).or_insert((ballot, value));
+                *stored = if has(Bug::OverwritesHigherVote) {
                     (ballot, value)
                 } else {
-                    (ballot, value).max(*kept)
+                    (ballot, value).max(*stored)
                 };
                 log(
                     json!({"node": NAMES[at], "step": "accept", "ballot": shown(ballot), "value": format!("v{value}.")}),

@@ -15,15 +15,15 @@ use crate::support;
 use paxos_playground::conform::{Answer, Judging, ReadError, Reader};
 
 /// Parses `lines` as a trace and validates it.
-fn judged(lines: &[impl AsRef<str>], judging: Judging) -> Result<Answer, ReadError> {
+fn validate(lines: &[impl AsRef<str>], options: Judging) -> Result<Answer, ReadError> {
     let mut reader = Reader::default();
     for line in lines {
         reader.line(line.as_ref().as_bytes())?;
     }
-    Ok(Answer::of(&reader.finish()?, judging))
+    Ok(Answer::of(&reader.finish()?, options))
 }
 
 /// Validates `lines` with the default options. Panics if they cannot be parsed.
 fn answer(lines: &[impl AsRef<str>]) -> Answer {
-    judged(lines, Judging::default()).unwrap_or_else(|why| panic!("{why}"))
+    validate(lines, Judging::default()).unwrap_or_else(|why| panic!("{why}"))
 }

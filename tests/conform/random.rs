@@ -9,7 +9,7 @@ use super::answer;
 use super::mapping::Shadow;
 use super::support::nemesis::Nemesis;
 use super::support::seeds::{number, seeds};
-use super::support::trial::{Trial, any_kind, is_met_by_chance};
+use super::support::trial::{Trial, is_found_by_random_runs, random_setup};
 
 /// Returns the lines of the run's trace.
 fn lines(trial: &Trial) -> Vec<String> {
@@ -25,7 +25,7 @@ fn lines(trial: &Trial) -> Vec<String> {
 #[test]
 fn random_runs_conform() {
     for seed in seeds(500) {
-        let mut trial = Trial::new(any_kind(seed, Mutations::NONE));
+        let mut trial = Trial::new(random_setup(seed, Mutations::NONE));
         trial.run(&mut Nemesis::new(!seed), 60, 100);
         let answer = answer(&lines(&trial));
         assert_eq!(
@@ -38,7 +38,7 @@ fn random_runs_conform() {
 
 /// Broken rules with which a run can depart from the specification while its trace still conforms, for example because
 /// only an acceptor's internal state differs, or because the value learned too early is chosen later.
-const SILENT: [Mutation; 9] = [
+const MAY_GO_UNNOTICED: [Mutation; 9] = [
     Mutation::AcceptKeepsPromise,
     Mutation::Amnesia,
     Mutation::AmnesiaPromise,
@@ -53,7 +53,7 @@ const SILENT: [Mutation; 9] = [
 ];
 
 #[test]
-fn what_a_broken_rule_does_is_found_and_explained_by_it() {
+fn a_broken_rule_is_detected_and_named_as_a_likely_cause() {
     for mutation in Mutation::broken_rules() {
         let mut found = 0;
         for seed in seeds(60) {
@@ -61,18 +61,21 @@ fn what_a_broken_rule_does_is_found_and_explained_by_it() {
             let answer = answer(&lines(&trial));
             // The independent reference is Lamport's specification, tracked through the states of the processes.
             let mut shadow = Shadow::new(&trial.cluster, false);
-            let left = shadow.apply(&trial.cluster, &trial.events).is_err();
+            let violates_spec = shadow.apply(&trial.cluster, &trial.events).is_err();
             let name = mutation.name();
             let context = format!("{name}, PAXOS_SEED={seed}: {answer:?}");
             if answer.verdict == Verdict::Conforms {
-                assert!(!left || SILENT.contains(&mutation), "{context}");
+                assert!(
+                    !violates_spec || MAY_GO_UNNOTICED.contains(&mutation),
+                    "{context}"
+                );
                 continue;
             }
             found += 1;
-            assert!(left, "{context}");
+            assert!(violates_spec, "{context}");
             assert!(answer.mutations.contains(&name), "{context}");
         }
-        let is_rare = !is_met_by_chance(&mutation) || mutation == Mutation::FirstVoteOnly;
+        let is_rare = !is_found_by_random_runs(&mutation) || mutation == Mutation::FirstVoteOnly;
         assert!(
             found > 0 || is_rare || number("PAXOS_SEED").is_some(),
             "{}",

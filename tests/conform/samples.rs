@@ -10,7 +10,7 @@ use paxos_playground::scenario::{BUILT_IN, Played, Scenario, built_in};
 use paxos_playground::view::wrong_line::wrong_line;
 
 use super::support::nemesis::Nemesis;
-use super::{answer, judged};
+use super::{answer, validate};
 
 const GOOD: &str = include_str!("cases/good.jsonl");
 const HIDES: &str = include_str!("cases/hides.jsonl");
@@ -18,7 +18,7 @@ const LATE_ACCEPT: &str = include_str!("cases/late-accept.jsonl");
 const LEARNS_EARLY: &str = include_str!("cases/learns-early.jsonl");
 const OWN_VALUE: &str = include_str!("cases/own-value.jsonl");
 
-fn said(text: &str) -> Answer {
+fn validate_text(text: &str) -> Answer {
     answer(&text.lines().collect::<Vec<_>>())
 }
 
@@ -39,14 +39,14 @@ fn shuffled(text: &str, random: &mut Nemesis) -> Vec<String> {
 }
 
 #[test]
-fn the_samples_get_the_answers_that_stand_beside_them() {
-    let good = said(GOOD);
+fn sample_traces_get_their_expected_answers() {
+    let good = validate_text(GOOD);
     assert_eq!(good.verdict, Verdict::Conforms);
     assert_eq!(
         good.says,
         "no violation in 8 steps of 4 processes; chosen: \"x\""
     );
-    for (log, line, node, says, rule, mutation) in [
+    for (trace, line, node, says, rule, mutation) in [
         (
             HIDES,
             6,
@@ -80,7 +80,7 @@ fn the_samples_get_the_answers_that_stand_beside_them() {
             "one-vote-learns",
         ),
     ] {
-        let answer = said(log);
+        let answer = validate_text(trace);
         assert_eq!(answer.verdict, Verdict::Violated);
         assert_eq!(
             (answer.line, answer.node.as_deref()),
@@ -89,7 +89,7 @@ fn the_samples_get_the_answers_that_stand_beside_them() {
         assert!(answer.says.starts_with(says), "{}", answer.says);
         assert_eq!((answer.rule, answer.mutation), (Some(rule), Some(mutation)));
     }
-    let explained = said(HIDES).explained;
+    let explained = validate_text(HIDES).explained;
     let expected = "Likely cause: promise-hides-vote (or amnesia-vote, if A restarted)";
     assert_eq!(explained.as_deref(), Some(expected));
 }
@@ -99,8 +99,8 @@ fn the_order_in_which_processes_are_interleaved_changes_no_answer() {
     for seed in 0..200 {
         let random = &mut Nemesis::new(seed);
         assert_eq!(answer(&shuffled(GOOD, random)).verdict, Verdict::Conforms);
-        for log in [HIDES, OWN_VALUE, LATE_ACCEPT, LEARNS_EARLY] {
-            let (usual, lines) = (said(log), shuffled(log, random));
+        for trace in [HIDES, OWN_VALUE, LATE_ACCEPT, LEARNS_EARLY] {
+            let (usual, lines) = (validate_text(trace), shuffled(trace, random));
             let other = answer(&lines);
             assert_eq!(other.mutations, usual.mutations, "{lines:#?}");
             let line = |answer: &Answer, lines: &[&str]| {
@@ -108,8 +108,8 @@ fn the_order_in_which_processes_are_interleaved_changes_no_answer() {
             };
             let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
             // Two acceptors vote for the wrong value, and the first one in the trace is blamed.
-            if log != OWN_VALUE {
-                let before: Vec<&str> = log.lines().collect();
+            if trace != OWN_VALUE {
+                let before: Vec<&str> = trace.lines().collect();
                 assert_eq!(line(&other, &lines), line(&usual, &before));
             }
         }
@@ -117,19 +117,19 @@ fn the_order_in_which_processes_are_interleaved_changes_no_answer() {
 }
 
 /// Validates `lines` under a header with the acceptors A, B and C.
-fn log(lines: &[&str]) -> Answer {
+fn validate_steps(lines: &[&str]) -> Answer {
     let header = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
     answer(&[&[header], lines].concat())
 }
 
 #[test]
 fn timestamps_only_warn_unless_the_clock_is_shared() {
-    let skewed = said(&LEARNS_EARLY.replace(",\"clock\":\"shared\"", ""));
+    let skewed = validate_text(&LEARNS_EARLY.replace(",\"clock\":\"shared\"", ""));
     assert_eq!(
         (skewed.verdict, skewed.warnings.len()),
         (Verdict::Conforms, 1)
     );
-    let untimed = said(&LEARNS_EARLY.replace("\"t\":1999,", ""));
+    let untimed = validate_text(&LEARNS_EARLY.replace("\"t\":1999,", ""));
     assert_eq!(untimed.verdict, Verdict::Conforms);
     assert!(
         untimed.unchecked[0].contains("timing of 1 step"),
@@ -138,27 +138,30 @@ fn timestamps_only_warn_unless_the_clock_is_shared() {
 }
 
 #[test]
-fn what_is_said_twice_is_said_once() {
+fn repeated_lines_conform() {
     let promise = r#"{"node":"A","step":"promise","ballot":1,"vote":null}"#;
     let other = r#"{"node":"B","step":"promise","ballot":1,"vote":null}"#;
     let vote = r#"{"node":"A","step":"accept","ballot":1,"value":{"b":[1],"a":null}}"#;
     let same = r#"{"node":"A","step":"accept","ballot":1,"value":{"a":null, "b":[ 1 ]}}"#;
     let shouted = other.replace("promise", "PROMISE");
-    let answer = log(&[promise, promise, &shouted, vote, same]);
+    let answer = validate_steps(&[promise, promise, &shouted, vote, same]);
     assert_eq!(answer.verdict, Verdict::Conforms, "{answer:?}");
 }
 
 #[test]
-fn lines_of_one_process_that_were_exchanged_are_another_log() {
+fn the_order_of_lines_within_a_process_matters() {
     let first = r#"{"node":"A","step":"promise","ballot":1}"#;
     let second = r#"{"node":"A","step":"promise","ballot":2}"#;
-    assert_eq!(log(&[first, second]).verdict, Verdict::Conforms);
-    assert_eq!(log(&[first, second]).variants, [""; 0]);
-    assert_eq!(log(&[second, first]).variants, ["answers-any-prepare"]);
+    assert_eq!(validate_steps(&[first, second]).verdict, Verdict::Conforms);
+    assert_eq!(validate_steps(&[first, second]).variants, [""; 0]);
+    assert_eq!(
+        validate_steps(&[second, first]).variants,
+        ["answers-any-prepare"]
+    );
 }
 
 #[test]
-fn a_log_without_promises_says_too_little_unless_they_may_be_supposed() {
+fn a_trace_without_promises_is_undecided_unless_it_is_partial() {
     let votes = [
         r#"{"paxos":1,"acceptors":["A","B","C"]}"#,
         r#"{"node":"A","step":"accept","ballot":1,"value":"x"}"#,
@@ -173,20 +176,20 @@ fn a_log_without_promises_says_too_little_unless_they_may_be_supposed() {
         ..Judging::default()
     };
     // Missing promises can explain the first ballot, but not a different value in the second.
-    let first = judged(&votes[..3], partial).unwrap();
+    let first = validate(&votes[..3], partial).unwrap();
     assert_eq!((first.verdict, first.supposed), (Verdict::Conforms, 2));
-    let both = judged(&votes, partial).unwrap();
+    let both = validate(&votes, partial).unwrap();
     assert_eq!(both.verdict, Verdict::Violated, "{both:?}");
 }
 
 #[test]
-fn each_decision_is_one_of_its_own() {
+fn each_key_is_a_separate_decision() {
     let lines = GOOD.lines().skip(1);
     let keyed = lines.flat_map(|line| {
         ["one", "two"].map(|key| line.replace("{\"t\"", &format!("{{\"key\":\"{key}\",\"t\"")))
     });
     let keyed: Vec<String> = keyed.collect();
-    let answer = log(&keyed.iter().map(String::as_str).collect::<Vec<_>>());
+    let answer = validate_steps(&keyed.iter().map(String::as_str).collect::<Vec<_>>());
     assert_eq!(answer.verdict, Verdict::Conforms);
     assert!(
         answer
@@ -198,21 +201,23 @@ fn each_decision_is_one_of_its_own() {
 }
 
 #[test]
-fn a_field_with_another_name_is_no_mistake_of_the_program() {
+fn a_misnamed_field_is_reported_as_such_and_not_as_a_violation() {
     let keyed = |key: &str| GOOD.replace("{\"t\"", &format!("{{\"{key}\":1,\"t\""));
-    assert_eq!(said(&keyed("instance")).unseen.len(), 1);
-    assert!(said(&keyed("instance")).unseen[0].contains("instance"));
-    assert_eq!(said(&keyed("key")).unseen, [""; 0]);
+    assert_eq!(validate_text(&keyed("instance")).unseen.len(), 1);
+    assert!(validate_text(&keyed("instance")).unseen[0].contains("instance"));
+    assert_eq!(validate_text(&keyed("key")).unseen, [""; 0]);
     let mixed = keyed("key").replacen("\"key\"", "\"kye\"", 1);
     let lines: Vec<&str> = mixed.lines().collect();
-    let error = judged(&lines, Judging::default()).unwrap_err().to_string();
+    let error = validate(&lines, Judging::default())
+        .unwrap_err()
+        .to_string();
     assert_eq!(error, "line 2: key is missing, but line 3 has one");
-    let silent = said(&GOOD.replace("\"vote\"", "\"last\""));
+    let silent = validate_text(&GOOD.replace("\"vote\"", "\"last\""));
     assert!(silent.unseen[1].ends_with("4 of 4 have no vote field"));
 }
 
 #[test]
-fn a_log_of_slots_has_one_promise_for_all() {
+fn a_multi_paxos_promise_must_report_the_votes_of_all_slots() {
     let header = r#"{"paxos":1,"protocol":"multi-paxos","acceptors":["A","B","C"]}"#;
     let promise = |node: &str, ballot: u32, votes: &str| {
         format!(r#"{{"node":"{node}","step":"promise","ballot":{ballot},"votes":[{votes}]}}"#)
@@ -314,29 +319,31 @@ fn bad_input_is_named_with_its_line_and_field() {
             "line 2: vote.value is missing",
         ),
     ] {
-        let error = judged(&lines, Judging::default()).unwrap_err().to_string();
+        let error = validate(&lines, Judging::default())
+            .unwrap_err()
+            .to_string();
         assert!(error.starts_with(why), "{error}");
     }
 }
 
 #[test]
-fn the_log_in_the_document_conforms() {
+fn the_trace_in_the_docs_conforms() {
     let document = include_str!("../../docs/conform.md");
-    let (_, log) = document.split_once("```json\n").unwrap();
-    let (log, _) = log.split_once("```").unwrap();
-    let answer = said(log);
+    let (_, trace) = document.split_once("```json\n").unwrap();
+    let (trace, _) = trace.split_once("```").unwrap();
+    let answer = validate_text(trace);
     assert_eq!((answer.verdict, answer.steps), (Verdict::Conforms, 4));
 }
 
 #[test]
-fn other_notations_are_read() {
-    let lecture = ["A: p1 a1x p2 a2x", "B: p1 p2 a2x", "C: p2"];
-    assert!(answer(&lecture).says.ends_with("chosen: \"x\""));
+fn shorthand_and_tlc_traces_are_read() {
+    let shorthand = ["A: p1 a1x p2 a2x", "B: p1 p2 a2x", "C: p2"];
+    assert!(answer(&shorthand).says.ends_with("chosen: \"x\""));
     let wrong = ["A: p1 a1x p2", "B: p1 p2 a2y", "C: p1"];
     assert_eq!(answer(&wrong).mutation, Some("own-value-always"));
     // TLC 2.15's error trace for a module written by `paxos export --as tla`.
     let tlc = include_str!("cases/tlc.txt");
-    let found = said(tlc);
+    let found = validate_text(tlc);
     assert_eq!((found.unit, found.line), ("state", Some(10)));
     assert_eq!(found.mutation, Some("own-value-always"));
     // Without the `msgs` variable, the steps are inferred from the acceptors' states.
@@ -365,7 +372,8 @@ fn exports_of_safe_scenarios_conform_and_those_that_choose_two_values_do_not() {
             failed.contains(&"agreement"),
         );
         for format in ["itf", "shiviz"] {
-            let answer = said(&export(Format::parse(format).unwrap(), &played).unwrap()[0].text);
+            let answer =
+                validate_text(&export(Format::parse(format).unwrap(), &played).unwrap()[0].text);
             assert!(
                 !is_safe || answer.verdict == Verdict::Conforms,
                 "{id} as {format}: {answer:?}"
@@ -379,14 +387,14 @@ fn exports_of_safe_scenarios_conform_and_those_that_choose_two_values_do_not() {
 }
 
 #[test]
-fn a_log_is_played_by_a_cluster_that_does_what_it_says() {
+fn a_trace_is_replayed_in_the_simulator_with_the_same_outcome() {
     let played = Judging {
         is_played: true,
         ..Judging::default()
     };
     let tlc = include_str!("cases/tlc.txt");
-    for log in [GOOD, HIDES, OWN_VALUE, LATE_ACCEPT, LEARNS_EARLY, tlc] {
-        let answer = judged(&log.lines().collect::<Vec<_>>(), played).unwrap();
+    for trace in [GOOD, HIDES, OWN_VALUE, LATE_ACCEPT, LEARNS_EARLY, tlc] {
+        let answer = validate(&trace.lines().collect::<Vec<_>>(), played).unwrap();
         let scenario = answer.scenario.expect("the trace can be replayed");
         let cluster = scenario.play(|_, _| ()).unwrap();
         assert_eq!(scenario.expect.missed(&cluster), []);
@@ -400,7 +408,7 @@ fn a_log_is_played_by_a_cluster_that_does_what_it_says() {
 
 /// Returns a trace in which C votes for "y", and then A and B vote for "x" in `ballots` higher ballots. It ends with
 /// the line `last`, in which `NEXT` stands for the next round.
-fn long(ballots: u32, last: &str) -> Vec<String> {
+fn long_trace(ballots: u32, last: &str) -> Vec<String> {
     let mut lines = vec![
         r#"{"paxos":1,"acceptors":["A","B","C"]}"#.to_owned(),
         r#"{"node":"B","step":"promise","ballot":[1,"Q"],"vote":null}"#.to_owned(),
@@ -426,14 +434,14 @@ fn long(ballots: u32, last: &str) -> Vec<String> {
 }
 
 #[test]
-fn of_a_long_log_the_latest_lines_are_played_from_where_the_cluster_stood() {
+fn only_the_end_of_a_long_trace_is_replayed() {
     let played = Judging {
         is_played: true,
         ..Judging::default()
     };
     let hides = r#"{"node":"A","step":"promise","ballot":[NEXT,"P"],"vote":null}"#;
-    let lines = long(5_000, hides);
-    let answer = judged(&lines, played).unwrap();
+    let lines = long_trace(5_000, hides);
+    let answer = validate(&lines, played).unwrap();
     assert_eq!(answer.line, Some(lines.len() as u32));
     let scenario = answer.scenario.expect("the trace can be replayed");
     // The scenario is a valid file, with a note for the offending line.
@@ -460,13 +468,13 @@ fn of_a_long_log_the_latest_lines_are_played_from_where_the_cluster_stood() {
     ))
     .unwrap();
     assert!(step.contains("A") && !step.contains("\"x\""), "{step}");
-    let short = judged(&long(50, hides), played).unwrap();
+    let short = validate(&long_trace(50, hides), played).unwrap();
     assert_eq!(short.left_out, 0);
 }
 
 #[test]
-fn a_log_is_told_by_its_first_lines() {
-    for log in [
+fn a_trace_is_recognized_by_its_first_lines() {
+    for trace in [
         GOOD,
         "A: p1 a1x\nB: p1 a1x p2",
         "{\"#meta\":{\"format\":\"ITF\"},\"states\":[]}",
@@ -475,7 +483,7 @@ fn a_log_is_told_by_its_first_lines() {
         // Without a header this is still a trace; the validator reports the missing header later.
         "{\"node\":\"A\"}\n{\"node\":\"B\"}",
     ] {
-        assert!(is_log(log), "{log}");
+        assert!(is_log(trace), "{trace}");
     }
     for other in [
         "",
@@ -490,19 +498,19 @@ fn a_log_is_told_by_its_first_lines() {
 }
 
 #[test]
-fn a_value_that_the_simulator_refuses_is_judged_but_not_played() {
+fn a_value_that_the_simulator_refuses_is_validated_but_not_replayed() {
     let played = Judging {
         is_played: true,
         ..Judging::default()
     };
     let blank = GOOD.replace("\"x\"", "\" \"");
-    let answer = judged(&blank.lines().collect::<Vec<_>>(), played).unwrap();
+    let answer = validate(&blank.lines().collect::<Vec<_>>(), played).unwrap();
     assert_eq!((answer.verdict, answer.scenario), (Verdict::Conforms, None));
 }
 
 #[test]
 fn advice_on_missing_promises_names_slots_only_if_a_promise_covers_later_ones() {
-    let of_keys = log(&[
+    let of_keys = validate_steps(&[
         r#"{"node":"A","step":"promise","ballot":1,"key":"a"}"#,
         r#"{"node":"A","step":"promise","ballot":1,"key":"b"}"#,
         r#"{"node":"A","step":"accept","ballot":1,"key":"b","value":"x"}"#,
@@ -518,19 +526,23 @@ fn advice_on_missing_promises_names_slots_only_if_a_promise_covers_later_ones() 
 }
 
 #[test]
-fn an_undecided_trace_plays_the_key_of_its_finding_if_that_has_a_step_to_play() {
+fn an_undecided_trace_replays_the_key_in_question_if_it_has_a_step_to_replay() {
     let promise = |key: &str| {
         format!(r#"{{"node":"A","step":"promise","key":"{key}","ballot":1,"vote":null}}"#)
     };
     let vote = r#"{"node":"A","step":"accept","key":"c","ballot":1,"value":"x"}"#;
-    let answer = played(&[&promise("a"), &promise("c"), vote]);
+    let answer = validate_with_replay(&[&promise("a"), &promise("c"), vote]);
     assert_eq!(answer.verdict, Verdict::Undecided);
     assert!(answer.scenario.unwrap().title.ends_with("\"c\""));
-    assert!(played(&[&promise("a"), vote]).scenario.is_none());
+    assert!(
+        validate_with_replay(&[&promise("a"), vote])
+            .scenario
+            .is_none()
+    );
 }
 
 #[test]
-fn a_violation_is_played_when_each_node_has_its_own_file() {
+fn a_violation_is_replayed_for_any_order_of_per_node_files() {
     let lines = [
         r#"{"node":"A","step":"promise","ballot":1,"vote":null}"#,
         r#"{"node":"A","step":"accept","ballot":1,"value":"cats"}"#,
@@ -550,7 +562,7 @@ fn a_violation_is_played_when_each_node_has_its_own_file() {
         [c, a, b],
         [c, b, a],
     ] {
-        let scenario = played(&files.concat()).scenario.unwrap();
+        let scenario = validate_with_replay(&files.concat()).scenario.unwrap();
         let mut run = Run::new(scenario.clone().into()).unwrap();
         run.run_until(scenario.until);
         let mut invariants = run.cluster().invariants();
@@ -560,11 +572,11 @@ fn a_violation_is_played_when_each_node_has_its_own_file() {
 }
 
 /// Validates `lines` under a header with the acceptors A, B and C, and asks for a scenario that replays them.
-fn played(lines: &[&str]) -> Answer {
+fn validate_with_replay(lines: &[&str]) -> Answer {
     let header = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
-    let judging = Judging {
+    let options = Judging {
         is_played: true,
         ..Judging::default()
     };
-    judged(&[&[header], lines].concat(), judging).unwrap()
+    validate(&[&[header], lines].concat(), options).unwrap()
 }

@@ -4,7 +4,7 @@
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict, is_log};
 use serde_json::{Value, json};
 
-use super::{answer, judged};
+use super::{answer, validate};
 
 fn promise(node: &str, ballot: u32, vote: Option<(u32, &str)>) -> Value {
     let vote = vote.map(|(ballot, value)| json!({"ballot": ballot, "value": value}));
@@ -37,7 +37,7 @@ fn in_slot(mut line: Value) -> Value {
 /// Returns the answer for one file of Paxos, and asserts that the other forms get the same verdict for the same rule.
 /// The header has the acceptors A, B and C and claims completeness, unless `fields` override that.
 #[track_caller]
-fn validate(fields: Value, lines: &[Value]) -> Answer {
+fn validate_four_ways(fields: Value, lines: &[Value]) -> Answer {
     let mut answers = Vec::new();
     for (protocol, is_split) in [
         ("paxos", false),
@@ -66,11 +66,11 @@ fn validate(fields: Value, lines: &[Value]) -> Answer {
             file.iter()
                 .for_each(|line| reader.line(line.to_string().as_bytes()).unwrap());
         }
-        let judging = Judging {
+        let options = Judging {
             is_played: true,
             ..Judging::default()
         };
-        answers.push(Answer::of(&reader.finish().unwrap(), judging));
+        answers.push(Answer::of(&reader.finish().unwrap(), options));
     }
     for other in &answers {
         assert_eq!(
@@ -98,7 +98,7 @@ fn a_promise_may_be_logged_before_the_votes_that_it_reports() {
         promise("A", 2, Some((1, "x"))),
         vote("A", 1, "x"),
     ];
-    let found = validate(json!({"strict": true}), &one);
+    let found = validate_four_ways(json!({"strict": true}), &one);
     assert_eq!(found.verdict, Verdict::Conforms);
     assert!(
         found
@@ -109,7 +109,7 @@ fn a_promise_may_be_logged_before_the_votes_that_it_reports() {
             .chosen()
             .is_some()
     );
-    assert_eq!(validate(json!({}), &one[..4]).rule, Some("A3"));
+    assert_eq!(validate_four_ways(json!({}), &one[..4]).rule, Some("A3"));
 
     let much_later = [
         vote("A", 2, "x"),
@@ -117,7 +117,10 @@ fn a_promise_may_be_logged_before_the_votes_that_it_reports() {
         promise("C", 2, None),
     ];
     let lines = [&one[..4], &much_later, &one[4..]].concat();
-    assert_eq!(validate(json!({}), &lines).verdict, Verdict::Conforms);
+    assert_eq!(
+        validate_four_ways(json!({}), &lines).verdict,
+        Verdict::Conforms
+    );
 
     let mut two = vec![
         promise("B", 1, None),
@@ -128,10 +131,13 @@ fn a_promise_may_be_logged_before_the_votes_that_it_reports() {
         vote("A", 1, "x"),
         vote("A", 2, "y"),
     ];
-    assert_eq!(validate(json!({}), &two).verdict, Verdict::Conforms);
+    assert_eq!(
+        validate_four_ways(json!({}), &two).verdict,
+        Verdict::Conforms
+    );
     // Now nothing shows that the lower vote came before the promise.
     two[4..].rotate_right(1);
-    assert_eq!(validate(json!({}), &two).rule, Some("A5"));
+    assert_eq!(validate_four_ways(json!({}), &two).rule, Some("A5"));
 }
 
 #[test]
@@ -141,18 +147,21 @@ fn a_later_vote_cannot_justify_its_own_ballot() {
         promise("A", 1, Some((1, "x"))),
         vote("A", 1, "x"),
     ];
-    let found = validate(json!({}), &lines);
+    let found = validate_four_ways(json!({}), &lines);
     assert_eq!(found.verdict, Verdict::Violated);
     assert!(
         found.says.ends_with("casts that vote only later"),
         "{found:?}"
     );
     lines.push(promise("C", 1, None));
-    assert_eq!(validate(json!({}), &lines).verdict, Verdict::Conforms);
+    assert_eq!(
+        validate_four_ways(json!({}), &lines).verdict,
+        Verdict::Conforms
+    );
 }
 
 #[test]
-fn a_later_vote_can_rest_on_a_report_of_a_higher_ballot() {
+fn a_later_vote_can_be_justified_by_a_report_of_a_higher_ballot() {
     let lines = [
         promise("A", 2, None),
         promise("B", 2, None),
@@ -162,12 +171,12 @@ fn a_later_vote_can_rest_on_a_report_of_a_higher_ballot() {
         promise("C", 1, Some((1, "x"))),
         vote("C", 1, "x"),
     ];
-    let found = validate(json!({}), &lines);
+    let found = validate_four_ways(json!({}), &lines);
     assert_eq!(found.verdict, Verdict::Conforms, "{found:?}");
 }
 
 #[test]
-fn a_vote_before_its_quorum_is_violated_only_by_a_shared_clock() {
+fn a_vote_before_its_quorum_is_a_violation_only_with_a_shared_clock() {
     let lines = |second: Value| {
         [
             at(10, promise("A", 1, None)),
@@ -179,7 +188,7 @@ fn a_vote_before_its_quorum_is_violated_only_by_a_shared_clock() {
         lines(at(30, promise("B", 1, None))),
         json!({"clock": "shared"}),
     );
-    let found = validate(shared.clone(), &late);
+    let found = validate_four_ways(shared.clone(), &late);
     assert_eq!(
         (found.verdict, found.line, found.rule),
         (Verdict::Violated, Some(3), Some("P4"))
@@ -189,24 +198,24 @@ fn a_vote_before_its_quorum_is_violated_only_by_a_shared_clock() {
         "{found:?}"
     );
     assert_eq!(found.mutations, ["counts-messages", "quorum-too-small"]);
-    let incomplete = validate(json!({"clock": "shared", "complete": false}), &late);
+    let incomplete = validate_four_ways(json!({"clock": "shared", "complete": false}), &late);
     assert_eq!(incomplete.verdict, Verdict::Undecided);
 
     let rule = "no vote before its quorum of promises";
-    let skewed = validate(json!({}), &late);
+    let skewed = validate_four_ways(json!({}), &late);
     assert_eq!(
         (skewed.verdict, skewed.warnings.len()),
         (Verdict::Conforms, 1)
     );
     assert!(!skewed.checked.contains(&rule));
-    let untimed = validate(shared.clone(), &lines(promise("B", 1, None)));
+    let untimed = validate_four_ways(shared.clone(), &lines(promise("B", 1, None)));
     assert!(!untimed.checked.contains(&rule));
     assert!(
         untimed.unchecked[1].contains("timing of 1 step"),
         "{untimed:?}"
     );
     assert!(
-        validate(shared, &lines(at(20, promise("B", 1, None))))
+        validate_four_ways(shared, &lines(at(20, promise("B", 1, None))))
             .checked
             .contains(&rule)
     );
@@ -223,7 +232,7 @@ fn a_late_promise_does_not_excuse_an_ignored_vote() {
         at(6, vote("B", 2, "y")),
         at(7, promise("C", 2, None)),
     ];
-    let found = validate(json!({"clock": "shared"}), &lines);
+    let found = validate_four_ways(json!({"clock": "shared"}), &lines);
     assert_eq!(
         (found.line, found.rule, found.mutation),
         (Some(7), Some("P5"), Some("own-value-always"))
@@ -238,13 +247,13 @@ fn a_standby_is_named_and_never_counted() {
         vote("A", 1, "x"),
         vote("D", 1, "x"),
     ];
-    let counted = validate(json!({}), &lines);
+    let counted = validate_four_ways(json!({}), &lines);
     assert_eq!(
         (counted.verdict, counted.rule),
         (Verdict::Violated, Some("P4"))
     );
     lines.extend([promise("B", 1, None), promise("D", 2, None)]);
-    let found = validate(json!({}), &lines);
+    let found = validate_four_ways(json!({}), &lines);
     assert_eq!((found.verdict, found.chosen.len()), (Verdict::Conforms, 0));
     assert!(found.scenario.is_some());
     for answer in [counted, found] {
@@ -254,12 +263,15 @@ fn a_standby_is_named_and_never_counted() {
         );
     }
     lines.push(learn("x"));
-    assert_eq!(validate(json!({}), &lines).rule, Some("L2"));
+    assert_eq!(validate_four_ways(json!({}), &lines).rule, Some("L2"));
 
     let header = json!({"paxos": 1, "acceptors": ["A", "B", "C"]});
     let misspelled =
         [header, promise("A", 1, None), promise("b", 1, None)].map(|line| line.to_string());
-    assert_eq!(judged(&misspelled, Judging::default()).unwrap_err().line, 3);
+    assert_eq!(
+        validate(&misspelled, Judging::default()).unwrap_err().line,
+        3
+    );
 }
 
 #[test]
@@ -271,16 +283,16 @@ fn a_small_quorum_is_a_cause_in_both_phases() {
         vote("A", 1, "x"),
         vote("B", 1, "x"),
     ];
-    let early = validate(five.clone(), &lines);
+    let early = validate_four_ways(five.clone(), &lines);
     lines.extend([promise("C", 1, None), learn("x")]);
-    for (found, rule) in [(early, "P4"), (validate(five, &lines), "L2")] {
+    for (found, rule) in [(early, "P4"), (validate_four_ways(five, &lines), "L2")] {
         assert_eq!(found.rule, Some(rule));
         assert!(found.explained.unwrap().contains("quorum-too-small"));
     }
 }
 
 #[test]
-fn a_second_value_that_a_promise_reports_was_picked_again() {
+fn a_second_value_in_a_ballot_is_blamed_on_picking_again_only_if_it_was_reported() {
     let lines = |second| {
         [
             promise("B", 1, None),
@@ -294,35 +306,35 @@ fn a_second_value_that_a_promise_reports_was_picked_again() {
         ]
     };
     assert_eq!(
-        validate(json!({}), &lines("x")).mutation,
+        validate_four_ways(json!({}), &lines("x")).mutation,
         Some("picks-value-again")
     );
     assert_eq!(
-        validate(json!({}), &lines("z")).mutations,
+        validate_four_ways(json!({}), &lines("z")).mutations,
         ["shared-ballots", "forgetful-proposer"]
     );
 }
 
 #[test]
 fn an_overwritten_vote_is_blamed_if_it_explains_the_proposal() {
-    let lecture = |last: &str| {
+    let shorthand = |last: &str| {
         let b = format!("B: p1 a2x a1y p3 a3{last}");
         answer(&["A: p1 p3", &b, "C: p2 a2x", "D: p1 p2 p3", "E: p2 a2x"])
     };
-    let found = lecture("y");
+    let found = shorthand("y");
     assert_eq!(
         (found.verdict, found.line, found.mutation),
         (Verdict::Violated, Some(2), Some("accept-keeps-promise"))
     );
     assert_eq!(
-        lecture("z").mutations[..2],
+        shorthand("z").mutations[..2],
         ["own-value-always", "promise-hides-vote"]
     );
-    assert_eq!(lecture("x").verdict, Verdict::Conforms);
+    assert_eq!(shorthand("x").verdict, Verdict::Conforms);
 }
 
 #[test]
-fn lecture_ballots_may_name_their_proposer() {
+fn shorthand_ballots_may_name_their_proposer() {
     for (steps, chosen) in [
         ("p2.1 a2.1x", "x"),
         ("p2.9 p2.10 a2.10x", "x"),
@@ -342,7 +354,7 @@ fn lecture_ballots_may_name_their_proposer() {
     }
     assert_eq!(answer(&["A: p2.1 p2.3 a2.1x", "B: p2.1"]).rule, Some("A5"));
     for step in ["a2.1", "p2.", "a2.é", "p3", "p2.1,a2.1x"] {
-        let error = judged(&["A: p2.1", &format!("B: {step}")], Judging::default());
+        let error = validate(&["A: p2.1", &format!("B: {step}")], Judging::default());
         assert_eq!(error.unwrap_err().line, 2, "{step}");
     }
 }
@@ -380,7 +392,7 @@ fn timestamps_keep_their_nanoseconds() {
                 timed("100", promise("B", 1, None)),
             ];
             assert_eq!(
-                validate(json!({"clock": "shared"}), &lines).verdict,
+                validate_four_ways(json!({"clock": "shared"}), &lines).verdict,
                 verdict,
                 "{format}"
             );
@@ -402,7 +414,7 @@ fn steps_that_would_be_misread_are_refused() {
         (format!("{line}\n{narrow}\n"), "the encoding changes"),
         ("A: p1.alice a1.alicex\n".into(), "as in a1.alice=x"),
     ] {
-        let error = judged(&text.lines().collect::<Vec<_>>(), Judging::default())
+        let error = validate(&text.lines().collect::<Vec<_>>(), Judging::default())
             .err()
             .unwrap();
         assert!(error.to_string().contains(why), "{error}");
@@ -422,6 +434,6 @@ fn a_ballot_that_two_nodes_propose_in_is_called_shared() {
             propose("P", "x"),
             propose(second, "y"),
         ];
-        assert_eq!(validate(json!({}), &lines).mutation, Some(cause));
+        assert_eq!(validate_four_ways(json!({}), &lines).mutation, Some(cause));
     }
 }

@@ -8,7 +8,7 @@ use paxos_playground::export::{Format, figure};
 use paxos_playground::history::Run;
 use paxos_playground::scenario::{COURSE, Narration, Played, Scenario};
 
-use super::{all, play, written};
+use super::{all_runs, export_text, play};
 
 const AWKWARD: &str = "</script><b>{{ x }} {% y %} & {P} 👩\u{200d}🚀 שלום";
 
@@ -47,8 +47,8 @@ fn figures_of_lessons_are_small() {
 }
 
 #[test]
-fn a_figure_is_one_line_after_its_head_and_requests_nothing_and_has_no_ids() {
-    for (id, played) in all() {
+fn a_figure_is_two_lines_with_no_requests_ids_or_template_syntax() {
+    for (id, played) in all_runs() {
         let html = html(&played);
         assert_eq!(html.lines().count(), 2, "{id}");
         for forbidden in [" id=\"", " src=\"", " href=\"", "url(", "{{", "{%"] {
@@ -62,7 +62,7 @@ fn a_figure_is_one_line_after_its_head_and_requests_nothing_and_has_no_ids() {
 /// WordPress takes a `<` in a script or style for a tag, and rewrites each `&` in a tag.
 #[test]
 fn inline_code_has_nothing_that_wordpress_rewrites() {
-    for (id, played) in all() {
+    for (id, played) in all_runs() {
         let html = html(&played);
         for tag in ["script", "style"] {
             let elements = html
@@ -89,7 +89,7 @@ fn a_run_without_notes_narrates_its_key_events() {
 }
 
 #[test]
-fn notes_and_titles_stay_text() {
+fn markup_in_notes_and_titles_is_escaped() {
     let played = narrated(&format!(
         r#"{{"title": "{AWKWARD}", "notes": [{{"on": {{"event": "chosen", "value": "x"}}, "text": "{AWKWARD}"}}]}}"#
     ));
@@ -99,7 +99,7 @@ fn notes_and_titles_stay_text() {
     let parsed = roxmltree::Document::parse(&caption).unwrap();
     let text = parsed.root_element().text().unwrap();
     assert_eq!(text.replace(['\u{2068}', '\u{2069}'], ""), AWKWARD);
-    let svg = written(&played, Format::SvgAnimated);
+    let svg = export_text(&played, Format::SvgAnimated);
     let svg = roxmltree::Document::parse(&svg).unwrap();
     let is_caption = |node: roxmltree::Node| node.attribute("class") == Some("prose");
     let captions = svg.descendants().filter(|&node| is_caption(node));
@@ -161,7 +161,7 @@ fn an_invalid_narration_names_its_field() {
 }
 
 #[test]
-fn the_run_narrates_itself_around_a_note_unless_its_author_turns_that_off() {
+fn automatic_commentary_surrounds_notes_unless_it_is_turned_off() {
     let notes = r#""notes": [{"on": {"event": "crashed", "process": "C"}, "text": "crash"}]"#;
     let remarks = |played: &Played| {
         let html = html(played);

@@ -9,21 +9,21 @@ use paxos_playground::protocol::ProtocolName;
 use paxos_playground::scenario::Played;
 use serde_json::{Map, Value};
 
-use super::{all, all_as, play, written};
+use super::{all_runs, export_text, play, runs_exportable_as};
 
 /// The state variables of single-decree Paxos and, below, of Multi-Paxos.
-const VARS: [&str; 4] = ["maxBal", "maxVBal", "maxVal", "msgs"];
-const LOG: [&str; 4] = ["maxBal", "vote", "view", "msgs"];
+const PAXOS_VARS: [&str; 4] = ["maxBal", "maxVBal", "maxVal", "msgs"];
+const MULTI_PAXOS_VARS: [&str; 4] = ["maxBal", "vote", "view", "msgs"];
 
 fn vars(played: &Played) -> [&'static str; 4] {
     match played.scenario().setup.protocol {
-        ProtocolName::MultiPaxos => LOG,
-        _ => VARS,
+        ProtocolName::MultiPaxos => MULTI_PAXOS_VARS,
+        _ => PAXOS_VARS,
     }
 }
 
 fn states(id: &str, played: &Played) -> Vec<Map<String, Value>> {
-    let text = &written(played, Format::Itf);
+    let text = &export_text(played, Format::Itf);
     let trace: Value = serde_json::from_str(text).unwrap_or_else(|why| panic!("{id}: {why}"));
     assert_eq!(trace["#meta"]["format"], "ITF");
     assert_eq!(trace["vars"], serde_json::json!(vars(played)));
@@ -53,8 +53,8 @@ fn map(value: &Value) -> Vec<(&str, &Value)> {
 }
 
 #[test]
-fn every_state_is_whole_and_differs_from_the_one_before() {
-    for (id, played) in all_as(Format::Itf) {
+fn every_state_is_complete_and_differs_from_the_previous_one() {
+    for (id, played) in runs_exportable_as(Format::Itf) {
         let states = states(id, &played);
         let vars = vars(&played);
         for (index, state) in states.iter().enumerate() {
@@ -67,9 +67,9 @@ fn every_state_is_whole_and_differs_from_the_one_before() {
             }
             for message in state["msgs"]["#set"].as_array().unwrap() {
                 let fields: &[&str] = match message["type"].as_str().unwrap() {
-                    "1b" if vars == LOG => &["type", "acc", "bal", "votes"],
-                    "2a" if vars == LOG => &["type", "bal", "slot", "val"],
-                    "2b" if vars == LOG => &["type", "acc", "bal", "slot", "val"],
+                    "1b" if vars == MULTI_PAXOS_VARS => &["type", "acc", "bal", "votes"],
+                    "2a" if vars == MULTI_PAXOS_VARS => &["type", "bal", "slot", "val"],
+                    "2b" if vars == MULTI_PAXOS_VARS => &["type", "acc", "bal", "slot", "val"],
                     "1a" => &["type", "bal"],
                     "1b" => &["type", "acc", "bal", "mbal", "mval"],
                     "2a" => &["type", "bal", "val"],
@@ -91,12 +91,14 @@ fn every_state_is_whole_and_differs_from_the_one_before() {
 }
 
 #[test]
-fn the_last_state_is_the_cluster() {
-    for (id, played) in all_as(Format::Itf).filter(|(_, played)| vars(played) == VARS) {
+fn the_last_paxos_state_matches_the_cluster() {
+    for (id, played) in
+        runs_exportable_as(Format::Itf).filter(|(_, played)| vars(played) == PAXOS_VARS)
+    {
         let states = states(id, &played);
         let last = states.last().unwrap();
         let (setup, cluster) = (&played.scenario().setup, played.cluster());
-        let text = written(&played, Format::Itf);
+        let text = export_text(&played, Format::Itf);
         let trace: Value = serde_json::from_str(&text).unwrap();
         // A legend such as "0 is 1.P, 1 is 1.Q", or empty.
         let ballots = trace["#meta"]["ballots"].as_str().unwrap_or_default();
@@ -134,9 +136,11 @@ fn the_last_state_is_the_cluster() {
 
 /// Compares only the last state. `script/validate-exports` has TLC check every step.
 #[test]
-fn the_last_state_of_a_log_is_the_cluster() {
+fn the_last_multi_paxos_state_matches_the_cluster() {
     let mut voted = 0;
-    for (id, played) in all_as(Format::Itf).filter(|(_, played)| vars(played) == LOG) {
+    for (id, played) in
+        runs_exportable_as(Format::Itf).filter(|(_, played)| vars(played) == MULTI_PAXOS_VARS)
+    {
         let states = states(id, &played);
         let last = states.last().unwrap();
         let cluster = played.cluster();
@@ -162,9 +166,9 @@ fn the_last_state_of_a_log_is_the_cluster() {
 
 /// A user may propose the text "(none)", which ITF uses for the absence of a value.
 #[test]
-fn a_value_that_reads_like_none_is_told_apart() {
-    let (_, awkward) = all().last().unwrap();
-    let text = written(&awkward, Format::Itf);
+fn a_value_named_none_is_distinguished_from_no_value() {
+    let (_, awkward) = all_runs().last().unwrap();
+    let text = export_text(&awkward, Format::Itf);
     let sent = text
         .lines()
         .filter(|line| line.contains("\"type\": \"2a\""));
@@ -178,7 +182,7 @@ fn a_value_that_reads_like_none_is_told_apart() {
 /// The specification's integer ballots preserve the order of ours: by round, then by proposer.
 #[test]
 fn ballots_are_numbered_in_their_order() {
-    let text = written(&play("duel"), Format::Itf);
+    let text = export_text(&play("duel"), Format::Itf);
     let trace: Value = serde_json::from_str(&text).unwrap();
     let ballots = trace["#meta"]["ballots"].as_str().unwrap();
     assert!(

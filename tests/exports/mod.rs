@@ -4,15 +4,15 @@
 //! After an intended change, `UPDATE_EXPECT=1 cargo test --test native exports::` rewrites the golden files; review
 //! them like code. `script/validate-exports` feeds exports to the real tools.
 
-mod drawing;
+mod animation;
+mod diagram;
 mod figure;
-mod film;
 mod itf;
 mod nasty;
 mod sessions;
 mod shiviz;
 use crate::support;
-mod text;
+mod well_formed;
 
 use std::path::Path;
 
@@ -26,7 +26,7 @@ fn files(played: &Played, format: Format) -> Vec<ExportFile> {
 }
 
 /// Returns the text of the export's first file.
-fn written(played: &Played, format: Format) -> String {
+fn export_text(played: &Played, format: Format) -> String {
     let mut files = files(played, format).into_iter();
     files.next().expect("there is a file").text
 }
@@ -35,9 +35,9 @@ fn play(id: &str) -> Played {
     Played::of(built_in(id).unwrap()).unwrap()
 }
 
-/// Returns the runs of [`all`] that `format` can export.
-fn all_as(format: Format) -> impl Iterator<Item = (&'static str, Played)> {
-    all().filter(move |(id, played)| {
+/// Returns the runs of [`all_runs`] that `format` can export.
+fn runs_exportable_as(format: Format) -> impl Iterator<Item = (&'static str, Played)> {
+    all_runs().filter(move |(id, played)| {
         if (format, *id) == (Format::Tla, "log-early-read") {
             let why = export(format, played).unwrap_err().to_string();
             assert!(why.contains("has no exported module"), "{why}");
@@ -48,7 +48,7 @@ fn all_as(format: Format) -> impl Iterator<Item = (&'static str, Played)> {
 }
 
 /// Returns a run of every built-in scenario, followed by runs whose names and values need escaping.
-fn all() -> impl Iterator<Item = (&'static str, Played)> {
+fn all_runs() -> impl Iterator<Item = (&'static str, Played)> {
     let built_in = BUILT_IN.iter().map(|(id, _)| (*id, play(id)));
     let nasty = nasty::nasty().into_iter().map(|played| ("nasty", played));
     let ours = [("awkward", awkward())].into_iter();
@@ -63,7 +63,7 @@ fn awkward() -> Played {
 }
 
 #[test]
-fn hello_is_written_down_in_every_format() {
+fn hello_matches_its_golden_files_in_every_format() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/exports");
     for format in Format::ALL {
         for ExportFile { name, text, .. } in files(&play("hello"), format) {
@@ -73,7 +73,7 @@ fn hello_is_written_down_in_every_format() {
 }
 
 #[test]
-fn a_log_is_written_down_as_a_module() {
+fn the_multi_paxos_tla_module_matches_its_golden_files() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/exports");
     for ExportFile { name, text, .. } in files(&play("log-one-leader"), Format::Tla) {
         expect_file![folder.join(name)].assert_eq(&text);
@@ -81,7 +81,7 @@ fn a_log_is_written_down_as_a_module() {
 }
 
 #[test]
-fn a_format_that_has_only_the_variables_of_paxos_says_so_of_another_protocol() {
+fn itf_and_tla_refuse_the_first_vote_protocol() {
     let played = play("first-vote-wins");
     for format in Format::ALL {
         let name = format.name();
@@ -98,7 +98,7 @@ fn a_format_that_has_only_the_variables_of_paxos_says_so_of_another_protocol() {
 }
 
 #[test]
-fn every_format_has_a_name_of_its_own_and_every_file_one_that_is_safe() {
+fn format_names_round_trip_and_file_names_are_safe() {
     for format in Format::ALL {
         assert_eq!(Format::named(format.name()), Some(format));
         for file in files(&awkward(), format) {

@@ -9,7 +9,7 @@ use paxos_playground::scenario::Played;
 use paxos_playground::scenario::Scenario;
 use serde_json::{Value, json};
 
-use super::{files, written};
+use super::{export_text, files};
 
 /// The number of processes per cluster: enough for a proposer, acceptors and a learner.
 const SIZE: usize = 5;
@@ -61,9 +61,9 @@ fn every_value_is_used() {
 /// TLC 2.15 accepts printable ASCII in strings, except the double quote, the backslash and the backtick. A comment must
 /// not contain anything that ends it or starts another construct.
 #[test]
-fn a_module_has_no_sign_that_its_parser_does_not_know() {
+fn a_tla_module_has_only_characters_that_tlc_can_parse() {
     for played in nasty() {
-        let module = written(&played, Format::Tla);
+        let module = export_text(&played, Format::Tla);
         for line in module.lines() {
             assert!(
                 line.chars().all(|c| matches!(c, ' '..='~') && c != '`'),
@@ -91,9 +91,9 @@ fn a_module_has_no_sign_that_its_parser_does_not_know() {
 
 /// In JavaScript, `.` also stops at `\r`, U+2028 and U+2029, and U+FEFF counts as whitespace.
 #[test]
-fn a_log_has_one_line_for_each_thing_in_javascript_too() {
+fn a_shiviz_log_is_safe_to_parse_in_javascript() {
     for played in nasty() {
-        let log = written(&played, Format::ShiViz);
+        let log = export_text(&played, Format::ShiViz);
         assert!(!log.contains(['\r', '\u{2028}', '\u{2029}']));
         for line in log.lines().skip(2).step_by(2) {
             let (host, clock) = line.split_once(" {").unwrap();
@@ -111,9 +111,9 @@ fn a_log_has_one_line_for_each_thing_in_javascript_too() {
 
 /// The characters that XML 1.0 forbids must not appear anywhere, including outside text nodes.
 #[test]
-fn a_drawing_has_only_characters_of_xml() {
+fn an_svg_has_only_valid_xml_characters() {
     for played in nasty() {
-        let svg = written(&played, Format::Svg);
+        let svg = export_text(&played, Format::Svg);
         let forbidden =
             |c: char| (c.is_control() && c != '\n') || matches!(c, '\u{fffe}' | '\u{ffff}');
         assert!(!svg.contains(forbidden));
@@ -123,12 +123,12 @@ fn a_drawing_has_only_characters_of_xml() {
 
 /// Invisible characters and direction marks could make one name look like another.
 #[test]
-fn what_is_not_seen_is_shown() {
+fn invisible_characters_are_escaped() {
     for played in nasty() {
         // Mermaid uses these two characters internally to mark entity codes.
-        assert!(!written(&played, Format::Mermaid).contains(['ﬂ', '¶']));
+        assert!(!export_text(&played, Format::Mermaid).contains(['ﬂ', '¶']));
         for format in [Format::Svg, Format::Mermaid] {
-            let text = written(&played, format);
+            let text = export_text(&played, format);
             let hidden = ['\u{202e}', '\u{200b}', '\u{feff}'];
             assert!(
                 !text.contains(hidden),
@@ -140,11 +140,11 @@ fn what_is_not_seen_is_shown() {
 }
 
 #[test]
-fn what_is_json_reads_back() {
+fn names_round_trip_through_the_json_formats() {
     for played in nasty() {
-        let scenario = written(&played, Format::Scenario);
+        let scenario = export_text(&played, Format::Scenario);
         assert_eq!(Scenario::parse(&scenario).as_ref(), Ok(played.scenario()));
-        let trace: Value = serde_json::from_str(&written(&played, Format::Itf)).unwrap();
+        let trace: Value = serde_json::from_str(&export_text(&played, Format::Itf)).unwrap();
         let last = trace["states"].as_array().unwrap().last().unwrap();
         let known = last["maxBal"]["#map"].as_array().unwrap().iter();
         let known: Vec<&str> = known.map(|pair| pair[0].as_str().unwrap()).collect();
@@ -158,7 +158,7 @@ fn what_is_json_reads_back() {
 
 /// Devices of Windows, which are no files there with any ending.
 #[test]
-fn no_file_is_called_like_a_device() {
+fn no_file_has_a_reserved_windows_device_name() {
     for name in ["con", "NUL", "aux", "prn", "com1", "LPT9"] {
         let mut scenario = super::play("hello").scenario().clone();
         scenario.id = name.to_owned();

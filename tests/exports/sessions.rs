@@ -10,13 +10,13 @@ use paxos_playground::scenario::Played;
 use paxos_playground::scenario::{Place, Scenario, built_in, limits};
 use paxos_playground::simulation::{Cluster, Command, Millis};
 
+use super::export_text;
 use super::support::nemesis::Nemesis;
 use super::support::seeds::seeds;
-use super::support::trial::{any_kind, replay};
-use super::written;
+use super::support::trial::{random_setup, replay};
 
 /// Returns a run after random user actions: playing, stepping, stepping back, undoing, and commands of every kind.
-fn session(seed: u64) -> Run {
+fn random_session(seed: u64) -> Run {
     let broken = match seed % 3 {
         0 => Mutations::of(
             Mutation::ALL
@@ -27,7 +27,7 @@ fn session(seed: u64) -> Run {
     };
     let mut random = Nemesis::with_every_fault(!seed);
     let script = vec![(Millis(30), random.command(&cluster_of(seed)))];
-    let scenario = Scenario::new(any_kind(seed, broken), script);
+    let scenario = Scenario::new(random_setup(seed, broken), script);
     let mut run = Run::new(Arc::new(scenario)).unwrap();
     let mut nemesis = Nemesis::with_every_fault(seed);
     for _ in 0..60 {
@@ -51,7 +51,7 @@ fn session(seed: u64) -> Run {
 }
 
 fn cluster_of(seed: u64) -> Cluster {
-    Cluster::new(&any_kind(seed, Mutations::NONE)).unwrap()
+    Cluster::new(&random_setup(seed, Mutations::NONE)).unwrap()
 }
 
 /// Asserts that the exported scenario replays all recorded events. It may add only events that were still due at the
@@ -59,7 +59,7 @@ fn cluster_of(seed: u64) -> Cluster {
 fn assert_replays(seed: u64, run: &Run) -> Played {
     let played = run.played().unwrap();
     let recorded = run.recorded().to_vec();
-    let (cluster, events) = replay(&written(&played, Format::Scenario));
+    let (cluster, events) = replay(&export_text(&played, Format::Scenario));
     assert!(
         events.len() >= recorded.len() && events[..recorded.len()] == recorded,
         "PAXOS_SEED={seed}: the replay has different events"
@@ -74,10 +74,10 @@ fn assert_replays(seed: u64, run: &Run) -> Played {
 }
 
 #[test]
-fn a_random_session_plays_again_event_by_event() {
+fn a_random_session_replays_with_the_same_events() {
     let (mut chosen, mut violated) = (0, 0);
     for seed in seeds(400) {
-        let played = assert_replays(seed, &session(seed));
+        let played = assert_replays(seed, &random_session(seed));
         chosen += u32::from(played.cluster().chosen().is_some());
         let failed = played.cluster().invariants();
         violated += u32::from(failed.into_iter().any(|(_, failure)| failure.is_some()));
@@ -89,9 +89,9 @@ fn a_random_session_plays_again_event_by_event() {
 }
 
 #[test]
-fn an_exported_session_can_be_played_on_and_exported_again() {
+fn an_exported_session_can_be_continued_and_exported_again() {
     for seed in seeds(100) {
-        let played = session(seed).played().unwrap();
+        let played = random_session(seed).played().unwrap();
         let again = Scenario::parse(&played.scenario().to_json()).unwrap();
         let mut run = Run::new(Arc::new(again)).unwrap();
         run.run_until(played.cluster().now());
@@ -105,9 +105,9 @@ fn an_exported_session_can_be_played_on_and_exported_again() {
 }
 
 #[test]
-fn a_link_has_what_was_asked_for() {
+fn a_link_keeps_the_commands_of_an_exported_session() {
     for seed in seeds(50) {
-        let played = session(seed).played().unwrap();
+        let played = random_session(seed).played().unwrap();
         let scenario = played.scenario();
         let mut run = Run::new(Arc::new(scenario.clone())).unwrap();
         run.run_until(Millis(70));
@@ -118,7 +118,7 @@ fn a_link_has_what_was_asked_for() {
 }
 
 #[test]
-fn a_run_that_nobody_touched_is_its_scenario() {
+fn an_untouched_run_exports_its_original_scenario() {
     let hello = built_in("hello").unwrap();
     let mut run = Run::new(Arc::new(hello.clone())).unwrap();
     while run.step() {}
@@ -126,18 +126,18 @@ fn a_run_that_nobody_touched_is_its_scenario() {
 }
 
 #[test]
-fn a_run_that_goes_on_ends_where_it_is() {
+fn an_unfinished_run_is_exported_up_to_its_current_time() {
     let mut run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
     run.run_until(Millis(100));
     let played = run.played().unwrap();
     assert_eq!(played.scenario().until, Millis(100));
     assert_eq!(played.cluster().chosen(), None);
-    let (cluster, _) = replay(&written(&played, Format::Scenario));
+    let (cluster, _) = replay(&export_text(&played, Format::Scenario));
     assert_eq!(played.scenario().expect.missed(&cluster), []);
 }
 
 #[test]
-fn processes_stand_where_they_were_moved() {
+fn moved_processes_keep_their_positions() {
     let mut run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
     let place = Place { x: 7.0, y: 8.0 };
     run.move_process(ProcessId(1), place);
@@ -149,20 +149,20 @@ fn processes_stand_where_they_were_moved() {
 
 /// The page passes a run to the JavaScript module as a saved session.
 #[test]
-fn a_session_that_was_kept_gives_the_same_export() {
+fn a_restored_session_gives_the_same_exports() {
     let scenario = Arc::new(built_in("duel").unwrap());
     let mut session = Session::new(scenario.clone()).unwrap();
     session.run_mut().run_until(Millis(500));
     let text = session.save();
     let restored = Session::restore(&text).unwrap();
     for format in Format::ALL {
-        let export = |session: &Session| written(&session.run().played().unwrap(), format);
+        let export = |session: &Session| export_text(&session.run().played().unwrap(), format);
         assert_eq!(export(&restored), export(&session));
     }
 }
 
 #[test]
-fn what_could_not_be_read_again_is_not_written() {
+fn a_script_too_long_to_be_parsed_is_not_exported() {
     let mut run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
     for _ in 0..=limits::SCRIPT {
         run.apply(Command::Hold { message: None });

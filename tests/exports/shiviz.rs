@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use paxos_playground::export::Format;
 
-use super::{all, written};
+use super::{all_runs, export_text};
 
 type Clock = BTreeMap<String, u64>;
 
@@ -27,10 +27,10 @@ fn read(log: &str) -> Vec<(String, Clock, String)> {
 }
 
 #[test]
-fn clocks_count_their_own_events_and_know_what_reached_them() {
-    for (id, played) in all() {
+fn vector_clocks_count_local_events_and_merge_on_delivery() {
+    for (id, played) in all_runs() {
         let mut history: BTreeMap<String, Vec<Clock>> = BTreeMap::new();
-        for (host, clock, event) in read(&written(&played, Format::ShiViz)) {
+        for (host, clock, event) in read(&export_text(&played, Format::ShiViz)) {
             assert!(!event.is_empty());
             let own = history.entry(host.clone()).or_default();
             assert_eq!(clock[&host], own.len() as u64 + 1, "{id}: {event}");
@@ -45,8 +45,8 @@ fn clocks_count_their_own_events_and_know_what_reached_them() {
                 }
                 heard += 1;
                 // A clock that includes an event must dominate that event's clock.
-                let there = &history[other][count as usize - 1];
-                for (process, count) in there {
+                let event_clock = &history[other][count as usize - 1];
+                for (process, count) in event_clock {
                     assert!(clock[process] >= *count, "{id}: {event}");
                 }
             }
@@ -62,9 +62,9 @@ fn clocks_count_their_own_events_and_know_what_reached_them() {
 }
 
 #[test]
-fn a_host_has_one_name_without_spaces() {
-    for (id, played) in all() {
-        let hosts: BTreeSet<String> = read(&written(&played, Format::ShiViz))
+fn host_names_are_unique_and_have_no_spaces() {
+    for (id, played) in all_runs() {
+        let hosts: BTreeSet<String> = read(&export_text(&played, Format::ShiViz))
             .into_iter()
             .map(|(host, ..)| host)
             .collect();

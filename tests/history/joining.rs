@@ -11,7 +11,7 @@ use paxos_playground::simulation::{
     Command, Fact, Link, Millis, Names, Refusal, Roles, Setup, SetupError,
 };
 
-use super::world::{Dice, command, commands, play, scenario, shown};
+use super::oracle::{Dice, commands, oracle, random_command, scenario, snapshot};
 
 const SPOT: Place = Place { x: 500.0, y: 300.0 };
 
@@ -30,7 +30,7 @@ fn learned(run: &Run, id: ProcessId) -> Option<String> {
 }
 
 #[test]
-fn whoever_joins_changes_nothing_of_what_has_happened() {
+fn joining_preserves_the_past_and_can_be_undone_and_saved() {
     for seed in 0..300 {
         let dice = &mut Dice(seed);
         let mut run = Run::new(scenario(seed)).unwrap();
@@ -43,19 +43,19 @@ fn whoever_joins_changes_nothing_of_what_has_happened() {
                 2 => run.apply(Command::Partition {
                     groups: vec![vec![ProcessId(0), ProcessId(1), ProcessId(2)]],
                 }),
-                _ => run.apply(command(dice)),
+                _ => run.apply(random_command(dice)),
             }
         }
-        let before = shown(&run);
-        let futures = |run: &Run| -> Vec<_> {
+        let before = snapshot(&run);
+        let branch_events = |run: &Run| -> Vec<_> {
             let all = run.branches().iter().map(|branch| {
-                let mut look = run.clone();
-                look.switch(branch.id()).unwrap();
-                (branch.id(), branch.end(), look.recorded().to_vec())
+                let mut copy = run.clone();
+                copy.switch(branch.id()).unwrap();
+                (branch.id(), branch.end(), copy.recorded().to_vec())
             });
             all.collect()
         };
-        let known = futures(&run);
+        let known = branch_events(&run);
         let id = run.id();
         let roles = [
             Roles::PROPOSER,
@@ -73,18 +73,18 @@ fn whoever_joins_changes_nothing_of_what_has_happened() {
             "joining must not move the cursor"
         );
         assert!(run.cluster().process(new).is_some());
-        let now = futures(&run);
+        let now = branch_events(&run);
         for known in &known {
             // The join may have extended a branch, so compare only the prefix.
             let same = now.iter().find(|(id, ..)| *id == known.0).unwrap();
             assert_eq!(same.2[..known.2.len()], known.2[..], "seed {seed}");
         }
         // The oracle reaches the same state.
-        let (cluster, events) = play(run.scenario(), &commands(&run), run.cursor());
+        let (cluster, events) = oracle(run.scenario(), &commands(&run), run.cursor());
         assert_eq!((run.cluster(), run.events().to_vec()), (&cluster, events));
 
         run.undo();
-        let undone = shown(&run);
+        let undone = snapshot(&run);
         assert!(
             run.cluster().process(new).is_none(),
             "undo removes the process"
@@ -99,15 +99,15 @@ fn whoever_joins_changes_nothing_of_what_has_happened() {
         }
         run.run_until(Millis(run.cursor().time.0 + 500));
         let text = Session::from_run(run.clone()).save();
-        let kept = Session::restore(&text).unwrap();
-        assert_eq!(shown(kept.run()), shown(&run));
+        let restored = Session::restore(&text).unwrap();
+        assert_eq!(snapshot(restored.run()), snapshot(&run));
         let linked = Run::from_link(&run.to_link()).unwrap();
-        assert_eq!(shown(&linked), shown(&run));
+        assert_eq!(snapshot(&linked), snapshot(&run));
     }
 }
 
 #[test]
-fn a_learner_that_joins_hears_of_the_votes_that_are_sent_from_then_on() {
+fn a_late_learner_receives_only_votes_cast_after_it_joins() {
     let mut run = hello();
     run.run_until(Millis(1_000));
     let late = run.join(Roles::LEARNER, SPOT).unwrap();
@@ -123,7 +123,7 @@ fn a_learner_that_joins_hears_of_the_votes_that_are_sent_from_then_on() {
 }
 
 #[test]
-fn a_proposer_that_joins_finishes_what_was_chosen() {
+fn a_late_proposer_adopts_the_chosen_value() {
     let mut run = hello();
     run.run_until(Millis(1_000));
     let late = run.join(Roles::PROPOSER, SPOT).unwrap();
@@ -146,21 +146,21 @@ fn a_proposer_that_joins_finishes_what_was_chosen() {
 }
 
 #[test]
-fn before_it_joins_nothing_can_be_done_to_it() {
+fn a_process_takes_no_commands_or_messages_before_it_joins() {
     let mut run = hello();
     run.run_until(Millis(60));
     let late = run.join(Roles::LEARNER, SPOT).unwrap();
-    let there = Refusal::AlreadyThere;
+    let already_joined = Refusal::AlreadyThere;
     assert_eq!(
         run.cluster().check(&Command::Join { process: late }),
-        Err(there)
+        Err(already_joined)
     );
     run.undo();
     let a = ProcessId(1);
     let cut = Command::Cut {
         link: Link::both_ways(a, late),
     };
-    let crash = super::world::crash(late.0);
+    let crash = super::oracle::crash(late.0);
     for command in [cut, crash] {
         assert_eq!(run.cluster().check(&command), Err(Refusal::NotJoined));
     }
@@ -183,7 +183,7 @@ fn before_it_joins_nothing_can_be_done_to_it() {
 }
 
 #[test]
-fn who_joins_while_others_are_parted_reaches_both_sides() {
+fn a_process_that_joins_during_a_partition_reaches_both_sides() {
     let mut run = hello();
     run.run_until(Millis(10));
     let ids = |list: &[u16]| list.iter().copied().map(ProcessId).collect::<Vec<_>>();
@@ -201,14 +201,14 @@ fn who_joins_while_others_are_parted_reaches_both_sides() {
 }
 
 #[test]
-fn an_acceptor_cannot_join_since_acceptors_are_the_configuration() {
+fn an_acceptor_cannot_join_late() {
     let mut run = hello();
     run.run_until(Millis(50));
-    let before = shown(&run);
+    let before = snapshot(&run);
     for roles in [Roles::ACCEPTOR, Roles::ACCEPTOR.and(Roles::LEARNER)] {
         assert_eq!(run.join(roles, SPOT), Err(JoinError::Acceptor));
     }
-    assert_eq!(shown(&run), before);
+    assert_eq!(snapshot(&run), before);
     let mut setup = Setup::clone(&run.scenario().setup);
     setup.late.insert(ProcessId(2));
     assert_eq!(setup.validate(), Err(SetupError::LateAcceptor { index: 2 }));
@@ -225,7 +225,7 @@ fn an_acceptor_cannot_join_since_acceptors_are_the_configuration() {
 }
 
 #[test]
-fn a_run_that_is_too_long_is_left_as_it_is() {
+fn joining_an_overlong_run_fails_and_changes_nothing() {
     let mut scenario = built_in("duel").unwrap();
     scenario.until = Millis(u64::MAX / 2);
     let mut run = Run::new(Arc::new(scenario)).unwrap();
@@ -239,7 +239,7 @@ fn a_run_that_is_too_long_is_left_as_it_is() {
 }
 
 #[test]
-fn a_file_says_who_joins_and_when() {
+fn a_scenario_file_can_script_joins_and_cancellations() {
     let text = r#"{"version": 1, "processes": [
         {"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]},
         {"id": "L", "roles": ["learner"], "late": true}],
@@ -254,13 +254,16 @@ fn a_file_says_who_joins_and_when() {
     let end = scenario
         .play(|cluster, events| {
             for event in events {
-                let said = Names::new(&scenario.setup, cluster)
+                let sentence = Names::new(&scenario.setup, cluster)
                     .fact(&event.fact)
                     .to_string();
-                if said == "L joins as learner" {
+                if sentence == "L joins as learner" {
                     joined = Some(event.at);
                 }
-                assert!(!said.contains("crashes"), "the crash was canceled: {said}");
+                assert!(
+                    !sentence.contains("crashes"),
+                    "the crash was canceled: {sentence}"
+                );
             }
         })
         .unwrap();
@@ -279,7 +282,7 @@ fn a_file_says_who_joins_and_when() {
 }
 
 #[test]
-fn entries_of_the_script_are_dropped_by_their_numbers_or_all_together() {
+fn script_entries_can_be_canceled_one_by_one_or_all_at_once() {
     let mut scenario = built_in("duel").unwrap();
     scenario.script.truncate(2);
     let count = scenario.script.len();

@@ -17,8 +17,8 @@ fn state(run: &Run) -> (Vec<String>, Vec<String>) {
     let nodes = processes.map(|(id, process)| format!("{id:?} {} {:?}", process.up, process.node));
     let names = Names::new(&run.scenario().setup, cluster);
     let words = |envelope: &Envelope| {
-        let way = names.travels(envelope);
-        format!("{} {}", way, envelope.copy)
+        let route = names.travels(envelope);
+        format!("{} {}", route, envelope.copy)
     };
     let mut messages: Vec<String> = cluster.under_way().map(words).collect();
     messages.sort();
@@ -26,7 +26,7 @@ fn state(run: &Run) -> (Vec<String>, Vec<String>) {
 }
 
 #[test]
-fn every_scenario_can_be_taken_in_hand_at_any_moment() {
+fn switching_a_built_in_scenario_to_manual_delivery_preserves_its_state() {
     for (id, _) in BUILT_IN {
         let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
         if run.scenario().setup.extensions.lease.is_some() {
@@ -36,19 +36,19 @@ fn every_scenario_can_be_taken_in_hand_at_any_moment() {
         }
         for time in [0, 60, 130, 250, 400, 700] {
             run.run_until(Millis(time));
-            let hand = run.in_hand().unwrap();
-            assert_eq!(state(&hand), state(&run), "{id} at {time}");
-            assert!(hand.cluster().is_in_hand());
+            let manual = run.in_hand().unwrap();
+            assert_eq!(state(&manual), state(&run), "{id} at {time}");
+            assert!(manual.cluster().is_in_hand());
             assert_eq!(
-                hand.cluster().next_command().is_some(),
-                hand.next_due().is_some()
+                manual.cluster().next_command().is_some(),
+                manual.next_due().is_some()
             );
         }
     }
 }
 
 #[test]
-fn so_can_runs_with_every_fault() {
+fn switching_to_manual_delivery_after_random_faults_preserves_the_state() {
     for seed in 0..60 {
         let mut scenario = built_in("duel").unwrap();
         scenario.setup = Nemesis::setup(seed, 2, 3, 1);
@@ -61,21 +61,21 @@ fn so_can_runs_with_every_fault() {
             run.run_until(run.cursor().time.after(Millis(pause)));
             run.apply(nemesis.command(run.cluster()));
         }
-        let hand = run.in_hand().unwrap();
-        assert_eq!(state(&hand), state(&run), "{seed}");
+        let manual = run.in_hand().unwrap();
+        assert_eq!(state(&manual), state(&run), "{seed}");
     }
 }
 
 #[test]
-fn its_scenario_has_each_act_at_its_number() {
+fn a_manual_run_exports_one_action_per_time_unit() {
     let mut run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
     run.run_until(Millis(70));
-    let mut hand = run.in_hand().unwrap();
-    hand.apply(hand.cluster().possible()[0].clone());
-    let played = hand.played().unwrap();
+    let mut manual = run.in_hand().unwrap();
+    manual.apply(manual.cluster().possible()[0].clone());
+    let played = manual.played().unwrap();
     let scenario = played.scenario();
     let times: Vec<u64> = scenario.script.iter().map(|(at, _)| at.0).collect();
-    assert_eq!(times, (1..=hand.cluster().now().0).collect::<Vec<_>>());
+    assert_eq!(times, (1..=manual.cluster().now().0).collect::<Vec<_>>());
     assert!(scenario.asked.is_empty());
     let files = paxos_playground::export::export(Format::Mermaid, &played).unwrap();
     assert!(
@@ -86,18 +86,18 @@ fn its_scenario_has_each_act_at_its_number() {
     let again = Scenario::parse(&scenario.to_json()).unwrap();
     let mut again = Run::new(Arc::new(again)).unwrap();
     while again.step() {}
-    assert_eq!(state(&again), state(&hand));
-    assert_eq!(again.cursor().time, hand.cursor().time);
+    assert_eq!(state(&again), state(&manual));
+    assert_eq!(again.cursor().time, manual.cursor().time);
 }
 
 #[test]
-fn a_link_keeps_it_in_hand() {
+fn a_manual_run_round_trips_through_a_link() {
     let run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
-    let mut hand = run.in_hand().unwrap();
-    while let Some(act) = hand.cluster().possible().first().cloned() {
-        hand.apply(act);
+    let mut manual = run.in_hand().unwrap();
+    while let Some(act) = manual.cluster().possible().first().cloned() {
+        manual.apply(act);
     }
-    let again = Run::from_link(&hand.to_link()).unwrap();
-    assert_eq!(state(&again), state(&hand));
-    assert_eq!(again.cursor(), hand.cursor());
+    let again = Run::from_link(&manual.to_link()).unwrap();
+    assert_eq!(state(&again), state(&manual));
+    assert_eq!(again.cursor(), manual.cursor());
 }

@@ -2,8 +2,8 @@
 //! oracle that replays its commands from the start, without keyframes or branches.
 
 mod joining;
-mod long;
+mod long_runs;
 mod manual;
-mod plays;
+mod oracle;
 mod random;
-mod world;
+mod undo_and_branches;

@@ -8,36 +8,36 @@ use paxos_playground::history::{BranchId, KeyframePolicy, Position, Run, Session
 use paxos_playground::scenario::{Asked, built_in};
 use paxos_playground::simulation::{Command, Millis};
 
-use super::world::{Commands, Dice, command, commands, play, scenario, shown};
+use super::oracle::{Commands, Dice, commands, oracle, random_command, scenario, snapshot};
 
-fn check(run: &Run) {
+fn assert_matches_oracle(run: &Run) {
     let commands = commands(run);
-    let (cluster, events) = play(run.scenario(), &commands, run.cursor());
+    let (cluster, events) = oracle(run.scenario(), &commands, run.cursor());
     assert_eq!(run.cluster(), &cluster);
     assert_eq!(run.events(), events);
     assert_eq!(cluster.now(), run.cursor().time);
-    let (_, recorded) = play(run.scenario(), &commands, run.end());
+    let (_, recorded) = oracle(run.scenario(), &commands, run.end());
     assert_eq!(run.recorded(), recorded);
     assert!(run.cursor() <= run.end());
 }
 
 /// Checks every branch against the oracle, and returns its commands and its length in steps.
-fn futures(run: &Run) -> BTreeMap<BranchId, (Commands, u64)> {
+fn check_branches(run: &Run) -> BTreeMap<BranchId, (Commands, u64)> {
     let futures = run.branches().iter().map(|branch| {
-        let mut look = run.clone();
-        look.switch(branch.id()).unwrap();
-        assert_eq!(look.end(), branch.end());
-        check(&look);
-        (branch.id(), (commands(&look), look.end().steps))
+        let mut copy = run.clone();
+        copy.switch(branch.id()).unwrap();
+        assert_eq!(copy.end(), branch.end());
+        assert_matches_oracle(&copy);
+        (branch.id(), (commands(&copy), copy.end().steps))
     });
     futures.collect()
 }
 
 /// Performs a random user action. Returns the branch that it deleted, if any.
-fn act(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
+fn random_action(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
     let any = run.branches()[dice.below(run.branches().len() as u64) as usize].id();
     match dice.below(20) {
-        0..4 => run.apply(command(dice)),
+        0..4 => run.apply(random_command(dice)),
         4..7 => {
             let before = run.cursor();
             let due = run.next_due();
@@ -71,7 +71,7 @@ fn act(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
             assert!(run.cursor() < before || before == Position::default());
         }
         15..17 => {
-            let (before, command) = (shown(run), run.undoable().cloned());
+            let (before, command) = (snapshot(run), run.undoable().cloned());
             let left = run.branch().id();
             assert_eq!(run.undo(), command.is_some());
             if command.is_some() {
@@ -83,7 +83,7 @@ fn act(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
                 again.seek(Millis(dice.below(500)));
                 again.step_back();
                 assert!(again.redo());
-                assert_eq!(shown(&again), before);
+                assert_eq!(snapshot(&again), before);
                 assert_eq!(again.branch().id(), left);
             }
         }
@@ -105,8 +105,8 @@ fn act(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
     None
 }
 
-/// Performs `deeds` random actions and checks the run after each.
-fn session(seed: u64, deeds: u64) {
+/// Performs `actions` random actions and checks the run after each.
+fn check_random_session(seed: u64, actions: u64) {
     println!("seed {seed}");
     let dice = &mut Dice(seed);
     let policy = KeyframePolicy {
@@ -114,15 +114,15 @@ fn session(seed: u64, deeds: u64) {
         bytes: 1 << (10 + dice.below(8)),
     };
     let mut run = Run::with_keyframes(scenario(seed), policy).unwrap();
-    let mut known = futures(&run);
-    for deed in 0..deeds {
-        let deleted = act(&mut run, dice);
-        check(&run);
-        if deed % 8 != 7 && deleted.is_none() {
+    let mut known = check_branches(&run);
+    for action in 0..actions {
+        let deleted = random_action(&mut run, dice);
+        assert_matches_oracle(&run);
+        if action % 8 != 7 && deleted.is_none() {
             continue;
         }
         // Nothing is lost: each branch extends its earlier self.
-        let mut now = futures(&run);
+        let mut now = check_branches(&run);
         for (id, (commands, end)) in known {
             if Some(id) == deleted {
                 continue;
@@ -139,54 +139,54 @@ fn session(seed: u64, deeds: u64) {
 }
 
 #[test]
-fn seeking_equals_playing_in_thousands_of_random_sessions() {
+fn seeking_matches_the_oracle_in_many_short_random_sessions() {
     for seed in 0..2_000 {
-        session(seed, 25);
+        check_random_session(seed, 25);
     }
 }
 
 #[test]
-fn and_in_some_long_ones() {
+fn seeking_matches_the_oracle_in_long_random_sessions() {
     for seed in 1_000_000..1_000_008 {
-        session(seed, 200);
+        check_random_session(seed, 200);
     }
 }
 
 /// Returns a session that contains only this run.
-fn alone(run: &Run) -> Session {
+fn session_of(run: &Run) -> Session {
     let mut session = Session::new(run.scenario().clone()).unwrap();
     *session.run_mut() = run.clone();
     session
 }
 
 fn saved(run: &Run) -> String {
-    alone(run).save()
+    session_of(run).save()
 }
 
-/// Returns a run after `deeds` random actions.
-fn played(seed: u64, deeds: u64) -> Run {
+/// Returns a run after `actions` random actions.
+fn random_run(seed: u64, actions: u64) -> Run {
     let dice = &mut Dice(seed);
     let mut run = Run::new(scenario(seed)).unwrap();
-    for _ in 0..deeds {
-        act(&mut run, dice);
+    for _ in 0..actions {
+        random_action(&mut run, dice);
     }
     run
 }
 
 #[test]
-fn what_is_saved_is_restored_as_it_was() {
+fn random_runs_round_trip_through_sessions_and_links() {
     for seed in 0..600 {
         println!("seed {seed}");
-        let run = played(seed, 60);
+        let run = random_run(seed, 60);
         let text = saved(&run);
         let session = Session::restore(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let back = session.run();
-        check(back);
+        assert_matches_oracle(back);
         assert_eq!(back.cursor(), run.cursor());
         assert_eq!(back.end(), run.end());
         assert_eq!(back.branch().id(), run.branch().id());
         assert_eq!(back.events(), run.events());
-        assert_eq!(futures(back), futures(&run));
+        assert_eq!(check_branches(back), check_branches(&run));
         let names = |run: &Run| -> Vec<_> {
             let branches = run.branches().iter();
             branches
@@ -212,7 +212,7 @@ fn what_is_saved_is_restored_as_it_was() {
 }
 
 #[test]
-fn what_was_asked_for_in_a_scenario_is_a_choice() {
+fn runs_whose_scenarios_have_different_user_commands_are_not_the_same_choice() {
     let mut scenario = built_in("hello").unwrap();
     let plain = Run::new(scenario.clone().into()).unwrap();
     assert!(plain.is_same_choice(&plain.clone()));
@@ -226,9 +226,9 @@ fn what_was_asked_for_in_a_scenario_is_a_choice() {
 }
 
 #[test]
-fn a_broken_session_is_an_error_and_never_a_panic() {
+fn a_corrupted_session_never_panics() {
     let dice = &mut Dice(11);
-    let mut texts: Vec<String> = (0..8).map(|seed| saved(&played(seed, 40))).collect();
+    let mut texts: Vec<String> = (0..8).map(|seed| saved(&random_run(seed, 40))).collect();
     // Corrupting a link mostly just fails its checksum. The JSON of version 1 exposes each field to corruption.
     let old = include_str!("../links/session-of-version-1.json");
     texts.extend(std::iter::repeat_n(old.to_owned(), 8));
@@ -246,7 +246,7 @@ fn a_broken_session_is_an_error_and_never_a_panic() {
         }
         if let Ok(text) = String::from_utf8(bytes) {
             match Session::restore(&text) {
-                Ok(session) => check(session.run()),
+                Ok(session) => assert_matches_oracle(session.run()),
                 Err(error) => {
                     errors += 1;
                     assert!(!error.to_string().is_empty());
@@ -258,7 +258,7 @@ fn a_broken_session_is_an_error_and_never_a_panic() {
 }
 
 #[test]
-fn what_is_saved_is_restored_however_much_it_is() {
+fn a_session_with_many_runs_branches_and_long_values_is_restored() {
     let mut session = Session::from_run(Run::new(scenario(1)).unwrap());
     let proposer = session.run().scenario().setup.ids().next().unwrap();
     let run = session.run_mut();
@@ -288,7 +288,7 @@ fn what_is_saved_is_restored_however_much_it_is() {
 }
 
 #[test]
-fn what_is_proposed_again_and_again_is_kept_once() {
+fn a_repeatedly_proposed_value_is_saved_once() {
     let mut run = Run::new(scenario(1)).unwrap();
     let process = run.scenario().setup.ids().next().unwrap();
     let value: Arc<str> = "long".repeat(25_000).into();
@@ -305,7 +305,7 @@ fn what_is_proposed_again_and_again_is_kept_once() {
 }
 
 #[test]
-fn what_is_done_late_is_restored() {
+fn a_command_at_a_time_beyond_32_bits_is_restored() {
     let late = Millis(5_000_000_000);
     let mut run = Run::new(scenario(1)).unwrap();
     run.apply(Command::Hold { message: None });
@@ -320,7 +320,7 @@ fn what_is_done_late_is_restored() {
 }
 
 #[test]
-fn a_session_is_played_again_within_one_budget() {
+fn all_runs_of_a_session_share_one_replay_budget() {
     let mut scenario = built_in("duel").unwrap();
     scenario.until = Millis(1_000_000_000);
     let mut run = Run::new(scenario.into()).unwrap();
@@ -340,8 +340,8 @@ fn a_session_is_played_again_within_one_budget() {
 }
 
 #[test]
-fn another_version_is_said() {
-    let text = saved(&played(3, 10)).replacen("\"version\":2", "\"version\":3", 1);
+fn an_unknown_session_version_is_reported() {
+    let text = saved(&random_run(3, 10)).replacen("\"version\":2", "\"version\":3", 1);
     let error = Session::restore(&text).unwrap_err().to_string();
     assert!(error.contains("version"), "{error}");
 }

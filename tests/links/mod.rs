@@ -8,7 +8,7 @@
 
 use crate::support;
 
-pub mod made;
+pub mod sample_runs;
 
 use std::fmt::Write;
 use std::fs;
@@ -24,7 +24,7 @@ use support::play::transcript;
 
 /// Describes a run as readable text. Notes, expectations and summaries that come from the built-in library are omitted,
 /// because they may change.
-fn told(run: &Run) -> String {
+fn describe(run: &Run) -> String {
     let mut scenario = Scenario::clone(run.scenario());
     if let Some(known) = built_in(&scenario.id) {
         if scenario.notes == known.notes {
@@ -85,7 +85,7 @@ fn ids(run: &Run) -> Vec<u32> {
 }
 
 #[test]
-fn every_link_that_was_made_once_shows_what_is_written_beside_it() {
+fn every_stored_link_opens_the_run_described_in_its_file() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links");
     let mut count = 0;
     for file in fs::read_dir(folder).unwrap() {
@@ -94,43 +94,43 @@ fn every_link_that_was_made_once_shows_what_is_written_beside_it() {
             continue;
         }
         count += 1;
-        let written = expect_file![&path];
-        let data = written.data();
+        let golden = expect_file![&path];
+        let data = golden.data();
         let link = data.lines().next().unwrap();
         let run = Run::from_link(link).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
-        written.assert_eq(&format!("{link}\n\n{}", told(&run)));
+        golden.assert_eq(&format!("{link}\n\n{}", describe(&run)));
     }
     assert!(count >= 6, "{count}");
 }
 
 #[test]
-fn a_hundred_deeds_on_any_scenario_of_the_library_make_a_link_of_2000_characters_at_most() {
+fn a_hundred_commands_on_any_built_in_scenario_fit_in_2000_characters() {
     for (id, _) in paxos_playground::scenario::BUILT_IN {
-        let run = made::hundred_deeds(id);
-        let deeds: usize = ids(&run).len() - 1 + run.commands().count();
+        let run = sample_runs::hundred_commands(id);
+        let commands: usize = ids(&run).len() - 1 + run.commands().count();
         let link = run.to_link();
         println!(
-            "{id}: {} characters, {deeds} commands and branches",
+            "{id}: {} characters, {commands} commands and branches",
             link.len()
         );
         assert!(link.len() <= 2_000, "{id}: {} characters", link.len());
-        made::same(&Run::from_link(&link).unwrap(), &run);
+        sample_runs::assert_same_run(&Run::from_link(&link).unwrap(), &run);
     }
 }
 
 #[test]
-fn quorums_of_somebody_who_is_not_there_are_refused() {
+fn quorums_that_name_an_unknown_process_are_refused() {
     let link = "1BWhlbGxvAAAAAAAFAQIKCgQDAVABQQFMAAcAAChQCgE7BgQBAgABAwABAwABQgACBAI7AAoFSGVsbG8BAAAAAAEAAAAAAAAIyAEHxwEHxwEAAAAAnOE";
     let why = Run::from_link(link).unwrap_err().to_string();
     let expected = "quorums name an unknown process";
     assert!(why.ends_with(expected), "{why}");
-    let run = made::uneven();
-    made::same(&Run::from_link(&run.to_link()).unwrap(), &run);
+    let run = sample_runs::uneven_quorums();
+    sample_runs::assert_same_run(&Run::from_link(&run.to_link()).unwrap(), &run);
 }
 
 #[test]
-fn what_is_wrong_with_a_link_is_said() {
-    let run = made::branches();
+fn a_malformed_link_is_refused_with_a_reason() {
+    let run = sample_runs::branches();
     let link = run.to_link();
     let error = |link: &str| Run::from_link(link).unwrap_err().to_string();
     assert_eq!(
@@ -165,24 +165,24 @@ fn what_is_wrong_with_a_link_is_said() {
 }
 
 #[test]
-fn what_would_keep_a_page_busy_is_refused_and_said() {
+fn a_link_that_is_too_expensive_to_open_is_refused() {
     let error = |run: &Run| {
         let link = run.to_link();
         Run::from_link(&link).unwrap_err().to_string()
     };
     assert_eq!(
-        error(&made::crowd(301)),
+        error(&sample_runs::crowd(301)),
         "the link's cluster has more than 300 processes"
     );
     assert_eq!(
-        error(&made::endless(60_000)),
+        error(&sample_runs::endless(60_000)),
         "the link's branch 1 exceeds the replay limit of 50000 events"
     );
 }
 
 #[test]
-fn a_link_from_before_values_of_the_library_were_renamed_has_words_that_fit_its_values() {
-    let link = written("values-as-they-were");
+fn notes_use_the_values_of_an_old_link_and_not_the_current_ones() {
+    let link = stored_link("values-as-they-were");
     let run = Run::from_link(&link).unwrap();
     let scenario = run.scenario();
     assert_eq!(scenario.expect.missed(run.cluster()), []);
@@ -197,7 +197,7 @@ fn a_link_from_before_values_of_the_library_were_renamed_has_words_that_fit_its_
 }
 
 #[test]
-fn what_notes_speak_of_is_in_their_link() {
+fn edited_notes_and_their_subjects_are_stored_in_the_link() {
     let mut scenario = built_in("late-proposer").unwrap();
     scenario.notes[0].text = "A note of one's own.".into();
     let run = Run::new(Arc::new(scenario)).unwrap();
@@ -207,7 +207,7 @@ fn what_notes_speak_of_is_in_their_link() {
 }
 
 #[test]
-fn a_link_from_before_a_scenario_went_another_way_has_no_words_that_do_not_fit() {
+fn library_notes_are_dropped_if_the_script_in_a_link_differs() {
     let mut scenario = built_in("late-proposer").unwrap();
     scenario.script.truncate(2);
     let run = Run::new(Arc::new(scenario)).unwrap();
@@ -219,9 +219,9 @@ fn a_link_from_before_a_scenario_went_another_way_has_no_words_that_do_not_fit()
 /// Process names with invisible characters are now refused, but old links and sessions may contain them. They must
 /// open, and be shown escaped.
 #[test]
-fn names_that_could_once_be_given_open_are_kept_and_turn_nothing_around() {
-    let mut run = Run::from_link(&written("odd-names")).unwrap();
-    made::same(&run, &made::odd_names());
+fn old_names_with_invisible_characters_still_open_and_are_escaped() {
+    let mut run = Run::from_link(&stored_link("odd-names")).unwrap();
+    sample_runs::assert_same_run(&run, &sample_runs::odd_names());
     let names = |run: &Run| -> Vec<String> {
         let specs = run.scenario().setup.processes.iter();
         specs.map(|spec| spec.name.to_string()).collect()
@@ -272,46 +272,46 @@ fn names_that_could_once_be_given_open_are_kept_and_turn_nothing_around() {
 }
 
 /// Returns the link stored in one of this folder's files.
-fn written(name: &str) -> String {
+fn stored_link(name: &str) -> String {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links");
     let text = fs::read_to_string(folder.join(name).with_extension("txt")).unwrap();
     text.lines().next().unwrap().into()
 }
 
 #[test]
-fn only_a_run_of_another_protocol_has_to_name_it() {
-    let link = made::votes().to_link();
+fn only_a_protocol_other_than_paxos_needs_link_version_2() {
+    let link = sample_runs::first_vote().to_link();
     assert!(link.starts_with('2'), "{link}");
-    made::same(&Run::from_link(&link).unwrap(), &made::votes());
+    sample_runs::assert_same_run(&Run::from_link(&link).unwrap(), &sample_runs::first_vote());
     // A link with the wrong version digit is refused instead of misread.
     let older = link.replacen('2', "1", 1);
     assert!(Run::from_link(&older).is_err());
-    assert!(made::branches().to_link().starts_with('1'));
+    assert!(sample_runs::branches().to_link().starts_with('1'));
 }
 
 /// Version 1 stored sessions as JSON, and users' browsers and files may still have them.
 #[test]
-fn a_session_that_was_kept_in_version_1_opens_and_is_kept_in_the_present_one() {
-    let kept = include_str!("session-of-version-1.json");
-    let session = Session::restore(kept).unwrap();
+fn a_version_1_session_opens_and_can_be_saved_in_the_current_format() {
+    let old_session = include_str!("session-of-version-1.json");
+    let session = Session::restore(old_session).unwrap();
     let made = [
-        made::hello(),
-        made::own(),
-        made::broken(),
-        made::branches(),
-        made::messages(),
-        made::joined(),
-        made::odd_names(),
+        sample_runs::hello(),
+        sample_runs::custom_cluster(),
+        sample_runs::broken_rules(),
+        sample_runs::branches(),
+        sample_runs::messages(),
+        sample_runs::joined(),
+        sample_runs::odd_names(),
     ];
     assert_eq!(session.runs().len(), made.len());
     assert_eq!(session.number(), 4);
     // Links are far smaller than the old format, partly because the library's notes take no room in them.
     let links: usize = made.iter().map(|run| run.to_link().len()).sum();
-    assert!(3 * links < kept.len(), "{links} characters");
+    assert!(3 * links < old_session.len(), "{links} characters");
     let now = session.save();
     for session in [&session, &Session::restore(&now).unwrap()] {
         for (run, made) in session.runs().iter().zip(&made) {
-            made::same_but_for_prose(run, made);
+            sample_runs::assert_same_run_ignoring_prose(run, made);
             // A saved run keeps the wording it was saved with, even if the library's has changed.
             let (saved, now) = (run.scenario(), made.scenario());
             let expected = match &*saved.id {

@@ -19,7 +19,7 @@ use paxos_playground::simulation::{Cluster, Command, Event, Fact, LossReason, Mi
 use spec::Step;
 use support::nemesis::Nemesis;
 use support::seeds::{number, seeds};
-use support::trial::{any_kind, fragile, is_met_by_chance};
+use support::trial::{fragile, is_found_by_random_runs, random_setup};
 
 /// A cluster, its state in the specification, and how often each kind of fault has occurred.
 struct Session {
@@ -117,10 +117,10 @@ fn add<K: Ord + Copy>(sum: &mut BTreeMap<K, u32>, more: &BTreeMap<K, u32>) {
 }
 
 #[test]
-fn every_step_of_a_cluster_is_one_of_the_specification() {
+fn every_step_of_a_cluster_refines_the_specification() {
     let (mut taken, mut faults) = (BTreeMap::new(), BTreeMap::new());
     for seed in seeds(400) {
-        let mut session = Session::new(&any_kind(seed, Mutations::NONE), false);
+        let mut session = Session::new(&random_setup(seed, Mutations::NONE), false);
         if let Err(why) = session.run(!seed, 120, 100, false) {
             panic!("PAXOS_SEED={seed}: {why}");
         }
@@ -135,7 +135,7 @@ fn every_step_of_a_cluster_is_one_of_the_specification() {
 }
 
 #[test]
-fn every_step_of_a_fragile_cluster_is_one_of_the_specification() {
+fn every_step_of_a_fragile_cluster_refines_the_specification() {
     for seed in seeds(1_000) {
         if let Err(why) = of_fragile(seed, Mutations::NONE, false) {
             panic!("PAXOS_SEED={seed}: {why}");
@@ -145,9 +145,9 @@ fn every_step_of_a_fragile_cluster_is_one_of_the_specification() {
 
 /// Safety needs quorums to intersect, but the specification's steps do not.
 #[test]
-fn with_quorums_that_need_not_meet_too() {
+fn non_intersecting_quorums_still_refine_the_specification() {
     for seed in seeds(300) {
-        let mut setup = any_kind(seed, Mutations::NONE);
+        let mut setup = random_setup(seed, Mutations::NONE);
         (setup.phase1, setup.phase2) = (Some(1), Some(1));
         let mut session = Session::new(&setup, false);
         if let Err(why) = session.run(!seed, 120, 100, false) {
@@ -157,10 +157,10 @@ fn with_quorums_that_need_not_meet_too() {
 }
 
 #[test]
-fn a_crash_that_loses_what_is_durable_is_the_step_forget_and_nothing_else_changes() {
+fn a_crash_with_amnesia_refines_the_forget_step() {
     let mut taken = BTreeMap::new();
     for seed in seeds(500) {
-        let mut session = Session::new(&any_kind(seed, Mutations::NONE), true);
+        let mut session = Session::new(&random_setup(seed, Mutations::NONE), true);
         if let Err(why) = session.run(!seed, 120, 100, true) {
             panic!("PAXOS_SEED={seed}: {why}");
         }
@@ -170,7 +170,7 @@ fn a_crash_that_loses_what_is_durable_is_the_step_forget_and_nothing_else_change
 }
 
 #[test]
-fn broken_storage_is_the_step_forget() {
+fn broken_storage_rules_refine_the_forget_step() {
     for mutation in [
         Mutation::Amnesia,
         Mutation::AmnesiaPromise,
@@ -185,7 +185,7 @@ fn broken_storage_is_the_step_forget() {
 }
 
 /// Returns whether, for some seed, breaking this rule makes the cluster depart from the specification.
-fn leads_out(mutation: Mutation, forgets: bool) -> bool {
+fn departs_from_spec(mutation: Mutation, forgets: bool) -> bool {
     let found = (0..2_000).find_map(|seed| {
         let why = of_fragile(seed, Mutations::of([mutation]), forgets).err()?;
         Some((seed, why))
@@ -197,17 +197,17 @@ fn leads_out(mutation: Mutation, forgets: bool) -> bool {
 }
 
 #[test]
-fn each_broken_rule_leads_out_of_the_specification() {
+fn each_broken_rule_departs_from_the_specification() {
     // `FirstVoteOnly` only withholds votes, which the specification allows.
     let does_more = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
     let rules = Mutation::broken_rules().filter(does_more);
-    for mutation in rules.filter(is_met_by_chance) {
-        assert!(leads_out(mutation, false), "{}", mutation.name());
+    for mutation in rules.filter(is_found_by_random_runs) {
+        assert!(departs_from_spec(mutation, false), "{}", mutation.name());
     }
 }
 
 #[test]
-fn forgetting_excuses_no_other_broken_rule() {
+fn allowing_the_forget_step_excuses_no_other_broken_rule() {
     let others = [
         Mutation::Amnesia,
         Mutation::AmnesiaPromise,
@@ -215,7 +215,7 @@ fn forgetting_excuses_no_other_broken_rule() {
         Mutation::FirstVoteOnly,
     ];
     let rules = Mutation::broken_rules().filter(|mutation| !others.contains(mutation));
-    for mutation in rules.filter(is_met_by_chance) {
-        assert!(leads_out(mutation, true), "{}", mutation.name());
+    for mutation in rules.filter(is_found_by_random_runs) {
+        assert!(departs_from_spec(mutation, true), "{}", mutation.name());
     }
 }

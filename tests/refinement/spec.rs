@@ -173,16 +173,16 @@ fn quorums<T>(all: &[T], least: usize) -> impl Iterator<Item = Vec<&T>> {
 
 /// Returns the Cartesian product of the sets.
 fn one_of_each<T: Copy>(sets: &[&Vec<T>]) -> Vec<Vec<T>> {
-    let mut ways = vec![Vec::new()];
+    let mut combinations = vec![Vec::new()];
     for set in sets {
-        let longer = ways.iter().flat_map(|way: &Vec<T>| {
+        let longer = combinations.iter().flat_map(|combination: &Vec<T>| {
             set.iter().map(|&one| {
-                let mut way = way.clone();
-                way.push(one);
-                way
+                let mut combination = combination.clone();
+                combination.push(one);
+                combination
             })
         });
-        ways = longer.collect();
+        combinations = longer.collect();
     }
-    ways
+    combinations
 }

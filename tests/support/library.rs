@@ -94,7 +94,7 @@ pub const TRANSCRIPTS: &[(&str, &str)] = transcripts![
 ];
 
 /// Runs a scenario to its end. Returns the transcript of its events and the final cluster.
-pub fn perform(scenario: &Scenario) -> (String, Cluster) {
+pub fn run_scenario(scenario: &Scenario) -> (String, Cluster) {
     let mut text = format!("# {}\n", scenario.title);
     let cluster = scenario.play(|cluster, events| {
         text += &transcript(&scenario.setup, cluster, events);

@@ -4,17 +4,17 @@
 #![allow(dead_code)]
 
 #[cfg(not(target_arch = "wasm32"))]
-pub mod edits;
+pub mod fuzz;
+pub mod import_graph;
 pub mod library;
-pub mod modules;
 #[cfg(not(target_arch = "wasm32"))]
 pub use paxos_playground::nemesis;
+pub mod observer;
 pub mod play;
 pub mod schedule;
 pub mod seeds;
 #[cfg(not(target_arch = "wasm32"))]
-pub mod smallest;
-pub mod stage;
+pub mod shrink;
+pub mod test_cluster;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod trial;
-pub mod watch;

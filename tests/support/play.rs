@@ -44,10 +44,10 @@ pub const ALL: &[(&str, &str)] = plays![
 pub struct Play {
     header: String,
     pub setup: Setup,
-    acts: Vec<Act>,
+    entries: Vec<Entry>,
 }
 
-struct Act {
+struct Entry {
     /// The command and the comments above it, as written.
     text: String,
     at: Millis,
@@ -59,19 +59,19 @@ impl Play {
         let mut play = Play {
             header: String::new(),
             setup: Setup::default(),
-            acts: Vec::new(),
+            entries: Vec::new(),
         };
         let mut comments = String::new();
         for (number, line) in (1..).zip(text.lines()) {
             let wrong = |why: String| format!("line {number}: {why}: {line}");
             if let Some(command) = line.strip_prefix("> ") {
                 let (at, command) = read_command(&play.setup, command).map_err(wrong)?;
-                if play.acts.last().is_some_and(|act| act.at > at) {
+                if play.entries.last().is_some_and(|entry| entry.at > at) {
                     return Err(wrong("the command before it is later".into()));
                 }
                 let text = std::mem::take(&mut comments) + line + "\n";
-                play.acts.push(Act { text, at, command });
-            } else if play.acts.is_empty() {
+                play.entries.push(Entry { text, at, command });
+            } else if play.entries.is_empty() {
                 read_setting(&mut play.setup, line).map_err(wrong)?;
                 writeln!(play.header, "{line}").unwrap();
             } else if line.starts_with('#') {
@@ -85,7 +85,9 @@ impl Play {
 
     /// Returns the commands and their times.
     pub fn script(&self) -> impl Iterator<Item = (Millis, Command)> {
-        self.acts.iter().map(|act| (act.at, act.command.clone()))
+        self.entries
+            .iter()
+            .map(|entry| (entry.at, entry.command.clone()))
     }
 
     /// Runs the play and returns its full text, with the events that actually happened.
@@ -95,14 +97,14 @@ impl Play {
             cluster.schedule(at, command);
         }
         let mut text = self.header.clone();
-        for (index, act) in self.acts.iter().enumerate() {
+        for (index, entry) in self.entries.iter().enumerate() {
             if index > 0 {
                 text += "\n";
             }
-            text += &act.text;
+            text += &entry.text;
             // The commands were scheduled before any message was sent, so each runs first at its time.
             text += &step(&self.setup, &mut cluster);
-            let next = self.acts.get(index + 1).map(|act| act.at);
+            let next = self.entries.get(index + 1).map(|entry| entry.at);
             while cluster
                 .next_due()
                 .is_some_and(|due| next.is_none_or(|next| due < next))

@@ -12,7 +12,7 @@ use paxos_playground::simulation::{
 use rand_core::{Rng as _, SeedableRng as _};
 use rand_pcg::Pcg32;
 
-use super::watch::Watch;
+use super::observer::Observer;
 
 /// The hash of the events of the schedules with seeds 0 to 99, including their healing phase. It must be the same on
 /// every machine and in every browser.
@@ -96,13 +96,13 @@ impl Schedule {
     /// Runs the schedule, then restarts all processes and lets one proposer finish alone. Returns the events, or a
     /// description of the first violation.
     pub fn run(&self) -> Result<Vec<Event>, String> {
-        let mut stage = Stage::new(&self.setup);
+        let mut observed = ObservedCluster::new(&self.setup);
         for (at, command) in &self.script {
-            stage.cluster.schedule(*at, command.clone());
+            observed.cluster.schedule(*at, command.clone());
         }
-        stage.play()?;
-        stage.heal(&self.setup)?;
-        if let Some((broken, _)) = stage
+        observed.play()?;
+        observed.heal(&self.setup)?;
+        if let Some((broken, _)) = observed
             .cluster
             .invariants()
             .find(|(_, failed)| failed.is_some())
@@ -112,7 +112,7 @@ impl Schedule {
                 broken.name()
             ));
         }
-        let asked: BTreeSet<&str> = self
+        let proposed: BTreeSet<&str> = self
             .script
             .iter()
             .filter_map(|(_, command)| match command {
@@ -121,13 +121,13 @@ impl Schedule {
             })
             .chain([LAST])
             .collect();
-        for &value in stage.watch.chosen().values() {
-            let text = stage.cluster.text(value);
-            if !asked.contains(&**text) {
+        for &value in observed.observer.chosen().values() {
+            let text = observed.cluster.text(value);
+            if !proposed.contains(&**text) {
                 return Err(format!("{text} is chosen, but no command proposed it"));
             }
         }
-        Ok(stage.events)
+        Ok(observed.events)
     }
 }
 
@@ -144,10 +144,10 @@ fn random_setup(dice: &mut Dice) -> Setup {
     let mut roles = vec![Roles::ACCEPTOR; acceptors as usize];
     assert!(roles.len() < PROCESS_LIMIT);
     for _ in 0..dice.between(1, 4) {
-        settle(dice, &mut roles, Roles::PROPOSER, |at| &mut at.proposer);
+        add_role(dice, &mut roles, Roles::PROPOSER, |at| &mut at.proposer);
     }
     for _ in 0..dice.below(3) {
-        settle(dice, &mut roles, Roles::LEARNER, |at| &mut at.learner);
+        add_role(dice, &mut roles, Roles::LEARNER, |at| &mut at.learner);
     }
     // Shuffle the processes, because their order breaks ties between ballots.
     for last in (1..roles.len()).rev() {
@@ -178,7 +178,7 @@ fn random_setup(dice: &mut Dice) -> Setup {
 }
 
 /// Adds a role either to an existing process that lacks it, or as a new process.
-fn settle(
+fn add_role(
     dice: &mut Dice,
     machines: &mut Vec<Roles>,
     alone: Roles,
@@ -194,18 +194,18 @@ fn settle(
     }
 }
 
-/// A cluster whose every event is checked by a [`Watch`].
-struct Stage {
+/// A cluster whose every event is checked by a [`Observer`].
+struct ObservedCluster {
     cluster: Cluster,
-    watch: Watch,
+    observer: Observer,
     events: Vec<Event>,
 }
 
-impl Stage {
+impl ObservedCluster {
     fn new(setup: &Setup) -> Self {
         Self {
             cluster: Cluster::new(setup).expect("generated setups are valid"),
-            watch: Watch::new(setup),
+            observer: Observer::new(setup),
             events: Vec::new(),
         }
     }
@@ -218,9 +218,9 @@ impl Stage {
                 return Ok(());
             }
             for event in &self.events[seen..] {
-                self.watch.see(event)?;
+                self.observer.check_event(event)?;
             }
-            self.watch.look(&self.cluster)?;
+            self.observer.check_acceptors(&self.cluster)?;
         }
     }
 
@@ -245,21 +245,21 @@ impl Stage {
             self.cluster
                 .schedule(now, Command::Propose { process, value });
             self.play()?;
-            if self.knows(alone) {
+            if self.is_done(alone) {
                 return self.all_learned();
             }
         }
         Err("the only proposer failed twice, although no fault remained".into())
     }
 
-    fn knows(&self, id: ProcessId) -> bool {
+    fn is_done(&self, id: ProcessId) -> bool {
         let process = self.cluster.process(id);
         let proposer = process.and_then(|process| process.node.proposer());
         matches!(proposer.map(|p| p.phase()), Some(Phase::Done { .. }))
     }
 
     fn all_learned(&self) -> Result<(), String> {
-        let chosen = self.watch.chosen().values().next();
+        let chosen = self.observer.chosen().values().next();
         for (id, process) in self.cluster.processes() {
             let Some(learner) = &process.node.learner() else {
                 continue;

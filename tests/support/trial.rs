@@ -8,11 +8,11 @@ use paxos_playground::simulation::{
 };
 
 use super::nemesis::Nemesis;
-use super::smallest::smallest;
+use super::shrink::shrink;
 
 /// Returns whether random schedules expose this broken rule. `ForgetfulProposer` needs a crash between its votes and
 /// another proposal, which only the model checker finds reliably.
-pub fn is_met_by_chance(mutation: &Mutation) -> bool {
+pub fn is_found_by_random_runs(mutation: &Mutation) -> bool {
     *mutation != Mutation::ForgetfulProposer
 }
 
@@ -59,7 +59,7 @@ impl Trial {
     }
 
     /// Applies `command` and runs for a simulated minute.
-    pub fn then_a_minute(&mut self, command: Command) {
+    pub fn apply_and_run_a_minute(&mut self, command: Command) {
         let now = self.cluster.now();
         self.script.push((now, command.clone()));
         self.cluster.apply(command, &mut self.events);
@@ -105,13 +105,13 @@ impl Trial {
     pub fn assert_safe(&self) {
         if let Some((invariant, failure)) = self.first_failure() {
             let (seed, name) = (self.setup.seed, invariant.name());
-            let file = smallest(&self.scenario_of(invariant, failure), invariant).to_json();
+            let file = shrink(&self.scenario_of(invariant, failure), invariant).to_json();
             panic!("PAXOS_SEED={seed} breaks {name}; the smallest scenario that does:\n{file}");
         }
     }
 
     /// Asserts that replaying `file` gives the same events up to the violation of `invariant`, and the same violation.
-    pub fn assert_shown_by(&self, file: &str, invariant: Invariant) {
+    pub fn assert_reproduced_by(&self, file: &str, invariant: Invariant) {
         let failure = self.cluster.failure(invariant);
         let until = failure.expect("the invariant has failed").event as usize;
         let (cluster, events) = replay(file);
@@ -123,7 +123,7 @@ impl Trial {
 }
 
 /// Returns a setup with random sizes, roles, options and intersecting quorums.
-pub fn any_kind(seed: u64, mutations: Mutations) -> Setup {
+pub fn random_setup(seed: u64, mutations: Mutations) -> Setup {
     let mut random = Nemesis::new(seed);
     let mut up_to = |most: u32| random.between(1, most) as u16;
     let mut setup = Nemesis::setup(

@@ -102,7 +102,7 @@ fn each_challenge_has_a_solution_and_is_not_solved_by_doing_nothing() {
     }
     let solved = solutions.iter().map(|(id, ..)| *id);
     // The challenges in manual delivery are solved in their own file, and those about Multi-Paxos in
-    // `tests/logs/parity.rs`.
+    // `tests/multi_paxos/shared_features.rs`.
     let possible = GOALS.iter().filter(|challenge| {
         !challenge.impossible && !challenge.by_hand && !super::MULTI_PAXOS.contains(challenge)
     });

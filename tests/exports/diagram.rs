@@ -1,0 +1,291 @@
+//! Checks that the exported space-time diagram of any run is legible, by parsing its SVG: the time scale adapts to the
+//! run, and message labels do not overlap.
+
+use paxos_playground::export::Format;
+use paxos_playground::protocol::ProtocolName;
+use paxos_playground::scenario::Played;
+use paxos_playground::scenario::Scenario;
+use roxmltree::{Document, Node};
+
+use super::{all_runs, export_text};
+
+type Point = (f64, f64);
+
+/// The label of a message line, with its center and the unit vector of its direction.
+struct Label {
+    text: String,
+    middle: Point,
+    along: Point,
+    /// A lower bound on half the label's width.
+    half_width: f64,
+}
+
+/// Half the height of a label, in pixels.
+const HALF_HEIGHT: f64 = 4.5;
+
+/// A message's tooltip and line segments.
+struct Message {
+    title: String,
+    lines: Vec<[Point; 2]>,
+}
+
+struct Drawing {
+    labels: Vec<Label>,
+    messages: Vec<Message>,
+    /// The number of messages without a label, according to the legend.
+    unlabeled: usize,
+    size: Point,
+}
+
+fn numbers(text: &str) -> Vec<f64> {
+    let parts = text.split(|c: char| !(c.is_ascii_digit() || matches!(c, '.' | '-')));
+    parts.filter_map(|part| part.parse().ok()).collect()
+}
+
+fn read(svg: &str) -> Drawing {
+    let tree = Document::parse(svg).unwrap();
+    let root = tree.root_element();
+    let number = |name: &str| root.attribute(name).unwrap().parse::<f64>().unwrap();
+    let class = |node: &Node| node.attribute("class").unwrap_or_default().to_owned();
+    let texts = tree.descendants().filter(|node| node.has_tag_name("text"));
+    let labels = texts
+        .clone()
+        .filter(|node| class(node).starts_with("says hue-"));
+    let labels = labels.map(|node| {
+        let matrix = numbers(node.attribute("transform").unwrap());
+        let text = node.text().unwrap().to_owned();
+        Label {
+            half_width: text.chars().count() as f64 * 2.6,
+            text,
+            middle: (matrix[4], matrix[5]),
+            along: (matrix[0], matrix[1]),
+        }
+    });
+    let groups = tree.descendants().filter(|node| node.has_tag_name("g"));
+    let messages = groups.filter_map(|group| {
+        let title = group.first_element_child()?.text()?.to_owned();
+        title.contains(", sent at ").then_some(())?;
+        let path = group.children().find(|node| node.has_tag_name("path"))?;
+        let path = numbers(path.attribute("d")?);
+        let lines = path
+            .chunks(4)
+            .map(|its| [(its[0], its[1]), (its[2], its[3])]);
+        let lines = lines.collect();
+        Some(Message { title, lines })
+    });
+    let said = texts.filter_map(|node| node.text()).find_map(|text| {
+        let (count, _) = text
+            .split_once(" lines have no room")
+            .or(text.split_once(" line has no room"))?;
+        Some(count.parse().unwrap_or(1))
+    });
+    Drawing {
+        labels: labels.collect(),
+        messages: messages.collect(),
+        unlabeled: said.unwrap_or(0),
+        size: (number("width"), number("height")),
+    }
+}
+
+fn dot(a: Point, b: Point) -> f64 {
+    a.0 * b.0 + a.1 * b.1
+}
+
+/// Returns whether two labels overlap, using the separating axis theorem.
+fn overlap(a: &Label, b: &Label) -> bool {
+    let across = |label: &Label| (-label.along.1, label.along.0);
+    let reach = |label: &Label, side: Point| {
+        dot(label.along, side).abs() * label.half_width
+            + dot(across(label), side).abs() * HALF_HEIGHT
+    };
+    let offset = (b.middle.0 - a.middle.0, b.middle.1 - a.middle.1);
+    let sides = [a.along, across(a), b.along, across(b)];
+    sides
+        .into_iter()
+        .all(|side| dot(offset, side).abs() < reach(a, side) + reach(b, side))
+}
+
+/// Returns the distance from a point to a line segment.
+fn distance_to_segment(point: Point, [from, to]: [Point; 2]) -> f64 {
+    let offset = (to.0 - from.0, to.1 - from.1);
+    let here = (point.0 - from.0, point.1 - from.1);
+    let share = (dot(here, offset) / dot(offset, offset).max(1e-9)).clamp(0.0, 1.0);
+    let miss = (here.0 - share * offset.0, here.1 - share * offset.1);
+    dot(miss, miss).sqrt()
+}
+
+/// Returns a run in which P proposes "Hello". `more` holds the scenario's other JSON fields.
+fn hello(more: &str) -> Played {
+    let text = format!(
+        r#"{{"version": 1, "title": "A run", {more},
+            "script": [{{"at": 0, "do": "propose", "process": "P", "value": "Hello"}}]}}"#
+    );
+    Played::of(Scenario::parse(&text).unwrap()).unwrap()
+}
+
+const FIVE: &str = r#""processes": [{"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]},
+    {"id": "B", "roles": ["acceptor"]}, {"id": "C", "roles": ["acceptor"]}, {"id": "L", "roles": ["learner"]}]"#;
+
+/// Returns the diagram of a run whose message delays range from `least` to `most` milliseconds.
+fn delayed(least: u32, most: u32) -> Drawing {
+    let network = format!(r#"{FIVE}, "network": {{"delay": [{least}, {most}]}}, "until": 1000000"#);
+    read(&export_text(&hello(&network), Format::Svg))
+}
+
+#[test]
+fn labels_do_not_overlap_and_stay_near_their_lines() {
+    let mut texts = 0;
+    for (id, played) in all_runs() {
+        let drawing = read(&export_text(&played, Format::Svg));
+        let lines = drawing.messages.len();
+        assert_eq!(drawing.labels.len() + drawing.unlabeled, lines, "{id}");
+        texts += drawing.labels.len();
+        for (index, label) in drawing.labels.iter().enumerate() {
+            let (x, y) = label.middle;
+            assert!(
+                x > 180.0 && x < drawing.size.0 && y > 60.0 && y < drawing.size.1,
+                "{id}"
+            );
+            let later = &drawing.labels[index + 1..];
+            let covers = later.iter().find(|other| overlap(label, other));
+            assert!(
+                covers.is_none(),
+                "{id}: {} and {}",
+                label.text,
+                covers.unwrap().text
+            );
+            let kind = label.text.split(' ').next().unwrap();
+            let own = drawing
+                .messages
+                .iter()
+                .filter(|its| its.title.starts_with(kind));
+            let near = own
+                .flat_map(|its| &its.lines)
+                .map(|&line| distance_to_segment(label.middle, line));
+            let near = near.fold(f64::INFINITY, f64::min);
+            // A label placed beyond the end of its line can be about its own width away.
+            assert!(
+                near < 1.6 * label.half_width + 12.0,
+                "{id}: {} is {near} from its line",
+                label.text
+            );
+        }
+    }
+    assert!(texts > 1_000, "{texts}");
+}
+
+#[test]
+fn almost_all_message_lines_have_a_label() {
+    // Multi-Paxos votes on several slots at once, so its lines are close together and more labels are dropped.
+    for (is_log, most) in [(false, 50), (true, 6)] {
+        let (mut lines, mut unlabeled) = (0, 0);
+        let protocol = |played: &Played| played.scenario().setup.protocol;
+        let runs =
+            all_runs().filter(|(_, it)| (protocol(it) == ProtocolName::MultiPaxos) == is_log);
+        for (_, played) in runs {
+            let drawing = read(&export_text(&played, Format::Svg));
+            lines += drawing.messages.len();
+            unlabeled += drawing.unlabeled;
+        }
+        assert!(
+            unlabeled * most < lines,
+            "{unlabeled} of {lines} have no label"
+        );
+    }
+}
+
+/// A fixed time scale would make the diagram either a scribble or far too wide.
+#[test]
+fn the_time_scale_adapts_to_the_message_delays() {
+    for (least, most) in [(0, 0), (0, 2), (1, 1), (2, 9), (40, 80), (1_000, 60_000)] {
+        let drawing = delayed(least, most);
+        let lines = drawing.messages.iter().flat_map(|its| &its.lines);
+        let mut across: Vec<f64> = lines.map(|[from, to]| to.0 - from.0).collect();
+        across.sort_by(f64::total_cmp);
+        let usual = across[across.len() / 2];
+        assert!(
+            (70.0..450.0).contains(&usual),
+            "{least} to {most} ms: {usual}"
+        );
+        assert!(
+            across[0] > 1.0,
+            "{least} to {most} ms: no line may be vertical"
+        );
+        assert_eq!(drawing.unlabeled, 0, "{least} to {most} ms");
+        assert!(
+            drawing.size.0 <= 1_940.0,
+            "{least} to {most} ms: {:?}",
+            drawing.size
+        );
+    }
+}
+
+#[test]
+fn labels_show_the_full_message_when_there_is_room() {
+    let drawing = delayed(40, 80);
+    let texts: Vec<&str> = drawing.labels.iter().map(|label| &*label.text).collect();
+    assert_eq!(
+        texts.iter().filter(|&&text| text == "Prepare 1.P").count(),
+        3
+    );
+    assert_eq!(
+        texts
+            .iter()
+            .filter(|&&text| text == "Accept 1.P Hello")
+            .count(),
+        3
+    );
+    let later = read(&export_text(&super::play("late-proposer"), Format::Svg));
+    let reported = later
+        .labels
+        .iter()
+        .filter(|label| label.text.starts_with("Promise 1.Q, Hello"));
+    assert!(reported.count() >= 2);
+}
+
+#[test]
+fn diagrams_of_large_clusters_and_long_runs_fit_browser_size_limits() {
+    let roles = |index: u32| if index == 0 { "proposer" } else { "acceptor" };
+    let processes = (0..101).map(|index| {
+        let name = if index == 0 {
+            "P".to_owned()
+        } else {
+            format!("A{index}")
+        };
+        format!(r#"{{"id": "{name}", "roles": ["{}"]}}"#, roles(index))
+    });
+    let processes: Vec<String> = processes.collect();
+    let many = hello(&format!(r#""processes": [{}]"#, processes.join(", ")));
+    let drawing = read(&export_text(&many, Format::Svg));
+    assert!(
+        drawing.size.0 < 4_000.0 && drawing.size.1 < 5_000.0,
+        "{:?}",
+        drawing.size
+    );
+    assert!(drawing.labels.len() > 60, "{}", drawing.labels.len());
+
+    let lossy = format!(
+        r#"{FIVE}, "network": {{"loss": 0.6}}, "retry": {{"timeout": 100, "backoff": "fixed"}}, "until": 120000"#
+    );
+    let long = hello(&lossy);
+    let drawing = read(&export_text(&long, Format::Svg));
+    assert!(drawing.messages.len() > 2_000, "{}", drawing.messages.len());
+    assert!(
+        drawing.size.0 < 2_000.0 && drawing.size.1 < 32_000.0,
+        "{:?}",
+        drawing.size
+    );
+}
+
+#[test]
+fn a_value_chosen_without_ballots_mentions_no_ballot() {
+    let svg = export_text(&super::play("one-boss"), Format::Svg);
+    let tree = Document::parse(&svg).unwrap();
+    let texts = tree.descendants().filter_map(|node| node.text());
+    let chosen: Vec<&str> = texts.filter(|text| text.contains("is chosen")).collect();
+    assert!(!chosen.is_empty());
+    assert!(
+        !chosen.iter().any(|text| text.trim_end().ends_with(" in")),
+        "{chosen:?}"
+    );
+}

@@ -1,0 +1,95 @@
+//! Checks the import graph of the source files: it has no cycles, and the page's folders import only from lower layers.
+
+use crate::support::import_graph;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+#[test]
+fn source_files_have_no_import_cycles() {
+    let uses = import_graph::uses();
+    let reached: BTreeMap<&str, BTreeSet<&str>> = uses
+        .keys()
+        .map(|file| (file.as_str(), transitive_imports(&uses, file)))
+        .collect();
+    let mut cycles = BTreeMap::new();
+    for (file, _) in reached
+        .iter()
+        .filter(|(file, reached)| reached.contains(*file))
+    {
+        let back = uses[*file].iter().filter(|used| {
+            reached
+                .get(used.as_str())
+                .is_some_and(|reached| reached.contains(file))
+        });
+        cycles.insert(file, back.collect::<Vec<_>>());
+    }
+    assert!(
+        cycles.is_empty(),
+        "these imports are part of a cycle: {cycles:#?}"
+    );
+}
+
+/// Returns the files that `file` imports, directly or indirectly.
+fn transitive_imports<'a>(
+    uses: &'a BTreeMap<String, BTreeSet<String>>,
+    file: &str,
+) -> BTreeSet<&'a str> {
+    let (mut seen, mut next) = (BTreeSet::new(), Vec::from_iter(uses.get(file)));
+    while let Some(used) = next.pop() {
+        let new = used.iter().filter(|file| seen.insert(file.as_str()));
+        next.extend(new.filter_map(|file| uses.get(file)));
+    }
+    seen
+}
+
+/// The folders of the page, from the lowest layer up. Each may import only from those before it.
+const PAGE_LAYERS: [&str; 22] = [
+    "state",
+    "browser",
+    "look",
+    "widgets",
+    "session",
+    "import",
+    "playback",
+    "sandbox",
+    "stage",
+    "toolbar",
+    "log_table",
+    "timeline",
+    "panels",
+    "check",
+    "trace_check",
+    "notices",
+    "lessons",
+    "narrate",
+    "embed",
+    "compare",
+    "present",
+    "shell",
+];
+
+#[test]
+fn page_folders_import_only_from_lower_layers() {
+    let rank = |file: &str| {
+        let folder = file.strip_prefix("src/app/")?.split(['/', '.']).next()?;
+        let rank = PAGE_LAYERS.iter().position(|known| *known == folder);
+        // Code that differs between the two builds is used by every layer. The cycle test above covers its files.
+        assert!(
+            rank.is_some() || ["mod", "built_in", "program"].contains(&folder),
+            "{folder} is missing from the list of layers"
+        );
+        rank
+    };
+    let uses = import_graph::uses();
+    let all = uses
+        .iter()
+        .flat_map(|(file, used)| used.iter().map(move |used| (file, used)));
+    let within: Vec<_> = all
+        .filter(|(file, used)| rank(file).and(rank(used)).is_some())
+        .collect();
+    let upward: Vec<_> = within
+        .iter()
+        .filter(|(file, used)| rank(file) < rank(used))
+        .collect();
+    assert!(within.len() > 200 && upward.is_empty(), "{upward:#?}");
+}

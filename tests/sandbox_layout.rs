@@ -1,0 +1,293 @@
+//! Checks the geometry of the sandbox layout for generated clusters at several canvas sizes: messages and their labels,
+//! outlines around sets of acceptors, partition walls and process cards.
+
+// The released wrappers run the same layout as the scene, and return its parts.
+#![allow(deprecated)]
+
+use paxos_playground::base::ProcessId;
+use paxos_playground::scenario::{Scenario, built_in};
+use paxos_playground::simulation::{Cluster, Command, Names, Roles};
+use paxos_playground::view::area::Area;
+use paxos_playground::view::arrange::arranged;
+use paxos_playground::view::face::face;
+use paxos_playground::view::flights::{Flight, flights};
+use paxos_playground::view::frame::{Frame, View};
+use paxos_playground::view::geometry::{Point, Shape};
+use paxos_playground::view::outlines::islands;
+use paxos_playground::view::traffic::{Label, choose};
+use paxos_playground::view::wall::Split;
+
+use crate::stage_layout::{crowd, is_on};
+
+/// Canvas sizes in pixels: in windows of 1280×800 and 1366×650, beside the event list, in a 680 px embed and on a
+/// phone.
+const CANVASES: [(f64, f64); 5] = [
+    (1280.0, 626.0),
+    (1366.0, 476.0),
+    (908.0, 410.0),
+    (678.0, 420.0),
+    (390.0, 556.0),
+];
+
+/// The center and shape of each process, indexed by process id.
+type Figures = Vec<(Point, Shape)>;
+
+fn figures(scenario: &Scenario, frame: Frame) -> Figures {
+    let figure = |(id, place)| {
+        let shape = frame.shape(scenario.setup.spec(id).roles);
+        (frame.kept_inside(frame.point(place), shape), shape)
+    };
+    scenario
+        .setup
+        .ids()
+        .zip(arranged(scenario))
+        .map(figure)
+        .collect()
+}
+
+/// Returns the layouts of clusters with up to three proposers, nine acceptors and two learners, at every canvas size.
+fn layouts() -> Vec<(Scenario, Frame, Figures)> {
+    let mut all = Vec::new();
+    for (proposers, acceptors, learners) in
+        (1..=3).flat_map(|p| (1..=9).map(move |a| (p, a, (p + a) % 3)))
+    {
+        let value = if acceptors % 2 == 0 {
+            "a value that is rather long"
+        } else {
+            "cats"
+        };
+        let scenario = crowd(proposers, acceptors, learners, "", value);
+        for (width, height) in CANVASES {
+            let frame = Frame::new(width, height).canvas(&scenario.setup.processes);
+            let frame = frame.showing(View::default(), &arranged(&scenario));
+            all.push((scenario.clone(), frame, figures(&scenario, frame)));
+        }
+    }
+    all
+}
+
+fn assert_no_overlap(areas: &[Area], about: &str) {
+    for (index, area) in areas.iter().enumerate() {
+        assert!(
+            areas[..index].iter().all(|other| area.covers(other) == 0.0),
+            "{about}: {area:?}"
+        );
+    }
+}
+
+/// Describes a layout for assertion messages.
+fn about(scenario: &Scenario, frame: Frame) -> String {
+    format!(
+        "{} processes on {}×{}",
+        scenario.setup.processes.len(),
+        frame.width,
+        frame.height
+    )
+}
+
+#[test]
+fn messages_stay_on_their_links_and_no_label_covers_a_label_or_a_node() {
+    let (mut moments, mut labelled) = (0, 0);
+    for (scenario, frame, figures) in layouts() {
+        let nodes: Vec<Area> = figures.iter().copied().map(Area::around).collect();
+        let about = about(&scenario, frame);
+        let look = |cluster: &Cluster, _: &[_]| {
+            let names = Names::new(&scenario.setup, cluster).shortened(frame.shown());
+            let all = |still| flights(&names, cluster, usize::MAX, frame, &figures, &[], still);
+            let (resting, moving) = (all(true), all(false));
+            assert!(
+                resting
+                    .iter()
+                    .all(|flight| is_on(flight.way, flight.pose.at)),
+                "{about}"
+            );
+            let shown = resting.iter().filter(|flight| flight.labelled);
+            let shown: Vec<Area> = shown
+                .map(|flight| flight.label_area(flight.pose.at))
+                .collect();
+            moments += usize::from(!resting.is_empty());
+            labelled += usize::from(!shown.is_empty());
+            assert_no_overlap(&[&shown[..], &nodes].concat(), &about);
+
+            let label = |flight: &Flight| Label {
+                area: flight.label_area(flight.at(cluster.now().0 as f64, None)),
+                group: flight.group(),
+                shown: flight.envelope.id.0.is_multiple_of(2),
+            };
+            let mut labels: Vec<Label> = moving.iter().map(label).collect();
+            choose(&mut labels, &nodes, (frame.width, frame.height));
+            labels.retain(|label| label.shown);
+            assert_no_overlap(
+                &labels
+                    .iter()
+                    .map(|label| label.area)
+                    .chain(nodes.clone())
+                    .collect::<Vec<_>>(),
+                &about,
+            );
+            assert!(labels.iter().all(|one| {
+                labels
+                    .iter()
+                    .filter(|other| other.group == one.group)
+                    .count()
+                    == 1
+            }));
+        };
+        scenario.play(look).expect("the scenario is valid");
+    }
+    assert!(
+        labelled * 10 > moments * 9,
+        "{labelled} of {moments} paused moments have a label"
+    );
+}
+
+#[test]
+fn a_position_maps_to_the_same_point_regardless_of_the_cluster() {
+    for (scenario, frame, _) in layouts() {
+        let blank = Frame::new(frame.width, frame.height).canvas(&[]);
+        for (x, y) in [(0.2, 0.2), (0.5, 0.8), (0.8, 0.5)] {
+            let (x, y) = (x * frame.width, y * frame.height);
+            let landed = frame.point(blank.place(Point { x, y }));
+            assert!(
+                (landed.x - x).hypot(landed.y - y) < 0.01,
+                "{}",
+                about(&scenario, frame)
+            );
+        }
+    }
+}
+
+#[test]
+fn an_embed_and_a_phone_leave_a_lane_for_traffic() {
+    let scenario = built_in("late-proposer").expect("the scenario is built in");
+    for (width, height, least) in [(678.0, 340.0, 120.0), (390.0, 405.0, 56.0)] {
+        let frame = Frame::new(width, height).of(&scenario.setup.processes, &arranged(&scenario));
+        let figures = figures(&scenario, frame);
+        let [p, a] = ["P", "A"]
+            .map(|name| Area::around(figures[usize::from(scenario.setup.id_of(name).unwrap().0)]));
+        let lane = if frame.upright() {
+            a.at.y - a.h - p.at.y - p.h
+        } else {
+            a.at.x - a.w - p.at.x - p.w
+        };
+        assert!(lane >= least, "{lane} px at {width}");
+    }
+}
+
+#[test]
+fn no_outline_spans_an_acceptor_that_is_not_a_member() {
+    for (scenario, frame, figures) in layouts() {
+        let setup = &scenario.setup;
+        let acceptors: Vec<ProcessId> = setup
+            .ids()
+            .filter(|&id| setup.spec(id).roles.acceptor)
+            .collect();
+        for set in (1_u32..1 << acceptors.len()).step_by(if acceptors.len() > 6 { 7 } else { 1 }) {
+            let members = acceptors
+                .iter()
+                .enumerate()
+                .filter(|(bit, _)| set >> bit & 1 == 1);
+            let members: Vec<ProcessId> = members.map(|(_, &id)| id).collect();
+            let islands = islands(&members, &figures);
+            assert_eq!(islands.concat().len(), members.len());
+            // Arranged acceptors form one line, so each outline must cover a contiguous part of that line.
+            for island in islands {
+                let is_in = |id: &ProcessId| island.contains(&figures[usize::from(id.0)]);
+                let (first, last) = (
+                    acceptors.iter().position(is_in),
+                    acceptors.iter().rposition(is_in),
+                );
+                let between = &acceptors[first.unwrap()..=last.unwrap()];
+                assert!(
+                    between.iter().all(|id| members.contains(id)),
+                    "{set:b}: {}",
+                    about(&scenario, frame)
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn every_partition_has_a_wall() {
+    for (scenario, frame, figures) in layouts() {
+        for sides in [2, 3] {
+            let side = |side| {
+                scenario
+                    .setup
+                    .ids()
+                    .filter(|id| id.0 % sides == side)
+                    .collect::<Vec<_>>()
+            };
+            let groups = (0..sides)
+                .map(side)
+                .filter(|side| !side.is_empty())
+                .collect();
+            let mut cluster = scenario.cluster().expect("the scenario is valid");
+            cluster.apply(Command::Partition { groups }, &mut Vec::new());
+            let figure = |id: ProcessId| figures[usize::from(id.0)];
+            let wall = Split::of(&cluster, figure, frame).path(&figure, frame);
+            let (path, _) = wall.expect("the network is split");
+            assert!(path.starts_with('M') && !path.contains("NaN"), "{path}");
+        }
+    }
+}
+
+#[test]
+fn an_acceptor_card_always_labels_its_promise_and_its_vote() {
+    for (scenario, frame, _) in layouts() {
+        let Some(cards) = frame.cards() else { continue };
+        let look = |cluster: &Cluster, _: &[_]| {
+            let names = Names::new(&scenario.setup, cluster).shortened(frame.shown());
+            for (id, process) in cluster
+                .processes()
+                .filter(|&(id, _)| cluster.roles(id) == Roles::ACCEPTOR)
+            {
+                let face = face(
+                    &cards,
+                    &names,
+                    cluster.quorums(),
+                    scenario.setup.spec(id),
+                    process,
+                    None,
+                );
+                let labels = face.texts.iter().filter(|text| text.kind == "label");
+                assert_eq!(labels.count(), 2, "{:?}", face.texts);
+            }
+        };
+        scenario.play(look).expect("the scenario is valid");
+    }
+}
+
+#[test]
+fn a_short_name_is_not_truncated() {
+    ["Boss", "A14", "A9"]
+        .into_iter()
+        .for_each(assert_name_is_not_truncated);
+}
+
+fn assert_name_is_not_truncated(name: &str) {
+    let mut scenario = built_in("one-boss").expect("the scenario is built in");
+    let boss = scenario
+        .setup
+        .id_of("Boss")
+        .expect("the scenario has a process named Boss");
+    scenario.setup.processes[usize::from(boss.0)].name = name.into();
+    let cluster = scenario.cluster().expect("the scenario is valid");
+    for (width, height) in CANVASES.into_iter().chain([(678.0, 340.0)]) {
+        let frame = Frame::new(width, height).of(&scenario.setup.processes, &arranged(&scenario));
+        let (names, process) = (
+            Names::new(&scenario.setup, &cluster),
+            cluster.process(boss).unwrap(),
+        );
+        let face = face(
+            &frame.cards().unwrap(),
+            &names,
+            cluster.quorums(),
+            scenario.setup.spec(boss),
+            process,
+            None,
+        );
+        assert_eq!(face.texts[0].says.to_string(), name, "at {width}");
+    }
+}

@@ -1,0 +1,364 @@
+//! The oracle's model of a proposer: tracks its current ballot, and computes the sentence for each of its steps.
+
+use paxos_playground::base::{Ballot, ProcessId, Value, Vote};
+use paxos_playground::protocol::single::{Invariant, Message, Mutation, ProposerStep};
+use paxos_playground::simulation::{Envelope, Fact, Names, PrepareTo};
+
+use super::record::{Record, list, quoted, vote_text};
+
+/// The kind and text of an expected sentence, or `None` if the event is not compared.
+type Expected = Option<(&'static str, String)>;
+
+/// A proposer's state in its current ballot, reconstructed from the messages that it sent and received.
+#[derive(Clone, Debug)]
+pub struct Attempt {
+    /// The process id in this proposer's ballots. With shared ballots, it is the first proposer's.
+    pub ballot_owner: ProcessId,
+    /// The highest round that the proposer remembers using.
+    pub last_round: u32,
+    pub ballot: Option<Ballot>,
+    own_value: Option<Value>,
+    /// The recipients of this ballot's `Prepare`.
+    prepared: Vec<ProcessId>,
+    promises: Vec<(ProcessId, Ballot, Option<Vote>)>,
+    pub value: Option<Value>,
+    votes: Vec<ProcessId>,
+    done: bool,
+    refusals: Vec<ProcessId>,
+}
+
+impl Attempt {
+    pub fn of(ballot_owner: ProcessId) -> Self {
+        Self {
+            ballot_owner,
+            last_round: 0,
+            ballot: None,
+            own_value: None,
+            prepared: Vec::new(),
+            promises: Vec::new(),
+            value: None,
+            votes: Vec::new(),
+            done: false,
+            refusals: Vec::new(),
+        }
+    }
+
+    /// Resets everything but the last round, as a crash does.
+    pub fn forget(&mut self) {
+        let last_round = self.last_round;
+        *self = Self::of(self.ballot_owner);
+        self.last_round = last_round;
+    }
+
+    pub fn unfinished(&self) -> Option<Ballot> {
+        self.ballot.filter(|_| !self.done)
+    }
+
+    pub fn sends(&mut self, envelope: &Envelope) {
+        if let Some(&Message::Prepare { ballot }) = envelope.message.single()
+            && Some(ballot) == self.ballot
+        {
+            self.prepared.push(envelope.to);
+        }
+    }
+
+    fn begin(&mut self, ballot: Ballot, own_value: Value) {
+        self.forget();
+        self.last_round = ballot.round.0;
+        (self.ballot, self.own_value) = (Some(ballot), Some(own_value));
+    }
+}
+
+impl Record {
+    pub fn proposer(
+        &mut self,
+        process: ProcessId,
+        step: &ProposerStep,
+        arrived: Option<(ProcessId, Message)>,
+        next: Option<&Fact>,
+        names: &Names,
+    ) -> Expected {
+        let me = names.name(process);
+        if let ProposerStep::Started {
+            ballot, own_value, ..
+        } = *step
+        {
+            return self.started(process, ballot, own_value, names);
+        }
+        let (from, message) = arrived.expect("a message was delivered before this step");
+        let (of, attempt) = (message.ballot(), &self.attempts[&process]);
+        let ballot = names.ballot_text(of);
+        let kind = match message {
+            Message::Promise { .. } => ("promise-ignored", "ignores a promise for"),
+            Message::Accepted { .. } => ("vote-ignored", "ignores a vote in"),
+            _ => ("nack-ignored", "ignores a Nack for"),
+        };
+        let ignored = |why: &str| Some((kind.0, format!("{me} {} {ballot}: {why}", kind.1)));
+        let stale = |current: Ballot| {
+            matches!(message, Message::Promise { .. })
+                && self.mutations.has(Mutation::StalePromise)
+                && of < current
+                && of.proposer == attempt.ballot_owner
+        };
+        let forgets = self.mutations.has(Mutation::ForgetfulProposer);
+        match attempt.ballot {
+            None => return ignored("it has no active ballot"),
+            Some(current) if current != of && !stale(current) => {
+                let current = names.ballot_text(current);
+                return ignored(&format!("it has moved on to {current}"));
+            }
+            _ => {}
+        }
+        let repeated = "it has already counted that acceptor";
+        match message {
+            Message::Promise { .. } if attempt.value.is_some() => {
+                ignored("it already had a quorum")
+            }
+            Message::Promise { .. }
+                if attempt.promises.iter().any(|(who, ..)| *who == from)
+                    && !self.mutations.has(Mutation::CountsMessages) =>
+            {
+                ignored(repeated)
+            }
+            Message::Promise { vote, .. } => self.promised(process, (from, of, vote), next, names),
+            Message::Accepted { value, .. } => match attempt.value {
+                None if forgets => ignored("it does not remember sending that Accept"),
+                Some(own) if own != value && forgets => {
+                    ignored("it does not remember sending that Accept")
+                }
+                None => ignored("another proposer sent that Accept"),
+                Some(own) if own != value => {
+                    ignored("it is for another proposer’s value in the same ballot")
+                }
+                _ if attempt.done => ignored("it already knows that its value is chosen"),
+                _ if attempt.votes.contains(&from) => ignored(repeated),
+                _ => self.voted_for(process, from, value, next, names),
+            },
+            Message::Nack { .. } if attempt.done => {
+                assert!(self.chosen.iter().any(|chosen| chosen.ballot == of));
+                ignored("it knows that ballot’s value is chosen")
+            }
+            Message::Nack { .. } if attempt.refusals.contains(&from) => ignored(repeated),
+            Message::Nack { promised, .. } => self.refused(process, from, promised, names),
+            _ => panic!("a proposer hears {message:?}"),
+        }
+    }
+
+    fn started(
+        &mut self,
+        process: ProcessId,
+        ballot: Ballot,
+        own_value: Value,
+        names: &Names,
+    ) -> Expected {
+        let attempt = self.attempts.get_mut(&process).expect("it is a proposer");
+        let left = attempt.unfinished();
+        assert!(ballot.round.0 > attempt.last_round && ballot.proposer == attempt.ballot_owner);
+        attempt.begin(ballot, own_value);
+        self.proposed_values.insert(own_value);
+        self.cancel_retry(process);
+        let whom = match self.prepare_to {
+            PrepareTo::All => "to every acceptor",
+            PrepareTo::Majority => "to just enough acceptors for a quorum",
+        };
+        let left = left.map(|left| format!(", and abandons {}", names.ballot_text(left)));
+        let (me, ballot) = (names.name(process), names.ballot_text(ballot));
+        let own_value = quoted(own_value, names);
+        let said = format!(
+            "{me} starts ballot {ballot} to propose {own_value}: it sends Prepare({ballot}) {whom}{}",
+            left.unwrap_or_default()
+        );
+        Some(("started", said))
+    }
+
+    fn promised(
+        &mut self,
+        process: ProcessId,
+        promise: (ProcessId, Ballot, Option<Vote>),
+        next: Option<&Fact>,
+        names: &Names,
+    ) -> Expected {
+        let mutations = self.mutations;
+        let attempt = self.attempts.get_mut(&process).expect("it is a proposer");
+        attempt.promises.push(promise);
+        let (from, given, vote) = promise;
+        let (me, of) = (
+            names.name(process),
+            attempt.ballot.expect("the proposer has a current ballot"),
+        );
+        let ballot = names.ballot_text(of);
+        let (have, need) = (attempt.promises.len(), self.phase1);
+        if have < need {
+            let voter = names.name(from);
+            let vote =
+                vote.map(|vote| format!(". It reports a vote for {}", vote_text(vote, names)));
+            let said = format!(
+                "{voter}’s promise reaches {me}: {have} of {need} needed for {ballot}{}{}",
+                match given == of {
+                    true => String::new(),
+                    false => format!(
+                        ", although it was given for {} (broken rule)",
+                        names.ballot_text(given)
+                    ),
+                },
+                vote.unwrap_or_default()
+            );
+            return Some(("promise-counted", said));
+        }
+        let own_value = attempt.own_value.expect("a ballot starts with a value");
+        let reports = attempt.promises.iter().filter_map(|(.., vote)| *vote);
+        // Among votes of the same ballot, take the one reported first.
+        let ballots = || reports.clone().map(|vote| vote.ballot);
+        let first_in = |ballot: Option<Ballot>| {
+            let mut reports = reports.clone();
+            reports.find(|vote| Some(vote.ballot) == ballot)
+        };
+        let highest = first_in(ballots().max());
+        let taken = if mutations.has(Mutation::AnyVote) {
+            reports.clone().next_back()
+        } else if mutations.has(Mutation::LowestVote) {
+            first_in(ballots().min())
+        } else if mutations.has(Mutation::MostVotes) {
+            let times = |value| reports.clone().filter(|vote| vote.value == value).count();
+            let most = reports.clone().map(|vote| times(vote.value)).max();
+            reports.clone().find(|vote| Some(times(vote.value)) == most)
+        } else {
+            highest
+        };
+        let (kind, value, reason) = match (highest, taken) {
+            (Some(highest), Some(taken)) => {
+                let must = format!(
+                    ". The highest vote reported is for {}",
+                    vote_text(highest, names)
+                );
+                if mutations.has(Mutation::OwnValueAlways) {
+                    let but = match highest.value == own_value {
+                        true => ", which is also its own value: it sends ",
+                        false => ", but it sends ",
+                    };
+                    ("insisted", own_value, must + but)
+                } else if taken.ballot != highest.ballot {
+                    let instead = vote_text(taken, names);
+                    let but = format!(", but it adopts {instead} and sends ");
+                    ("misled", taken.value, must + &but)
+                } else {
+                    let must = format!(
+                        ". The highest vote reported is for {}",
+                        vote_text(taken, names)
+                    );
+                    ("adopted", taken.value, must + ", so it must send ")
+                }
+            }
+            _ => {
+                let free = ". No vote was reported, so it is free to send ";
+                ("own", own_value, free.into())
+            }
+        };
+        let mut who: Vec<ProcessId> = attempt.promises.iter().map(|(who, ..)| *who).collect();
+        who.sort();
+        who.dedup();
+        let older = attempt.promises.iter().filter(|(_, given, _)| *given != of);
+        let older: Vec<String> = older
+            .map(|(who, given, _)| {
+                format!(
+                    "{} promised {}",
+                    names.name(*who),
+                    names.ballot_text(*given)
+                )
+            })
+            .collect();
+        let but = if who.len() < need {
+            ", although one was counted more than once (broken rule)".into()
+        } else if older.is_empty() {
+            String::new()
+        } else {
+            format!(", although {} (broken rule)", older.join(", "))
+        };
+        attempt.value = Some(value);
+        let accept = format!("Accept({ballot}, {})", names.value_text(value));
+        let instead = match kind == "adopted" && value != own_value {
+            true => format!(" instead of {}", quoted(own_value, names)),
+            false => String::new(),
+        };
+        let who = list(&who, names);
+        let sends = Vote { ballot: of, value };
+        self.expect(Invariant::AcceptIsSafe, self.is_safe(sends), next);
+        self.sent.push(sends);
+        let overruled = highest.is_some_and(|highest| highest.value != value);
+        let broken = match kind == "misled" || (kind == "insisted" && overruled) {
+            true => " (broken rule)",
+            false => "",
+        };
+        let said = format!(
+            "{me} has promises from {who}, a quorum for {ballot}{but}{reason}{accept}{instead}{broken}"
+        );
+        Some((kind, said))
+    }
+
+    fn voted_for(
+        &mut self,
+        process: ProcessId,
+        from: ProcessId,
+        value: Value,
+        next: Option<&Fact>,
+        names: &Names,
+    ) -> Expected {
+        let attempt = self.attempts.get_mut(&process).expect("it is a proposer");
+        let of = attempt.ballot.expect("the proposer has a current ballot");
+        assert!(
+            self.cast.contains(&(of, value, from)),
+            "{from:?} did not vote"
+        );
+        attempt.votes.push(from);
+        attempt.votes.sort();
+        let (me, ballot) = (names.name(process), names.ballot_text(of));
+        let (have, need) = (attempt.votes.len(), self.phase2);
+        if have < need {
+            let voter = names.name(from);
+            let said = format!("{voter}’s vote reaches {me}: {have} of {need} needed for {ballot}");
+            return Some(("vote-counted", said));
+        }
+        attempt.done = true;
+        let who = list(&attempt.votes, names);
+        self.cancel_retry(process);
+        assert!(self.chosen.contains(&Vote { ballot: of, value }));
+        self.expect(Invariant::LearnedImpliesChosen, true, next);
+        let value = quoted(value, names);
+        let said = format!("{me} knows that {value} is chosen: {who} voted in {ballot}");
+        Some(("vote-quorum", said))
+    }
+
+    fn refused(
+        &mut self,
+        process: ProcessId,
+        from: ProcessId,
+        promised: Ballot,
+        names: &Names,
+    ) -> Expected {
+        let attempt = self.attempts.get_mut(&process).expect("it is a proposer");
+        attempt.refusals.push(from);
+        let (counted, prepared, need) = match attempt.value {
+            None => {
+                let promised = attempt.promises.iter().map(|(who, ..)| *who);
+                (promised.collect(), attempt.prepared.clone(), self.phase1)
+            }
+            Some(_) => (attempt.votes.clone(), self.acceptors.clone(), self.phase2),
+        };
+        let others = prepared
+            .iter()
+            .filter(|who| counted.contains(who) || !attempt.refusals.contains(who));
+        let (kind, rest) = match others.count() >= need {
+            true => ("nack-possible", "A quorum is still possible"),
+            false => (
+                "nack-too-few",
+                "Too few acceptors remain for a quorum, so a higher ballot is probably needed",
+            ),
+        };
+        let (me, from) = (names.name(process), names.name(from));
+        let ballot = names.ballot_text(attempt.ballot.expect("the proposer has a current ballot"));
+        let promised = names.ballot_text(promised);
+        let said =
+            format!("{me} hears that {from} refuses {ballot}: it has promised {promised}. {rest}");
+        Some((kind, said))
+    }
+}
