@@ -14,6 +14,7 @@ mod faults;
 mod features;
 mod history;
 mod import_cycles;
+mod key_sentences;
 mod library;
 mod link_fuzz;
 mod links;

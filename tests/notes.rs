@@ -47,6 +47,16 @@ fn note_text(run: &Run, note: usize) -> String {
     )
 }
 
+fn proposed_values(run: &Run) -> Vec<Arc<str>> {
+    run.scenario()
+        .commands()
+        .filter_map(|(_, command)| match command {
+            Command::Propose { value, .. } => Some(value.clone()),
+            _ => None,
+        })
+        .collect()
+}
+
 /// Returns the claims in `text` about chosen values, votes and crashes that are false in the run's current state.
 fn false_claims(run: &Run, text: &str) -> Vec<String> {
     let cluster = run.cluster();
@@ -56,14 +66,6 @@ fn false_claims(run: &Run, text: &str) -> Vec<String> {
             wrong.push(what);
         }
     };
-    let values: Vec<Arc<str>> = run
-        .scenario()
-        .commands()
-        .filter_map(|(_, command)| match command {
-            Command::Propose { value, .. } => Some(value.clone()),
-            _ => None,
-        })
-        .collect();
     let chosen = |value: &str| {
         let quorum = cluster.quorums().phase2();
         let mut tallies = cluster.votes_cast().iter();
@@ -71,7 +73,7 @@ fn false_claims(run: &Run, text: &str) -> Vec<String> {
             tally.voted_by.len() >= quorum && **cluster.text(tally.vote.value) == *value
         })
     };
-    for value in &values {
+    for value in &proposed_values(run) {
         let says = |what: &str| {
             let sentence = format!("“{value}” {what}");
             let question = format!("{sentence}?");
@@ -435,11 +437,10 @@ fn built_in_notes_follow_renamed_processes_and_changed_values() {
                 .rename(ProcessId(index as u16), &format!("new{name}"))
                 .unwrap();
         }
-        for (index, (_, command)) in scenario.script.iter_mut().enumerate() {
+        for (_, command) in &mut scenario.script {
             if let Command::Propose { value, process } = command {
                 // A process's equal values remain equal.
                 *value = format!("other{}{value}", process.0).into();
-                let _ = index;
             }
         }
         for note in &scenario.notes {

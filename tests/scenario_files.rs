@@ -35,6 +35,7 @@ fn a_minimal_file_gets_default_settings() {
 }
 
 #[test]
+#[expect(clippy::too_many_lines, reason = "one row per error")]
 fn every_error_names_its_field() {
     let message = |fields: &str| {
         with_script(&format!(

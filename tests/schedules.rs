@@ -36,6 +36,7 @@ fn at_most_one_value_is_chosen_and_every_learner_eventually_learns_it() {
 type RequiredEvent = (&'static str, fn(&Fact) -> bool);
 
 /// Returns the kinds of events that the schedules must produce, as a check of their coverage.
+#[expect(clippy::too_many_lines, reason = "one row per kind of event")]
 fn required_events() -> Vec<RequiredEvent> {
     use AcceptorStep::{AcceptRefused, PrepareRefused, Promised, Voted};
     use LearnerStep::{Confirmed, Learned};

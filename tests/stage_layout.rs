@@ -27,7 +27,7 @@ const STAGES: [(f64, f64); 4] = [
 /// The stage on that phone when a long note and a diagram of many processes take up room.
 const LOW_STAGE: (f64, f64) = (390.0, 372.0);
 
-/// The named bounding boxes of everything on the paused stage, and the number of messages that messages are off their links.
+/// The named bounding boxes of everything on the paused stage, and the number of messages that are off their links.
 struct Picture {
     nodes: Vec<(String, Area)>,
     texts: Vec<(String, Area)>,
@@ -67,18 +67,8 @@ impl Picture {
                 }
                 None => face(&cards, &names, quorums, spec, process, None),
             };
-            let Point { x, y } = figure.0;
             texts.extend(all.iter().map(|text| {
-                let Area { at, w, h } = text.area();
-                let at = Point {
-                    x: x + at.x * cards.scale,
-                    y: y + at.y * cards.scale,
-                };
-                let area = Area {
-                    at,
-                    w: w * cards.scale,
-                    h: h * cards.scale,
-                };
+                let area = on_stage(text.area(), figure.0, cards.scale);
                 (format!("“{}” on {}", text.says, spec.name), area)
             }));
         }
@@ -117,7 +107,7 @@ impl Picture {
         })
     }
 
-    /// Describes each overlap, each item outside the stage, and any messages that messages are off their links.
+    /// Describes each overlap, each item outside the stage, and any messages that are off their links.
     fn problems(&self, (width, height): (f64, f64)) -> Vec<String> {
         let mut wrong = Vec::new();
         let mut apart = |ones: &[(String, Area)], others: &[(String, Area)], same: bool| {
@@ -142,6 +132,19 @@ impl Picture {
             wrong.push(format!("{} messages are off their links", self.off_link));
         }
         wrong
+    }
+}
+
+/// Converts an area from the coordinates of a card to those of the stage.
+fn on_stage(Area { at, w, h }: Area, center: Point, scale: f64) -> Area {
+    let at = Point {
+        x: center.x + at.x * scale,
+        y: center.y + at.y * scale,
+    };
+    Area {
+        at,
+        w: w * scale,
+        h: h * scale,
     }
 }
 

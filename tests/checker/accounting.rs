@@ -35,6 +35,20 @@ fn outcome(query: &Query, scenario: Option<&Scenario>) -> String {
     })
 }
 
+fn client(number: u16) -> ProcessSpec {
+    ProcessSpec {
+        name: format!("C{number}").into(),
+        roles: Roles::CLIENT,
+    }
+}
+
+fn server(number: u16) -> ProcessSpec {
+    ProcessSpec {
+        name: format!("S{number}").into(),
+        roles: Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER),
+    }
+}
+
 /// Returns a scenario with random sizes, quorums, rules and extensions. Its script may slow a clock, wipe a disk and
 /// change the membership.
 fn random_cluster(random: &mut Nemesis) -> Scenario {
@@ -45,20 +59,7 @@ fn random_cluster(random: &mut Nemesis) -> Scenario {
     setup.protocol = ProtocolName::ALL[random.between(0, 9).min(2) as usize];
     let (mut first, mut script) = (2, Vec::new());
     if setup.protocol.has_log() {
-        let spec = |name: String, roles| ProcessSpec {
-            name: name.into(),
-            roles,
-        };
-        let server = |n| {
-            spec(
-                format!("S{n}"),
-                Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER),
-            )
-        };
-        setup.processes = (0..2)
-            .map(|n| spec(format!("C{n}"), Roles::CLIENT))
-            .chain((0..servers).map(server))
-            .collect();
+        setup.processes = (0..2).map(client).chain((0..servers).map(server)).collect();
         // A leaseholder answers no read while a write is pending, so stale reads need a client that pauses.
         let pause = Millis(if one_in(3) { 40 } else { 600 });
         (setup.heartbeat, setup.workload) = (Some(Millis(100)), Some(pause));

@@ -149,6 +149,7 @@ fn membership_changes_in_simulator_traces_are_validated() {
 }
 
 #[test]
+#[expect(clippy::too_many_lines, reason = "one row per bad input")]
 fn bad_input_is_refused_with_its_reason() {
     for (options, why) in [
         (

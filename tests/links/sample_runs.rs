@@ -184,6 +184,7 @@ pub fn branches() -> Run {
 }
 
 /// Returns a run that uses every command on messages and network links.
+#[expect(clippy::too_many_lines, reason = "one row per kind of command")]
 pub fn messages() -> Run {
     let mut scenario = built_in("hello").unwrap();
     scenario.setup.network.hold = true;

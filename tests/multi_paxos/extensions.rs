@@ -309,13 +309,8 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
     let Some(&holder) = servers.iter().find(|id| cluster.lease_of(**id).is_some()) else {
         return;
     };
-    let apply = |cluster: &mut Cluster, events: &mut Vec<Event>, command| {
-        if cluster.check(&command).is_ok() {
-            cluster.apply(command, events);
-        }
-    };
     let speed = [50, 50, 100][nemesis.between(0, 2) as usize];
-    apply(
+    try_apply(
         cluster,
         events,
         Command::Clock {
@@ -323,13 +318,26 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
             speed,
         },
     );
+    isolate(holder, &servers, nemesis, cluster, events);
+    read_and_write(holder, &servers, nemesis, cluster, events);
+    Nemesis::heal(cluster, events);
+}
+
+/// Cuts the links from `holder` to the servers, and later those back to it.
+fn isolate(
+    holder: ProcessId,
+    servers: &[ProcessId],
+    nemesis: &mut Nemesis,
+    cluster: &mut Cluster,
+    events: &mut Vec<Event>,
+) {
     // The links to the holder are cut later, so grants that are in flight still arrive.
     let late = nemesis.between(0, 1) * nemesis.between(1, 1_500);
     let grants = cluster
         .under_way()
         .filter(|its| its.to == holder && !its.is_own());
     for id in grants.map(|its| its.id).collect::<Vec<_>>() {
-        apply(
+        try_apply(
             cluster,
             events,
             Command::Delay {
@@ -338,8 +346,8 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
             },
         );
     }
-    for &to in &servers {
-        apply(
+    for &to in servers {
+        try_apply(
             cluster,
             events,
             Command::Cut {
@@ -352,8 +360,8 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
         );
     }
     cluster.run_until(cluster.now().after(Millis(u64::from(late) + 80)), events);
-    for &from in &servers {
-        apply(
+    for &from in servers {
+        try_apply(
             cluster,
             events,
             Command::Cut {
@@ -365,6 +373,16 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
             },
         );
     }
+}
+
+/// Proposes reads at all servers, and writes at servers other than `holder`, which sometimes restart instead.
+fn read_and_write(
+    holder: ProcessId,
+    servers: &[ProcessId],
+    nemesis: &mut Nemesis,
+    cluster: &mut Cluster,
+    events: &mut Vec<Event>,
+) {
     for _ in 0..40 {
         cluster.run_until(
             cluster.now().after(Millis(nemesis.between(0, 150).into())),
@@ -378,7 +396,7 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
         match nemesis.between(0, 9) {
             _ if process == holder => {}
             0 => {
-                apply(
+                try_apply(
                     cluster,
                     events,
                     Command::Crash {
@@ -386,15 +404,21 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
                         amnesia: Amnesia::NONE,
                     },
                 );
-                apply(cluster, events, Command::Restart { process });
+                try_apply(cluster, events, Command::Restart { process });
             }
-            _ => apply(cluster, events, propose(process, "add y 1", events.len())),
+            _ => try_apply(cluster, events, propose(process, "add y 1", events.len())),
         }
-        for &reader in &servers {
-            apply(cluster, events, propose(reader, "get y", events.len()));
+        for &reader in servers {
+            try_apply(cluster, events, propose(reader, "get y", events.len()));
         }
     }
-    Nemesis::heal(cluster, events);
+}
+
+/// Applies a command unless the cluster would refuse it.
+fn try_apply(cluster: &mut Cluster, events: &mut Vec<Event>, command: Command) {
+    if cluster.check(&command).is_ok() {
+        cluster.apply(command, events);
+    }
 }
 
 /// Runs three servers and two busy clients under random faults. With `has_window`, membership changes bring in up to

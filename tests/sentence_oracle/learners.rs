@@ -13,6 +13,21 @@ pub struct Heard {
     learned: Option<Value>,
 }
 
+impl Heard {
+    /// Returns each acceptor's first vote that counts together with `vote`. With `adds`, votes of any ballot count.
+    fn counted_with(&self, vote: Vote, adds: bool) -> Vec<(ProcessId, Ballot)> {
+        let counts_with =
+            |other: &Vote| other.value == vote.value && (adds || other.ballot == vote.ballot);
+        let mut counted: Vec<(ProcessId, Ballot)> = Vec::new();
+        for (who, other) in self.votes.iter().filter(|(_, other)| counts_with(other)) {
+            if counted.iter().all(|(known, _)| known != who) {
+                counted.push((*who, other.ballot));
+            }
+        }
+        counted
+    }
+}
+
 impl Record {
     /// Records a vote that reaches a learner, and returns the kind and text of the expected sentence.
     pub fn learner(
@@ -27,15 +42,7 @@ impl Record {
         let was_cast = self.cast.contains(&(vote.ballot, vote.value, from));
         assert!(was_cast, "{from:?} never voted for {vote:?}");
         let heard = self.heard.get_mut(&process).expect("it is a learner");
-        let counts_with =
-            |other: &Vote| other.value == vote.value && (adds || other.ballot == vote.ballot);
-        // The first vote of each acceptor that counts together with this one.
-        let mut counted: Vec<(ProcessId, Ballot)> = Vec::new();
-        for (who, other) in heard.votes.iter().filter(|(_, other)| counts_with(other)) {
-            if counted.iter().all(|(known, _)| known != who) {
-                counted.push((*who, other.ballot));
-            }
-        }
+        let mut counted = heard.counted_with(vote, adds);
         heard.votes.push((from, vote));
         let (who, ballot) = (names.name(process), names.ballot_text(vote.ballot));
         let value = quoted(vote.value, names);
@@ -82,32 +89,46 @@ impl Record {
             self.is_chosen(vote.value),
             next,
         );
-        let (across, evidence) = evidence(&counted, names);
-        Some(match before {
-            None => (
-                if across { "learned-across" } else { "learned" },
-                format!("{who} learns {value}: {evidence}"),
-            ),
-            Some(known) if known == vote.value => (
-                "confirmed",
-                format!(
-                    "{who} hears that ballot {ballot} also chose {value}, which it has already \
-                     learned"
-                ),
-            ),
-            Some(known) => (
-                "contradicted",
-                format!(
-                    "{who} has a quorum of votes for {value}: {evidence}. But it had already \
-                     learned {}",
-                    quoted(known, names)
-                ),
-            ),
-        })
+        Some(quorum_sentence(process, vote, before, &counted, names))
     }
 
     pub fn is_chosen(&self, value: Value) -> bool {
         self.chosen.iter().any(|chosen| chosen.value == value)
+    }
+}
+
+/// Returns the kind and text of the sentence for a vote that completes a quorum. `before` is the value that the learner
+/// had already learned.
+fn quorum_sentence(
+    process: ProcessId,
+    vote: Vote,
+    before: Option<Value>,
+    counted: &[(ProcessId, Ballot)],
+    names: &Names,
+) -> (&'static str, String) {
+    let (who, ballot) = (names.name(process), names.ballot_text(vote.ballot));
+    let value = quoted(vote.value, names);
+    let (across, evidence) = evidence(counted, names);
+    match before {
+        None => (
+            if across { "learned-across" } else { "learned" },
+            format!("{who} learns {value}: {evidence}"),
+        ),
+        Some(known) if known == vote.value => (
+            "confirmed",
+            format!(
+                "{who} hears that ballot {ballot} also chose {value}, which it has already \
+                 learned"
+            ),
+        ),
+        Some(known) => (
+            "contradicted",
+            format!(
+                "{who} has a quorum of votes for {value}: {evidence}. But it had already \
+                 learned {}",
+                quoted(known, names)
+            ),
+        ),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The oracle's model of a proposer: tracks its current ballot, and computes the sentence for each of its steps.
 
 use paxos_playground::base::{Ballot, ProcessId, Value, Vote};
-use paxos_playground::protocol::single::{Invariant, Message, Mutation, ProposerStep};
+use paxos_playground::protocol::single::{Invariant, Message, Mutation, Mutations, ProposerStep};
 use paxos_playground::simulation::{Envelope, Fact, Names, PrepareTo};
 
 use super::record::{Record, list, quoted, vote_text};
@@ -60,6 +60,56 @@ impl Attempt {
         {
             self.prepared.push(envelope.to);
         }
+    }
+
+    /// Returns the highest reported vote, and the vote that the proposer adopts under `mutations`.
+    fn reported_votes(&self, mutations: Mutations) -> (Option<Vote>, Option<Vote>) {
+        let reports = self.promises.iter().filter_map(|(.., vote)| *vote);
+        // Among votes of the same ballot, take the one reported first.
+        let ballots = || reports.clone().map(|vote| vote.ballot);
+        let first_in = |ballot: Option<Ballot>| {
+            let mut reports = reports.clone();
+            reports.find(|vote| Some(vote.ballot) == ballot)
+        };
+        let highest = first_in(ballots().max());
+        let taken = if mutations.has(Mutation::AnyVote) {
+            reports.clone().next_back()
+        } else if mutations.has(Mutation::LowestVote) {
+            first_in(ballots().min())
+        } else if mutations.has(Mutation::MostVotes) {
+            let times = |value| reports.clone().filter(|vote| vote.value == value).count();
+            let most = reports.clone().map(|vote| times(vote.value)).max();
+            reports.clone().find(|vote| Some(times(vote.value)) == most)
+        } else {
+            highest
+        };
+        (highest, taken)
+    }
+
+    /// Returns the acceptors that have promised, and a clause on why they are not a true quorum for the ballot `of`,
+    /// which is empty if they are.
+    fn quorum(&self, of: Ballot, need: usize, names: &Names) -> (Vec<ProcessId>, String) {
+        let mut who: Vec<ProcessId> = self.promises.iter().map(|(who, ..)| *who).collect();
+        who.sort();
+        who.dedup();
+        let older = self.promises.iter().filter(|(_, given, _)| *given != of);
+        let older: Vec<String> = older
+            .map(|(who, given, _)| {
+                format!(
+                    "{} promised {}",
+                    names.name(*who),
+                    names.ballot_text(*given)
+                )
+            })
+            .collect();
+        let but = if who.len() < need {
+            ", although one was counted more than once (broken rule)".into()
+        } else if older.is_empty() {
+            String::new()
+        } else {
+            format!(", although {} (broken rule)", older.join(", "))
+        };
+        (who, but)
     }
 
     fn begin(&mut self, ballot: Ballot, own_value: Value) {
@@ -206,74 +256,9 @@ impl Record {
             return Some(("promise-counted", said));
         }
         let own_value = attempt.own_value.expect("a ballot starts with a value");
-        let reports = attempt.promises.iter().filter_map(|(.., vote)| *vote);
-        // Among votes of the same ballot, take the one reported first.
-        let ballots = || reports.clone().map(|vote| vote.ballot);
-        let first_in = |ballot: Option<Ballot>| {
-            let mut reports = reports.clone();
-            reports.find(|vote| Some(vote.ballot) == ballot)
-        };
-        let highest = first_in(ballots().max());
-        let taken = if mutations.has(Mutation::AnyVote) {
-            reports.clone().next_back()
-        } else if mutations.has(Mutation::LowestVote) {
-            first_in(ballots().min())
-        } else if mutations.has(Mutation::MostVotes) {
-            let times = |value| reports.clone().filter(|vote| vote.value == value).count();
-            let most = reports.clone().map(|vote| times(vote.value)).max();
-            reports.clone().find(|vote| Some(times(vote.value)) == most)
-        } else {
-            highest
-        };
-        let (kind, value, reason) = match (highest, taken) {
-            (Some(highest), Some(taken)) => {
-                let must = format!(
-                    ". The highest vote reported is for {}",
-                    vote_text(highest, names)
-                );
-                if mutations.has(Mutation::OwnValueAlways) {
-                    let but = match highest.value == own_value {
-                        true => ", which is also its own value: it sends ",
-                        false => ", but it sends ",
-                    };
-                    ("insisted", own_value, must + but)
-                } else if taken.ballot != highest.ballot {
-                    let instead = vote_text(taken, names);
-                    let but = format!(", but it adopts {instead} and sends ");
-                    ("misled", taken.value, must + &but)
-                } else {
-                    let must = format!(
-                        ". The highest vote reported is for {}",
-                        vote_text(taken, names)
-                    );
-                    ("adopted", taken.value, must + ", so it must send ")
-                }
-            }
-            _ => {
-                let free = ". No vote was reported, so it is free to send ";
-                ("own", own_value, free.into())
-            }
-        };
-        let mut who: Vec<ProcessId> = attempt.promises.iter().map(|(who, ..)| *who).collect();
-        who.sort();
-        who.dedup();
-        let older = attempt.promises.iter().filter(|(_, given, _)| *given != of);
-        let older: Vec<String> = older
-            .map(|(who, given, _)| {
-                format!(
-                    "{} promised {}",
-                    names.name(*who),
-                    names.ballot_text(*given)
-                )
-            })
-            .collect();
-        let but = if who.len() < need {
-            ", although one was counted more than once (broken rule)".into()
-        } else if older.is_empty() {
-            String::new()
-        } else {
-            format!(", although {} (broken rule)", older.join(", "))
-        };
+        let (highest, taken) = attempt.reported_votes(mutations);
+        let (kind, value, reason) = pick_value(highest, taken, own_value, mutations, names);
+        let (who, but) = attempt.quorum(of, need, names);
         attempt.value = Some(value);
         let accept = format!("Accept({ballot}, {})", names.value_text(value));
         let instead = match kind == "adopted" && value != own_value {
@@ -360,5 +345,44 @@ impl Record {
         let said =
             format!("{me} hears that {from} refuses {ballot}: it has promised {promised}. {rest}");
         Some((kind, said))
+    }
+}
+
+/// Returns the kind of sentence for a quorum of promises, the value to propose, and the clause that explains the value.
+fn pick_value(
+    highest: Option<Vote>,
+    taken: Option<Vote>,
+    own_value: Value,
+    mutations: Mutations,
+    names: &Names,
+) -> (&'static str, Value, String) {
+    match (highest, taken) {
+        (Some(highest), Some(taken)) => {
+            let must = format!(
+                ". The highest vote reported is for {}",
+                vote_text(highest, names)
+            );
+            if mutations.has(Mutation::OwnValueAlways) {
+                let but = match highest.value == own_value {
+                    true => ", which is also its own value: it sends ",
+                    false => ", but it sends ",
+                };
+                ("insisted", own_value, must + but)
+            } else if taken.ballot != highest.ballot {
+                let instead = vote_text(taken, names);
+                let but = format!(", but it adopts {instead} and sends ");
+                ("misled", taken.value, must + &but)
+            } else {
+                let must = format!(
+                    ". The highest vote reported is for {}",
+                    vote_text(taken, names)
+                );
+                ("adopted", taken.value, must + ", so it must send ")
+            }
+        }
+        _ => {
+            let free = ". No vote was reported, so it is free to send ";
+            ("own", own_value, free.into())
+        }
     }
 }

@@ -174,22 +174,7 @@ impl Record {
             Fact::Restarted { process, .. } => Some(("restarted", self.restart(*process, names))),
             Fact::TimedOut {
                 process, by_hand, ..
-            } => {
-                let left = self.attempts[process].unfinished();
-                let ballot =
-                    names.ballot_text(left.expect("the proposer has an unfinished ballot"));
-                let who = names.name(*process);
-                let due = self.retries.remove(process);
-                assert!(
-                    *by_hand || due.is_none_or(|due| due == event.at),
-                    "{event:?}"
-                );
-                let said = match by_hand {
-                    true => format!("{who} abandons ballot {ballot} early and tries a higher one"),
-                    false => format!("Ballot {ballot} times out: {who} tries a higher one"),
-                };
-                Some(("timed-out", said))
-            }
+            } => self.timed_out(*process, *by_hand, event, names),
             Fact::BacksOff { process, until, .. } => {
                 let left = self.attempts[process].unfinished();
                 let ballot =
@@ -208,6 +193,28 @@ impl Record {
         }
     }
 
+    fn timed_out(
+        &mut self,
+        process: ProcessId,
+        is_manual: bool,
+        event: &Event,
+        names: &Names,
+    ) -> Expected {
+        let left = self.attempts[&process].unfinished();
+        let ballot = names.ballot_text(left.expect("the proposer has an unfinished ballot"));
+        let who = names.name(process);
+        let due = self.retries.remove(&process);
+        assert!(
+            is_manual || due.is_none_or(|due| due == event.at),
+            "{event:?}"
+        );
+        let said = match is_manual {
+            true => format!("{who} abandons ballot {ballot} early and tries a higher one"),
+            false => format!("Ballot {ballot} times out: {who} tries a higher one"),
+        };
+        Some(("timed-out", said))
+    }
+
     /// Cancels the proposer's pending retry.
     pub fn cancel_retry(&mut self, process: ProcessId) {
         self.retries.remove(&process);
@@ -220,111 +227,125 @@ impl Record {
         next: Option<&Fact>,
         names: &Names,
     ) -> Expected {
-        let who = names.name(process);
-        let message = paxos_message(
-            self.arrived
-                .as_ref()
-                .expect("a message was delivered before this step"),
-        );
+        let arrived = self.arrived.as_ref();
+        let message = paxos_message(arrived.expect("a message was delivered before this step"));
         let ballot = message.ballot();
+        match message {
+            Message::Prepare { .. } => self.on_prepare(process, ballot, names),
+            Message::Accept { value, .. } => {
+                self.on_accept(process, Vote { ballot, value }, next, names)
+            }
+            _ => panic!("{step:?} for {message:?}"),
+        }
+    }
+
+    fn on_prepare(&mut self, process: ProcessId, ballot: Ballot, names: &Names) -> Expected {
+        let who = names.name(process);
         let (mutations, stored) = (self.mutations, self.stored[&process]);
         let of = |ballot: Ballot| names.ballot_text(ballot);
-        let has = if mutations.amnesia().promise {
+        let has = self.has_or_remembers();
+        let again = match stored.promised {
+            Some(same) if same == ballot => mutations
+                .has(Mutation::AnswersEqualPrepare)
+                .then(|| ", which it has already promised".to_owned()),
+            Some(higher) if higher > ballot => mutations
+                .has(Mutation::AnswersAnyPrepare)
+                .then(|| format!(", and keeps its promise for {}", of(higher))),
+            _ => None,
+        };
+        if let Some(why) = again {
+            let report = self.report(stored, names);
+            let said = format!("{who} answers the Prepare for {}{why}{report}", of(ballot));
+            return Some(("promised-again", said));
+        }
+        if stored.promised == Some(ballot) {
+            let said = format!("{who} does nothing: it has already promised {}", of(ballot));
+            return Some(("already", said));
+        }
+        if let Some(higher) = stored.promised.filter(|promised| *promised > ballot) {
+            let (low, high) = (of(ballot), of(higher));
+            let said = format!("{who} refuses Prepare({low}): it has promised {high}");
+            return Some(("prepare-refused", said));
+        }
+        let reason = match stored.promised {
+            None => format!(": it {has} no earlier promise"),
+            Some(lower) => format!(": higher than {}", of(lower)),
+        };
+        let report = self.report(stored, names);
+        self.stored.get_mut(&process).unwrap().promised = Some(ballot);
+        let said = format!("{who} promises {}{reason}{report}", of(ballot));
+        Some(("promised", said))
+    }
+
+    fn on_accept(
+        &mut self,
+        process: ProcessId,
+        vote: Vote,
+        next: Option<&Fact>,
+        names: &Names,
+    ) -> Expected {
+        let who = names.name(process);
+        let (mutations, stored) = (self.mutations, self.stored[&process]);
+        let of = |ballot: Ballot| names.ballot_text(ballot);
+        let has = self.has_or_remembers();
+        let ballot = vote.ballot;
+        let ignores = mutations.has(Mutation::AcceptIgnoresPromise);
+        if let Some(higher) = stored
+            .promised
+            .filter(|promised| *promised > ballot && !ignores)
+        {
+            let (low, high) = (of(ballot), of(higher));
+            let said = format!("{who} refuses to vote in ballot {low}: it has promised {high}");
+            return Some(("accept-refused", said));
+        }
+        if let Some((kind, why)) = self.reason_not_to_vote(stored, vote, names) {
+            let low = of(ballot);
+            return Some((kind, format!("{who} does not vote in ballot {low}{why}")));
+        }
+        let keeps_highest = mutations.has(Mutation::KeepsHighestVote);
+        let keeps = keeps_highest || mutations.has(Mutation::AcceptKeepsPromise);
+        let higher = stored.vote.filter(|known| known.ballot > ballot);
+        let now = Stored {
+            promised: if keeps { stored.promised } else { Some(ballot) },
+            vote: higher.filter(|_| keeps_highest).or(Some(vote)),
+        };
+        self.stored.insert(process, now);
+        if now == stored && stored.vote == Some(vote) {
+            let said = format!("{who} repeats its vote for {}", vote_text(vote, names));
+            return Some(("voted-again", said));
+        }
+        let reason = match stored.promised {
+            None => format!(": it {has} no promise"),
+            Some(same) if same == ballot => format!(": it {has} no higher promise"),
+            Some(lower) if lower < ballot => {
+                format!(": higher than {}, its last promise", of(lower))
+            }
+            Some(higher) => {
+                let high = of(higher);
+                format!(" although it has promised {high} (broken rule)")
+            }
+        };
+        self.votes(process, vote, next);
+        let remark = match now.vote == Some(vote) {
+            true if now.promised < Some(ballot) => ". The vote does not raise its promise".into(),
+            true => String::new(),
+            false => format!(
+                ". It keeps its vote for {}",
+                vote_text(now.vote.expect("the acceptor has a higher vote"), names)
+            ),
+        };
+        Some((
+            "voted",
+            format!("{who} votes for {}{reason}{remark}", vote_text(vote, names)),
+        ))
+    }
+
+    /// Returns the verb for an acceptor's promise, which is "remembers" if promises can be forgotten.
+    fn has_or_remembers(&self) -> &'static str {
+        if self.mutations.amnesia().promise {
             "remembers"
         } else {
             "has"
-        };
-        match message {
-            Message::Prepare { .. } => {
-                let again = match stored.promised {
-                    Some(same) if same == ballot => mutations
-                        .has(Mutation::AnswersEqualPrepare)
-                        .then(|| ", which it has already promised".to_owned()),
-                    Some(higher) if higher > ballot => mutations
-                        .has(Mutation::AnswersAnyPrepare)
-                        .then(|| format!(", and keeps its promise for {}", of(higher))),
-                    _ => None,
-                };
-                if let Some(why) = again {
-                    let report = self.report(stored, names);
-                    let said = format!("{who} answers the Prepare for {}{why}{report}", of(ballot));
-                    return Some(("promised-again", said));
-                }
-                if stored.promised == Some(ballot) {
-                    let said =
-                        format!("{who} does nothing: it has already promised {}", of(ballot));
-                    return Some(("already", said));
-                }
-                if let Some(higher) = stored.promised.filter(|promised| *promised > ballot) {
-                    let (low, high) = (of(ballot), of(higher));
-                    let said = format!("{who} refuses Prepare({low}): it has promised {high}");
-                    return Some(("prepare-refused", said));
-                }
-                let reason = match stored.promised {
-                    None => format!(": it {has} no earlier promise"),
-                    Some(lower) => format!(": higher than {}", of(lower)),
-                };
-                let report = self.report(stored, names);
-                self.stored.get_mut(&process).unwrap().promised = Some(ballot);
-                let said = format!("{who} promises {}{reason}{report}", of(ballot));
-                Some(("promised", said))
-            }
-            Message::Accept { value, .. } => {
-                let vote = Vote { ballot, value };
-                let ignores = mutations.has(Mutation::AcceptIgnoresPromise);
-                if let Some(higher) = stored
-                    .promised
-                    .filter(|promised| *promised > ballot && !ignores)
-                {
-                    let (low, high) = (of(ballot), of(higher));
-                    let said =
-                        format!("{who} refuses to vote in ballot {low}: it has promised {high}");
-                    return Some(("accept-refused", said));
-                }
-                if let Some((kind, why)) = self.reason_not_to_vote(stored, vote, names) {
-                    let low = of(ballot);
-                    return Some((kind, format!("{who} does not vote in ballot {low}{why}")));
-                }
-                let keeps_highest = mutations.has(Mutation::KeepsHighestVote);
-                let keeps = keeps_highest || mutations.has(Mutation::AcceptKeepsPromise);
-                let higher = stored.vote.filter(|known| known.ballot > ballot);
-                let now = Stored {
-                    promised: if keeps { stored.promised } else { Some(ballot) },
-                    vote: higher.filter(|_| keeps_highest).or(Some(vote)),
-                };
-                self.stored.insert(process, now);
-                if now == stored && stored.vote == Some(vote) {
-                    let said = format!("{who} repeats its vote for {}", vote_text(vote, names));
-                    return Some(("voted-again", said));
-                }
-                let reason = match stored.promised {
-                    None => format!(": it {has} no promise"),
-                    Some(same) if same == ballot => format!(": it {has} no higher promise"),
-                    Some(lower) if lower < ballot => {
-                        format!(": higher than {}, its last promise", of(lower))
-                    }
-                    Some(higher) => {
-                        let high = of(higher);
-                        format!(" although it has promised {high} (broken rule)")
-                    }
-                };
-                self.votes(process, vote, next);
-                let remark = match now.vote == Some(vote) {
-                    true if now.promised < Some(ballot) => {
-                        ". The vote does not raise its promise".into()
-                    }
-                    true => String::new(),
-                    false => format!(
-                        ". It keeps its vote for {}",
-                        vote_text(now.vote.expect("the acceptor has a higher vote"), names)
-                    ),
-                };
-                Some((
-                    "voted",
-                    format!("{who} votes for {}{reason}{remark}", vote_text(vote, names)),
-                ))
-            }
-            _ => panic!("{step:?} for {message:?}"),
         }
     }
 

@@ -115,6 +115,7 @@ fn link_and_network_faults_have_the_expected_sentences() {
 }
 
 #[test]
+#[expect(clippy::too_many_lines, reason = "one row per kind of loss")]
 fn crashes_and_restarts_say_what_was_lost_and_what_remains() {
     let (promise, voted) = (Some(n(2)), Some(vote(1, HELLO)));
     let stored = |(promised, vote)| Acceptor::stored(promised, vote);

@@ -234,6 +234,7 @@ fn chosen_values_have_the_expected_sentences() {
 }
 
 #[test]
+#[expect(clippy::too_many_lines, reason = "one row per sentence")]
 fn joins_cancellations_and_refusals_have_the_expected_sentences() {
     let propose = |value: &str| Command::Propose {
         process: P,

@@ -192,6 +192,7 @@ fn a_message_that_a_proposer_ignores_says_why() {
 }
 
 #[test]
+#[expect(clippy::too_many_lines, reason = "one row per sentence")]
 fn acceptor_steps_have_the_expected_sentences() {
     let did = |step| Fact::Step {
         process: A,

@@ -194,7 +194,7 @@ fn add_role(
     }
 }
 
-/// A cluster whose every event is checked by a [`Observer`].
+/// A cluster whose every event is checked by an [`Observer`].
 struct ObservedCluster {
     cluster: Cluster,
     observer: Observer,
