@@ -112,6 +112,13 @@ fn at_most_twenty_presentation_files_are_protocol_specific_and_no_scene_file_is(
         "{}: {files:#?}",
         files.len()
     );
+    let all = modules::uses();
+    for place in SCENE {
+        assert!(
+            all.keys().any(|file| file.starts_with(place)),
+            "{place} has moved"
+        );
+    }
     files.retain(|file| is_in(file, &SCENE));
     assert!(
         files.is_empty(),

@@ -93,7 +93,7 @@ fn symmetry_preserves_the_verdict_with_unequal_amnesia_budgets() {
                     phase2,
                     ..Model::new(2, 2, 2)
                 };
-                compare_searches(&model);
+                assert!(compare_searches(&model), "did not finish: {model:?}");
             }
         }
     }
