@@ -1,4 +1,5 @@
-//! Somebody's blog: a page on another origin than the site, in which the site is embedded.
+//! A third-party page that embeds the playground from another origin, and the methods of [`Page`] that work with such
+//! pages and their frames.
 
 use axum::Router;
 use axum::handler::Handler;
@@ -13,15 +14,15 @@ use crate::driver::built_site;
 use crate::page::Page;
 use crate::site::listen;
 
-/// A host of one page, until it is dropped. Below `/own/` it has a copy of the site, and below
-/// `/broken/` nothing of it but the element.
+/// A web server for one HTML page, which runs until it is dropped. It also serves a copy of the site under `/own/`, and
+/// `embed.js` without the rest of the site under `/broken/`.
 pub struct Blog {
     port: u16,
     serving: JoinHandle<()>,
 }
 
 impl Blog {
-    /// Serve a page, maybe with a content security policy.
+    /// Serves `page`, with an optional content security policy.
     pub async fn serve(page: String, policy: Option<String>) -> Self {
         let name = match policy {
             Some(_) => header::CONTENT_SECURITY_POLICY,
@@ -31,7 +32,7 @@ impl Blog {
         Self::answer(move || async move { ([(name, policy)], Html(page)) }, &[]).await
     }
 
-    /// Serve a page, and send these headers with it and with the copy of the site.
+    /// Serves `page`, and adds `headers` to every response, including those for the copy of the site.
     pub async fn with_headers(page: String, headers: &[(&'static str, &'static str)]) -> Self {
         Self::answer(move || async move { Html(page) }, headers).await
     }
@@ -61,17 +62,17 @@ impl Blog {
             .layer(with_headers);
         let serving = tokio::spawn(async move {
             let served = axum::serve(listener, app).await;
-            served.expect("axum serves for ever");
+            served.expect("axum serves until it is aborted");
         });
         Self { port, serving }
     }
 
-    /// Where it is: another origin than the site, on the same machine.
+    /// Returns the page's URL. Its origin differs from the site's only by port.
     pub fn address(&self) -> String {
         format!("http://127.0.0.1:{}/", self.port)
     }
 
-    /// The same under a name that makes it another site for the browser.
+    /// Returns the page's URL with the host name `localhost`, which the browser treats as cross-site.
     pub fn foreign_address(&self) -> String {
         format!("http://localhost:{}/", self.port)
     }
@@ -84,31 +85,33 @@ impl Drop for Blog {
 }
 
 impl Page {
-    /// Where the site is, with a slash at its end.
+    /// Returns the site's URL, with a trailing slash.
     pub fn site(&self) -> &str {
         &self.base
     }
 
-    /// Open any page.
+    /// Navigates to any URL, without waiting for the playground.
     pub async fn visit(&self, address: &str) {
         self.did(format!("visits {address}"));
         let opened = self.session.goto(address).await;
         opened.unwrap_or_else(|error| panic!("the page does not open: {error}"));
     }
 
-    /// Look into the frame of the embed with this number, from 0, once it is usable.
+    /// Switches to the frame of the `<paxos-playground>` element with this zero-based index, and waits until it is
+    /// ready.
     pub async fn enter(&self, number: usize) {
         let script = "const all = document.querySelectorAll('paxos-playground');
             return all[arguments[0]]?.shadowRoot?.querySelector('iframe[src]') ?? null";
         self.enter_found(script, number).await;
     }
 
-    /// Look into the frame with this number, from 0, which stands in the page itself.
+    /// Switches to the plain `<iframe>` with this zero-based index, and waits until it is ready.
     pub async fn enter_plain(&self, number: usize) {
         let script = "return document.querySelectorAll('iframe')[arguments[0]] ?? null";
         self.enter_found(script, number).await;
     }
 
+    /// Switches to the frame that `script` returns for `number`, and waits until it is ready.
     async fn enter_found(&self, script: &str, number: usize) {
         let what = format!("embed {number} has a frame");
         let frame = self
@@ -118,30 +121,30 @@ impl Page {
             })
             .await;
         frame.enter_frame().await.expect("a frame can be entered");
-        // A frame of another site may be given to another process meanwhile, which answers nothing.
+        // A cross-site frame may move to another browser process meanwhile, and the script then returns null.
         let ready = "return document.documentElement?.dataset.ready === 'true'";
-        self.wait_until("the frame is usable", async |page| {
+        self.wait_until("the frame is ready", async |page| {
             page.ask::<Option<bool>>(ready).await == Some(true)
         })
         .await;
     }
 
-    /// Look at the page around again.
+    /// Switches back to the top-level page.
     pub async fn leave(&self) {
         let left = self.session.enter_default_frame().await;
-        left.expect("there is a page around");
+        left.expect("the top-level page exists");
     }
 
-    /// Wait for what an asynchronous script in the page returns; what it throws comes as text.
+    /// Runs `body` as an async function in the page and returns its result. A thrown error is returned as a string.
     pub async fn promised<T: serde::de::DeserializeOwned>(&self, body: &str) -> T {
         let script = format!(
             "const done = arguments[arguments.length - 1];
             (async () => {{ {body} }})().then(done, error => done(String(error)))"
         );
         let answer = self.session.execute_async(script, vec![]).await;
-        let answer = answer.unwrap_or_else(|error| panic!("cannot ask the page: {error}"));
+        let answer = answer.unwrap_or_else(|error| panic!("the script failed: {error}"));
         answer
             .convert()
-            .unwrap_or_else(|error| panic!("unexpected answer {}: {error}", answer.json()))
+            .unwrap_or_else(|error| panic!("unexpected script result {}: {error}", answer.json()))
     }
 }

@@ -1,4 +1,4 @@
-//! Chromium, and what only it and its driver understand.
+//! Starts Chromium and implements the operations that WebDriver lacks with the Chrome DevTools Protocol.
 
 use std::cell::Cell;
 use std::fs;
@@ -11,7 +11,7 @@ use crate::engine::Outcome;
 use crate::running::Running;
 use crate::wire::Wire;
 
-/// Headless, alone, and quiet on the network.
+/// The flags for a headless browser without background network traffic.
 const FLAGS: [&str; 10] = [
     "--headless=new",
     "--no-sandbox",
@@ -25,8 +25,11 @@ const FLAGS: [&str; 10] = [
     "--window-size=1440,900",
 ];
 
-/// What a story has of a browser: its tabs, and a socket to the browser itself, for the driver speaks to
-/// tabs alone. A context for each story would be a window for each, which takes a sixth of the machine.
+/// One test's connection to Chromium: the WebDriver session, and a DevTools socket to the browser itself, because the
+/// driver addresses only tabs.
+///
+/// Tests share one browser context. A context per test would need a window per test, which costs a sixth of the
+/// machine.
 pub struct Chromium {
     pub session: WebDriver,
     pub running: Cell<Option<Running>>,
@@ -34,10 +37,10 @@ pub struct Chromium {
 }
 
 impl Chromium {
-    /// A browser that is as if it was new.
+    /// Opens a new tab in an idle or newly started browser.
     ///
     /// # Errors
-    /// One sentence that says what is missing and what installs it.
+    /// Fails if the browser or its driver is missing. The message says how to install it.
     pub async fn start() -> Outcome<Self> {
         let running = Running::take(start).await?;
         let wire = Wire::connect(&running.address).await;
@@ -49,16 +52,16 @@ impl Chromium {
         let tab = chromium.new_tab().await?;
         let turned = chromium.session.switch_to_window(tab).await;
         turned.map_err(|error| error.to_string())?;
-        // What the browser said before is not about this story.
+        // Discard the console messages of earlier tests.
         chromium.console().await?;
         Ok(chromium)
     }
 
-    /// A further tab of the same user, in front.
+    /// Opens another tab in the foreground. It shares the storage of the other tabs.
     pub async fn new_tab(&self) -> Outcome<WindowHandle> {
         let empty = json!({ "url": "about:blank" });
         let tab = self.wire.command("Target.createTarget", empty).await?;
-        let tab = tab["targetId"].as_str().expect("it has a name");
+        let tab = tab["targetId"].as_str().expect("the new tab has an id");
         Ok(WindowHandle::from(tab.to_owned()))
     }
 
@@ -102,6 +105,7 @@ impl Chromium {
     }
 }
 
+/// Starts the driver and a browser with a new profile.
 async fn start() -> Outcome<Running> {
     let browser = find_program(&["chromium", "google-chrome"])?;
     let driver = find_program(&["chromedriver"])?;
@@ -122,7 +126,9 @@ async fn start() -> Outcome<Running> {
     let session = connect(port, wanted).await;
     let told = fs::read_to_string(folder.0.join("DevToolsActivePort"));
     let told = told.map_err(|error| error.to_string())?;
-    let (port, path) = told.split_once('\n').expect("a port and a path");
+    let (port, path) = told
+        .split_once('\n')
+        .expect("DevToolsActivePort has a port and a path");
     let home = session.window().await;
     Ok(Running {
         home: home.map_err(|error| error.to_string())?,
@@ -133,7 +139,7 @@ async fn start() -> Outcome<Running> {
     })
 }
 
-/// The port, if this line of the driver's output tells it.
+/// Parses the port from the line in which the driver announces it.
 fn port(line: &str) -> Option<u16> {
     let (_, port) = line.split_once("started successfully on port ")?;
     port.trim_end_matches('.').parse().ok()

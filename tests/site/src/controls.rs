@@ -1,5 +1,4 @@
-//! Controls, found as a screen reader finds them: by role and accessible name, which the browser
-//! itself computes.
+//! Finds and operates controls by role and accessible name, as a screen reader does. The browser computes the names.
 
 use thirtyfour::RequestData;
 use thirtyfour::common::command::FormatRequestData;
@@ -11,7 +10,7 @@ use crate::gestures::{Pointer, key};
 use crate::page::{Page, vanished};
 use crate::stage::Point;
 
-/// Kinds of control, with the elements that may be one.
+/// A kind of control that tests look for.
 #[derive(Clone, Copy, Debug)]
 enum Role {
     Button,
@@ -20,6 +19,7 @@ enum Role {
 }
 
 impl Role {
+    /// Returns the selector for the elements that may have this role.
     fn candidates(self) -> &'static str {
         match self {
             Role::Button => {
@@ -32,35 +32,35 @@ impl Role {
 }
 
 impl Page {
-    /// The button with this accessible name, once it is shown.
+    /// Waits for a visible button with this accessible name.
     pub async fn button(&self, name: &str) -> WebElement {
         self.control(Role::Button, name).await
     }
 
-    /// The select with this label, once it is shown.
+    /// Waits for a visible `<select>` with this label.
     pub async fn select(&self, label: &str) -> WebElement {
         self.control(Role::Select, label).await
     }
 
-    /// The text field with this label, once it is shown.
+    /// Waits for a visible text field with this label.
     pub async fn field(&self, label: &str) -> WebElement {
         self.control(Role::TextBox, label).await
     }
 
-    /// Whether a button with this name is shown now.
+    /// Returns whether a button with this name is visible now.
     pub async fn has_button(&self, name: &str) -> bool {
         there(self.look_for(Role::Button, name).await).is_some()
     }
 
-    /// Press a button with the pointer.
+    /// Clicks the button with this accessible name.
     pub async fn press(&self, name: &str) {
-        self.did(format!("presses {name:?}"));
+        self.did(format!("clicks {name:?}"));
         let button = self.button(name).await;
         let pressed = self.click(&button).await;
-        pressed.unwrap_or_else(|error| panic!("{name:?} cannot be pressed: {error}"));
+        pressed.unwrap_or_else(|error| panic!("{name:?} cannot be clicked: {error}"));
     }
 
-    /// Press a button that is in this menu where there is little room.
+    /// Clicks a button, and first opens `menu` if the button is not visible, as on a narrow screen.
     pub async fn press_in(&self, menu: &str, name: &str) {
         if !self.has_button(name).await && self.has_button(menu).await {
             self.press(menu).await;
@@ -68,14 +68,14 @@ impl Page {
         self.press(name).await;
     }
 
-    /// Type a value on a proposer, and press Enter.
+    /// Enters a value in a proposer's field and presses Enter.
     pub async fn propose(&self, proposer: &str, value: &str) {
         self.paste_into(&format!("Value for {proposer}"), value)
             .await;
         self.strike(key::ENTER).await;
     }
 
-    /// Whether the control with this name is out of sight in the sandbox's closed menu.
+    /// Returns whether the control with this name is hidden in the sandbox's closed menu.
     pub(crate) async fn is_in_menu(&self, name: &str) -> bool {
         let script = "const named = [...document.querySelectorAll('button, select')]
                 .filter(e => !e.closest('dialog') && (e.ariaLabel ?? e.textContent) === arguments[0]);
@@ -102,7 +102,7 @@ impl Page {
         self.ask_with::<()>(script, vec![step.into()]).await;
     }
 
-    /// Choose what a select offers, by the position of the option, and say its text.
+    /// Selects the option at this zero-based position, and returns its text.
     pub async fn choose(&self, label: &str, position: usize) -> String {
         let select = self.select(label).await;
         let options = select.find_all(By::Tag("option")).await;
@@ -112,7 +112,7 @@ impl Page {
             .unwrap_or_else(|| panic!("{label:?} has only {} options", options.len()));
         let text = option.text().await.expect("an option has a text");
         self.did(format!("chooses {text:?} as {label}"));
-        // WebKit chooses only in a select that is in sight, and compares the choice with the value at the last focus.
+        // WebKit selects an option only if the `<select>` is in view, and compares it with the value at the last focus.
         // Smooth scrolling would still be moving the page at the next click.
         let script = "const [select] = arguments;
             select.scrollIntoView({ block: 'center', behavior: 'instant' });
@@ -130,17 +130,16 @@ impl Page {
         text
     }
 
-    /// Open a scenario of the library, which is opened by what is called `shown` now, and go on with all
-    /// tools.
+    /// Opens the library's scenario `id` in the sandbox. `shown` is the title on the button that opens the library.
     pub async fn open_scenario(&self, shown: &str, id: &str) {
         self.open_lesson(shown, id).await;
         self.press("Open in sandbox").await;
     }
 
-    /// Open a scenario of the library as a lesson.
+    /// Opens the library's scenario `id` as a lesson. `shown` is the title on the button that opens the library.
     pub async fn open_lesson(&self, shown: &str, id: &str) {
         self.press(&format!("Scenarios: {shown}")).await;
-        // It may be there before it is shown.
+        // The entry may exist before its dialog is open.
         let script =
             "const b = document.querySelector(`dialog[open] [data-scenario='${arguments[0]}']`);
             b?.click(); return b !== null";
@@ -150,7 +149,7 @@ impl Page {
         .await;
     }
 
-    /// What a select offers; nothing, if it is not there.
+    /// Returns the texts of a `<select>`'s options, or an empty list if it is not visible.
     pub async fn options(&self, label: &str) -> Vec<String> {
         let Some(select) = there(self.look_for(Role::Select, label).await) else {
             return vec![];
@@ -160,7 +159,7 @@ impl Page {
         self.ask_with(script, vec![select]).await
     }
 
-    /// Replace what a field holds, key by key.
+    /// Replaces the text of a field by typing each key.
     pub async fn type_into(&self, label: &str, text: &str) {
         self.did(format!("types {text:?} into {label:?}"));
         self.empty(label).await;
@@ -171,7 +170,7 @@ impl Page {
         typed.expect("a field takes text");
     }
 
-    /// Replace what a field holds at once, as pasting does.
+    /// Replaces the text of a field with a single insertion, as pasting does.
     pub async fn paste_into(&self, label: &str, text: &str) {
         self.did(format!(
             "pastes {} characters into {label:?}",
@@ -182,7 +181,7 @@ impl Page {
         self.ask_with::<()>(script, vec![text.into()]).await;
     }
 
-    /// Leave nothing in a field, and the focus in it.
+    /// Clears a field and leaves it focused.
     pub async fn empty(&self, label: &str) {
         let field = self.field(label).await;
         let clicked = self.click(&field).await;
@@ -191,8 +190,7 @@ impl Page {
         self.strike(key::BACKSPACE).await;
     }
 
-    /// Click on an element, scrolled into view by as much as is needed: not every driver scrolls
-    /// what is inside of a page.
+    /// Scrolls an element into view and clicks it. Not every driver scrolls nested containers by itself.
     async fn click(&self, element: &WebElement) -> WebDriverResult<()> {
         let script = "const [element] = arguments;
             element.scrollIntoView({ block: 'nearest', behavior: 'instant' });
@@ -207,14 +205,14 @@ impl Page {
             .execute(script, vec![element.to_json()?])
             .await?;
         match middle.convert::<Option<Point>>()? {
-            // Firefox's driver knows no way to scroll to a group of a drawing.
+            // Firefox's driver cannot scroll to an SVG group.
             Some(middle) => self.tap(Pointer::Mouse, middle).await,
             None => element.click().await?,
         }
         Ok(())
     }
 
-    /// What a control is said to be described by.
+    /// Returns the visible text that a control's `aria-describedby` refers to.
     pub async fn description(&self, control: &WebElement) -> String {
         let script = "return (arguments[0].getAttribute('aria-describedby') ?? '').split(/\\s+/)
             .map(id => id && document.getElementById(id)).filter(e => e && e.checkVisibility())
@@ -223,7 +221,7 @@ impl Page {
         self.ask_with(script, vec![control]).await
     }
 
-    /// The accessible names of all buttons that are shown.
+    /// Returns the accessible names of all visible buttons.
     pub async fn button_names(&self) -> Vec<String> {
         let mut names = vec![];
         let shown = self.shown(Role::Button, "").await.map(Some);
@@ -233,8 +231,7 @@ impl Page {
         names
     }
 
-    /// The page as those find it who do not see it: role and name of each thing that has a use
-    /// there, in order, as the browser computes them.
+    /// Returns the computed role and accessible name of each visible heading, landmark and control, in document order.
     pub async fn heard(&self) -> Vec<(String, String)> {
         let script = "return [...document.querySelectorAll(`h1, h2, h3, header, main, aside, form[aria-label],
             section[aria-label], [role], button, a[href], input, select, textarea, summary`)]
@@ -257,13 +254,14 @@ impl Page {
         heard
     }
 
-    /// The accessible name of what has the focus.
+    /// Returns the accessible name of the focused element.
     pub async fn focused_name(&self) -> String {
         let focused = self.session.active_element().await;
-        let focused = focused.expect("something has the focus, the body at least");
+        let focused = focused.expect("an element has the focus, if only the body");
         self.label(&focused).await.unwrap_or_default()
     }
 
+    /// Waits for a control, and opens the menu or the collapsed group that hides it.
     async fn control(&self, role: Role, name: &str) -> WebElement {
         let what = format!("there is a {role:?} called {name:?}");
         self.wait_for(&what, async |page| {
@@ -281,6 +279,7 @@ impl Page {
         .await
     }
 
+    /// Returns the visible control with this role and name. Panics if there are two.
     async fn look_for(&self, role: Role, name: &str) -> WebDriverResult<Option<WebElement>> {
         let mut found = None;
         for element in self.shown(role, name).await? {
@@ -292,8 +291,8 @@ impl Page {
         Ok(found)
     }
 
-    /// The elements of a role that are shown, without those that cannot be called so: the browser
-    /// computes names one by one, and that takes a while.
+    /// Returns the visible elements of a role whose accessible name could be `name`. Filtering them in one script saves
+    /// time, because the browser computes names one request at a time.
     async fn shown(&self, role: Role, name: &str) -> WebDriverResult<Vec<WebElement>> {
         let script = "const byId = id => document.getElementById(id)?.textContent;
             const sources = e => [e.ariaLabel, e.textContent, e.title, e.value, e.placeholder, e.alt,
@@ -301,7 +300,7 @@ impl Page {
                 ...[...(e.labels ?? [])].map(label => label.textContent)];
             const plain = text => String(text ?? '').replace(/\\s+/g, '');
             const modal = document.querySelector('dialog:modal') ?? document;
-            // A button that opens the details has the name of their tab, which stands in for it once it is there.
+            // A toolbar button has the same name as the tab that it opens. Prefer the tab once it exists.
             const tabs = [...modal.querySelectorAll('[role=tab]')].map(tab => tab.textContent);
             return [...modal.querySelectorAll(arguments[0])]
                 .filter(e => !e.closest('.toolbar') || !tabs.includes(e.textContent))
@@ -318,15 +317,15 @@ impl Page {
     }
 }
 
-/// What was found, unless it went while it was looked at.
+/// Unwraps the result of a lookup, and treats an element that has gone stale as not found.
 fn there<T>(looked: WebDriverResult<Option<T>>) -> Option<T> {
     looked.unwrap_or_else(|error| {
-        assert!(vanished(&error), "the page cannot be looked at: {error}");
+        assert!(vanished(&error), "the lookup failed: {error}");
         None
     })
 }
 
-/// The W3C command for an element's accessible `role`, or its `label`: the name.
+/// The WebDriver command that gets an element's computed `role` or `label` (its accessible name).
 #[derive(Debug)]
 struct Computed(&'static str, ElementId);
 

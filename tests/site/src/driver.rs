@@ -1,4 +1,4 @@
-//! The drivers' processes, and what they keep.
+//! Starts and stops WebDriver processes, and locates the programs and folders that the tests need.
 
 use std::env;
 use std::fs;
@@ -17,11 +17,11 @@ use tokio::time::timeout;
 use crate::site::repository;
 
 const START_LIMIT: Duration = Duration::from_secs(30);
-/// How often a driver is started before it is given up.
+/// The number of attempts to start a driver.
 const STARTS: u32 = 4;
 const REQUEST_LIMIT: Duration = Duration::from_secs(60);
 
-/// A session with these capabilities, through the driver on this port.
+/// Opens a WebDriver session with these capabilities through the driver on `port`.
 pub async fn connect(port: u16, wanted: Value) -> WebDriver {
     let wanted: Capabilities = serde_json::from_value(wanted).expect("capabilities are an object");
     WebDriver::builder(format!("http://127.0.0.1:{port}"), wanted)
@@ -31,8 +31,8 @@ pub async fn connect(port: u16, wanted: Value) -> WebDriver {
         .unwrap_or_else(|error| panic!("the browser does not start: {error}"))
 }
 
-/// Runs a program, and ends it and all that it started when the input ends. Then its folder is deleted:
-/// nothing else does that at the end of the tests.
+/// A shell script that runs a program, kills its process group when standard input closes, and then deletes `$FOLDER`.
+/// Nothing else would delete that folder when the test process exits.
 const HELD: &str = r#"
     trap : TERM
     "$@" &
@@ -43,7 +43,8 @@ const HELD: &str = r#"
     rm -rf "$FOLDER"
 "#;
 
-/// A program that ends with all that it started when it is let go, at the latest with the tests.
+/// Returns a command that runs `program` under [`HELD`]. The program and its children stop when [`let_go`] is called,
+/// or when the test process exits.
 pub fn held(program: &Path, folder: &Profile) -> Command {
     let mut command = Command::new("/bin/sh");
     command.args(["-c", HELD, "sh"]).arg(program);
@@ -52,7 +53,7 @@ pub fn held(program: &Path, folder: &Profile) -> Command {
     command
 }
 
-/// End what is held, and wait until its program has ended.
+/// Stops a process that was started with [`held`], and waits for it to exit.
 pub async fn let_go(mut process: Child) {
     drop(process.stdin.take());
     if let Err(error) = process.wait().await {
@@ -60,9 +61,11 @@ pub async fn let_go(mut process: Child) {
     }
 }
 
-/// Starts a program that is held and prints what is wanted of it, such as the port that it chose. That
-/// may be taken by somebody else before it has it for both versions of IP: then it stops, and another
-/// one is started.
+/// Spawns a command and reads its output until `tells` extracts a value from a line, such as the port that a driver
+/// chose.
+///
+/// A driver exits if another process takes its port before it has bound both IPv4 and IPv6, so this tries up to
+/// [`STARTS`] times.
 pub async fn start_telling<T>(
     mut command: impl FnMut() -> Command,
     tells: impl Fn(&str) -> Option<T>,
@@ -72,18 +75,18 @@ pub async fn start_telling<T>(
         let mut program = command()
             .stdout(Stdio::piped())
             .spawn()
-            .expect("the driver is a program");
+            .expect("the driver starts");
         let told = timeout(START_LIMIT, listen(&mut program, &tells)).await;
-        match told.expect("the driver tells its port within 30 s") {
+        match told.expect("the driver prints its port within 30 s") {
             Ok(told) => return (program, told),
             Err(last) => said = last,
         }
     }
-    panic!("the driver stopped {STARTS} times before it told its port; it said:\n{said}");
+    panic!("the driver exited {STARTS} times without printing its port; its output was:\n{said}");
 }
 
-/// Reads what a program prints until it tells what is wanted; the rest is read and forgotten, so
-/// that the pipe never fills. What it said, if it stopped before.
+/// Reads a program's output until `tells` extracts a value from a line, and then discards the rest so that the pipe
+/// never fills. If the program exits first, the error contains its output.
 async fn listen<T>(program: &mut Child, tells: impl Fn(&str) -> Option<T>) -> Result<T, String> {
     let output = program.stdout.take().expect("its output is piped");
     let mut lines = BufReader::new(output).lines();
@@ -99,7 +102,7 @@ async fn listen<T>(program: &mut Child, tells: impl Fn(&str) -> Option<T>) -> Re
     Err(said)
 }
 
-/// A fresh folder for what the browser remembers, deleted in the end.
+/// A temporary folder for a browser profile, which is deleted on drop.
 pub struct Profile(pub PathBuf);
 
 impl Profile {
@@ -118,12 +121,12 @@ impl Profile {
 
 impl Drop for Profile {
     fn drop(&mut self) {
-        // What is left of it harms nobody.
+        // Leftover files are harmless.
         let _ = fs::remove_dir_all(&self.0);
     }
 }
 
-/// The first of these programs that is on the path.
+/// Returns the first of these programs that is on `PATH`.
 pub fn find_program(names: &[&str]) -> Result<PathBuf, String> {
     let path = env::var_os("PATH").unwrap_or_default();
     let mut candidates = names
@@ -137,7 +140,7 @@ pub fn find_program(names: &[&str]) -> Result<PathBuf, String> {
     })
 }
 
-/// Where pictures of failures go, and what lasts no longer than a run of the stories.
+/// Returns the folder for failure screenshots and temporary copies of the site.
 pub fn scratch_folder() -> PathBuf {
     let target = env::var_os("CARGO_TARGET_DIR");
     let target = target.map_or_else(|| repository().join("target"), PathBuf::from);
@@ -146,12 +149,12 @@ pub fn scratch_folder() -> PathBuf {
     folder
 }
 
-/// The site: where SITE says, or where trunk puts it.
+/// Returns the folder of the built site: `$SITE`, or else Trunk's `dist`.
 pub fn built_site() -> PathBuf {
     env::var_os("SITE").map_or_else(|| repository().join("dist"), PathBuf::from)
 }
 
-/// The text of axe-core, which script/test installs.
+/// Returns the source of axe-core, the accessibility checker that `script/test` installs.
 pub fn axe() -> String {
     let file = env::var_os("AXE_JS").expect(
         "AXE_JS is not set: run script/test, which installs axe-core and sets it to axe.min.js",

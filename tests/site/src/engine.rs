@@ -1,4 +1,4 @@
-//! The browsers in which stories are told; PAXOS_BROWSER says which one it is now.
+//! Selects the browser that `PAXOS_BROWSER` names, and dispatches the operations that differ between browsers.
 
 use std::env;
 use std::path::Path;
@@ -11,10 +11,10 @@ use crate::firefox::Firefox;
 use crate::story::END_LIMIT;
 use crate::webkit::WebKit;
 
-/// What is wrong is a sentence.
+/// The result of a browser operation, with a readable message as its error.
 pub type Outcome<T> = Result<T, String>;
 
-/// What goes beyond the WebDriver that all browsers speak.
+/// The browser of one test, with the operations that standard WebDriver lacks.
 pub enum Engine {
     Chromium(Box<Chromium>),
     Firefox(Box<Firefox>),
@@ -22,7 +22,7 @@ pub enum Engine {
 }
 
 impl Engine {
-    /// The browser that is asked for, in which nobody has been.
+    /// Opens a clean tab in the browser that `PAXOS_BROWSER` names. The default is Chromium.
     pub async fn start() -> Outcome<Self> {
         let name = env::var("PAXOS_BROWSER").unwrap_or_default();
         match name.as_str() {
@@ -44,7 +44,7 @@ impl Engine {
         }
     }
 
-    /// What PAXOS_BROWSER calls it.
+    /// Returns the browser's name as `PAXOS_BROWSER` spells it.
     pub fn name(&self) -> &'static str {
         match self {
             Self::Chromium(_) => "chromium",
@@ -53,21 +53,22 @@ impl Engine {
         }
     }
 
-    /// Forget who was there, and leave the browser to the next story if all is well with it.
+    /// Cleans up after a test and returns the browser to the pool. Quits the browser instead if `well` is false or the
+    /// cleanup fails.
     pub async fn quit(&self, well: bool) -> Outcome<()> {
         let running = match self {
             Self::Chromium(it) => &it.running,
             Self::Firefox(it) => &it.running,
             Self::WebKit(it) => &it.running,
         };
-        let running = running.take().expect("a story ends once");
+        let running = running.take().expect("a test releases its browser once");
         let forget = async {
             if !well {
-                return Err("it did not answer before".to_owned());
+                return Err("the test timed out".to_owned());
             }
             match self {
                 Self::Chromium(_) => running.close_tabs().await,
-                // With all its tabs.
+                // Removing the user context also closes its tabs.
                 Self::Firefox(it) => it.forget().await,
                 Self::WebKit(it) => {
                     running.close_tabs().await?;
@@ -88,7 +89,7 @@ impl Engine {
         }
     }
 
-    /// Have a script run in every page before the page's own.
+    /// Adds a script that runs in every page before the page's own scripts.
     pub async fn before_load(&self, script: &str) -> Outcome<()> {
         match self {
             Self::Chromium(it) => it.before_load(script).await,
@@ -97,7 +98,7 @@ impl Engine {
         }
     }
 
-    /// All that the console got since the last call: messages, uncaught errors, failed requests.
+    /// Returns the console messages, uncaught errors and failed requests since the last call.
     pub async fn console(&self) -> Outcome<Vec<String>> {
         match self {
             Self::Chromium(it) => it.console().await,
@@ -106,7 +107,8 @@ impl Engine {
         }
     }
 
-    /// A screen of this size, also narrower than a window can be; a phone below 600 pixels.
+    /// Sets the viewport size, which may be narrower than a real window can be. A width below 600 pixels emulates a
+    /// phone.
     pub async fn screen(&self, width: u32, height: u32) -> Outcome<()> {
         match self {
             Self::Chromium(it) => it.screen(width, height).await,
@@ -115,7 +117,7 @@ impl Engine {
         }
     }
 
-    /// What the user prefers, such as `prefers-color-scheme: dark`.
+    /// Emulates a media feature, such as `prefers-color-scheme: dark`.
     pub async fn prefer(&self, feature: &str, value: &str) -> Outcome<()> {
         match self {
             Self::Chromium(it) => it.prefer(feature, value).await,
@@ -124,7 +126,7 @@ impl Engine {
         }
     }
 
-    /// A further tab of the same user.
+    /// Opens another tab, which shares the storage of the other tabs.
     pub async fn new_tab(&self) -> Outcome<WindowHandle> {
         match self {
             Self::Chromium(it) => it.new_tab().await,
@@ -133,7 +135,7 @@ impl Engine {
         }
     }
 
-    /// Bring the tab with this number to the front; most browsers do when they turn to it.
+    /// Brings the tab with this zero-based index to the foreground. Only WebKit needs this after switching to a tab.
     pub async fn show_tab(&self, number: usize) -> Outcome<()> {
         match self {
             Self::WebKit(it) => it.show_tab(number).await,
@@ -141,8 +143,8 @@ impl Engine {
         }
     }
 
-    /// Go on in the page when Tab has left it for the browser's own controls: in Firefox it leads no
-    /// way back as long as a driver strikes it.
+    /// Returns the focus to the page after Tab has moved it to the browser's toolbar. In Firefox, the driver's Tab key
+    /// never leads back.
     pub async fn come_back(&self) -> Outcome<()> {
         match self {
             Self::Firefox(it) => it.come_back().await,
@@ -150,7 +152,7 @@ impl Engine {
         }
     }
 
-    /// What is seen, as a PNG.
+    /// Saves a screenshot as a PNG file.
     pub async fn picture(&self, file: &Path) -> Outcome<()> {
         match self {
             Self::WebKit(it) => it.picture(file).await,

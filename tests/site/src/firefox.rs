@@ -1,4 +1,4 @@
-//! Firefox, and what only it and its driver understand.
+//! Starts Firefox and implements the operations that WebDriver lacks with WebDriver BiDi and privileged scripts.
 
 use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
@@ -14,20 +14,21 @@ use crate::engine::Outcome;
 use crate::running::Running;
 use crate::wire::Wire;
 
+/// The BiDi events that are reported as console lines.
 const HEARD: [&str; 3] = [
     "log.entryAdded",
     "network.responseCompleted",
     "network.fetchError",
 ];
 
-/// Processes that no story needs: without them half of its time to start is saved.
+/// Preferences for helper processes that no test needs. Turning them off halves a test's startup time.
 const QUICK: [&str; 3] = [
     "dom.ipc.processPrelaunch.enabled",
     "browser.tabs.remote.separatePrivilegedContentProcess",
     "extensions.webextensions.remote",
 ];
 
-/// Frames a second: without a graphics card drawing is most of the work, and no story needs more.
+/// The frame rate preference. Without a GPU, drawing is most of the work, and no test needs a higher rate.
 const FRAMES: (&str, u32) = ("layout.frame_rate", 30);
 
 /// Milliseconds after which a touch is no longer a tap, and becomes a long press. The driver sends the two halves of a
@@ -37,17 +38,18 @@ const TAP_LIMITS: [(&str, u32); 2] = [
     ("ui.click_hold_context_menus.delay", 10_000),
 ];
 
-/// The preferences of the browser that a story sets.
+/// The preferences that tests change, and that are reset after each test.
 const SCROLLBARS: &str = "ui.useOverlayScrollbars";
 const COLOURS: &str = "layout.css.prefers-color-scheme.content-override";
 const MOTION: &str = "ui.prefersReducedMotion";
 const SET: [&str; 3] = [SCROLLBARS, COLOURS, MOTION];
 
-/// What is said of a frame that goes while its page is on the way through the service worker. A file
-/// that cannot be loaded has a name.
+/// The console message for a frame that is removed while the service worker is loading its page. It is ignored: the
+/// message for a real failure includes the URL.
 const UNNAMED: &str = "Failed to load ‘’. A ServiceWorker intercepted the request";
 
-/// What a story has of a browser: a container, its tabs, and a socket beside the session.
+/// One test's connection to Firefox: the WebDriver session, a BiDi socket and a user context (container) with separate
+/// storage.
 pub struct Firefox {
     pub session: WebDriver,
     pub running: Cell<Option<Running>>,
@@ -57,10 +59,10 @@ pub struct Firefox {
 }
 
 impl Firefox {
-    /// A browser that is as if it was new.
+    /// Opens a tab in a new user context of an idle or newly started browser.
     ///
     /// # Errors
-    /// One sentence that says what is missing and what installs it.
+    /// Fails if the browser or its driver is missing. The message says how to install it.
     pub async fn start() -> Outcome<Self> {
         let running = Running::take(start).await?;
         let bidi = Wire::connect(&running.address).await;
@@ -70,7 +72,7 @@ impl Firefox {
         let container = container["userContext"].as_str();
         let firefox = Self {
             session: running.session.clone(),
-            container: container.expect("it has a name").to_owned(),
+            container: container.expect("the user context has an id").to_owned(),
             running: Cell::new(Some(running)),
             bidi,
             preloaded: RefCell::default(),
@@ -81,7 +83,7 @@ impl Firefox {
         Ok(firefox)
     }
 
-    /// Forget the user, and what was set for this one.
+    /// Removes this test's init scripts, preferences and user context.
     pub async fn forget(&self) -> Outcome<()> {
         for script in self.preloaded.take() {
             self.command("script.removePreloadScript", json!({ "script": script }))
@@ -93,11 +95,11 @@ impl Firefox {
         self.command("browser.removeUserContext", container).await
     }
 
-    /// A further tab of the same user, in front.
+    /// Opens another tab of the same user context in the foreground.
     pub async fn new_tab(&self) -> Outcome<WindowHandle> {
         let tab = json!({ "type": "tab", "userContext": self.container });
         let tab = self.bidi.command("browsingContext.create", tab).await?;
-        let tab = tab["context"].as_str().expect("it has a name");
+        let tab = tab["context"].as_str().expect("the new tab has an id");
         Ok(WindowHandle::from(tab.to_owned()))
     }
 
@@ -110,7 +112,7 @@ impl Firefox {
     }
 
     pub async fn console(&self) -> Outcome<Vec<String>> {
-        // What was told before this is answered has arrived.
+        // After this round trip, all earlier events have arrived.
         self.command("session.status", json!({})).await?;
         Ok(self.bidi.events().iter().filter_map(complaint).collect())
     }
@@ -147,13 +149,13 @@ impl Firefox {
         }
     }
 
-    /// Set a preference of the browser.
+    /// Sets an integer preference of the browser.
     async fn set(&self, name: &str, value: i32) -> Outcome<()> {
         let script = "Services.prefs.setIntPref(...arguments)";
         self.within(script, vec![name.into(), value.into()]).await
     }
 
-    /// Run a script within the browser itself.
+    /// Runs a script in the browser's privileged (chrome) context.
     async fn within(&self, script: &str, arguments: Vec<Value>) -> Outcome<()> {
         let script = format!("{script}; return null");
         self.session.cmd(Context("chrome")).await.map_err(said)?;
@@ -168,6 +170,7 @@ impl Firefox {
     }
 }
 
+/// Starts the driver and a browser with a new profile.
 async fn start() -> Outcome<Running> {
     let browser = find_program(&["firefox-esr", "firefox"])?;
     let driver = find_program(&["geckodriver"])?;
@@ -199,7 +202,7 @@ async fn start() -> Outcome<Running> {
     let address = address.and_then(|it| it.as_str().map(str::to_owned));
     Ok(Running {
         home: session.window().await.map_err(said)?,
-        address: address.expect("it was asked for"),
+        address: address.expect("the session has the requested BiDi URL"),
         session,
         processes: vec![driver],
         profile,
@@ -210,7 +213,7 @@ fn said(error: WebDriverError) -> String {
     error.to_string()
 }
 
-/// What an event says on the console or about a request that failed.
+/// Formats a BiDi event as a console line, if it is a console message or a failed request that matters.
 fn complaint(event: &Value) -> Option<String> {
     let params = &event["params"];
     let address = params["request"]["url"].as_str().unwrap_or_default();
@@ -225,7 +228,7 @@ fn complaint(event: &Value) -> Option<String> {
         }
         "network.fetchError" => {
             let why = params["errorText"].as_str()?;
-            // Who asked for it is gone: the page was left, or the worker ended.
+            // The request was canceled because the page was left or the worker ended.
             let left = ["NS_BINDING_ABORTED", "NS_BASE_STREAM_CLOSED"].contains(&why);
             let frame = why == "NS_ERROR_FAILURE" && address.contains("/index.html?embed");
             (!left && !frame).then(|| format!("{why}: {address}"))
@@ -234,13 +237,13 @@ fn complaint(event: &Value) -> Option<String> {
     }
 }
 
-/// The port, if this line of the driver's output tells it.
+/// Parses the port from the line in which the driver announces it.
 fn port(line: &str) -> Option<u16> {
     let (_, address) = line.split_once("Listening on ")?;
     address.rsplit_once(':')?.1.trim().parse().ok()
 }
 
-/// Whether scripts run in the page or in the browser.
+/// The geckodriver command that selects where scripts run: `content` (the page) or `chrome` (the browser).
 #[derive(Debug)]
 struct Context(&'static str);
 

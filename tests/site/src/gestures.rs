@@ -1,11 +1,11 @@
-//! What hands do: W3C actions of a mouse, a finger and a keyboard.
+//! Mouse, touch and keyboard input, sent as W3C WebDriver actions.
 
 use serde_json::{Value, json};
 
 use crate::page::Page;
 use crate::stage::Point;
 
-/// Keys without a character, as W3C WebDriver codes them.
+/// The WebDriver codes of special keys.
 pub mod key {
     pub const BACKSPACE: &str = "\u{e003}";
     pub const TAB: &str = "\u{e004}";
@@ -24,34 +24,34 @@ pub mod key {
     pub const SPACE: &str = " ";
 }
 
-/// What points.
+/// A pointing device.
 #[derive(Clone, Copy, Debug)]
 pub enum Pointer {
-    /// With a button.
+    /// A mouse, with its primary button.
     Mouse,
-    /// On glass.
+    /// A finger on a touch screen.
     Touch,
 }
 
-/// How long each part of a drag takes, in milliseconds: slow enough to be one.
+/// The duration of each move of a drag, in milliseconds. It is long enough for the gesture to count as a drag.
 const DRAG_PART: u32 = 60;
 
 impl Page {
-    /// Strike a key: down and up.
+    /// Presses and releases a key.
     pub async fn strike(&self, key: &str) {
-        self.did(format!("strikes {key:?}"));
+        self.did(format!("presses the key {key:?}"));
         self.keyboard(vec![down(key), up(key)]).await;
     }
 
-    /// Strike a key while another is held.
+    /// Presses and releases `key` while a modifier key is down.
     pub async fn hold(&self, held: &str, key: &str) {
         self.keyboard(vec![down(held), down(key), up(key), up(held)])
             .await;
     }
 
-    /// Strike Tab until what has the focus satisfies a condition.
+    /// Presses Tab until `reached` returns true, at most 100 times.
     pub async fn tab_until(&self, what: &str, mut reached: impl AsyncFnMut(&Page) -> bool) {
-        self.did(format!("strikes Tab until {what}"));
+        self.did(format!("presses Tab until {what}"));
         for _ in 0..100 {
             self.keyboard(vec![down(key::TAB), up(key::TAB)]).await;
             let back = self.engine.come_back().await;
@@ -60,10 +60,10 @@ impl Page {
                 return;
             }
         }
-        panic!("Tab does not lead there: {what}");
+        panic!("pressed Tab 100 times without reaching: {what}");
     }
 
-    /// Strike Tab until the control with this name has the focus.
+    /// Presses Tab until the control with this name has the focus. Opens the menu first if the control is in it.
     pub async fn tab_to(&self, name: &str) {
         if self.is_in_menu(name).await {
             Box::pin(self.tab_to("More")).await;
@@ -73,13 +73,13 @@ impl Page {
         self.tab_until(&what, async |page| {
             let focused = page.focused_name().await;
             let reached = focused == name;
-            page.did(format!("comes to {focused:?}"));
+            page.did(format!("focuses {focused:?}"));
             reached
         })
         .await;
     }
 
-    /// Press at a point and let go.
+    /// Clicks or taps at a point.
     pub async fn tap(&self, pointer: Pointer, at: Point) {
         self.did(format!("taps at {at:?} ({pointer:?})"));
         let parts = vec![
@@ -90,10 +90,10 @@ impl Page {
         self.point(pointer, parts).await;
     }
 
-    /// Click at a point with the secondary button.
+    /// Right-clicks at a point.
     pub async fn right_click(&self, at: Point) {
         self.did(format!("right-clicks at {at:?}"));
-        // After a real one, WebKit's driver delivers no more pointer clicks, even to later tests.
+        // After a real right click, WebKit's driver delivers no more pointer clicks, even to later tests.
         if self.browser() == "webkit" {
             let script = "const [clientX, clientY] = arguments;
                 const event = new MouseEvent('contextmenu', { bubbles: true, cancelable: true, button: 2, clientX, clientY });
@@ -106,7 +106,7 @@ impl Page {
         self.point(Pointer::Mouse, vec![go(at, 0), down, up]).await;
     }
 
-    /// Press at a point, go to another, and let go.
+    /// Drags from one point to another.
     pub async fn drag(&self, pointer: Pointer, from: Point, to: Point) {
         self.did(format!("drags from {from:?} to {to:?} ({pointer:?})"));
         let part = |share: f64| Point {

@@ -1,4 +1,5 @@
-//! A host whose owner may put a new build there, or take it from the network.
+//! A web server with a private copy of the site, on which a test can edit files, deploy a new build or go offline. Also
+//! has the methods of [`Page`] for reloading and for tabs.
 
 use std::cell::Cell;
 use std::convert::Infallible;
@@ -26,18 +27,18 @@ use crate::driver::{built_site, scratch_folder};
 use crate::page::Page;
 use crate::site::{listen, repository};
 
-/// Where the site lies on it.
+/// The URL path of the site on this server.
 const SUB_PATH: &str = "/lab/paxos";
-/// How often it looks whether it is to stop.
+/// The interval at which the server checks whether it should stop.
 const POLL: Duration = Duration::from_millis(20);
 
-/// A host with a copy of the built site, which can be changed.
+/// A web server with a copy of the built site that a test can modify.
 pub struct Host {
     base: String,
     folder: PathBuf,
-    /// When the latest change was made, for who asks whether a file has changed.
+    /// The modification time given to changed files, which conditional requests compare with.
     changed: Cell<SystemTime>,
-    /// The name of the file that never comes to its end.
+    /// The name of the file whose download never finishes.
     endless: Arc<Mutex<Option<String>>>,
     refuses_folders: Arc<AtomicBool>,
     stopping: Arc<AtomicBool>,
@@ -45,7 +46,7 @@ pub struct Host {
 }
 
 impl Host {
-    /// Serve a copy of the built site on a free port of this machine.
+    /// Serves a copy of the built site on a free local port.
     pub async fn serve() -> Rc<Self> {
         static NEXT: AtomicU32 = AtomicU32::new(0);
         let number = NEXT.fetch_add(1, Ordering::Relaxed);
@@ -59,7 +60,10 @@ impl Host {
         let refuses = refuses_folders.clone();
         let app = Router::new().nest_service(SUB_PATH, ServeDir::new(&folder));
         let app = app.layer(from_fn(move |request: Request, next: Next| {
-            let name = without_end.lock().expect("nobody panics with it").clone();
+            let name = without_end
+                .lock()
+                .expect("the mutex is not poisoned")
+                .clone();
             let never = name.is_some_and(|name| request.uri().path().ends_with(&name));
             let refused = refuses.load(Ordering::Relaxed) && request.uri().path().ends_with('/');
             async move {
@@ -69,7 +73,7 @@ impl Host {
                 if never {
                     let nothing = stream::pending::<Result<Vec<u8>, Infallible>>();
                     let mut answer = Response::new(Body::from_stream(nothing));
-                    // What browsers want to know of the one kind of file that they read while it comes.
+                    // Browsers require this type before they compile WebAssembly from a stream.
                     let kind = HeaderValue::from_static("application/wasm");
                     answer.headers_mut().insert(CONTENT_TYPE, kind);
                     return answer;
@@ -98,37 +102,39 @@ impl Host {
         })
     }
 
-    /// The address of the page, with a slash at its end.
+    /// Returns the site's URL, with a trailing slash.
     pub fn base(&self) -> &str {
         &self.base
     }
 
-    /// Take it from the network, connections and all.
+    /// Stops the server and waits until its connections are closed.
     pub async fn stop(&self) {
         self.stopping.store(true, Ordering::Relaxed);
         if let Some(serving) = self.serving.take() {
             let ended = timeout(Duration::from_secs(20), serving).await;
-            ended.expect("it stops").expect("it has not failed before");
+            ended
+                .expect("the server stops in time")
+                .expect("the server has not panicked");
         }
     }
 
-    /// Put a further page there.
+    /// Creates or overwrites a file.
     pub fn write(&self, name: &str, text: &str) {
         let file = self.folder.join(name);
         fs::write(file, text).unwrap_or_else(|error| panic!("{name}: {error}"));
         self.date(name, self.changed.get());
     }
 
-    /// Say that none of its files but the worker is newer than it was in the beginning.
+    /// Dates every top-level file except the service worker an hour back, so that the server reports it as unmodified.
     pub fn backdate(&self) {
         for name in self.files().filter(|name| name != "sw.js") {
             self.date(&name, SystemTime::now() - Duration::from_secs(3600));
         }
     }
 
-    /// Begin to send a file from now on, and never end.
+    /// Makes later downloads of this file start but never finish.
     pub fn never_ends(&self, name: &str) {
-        *self.endless.lock().expect("nobody panics with it") = Some(name.to_owned());
+        *self.endless.lock().expect("the mutex is not poisoned") = Some(name.to_owned());
     }
 
     /// Answers a folder's URL with 403 instead of its `index.html`, as an object store does.
@@ -136,31 +142,32 @@ impl Host {
         self.refuses_folders.store(true, Ordering::Relaxed);
     }
 
-    /// Give a file another name.
+    /// Renames a file.
     pub fn rename(&self, from: &str, to: &str) {
         let renamed = fs::rename(self.folder.join(from), self.folder.join(to));
         renamed.unwrap_or_else(|error| panic!("{from}: {error}"));
     }
 
-    /// Change a file.
+    /// Replaces the text of a file with the result of `change`.
     pub fn change(&self, name: &str, change: impl FnOnce(String) -> String) {
         self.write(name, &change(self.read(name)));
     }
 
-    /// The text of a file.
+    /// Returns the text of a file.
     pub fn read(&self, name: &str) -> String {
         let file = self.folder.join(name);
         fs::read_to_string(file).unwrap_or_else(|error| panic!("{name}: {error}"))
     }
 
-    /// Put a build with this name there, in place of the one before: the page says its name, the
-    /// module ends with it, and the style has a new name as well.
+    /// Simulates the deployment of a new build called `name`. The name appears in a `<meta>` tag of the page and in a
+    /// comment at the end of the JavaScript module, and the style sheet gets a new file name.
     pub fn deploy(&self, name: &str) {
         self.later();
         self.change("paxos_playground.js", |text| format!("{text}// {name}\n"));
         let before = self.style();
         let after = format!("style-{:0>16}.css", name.len());
-        fs::rename(self.folder.join(&before), self.folder.join(&after)).expect("it is there");
+        fs::rename(self.folder.join(&before), self.folder.join(&after))
+            .expect("the style sheet exists");
         let build = format!("<head><meta name=\"build\" content=\"{name}\">");
         self.change("index.html", |text| {
             text.replace(&before, &after).replacen("<head>", &build, 1)
@@ -168,12 +175,12 @@ impl Host {
         self.list();
     }
 
-    /// Write the list of files anew, as a build does in its end.
+    /// Regenerates the service worker's file list, as the last step of a build does.
     pub fn list(&self) {
         self.later();
         let script = repository().join("script/site/offline.mjs");
         let run = Command::new("node").arg(script).arg(&self.folder).status();
-        assert!(run.expect("node is a program").success());
+        assert!(run.expect("node runs").success());
         for name in self.files() {
             if name == "sw.js" || name.ends_with(".html") {
                 self.date(&name, self.changed.get());
@@ -181,20 +188,20 @@ impl Host {
         }
     }
 
-    /// Write the data for other sites anew, as a build does that is told this address. What went wrong,
-    /// if something did.
+    /// Regenerates the link previews, as a build with `PAXOS_URL` set to `address` does. The error is the script's
+    /// standard error output.
     pub fn tell_address(&self, address: &str) -> Result<(), String> {
         let script = repository().join("script/site/previews.mjs");
         let mut command = Command::new("node");
         command.arg(script).arg(&self.folder);
         let run = command.env("PAXOS_URL", address).output();
-        let run = run.expect("node is a program");
+        let run = run.expect("node runs");
         let said = String::from_utf8_lossy(&run.stderr).into_owned();
         run.status.success().then_some(()).ok_or(said)
     }
 
-    /// What changes from now on is dated after what has changed before. The dates of HTTP count
-    /// whole seconds, and a story may change things twice in one.
+    /// Advances the modification time for later changes by one second. HTTP dates have a resolution of one second, and
+    /// a test may change a file twice within that time.
     fn later(&self) {
         self.changed
             .set(self.changed.get() + Duration::from_secs(1));
@@ -207,7 +214,7 @@ impl Host {
     }
 
     fn files(&self) -> impl Iterator<Item = String> {
-        let files = fs::read_dir(&self.folder).expect("the folder is there");
+        let files = fs::read_dir(&self.folder).expect("the folder exists");
         let files = files.flatten().filter(|file| file.path().is_file());
         files.map(|file| file.file_name().to_string_lossy().into_owned())
     }
@@ -215,14 +222,14 @@ impl Host {
     fn style(&self) -> String {
         let mut files = self.files();
         let style = files.find(|name| name.starts_with("style-") && name.ends_with(".css"));
-        style.expect("the site has a style")
+        style.expect("the site has a style sheet")
     }
 }
 
 impl Drop for Host {
     fn drop(&mut self) {
         self.stopping.store(true, Ordering::Relaxed);
-        // What is left of it harms nobody.
+        // Leftover files are harmless.
         let _ = fs::remove_dir_all(&self.folder);
     }
 }
@@ -242,22 +249,23 @@ fn copy(from: &Path, to: &Path) {
 }
 
 impl Page {
-    /// Open a page without a playground, by its path below the site.
+    /// Opens a page of the site, such as an article, without waiting for the playground. `path` is relative to the
+    /// site.
     pub async fn read(&self, path: &str) {
-        self.did(format!("reads {path:?}"));
+        self.did(format!("opens {path:?}"));
         let opened = self.session.goto(format!("{}{path}", self.base)).await;
         opened.unwrap_or_else(|error| panic!("the page does not open: {error}"));
     }
 
-    /// Reload, as with the browser's button.
+    /// Reloads the page as the browser's button does, and waits until it is ready.
     pub async fn reload(&self) {
         self.did("reloads".to_owned());
-        // Not by the driver: Firefox's goes past what was kept, as its button does only with Shift.
+        // Firefox's driver would bypass the caches, which the reload button does only with Shift.
         let script = "window.left = true; location.reload(); return null";
         self.ask::<()>(script).await;
-        // A page that is about to be replaced by a newer build has nothing in it yet.
+        // A page that is about to be replaced by a newer build is still empty.
         let arrived = "return !window.left && document.documentElement?.dataset.ready === 'true'";
-        self.wait_for("the page is usable", async |page| {
+        self.wait_for("the page is ready", async |page| {
             let answer = page.session.execute(arrived, vec![]).await?;
             Ok((answer.json().as_bool() == Some(true)).then_some(()))
         })
@@ -265,25 +273,28 @@ impl Page {
         sleep(Duration::from_millis(50)).await;
     }
 
-    /// Open a further tab, and go there.
+    /// Opens another tab and switches to it.
     pub async fn open_tab(&self) {
         self.did("opens a tab".to_owned());
         if self.tabs.borrow().is_empty() {
-            let first = self.session.window().await.expect("it has a window");
+            let first = self.session.window().await.expect("the session has a tab");
             self.tabs.borrow_mut().push(first);
         }
         let tab = self.engine.new_tab().await.expect("a browser has tabs");
         self.tabs.borrow_mut().push(tab.clone());
-        self.session.switch_to_window(tab).await.expect("it is new");
+        self.session
+            .switch_to_window(tab)
+            .await
+            .expect("the new tab is open");
     }
 
-    /// Go to the tab with this number, from 0.
+    /// Switches to the tab with this zero-based index.
     pub async fn go_to_tab(&self, number: usize) {
         self.did(format!("goes to tab {number}"));
         let tab = self.tabs.borrow()[number].clone();
         let there = self.session.switch_to_window(tab).await;
-        there.expect("it is open");
+        there.expect("the tab is open");
         let shown = self.engine.show_tab(number).await;
-        shown.expect("it comes to the front");
+        shown.expect("the tab comes to the foreground");
     }
 }

@@ -1,12 +1,12 @@
-//! Drives the built site in a real browser, as a user would.
+//! The harness of the end-to-end tests, which drive the built site in a real browser.
 //!
-//! A test is a [`story`]: it gets a [`Page`], does what a user does (presses a button by its name,
-//! drags a process, types), and waits for what a user would see. Every story has its own site, and a
-//! browser in which nobody has been, ends with an empty console or fails, and when it fails it says
-//! what was done, what the page was like, and where the picture of it is.
+//! A test passes a closure to [`story`] and gets a [`Page`]. It then acts like a user (clicks a button by its
+//! accessible name, drags a process, types) and waits for what a user would see. Each test has its own web server and
+//! starts with empty browser storage. Any unexpected console message fails the test. A failing test prints the actions
+//! that it performed, the state of the page and the path of a screenshot.
 //!
-//! What only one browser understands is in `chromium`, `firefox` and `webkit`, of which `engine` has
-//! the one that is asked for; everything else speaks W3C WebDriver.
+//! Browser-specific code is in `chromium`, `firefox` and `webkit`, and `engine` selects one of them. Everything else
+//! uses W3C WebDriver.
 
 mod blog;
 mod chromium;

@@ -1,4 +1,5 @@
-//! The page as a whole: opening it, asking it, waiting for it.
+//! [`Page`], the handle that a test uses to open the playground, evaluate scripts and wait for conditions. Other
+//! modules add methods for controls, gestures, frames and the stage.
 
 use std::cell::RefCell;
 use std::path::Path;
@@ -16,13 +17,13 @@ use crate::driver;
 use crate::engine::Engine;
 use crate::host::Host;
 
-/// How often a condition is looked at.
+/// The interval between two checks of a condition.
 const POLL: Duration = Duration::from_millis(50);
 
-/// What asks for nothing but the usual pace, and so for no first screen.
+/// A query that sets only the default speed. Any query skips the front page and opens the sandbox.
 const TOOLS: &str = "?speed=1";
 
-/// Runs before the page's own scripts: hears errors, and counts what the page asks to be run later.
+/// An init script that records uncaught errors, and counts the timers and animation frames that the page requests.
 const WITNESS: &str = r"
   window.witness = { errors: [], scheduled: 0, deferred: new Map() };
   addEventListener('error', e => witness.errors.push(String(e.message || 'a resource failed')), true);
@@ -32,7 +33,7 @@ const WITNESS: &str = r"
   for (const name of ['requestAnimationFrame', 'setTimeout', 'setInterval', 'requestIdleCallback']) {
     const schedule = window[name];
     if (schedule) window[name] = (...args) => {
-      // WebKit's driver has a timer for each script; it has no address.
+      // Do not count the timer that WebKit's driver sets for each script. Its stack frame has no URL.
       if (new Error().stack.split('\n')[1] !== '@') witness.scheduled += 1;
       if (name !== 'setTimeout' || args[1] !== 0 || !/playground(-[0-9a-f]+|_embed)\.js/.test(new Error().stack)) return schedule(...args);
       const id = schedule(() => { witness.deferred.delete(id); args[0](); }, 0);
@@ -50,8 +51,8 @@ const WITNESS: &str = r"
   };
 ";
 
-/// A user who opens a URL has left the events and the diagram open before, so that tests can read them. One who
-/// [arrives](Page::arrive) has not.
+/// An init script that opens the event list and the diagram, so that tests can read them, as if a returning user had
+/// left them open. It applies only to URLs with a query or fragment, and so not to [`Page::arrive`].
 const RETURNING: &str = r"
   try {
     if (window === top && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
@@ -60,13 +61,13 @@ const RETURNING: &str = r"
   } catch {}
 ";
 
-/// The open page, in the hands of one user.
+/// The browser page of one test. Clones share the same browser session.
 #[derive(Clone)]
 pub struct Page {
     pub(crate) session: WebDriver,
     pub(crate) engine: Rc<Engine>,
     pub(crate) base: String,
-    /// In the order in which they were opened, once there is more than one.
+    /// The tabs in the order in which they were opened. Empty until a second tab is opened.
     pub(crate) tabs: Rc<RefCell<Vec<WindowHandle>>>,
     patience: Duration,
     deeds: Rc<RefCell<Vec<String>>>,
@@ -74,25 +75,25 @@ pub struct Page {
     expected: Rc<RefCell<Vec<String>>>,
 }
 
-/// What the root element says of itself.
+/// The playground's state, read from the `data-` attributes of the root element.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct State {
-    /// Usable.
+    /// Whether the playground has started and accepts input.
     pub ready: bool,
-    /// Virtual milliseconds.
+    /// The virtual time in milliseconds.
     pub time: f64,
     /// The chosen value, once there is one.
     pub chosen: Option<String>,
-    /// The learned value, once somebody knows it.
+    /// The learned value, once a learner knows it.
     pub learned: Option<String>,
-    /// Whether time runs.
+    /// Whether playback is running.
     pub playing: bool,
 }
 
 impl Page {
     pub(crate) async fn new(engine: Rc<Engine>, base: String) -> Self {
         let witness = engine.before_load(&format!("{RETURNING}{WITNESS}")).await;
-        witness.expect("a fresh browser takes a script");
+        witness.expect("the browser accepts an init script");
         Self {
             session: engine.session().clone(),
             engine,
@@ -105,8 +106,8 @@ impl Page {
         }
     }
 
-    /// The same user at another host, which is there until the story is over: what the page still
-    /// fetches then does not fail.
+    /// Returns a handle that opens pages on `host`. The host stays alive until the test ends, so that late requests do
+    /// not fail.
     #[must_use]
     pub fn at(&self, host: &Rc<Host>) -> Self {
         self.hosts.borrow_mut().push(host.clone());
@@ -115,25 +116,27 @@ impl Page {
         page
     }
 
-    /// The browser: `chromium`, `firefox` or `webkit`.
+    /// Returns the browser's name: `chromium`, `firefox` or `webkit`.
     pub fn browser(&self) -> &'static str {
         self.engine.name()
     }
 
-    /// The same page for a user who waits this long at most.
+    /// Sets how long this handle waits for a condition. The default is 10 seconds.
     #[must_use]
     pub fn with_patience(mut self, patience: Duration) -> Self {
         self.patience = patience;
         self
     }
 
-    /// Open the page with these parameters, such as `?scenario=hello`, and wait until it is usable. With
-    /// none, the first scenario with all tools and not the first screen: [`Page::arrive`] opens that.
+    /// Opens the playground with a query such as `?scenario=hello`, and waits until it is ready.
+    ///
+    /// An empty query opens the sandbox, with the saved session or the default scenario. Use [`Page::arrive`] for the
+    /// front page.
     pub async fn open(&self, query: &str) {
         self.go(if query.is_empty() { TOOLS } else { query }).await;
     }
 
-    /// Come to the page as somebody does who knows nothing of it.
+    /// Opens the site without a query, which shows the front page unless a session is saved.
     pub async fn arrive(&self) {
         self.go("").await;
     }
@@ -159,25 +162,25 @@ impl Page {
         }
         let opened = self.session.goto(url).await;
         opened.unwrap_or_else(|error| panic!("the page does not open: {error}"));
-        self.wait_until("the page is usable", async |page| page.state().await.ready)
+        self.wait_until("the page is ready", async |page| page.state().await.ready)
             .await;
     }
 
-    /// Have nothing kept by the browser, as if nobody had been here.
+    /// Clears the site's local storage.
     pub async fn forget(&self) {
-        // A page that is told what to show keeps nothing when it is left.
+        // A page whose URL names a scenario does not save its session when it is left.
         self.open("?scenario=hello").await;
         self.ask::<()>("localStorage.clear(); return null").await;
     }
 
-    /// Go to another fragment of the same page, as a link in it would.
+    /// Navigates to another fragment of the same page, as a link would.
     pub async fn follow(&self, fragment: &str) {
         self.did(format!("follows {fragment:.60}"));
         let script = "location.hash = arguments[0]; return null";
         self.ask_with::<()>(script, vec![fragment.into()]).await;
     }
 
-    /// What the page says of itself; one that is just being replaced says nothing.
+    /// Returns the playground's state. During a navigation, all fields are empty or false.
     pub async fn state(&self) -> State {
         self.ask(
             "const d = document.documentElement?.dataset ?? {};
@@ -188,22 +191,22 @@ impl Page {
         .await
     }
 
-    /// The virtual time in milliseconds.
+    /// Returns the virtual time in milliseconds.
     pub async fn time(&self) -> f64 {
         self.state().await.time
     }
 
-    /// What the title bar says.
+    /// Returns the document's title.
     pub async fn title(&self) -> String {
         self.session.title().await.expect("a page has a title")
     }
 
-    /// Run a script in the page and take what it returns.
+    /// Runs a script in the page and returns its result. Effects that Yew has deferred run first.
     pub async fn ask<T: DeserializeOwned>(&self, script: &str) -> T {
         self.ask_with(script, vec![]).await
     }
 
-    /// The same with `arguments`.
+    /// Like [`Page::ask`], but passes `arguments` to the script.
     pub async fn ask_with<T: DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> T {
         let script = format!("window.witness?.flush(); {script}");
         let begin = Instant::now();
@@ -212,34 +215,33 @@ impl Page {
                 .session
                 .execute(script.as_str(), arguments.clone())
                 .await;
-            let answer = answer.unwrap_or_else(|error| panic!("cannot ask the page: {error}"));
+            let answer = answer.unwrap_or_else(|error| panic!("the script failed: {error}"));
             match answer.convert() {
                 Ok(answer) => return answer,
-                // Firefox says so of a page that goes while it is asked: the next one answers.
+                // Firefox returns null if the page navigates away during the script. Try again on the next page.
                 Err(_) if answer.json().is_null() && begin.elapsed() < self.patience => {}
-                Err(error) => panic!("unexpected answer {}: {error}", answer.json()),
+                Err(error) => panic!("unexpected script result {}: {error}", answer.json()),
             }
             sleep(POLL).await;
         }
     }
 
-    /// Run a script that calls back, and take what it calls back with.
+    /// Runs a script that passes its result to a callback, which is its last argument.
     pub async fn ask_later<T: DeserializeOwned>(&self, script: &str) -> T {
         let answer = self.session.execute_async(script, vec![]).await;
-        let answer = answer.unwrap_or_else(|error| panic!("cannot ask the page: {error}"));
+        let answer = answer.unwrap_or_else(|error| panic!("the script failed: {error}"));
         answer
             .convert()
-            .unwrap_or_else(|error| panic!("unexpected answer {}: {error}", answer.json()))
+            .unwrap_or_else(|error| panic!("unexpected script result {}: {error}", answer.json()))
     }
 
-    /// Wait until a condition holds.
+    /// Waits until `holds` returns true. `what` describes the condition in the timeout message.
     pub async fn wait_until(&self, what: &str, mut holds: impl AsyncFnMut(&Page) -> bool) {
         self.wait_for(what, async |page| Ok(holds(page).await.then_some(())))
             .await;
     }
 
-    /// Wait until there is something, and take it. Elements that vanish while they are looked at
-    /// are looked for again.
+    /// Waits until `look` returns a value. Tries again if an element goes stale during the lookup.
     pub async fn wait_for<T>(
         &self,
         what: &str,
@@ -262,7 +264,7 @@ impl Page {
         }
     }
 
-    /// Check that something stays as it is for a while.
+    /// Asserts that `look` keeps returning the same value for the duration of `window`.
     pub async fn stays<T: PartialEq + std::fmt::Debug>(
         &self,
         what: &str,
@@ -278,13 +280,13 @@ impl Page {
         }
     }
 
-    /// How often the page has asked for an animation frame or a timer.
+    /// Returns how many animation frames, timers and idle callbacks the page has requested.
     pub async fn scheduled(&self) -> u64 {
         self.ask("return witness.scheduled").await
     }
 
-    /// How fast virtual time runs once the user has begun it: milliseconds for each second of the
-    /// user. The page itself takes the times, so that a slow driver makes no difference.
+    /// Calls `begin` to start playback, and returns its speed in virtual milliseconds per real second. The page takes
+    /// the timestamps itself, so a slow driver does not affect the result.
     pub async fn pace(&self, begin: impl AsyncFnOnce(&Page)) -> f64 {
         self.ask::<()>(
             "const now = () => [performance.now(), Number(document.documentElement.dataset.time)];
@@ -298,33 +300,33 @@ impl Page {
         let script = "if (!window.pace) return null;
             const passed = [0, 1].map(i => window.pace.end[i] - window.pace.begin[i]);
             return passed[0] > 400 ? passed[1] / passed[0] * 1000 : null";
-        self.wait_for("time was seen to run for a while", async |page| {
+        self.wait_for("playback has run for 400 ms", async |page| {
             Ok(page.ask::<Option<f64>>(script).await)
         })
         .await
     }
 
-    /// Use a screen of this size; below 600 pixels it is a phone.
+    /// Sets the viewport size. A width below 600 pixels emulates a phone.
     pub async fn use_screen(&self, width: u32, height: u32) {
         self.did(format!("uses a screen of {width} by {height}"));
         let resized = self.engine.screen(width, height).await;
         resized.expect("the browser emulates screens");
     }
 
-    /// Prefer something in the whole system, such as `prefers-reduced-motion`; `media` is `print` or
-    /// `screen`, which WebKit cannot be told.
+    /// Emulates a media feature such as `prefers-reduced-motion`. The special feature `media` sets the media type to
+    /// `print` or `screen`, except in WebKit.
     pub async fn prefer(&self, feature: &str, value: &str) {
         self.did(format!("sets {feature} to {value}"));
         let set = self.engine.prefer(feature, value).await;
         set.expect("the browser emulates preferences");
     }
 
-    /// What axe-core complains about, one line for each element.
+    /// Runs axe-core and returns one line for each element that violates a rule.
     pub async fn accessibility_complaints(&self) -> Vec<String> {
         self.axe("{ resultTypes: ['violations'] }").await
     }
 
-    /// What it complains about of colours alone: nothing else can change with the theme.
+    /// Runs only axe-core's color rules, the only ones whose result depends on the theme.
     pub async fn colour_complaints(&self) -> Vec<String> {
         let mutations = "{ type: 'rule', values: ['color-contrast', 'link-in-text-block'] }";
         self.axe(&format!(
@@ -333,9 +335,8 @@ impl Page {
         .await
     }
 
-    /// Wait until what has just come is there for good: while it fades in, it has not the colours that it will
-    /// be read in, and some of it cannot be pressed yet. What takes longer, like the time to read a note, changes
-    /// neither.
+    /// Waits for all animations shorter than a second. While an element fades in, its colors are not final and it may
+    /// ignore clicks. Longer animations, such as a note's reading timer, affect neither.
     pub async fn settle(&self) {
         let script = "const done = arguments[arguments.length - 1];
             const short = document.getAnimations().filter(a => a.effect.getComputedTiming().endTime < 1000);
@@ -343,6 +344,7 @@ impl Page {
         self.ask_later(script).await
     }
 
+    /// Runs axe-core with these options, and returns one line per violation.
     async fn axe(&self, options: &str) -> Vec<String> {
         if !self.ask::<bool>("return 'axe' in window").await {
             let loaded = self.session.execute(driver::axe(), vec![]).await;
@@ -359,39 +361,40 @@ impl Page {
         self.ask_later(&script).await
     }
 
-    /// All that the console got since the last call, and the errors that the page's window heard.
+    /// Returns the console messages and uncaught errors since the last call.
     pub(crate) async fn console(&self) -> Vec<String> {
         let script = "return window.witness ? witness.errors.splice(0) : []";
         let errors = self.session.execute(script, vec![]).await;
         let errors = errors.and_then(|errors| errors.convert::<Vec<String>>());
         let console = self.engine.console().await;
-        let mut lines = console.unwrap_or_else(|error| vec![format!("not to be had: {error}")]);
+        let mut lines =
+            console.unwrap_or_else(|error| vec![format!("cannot read the console: {error}")]);
         lines.extend(errors.unwrap_or_default());
         lines
     }
 
-    /// Keep what is seen in a file.
+    /// Saves a screenshot as a PNG file.
     pub async fn picture(&self, file: &Path) -> Result<(), String> {
         self.engine.picture(file).await
     }
 
-    /// The page in a few words, for a report.
+    /// Returns the page's URL, state, focused element and text, for the failure report.
     pub(crate) async fn describe(&self) -> String {
         let script = "return { url: location.href, root: { ...document.documentElement.dataset },
             focus: document.activeElement?.outerHTML.slice(0, 200).toWellFormed(),
             text: document.body?.innerText.slice(0, 3000).toWellFormed() }";
         match self.session.execute(script, vec![]).await {
             Ok(answer) => format!("{:#}", answer.json()),
-            Err(error) => format!("it does not answer: {error}"),
+            Err(error) => format!("the page does not respond: {error}"),
         }
     }
 
-    /// Remember what the user did, for the crash report.
+    /// Records an action for the failure report.
     pub(crate) fn did(&self, deed: String) {
         self.deeds.borrow_mut().push(deed);
     }
 
-    /// Lines of the console with these words are meant to be there.
+    /// Allows console messages that contain `words`, which would otherwise fail the test.
     pub fn expect_on_console(&self, words: &str) {
         self.expected.borrow_mut().push(words.to_owned());
     }
@@ -405,17 +408,17 @@ impl Page {
         self.deeds.borrow().clone()
     }
 
-    /// Perform W3C actions.
+    /// Performs a sequence of WebDriver input actions.
     pub(crate) async fn act(&self, sources: Value) {
         use thirtyfour::common::command::{Actions, Command};
         let actions = Actions::from(json!(sources));
         let acted = self.session.cmd(Command::PerformActions(actions)).await;
-        acted.unwrap_or_else(|error| panic!("the browser cannot do that: {error}"));
+        acted.unwrap_or_else(|error| panic!("the input actions failed: {error}"));
     }
 }
 
-/// Whether the element was there and is gone: pages that draw themselves anew do that. Of a page that
-/// goes while it is asked Firefox answers null.
+/// Returns whether the error means that an element or its page went away during a command. A re-render removes
+/// elements, and Firefox returns null if the page navigates away.
 pub(crate) fn vanished(error: &thirtyfour::error::WebDriverError) -> bool {
     match error.as_inner() {
         WebDriverErrorInner::StaleElementReference(_) | WebDriverErrorInner::NoSuchElement(_) => {

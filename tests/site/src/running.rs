@@ -1,4 +1,4 @@
-//! Browsers that run on from one story to the next: a start takes longer than many a story.
+//! A pool of running browsers. Tests reuse them, because starting a browser takes longer than many tests do.
 
 use std::sync::Mutex;
 
@@ -11,37 +11,37 @@ use crate::driver::{Profile, let_go};
 use crate::engine::Outcome;
 use crate::story::END_LIMIT;
 
-/// One browser with its session. Each story has a user of its own in it, or at least one who has been
-/// nowhere: what is kept is kept by port, and each story has a host of its own.
+/// A running browser with its WebDriver session. Tests that reuse it do not share storage, because storage belongs to
+/// an origin and each test's server has its own port.
 pub struct Running {
     pub session: WebDriver,
-    /// Of the socket beside the session, if there is one.
+    /// The URL of the DevTools or BiDi socket. Empty for WebKit.
     pub address: String,
-    /// An empty tab, so that there is one between two stories.
+    /// An empty tab that stays open between tests.
     pub home: WindowHandle,
     pub processes: Vec<Child>,
-    /// Where it keeps what it keeps.
+    /// The browser's profile folder.
     pub profile: Profile,
 }
 
-/// Those that no story has now.
+/// The browsers that no test is using.
 static IDLE: Mutex<Vec<Running>> = Mutex::new(vec![]);
 
 impl Running {
-    /// Take one that is idle, or start one.
+    /// Takes an idle browser from the pool, or calls `start` if there is none.
     pub async fn take(start: impl AsyncFnOnce() -> Outcome<Self>) -> Outcome<Self> {
-        let idle = IDLE.lock().expect("nobody panics with it").pop();
+        let idle = IDLE.lock().expect("the mutex is not poisoned").pop();
         match idle {
             Some(idle) => Ok(idle),
             None => start().await,
         }
     }
 
-    /// Close all that the user has open.
+    /// Closes every tab except `home`.
     pub async fn close_tabs(&self) -> Outcome<()> {
         let said = |error: WebDriverError| error.to_string();
         for tab in self.session.windows().await.map_err(said)? {
-            // One that was closed before may still be among them.
+            // The list may still include a tab that is already closed.
             if tab != self.home && self.session.switch_to_window(tab).await.is_ok() {
                 self.session.close_window().await.map_err(said)?;
             }
@@ -49,12 +49,12 @@ impl Running {
         Ok(())
     }
 
-    /// Leave it to the next story, or end it if its user could not be forgotten.
+    /// Returns the browser to the pool if the cleanup after its test succeeded, and quits it otherwise.
     pub async fn leave(self, forgot: Outcome<()>) -> Outcome<()> {
         if forgot.is_ok() {
             let home = self.session.switch_to_window(self.home.clone()).await;
             home.map_err(|error| error.to_string())?;
-            IDLE.lock().expect("nobody panics with it").push(self);
+            IDLE.lock().expect("the mutex is not poisoned").push(self);
         } else {
             let quit = timeout(END_LIMIT, self.session.quit()).await;
             for process in self.processes {

@@ -1,4 +1,5 @@
-//! The `serve` package from npm, which redirects `index.html?…` to its folder and drops the query.
+//! Runs the `serve` package from npm, a static web server that redirects `index.html?…` to its folder and drops the
+//! query.
 
 use std::path::Path;
 
@@ -33,7 +34,7 @@ impl Serve {
         }
     }
 
-    /// Returns its origin, without a slash at the end.
+    /// Returns the server's origin, without a trailing slash.
     pub fn origin(&self) -> &str {
         &self.origin
     }

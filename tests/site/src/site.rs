@@ -1,4 +1,5 @@
-//! The static host: the site below a sub-path, as on somebody's blog, and nothing anywhere else.
+//! The default web server of a test. It serves the site under a sub-path and nothing else, so absolute URLs in the site
+//! fail.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -10,35 +11,36 @@ use tokio::task::JoinHandle;
 use tower_http::cors::{Any, CorsLayer};
 use tower_http::services::ServeDir;
 
-/// Where the site lies on its host.
+/// The URL path of the site on this server.
 const SUB_PATH: &str = "/blog/tools/paxos";
 
-/// A port of this machine that no host of these tests has had: what browsers keep, they keep by port.
+/// Binds a local port that no earlier test has used. Browsers separate storage by origin, so a new port has empty
+/// storage.
 pub async fn listen() -> (TcpListener, u16) {
     static HAD: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     loop {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await;
         let listener = listener.expect("this machine has a free port");
         let port = listener.local_addr().expect("it was just bound").port();
-        if HAD.lock().expect("nobody panics with it").insert(port) {
+        if HAD.lock().expect("the mutex is not poisoned").insert(port) {
             return (listener, port);
         }
     }
 }
 
-/// A host that serves one folder until it is dropped.
+/// A web server that serves one folder until it is dropped.
 pub struct Site {
     base: String,
     serving: JoinHandle<()>,
 }
 
 impl Site {
-    /// Serve a folder on a free port of this machine.
+    /// Serves a folder on a free local port.
     pub async fn serve(folder: &Path) -> Self {
         Self::serve_with(folder, CorsLayer::new()).await
     }
 
-    /// The same for pages of every origin.
+    /// Like [`Site::serve`], but with CORS headers that allow every origin.
     pub async fn serve_to_all(folder: &Path) -> Self {
         Self::serve_with(folder, CorsLayer::new().allow_origin(Any)).await
     }
@@ -56,7 +58,7 @@ impl Site {
         let serving = tokio::spawn(async move {
             axum::serve(listener, app)
                 .await
-                .expect("axum serves for ever");
+                .expect("axum serves until it is aborted");
         });
         Self {
             base: format!("http://127.0.0.1:{port}{SUB_PATH}/"),
@@ -64,7 +66,7 @@ impl Site {
         }
     }
 
-    /// The address of the page, with a slash at its end.
+    /// Returns the site's URL, with a trailing slash.
     pub fn base(&self) -> &str {
         &self.base
     }
@@ -76,7 +78,7 @@ impl Drop for Site {
     }
 }
 
-/// The top of the repository.
+/// Returns the root folder of the repository.
 pub fn repository() -> PathBuf {
     let here = Path::new(env!("CARGO_MANIFEST_DIR"));
     let top = here.ancestors().nth(2);

@@ -1,4 +1,5 @@
-//! What the page shows: the processes, the messages, the log and the notices.
+//! Reads and operates the playground: the stage (the drawing of the processes and their messages), the event list, the
+//! notices and playback.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -6,7 +7,7 @@ use serde_json::json;
 use crate::gestures::Pointer;
 use crate::page::Page;
 
-/// A point of the window, in CSS pixels.
+/// A point in the viewport, in CSS pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Deserialize)]
 pub struct Point {
     pub x: f64,
@@ -14,12 +15,12 @@ pub struct Point {
 }
 
 impl Point {
-    /// How far it is to another point.
+    /// Returns the distance to another point.
     pub fn distance(self, other: Point) -> f64 {
         (self.x - other.x).hypot(self.y - other.y)
     }
 
-    /// The point that lies this much further right and down.
+    /// Returns this point moved right by `x` and down by `y`.
     #[must_use]
     pub fn offset(self, x: f64, y: f64) -> Point {
         Point {
@@ -38,7 +39,7 @@ pub struct Message {
 }
 
 impl Message {
-    /// A message, written as `prepare P A`.
+    /// Creates a message, as in `Message::new("prepare", "P", "A")`.
     pub fn new(kind: &str, from: &str, to: &str) -> Self {
         Self {
             kind: kind.into(),
@@ -48,29 +49,29 @@ impl Message {
     }
 }
 
-/// The moving picture of a message.
+/// The marker that shows a message in flight on the stage.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct Flight {
     pub id: String,
     pub transform: String,
 }
 
-/// A row of the log.
+/// A row of the event list.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct LogRow {
     pub text: String,
-    /// `chosen`, `learned`, or nothing special.
+    /// The row's `data-fact` attribute, such as `chosen` or `learned`.
     pub fact: Option<String>,
 }
 
 impl Page {
-    /// The names of all processes on the stage, sorted.
+    /// Returns the names of all processes on the stage, sorted.
     pub async fn processes(&self) -> Vec<String> {
         self.ask("return [...document.querySelectorAll('[data-process]')].map(e => e.dataset.process).sort()")
             .await
     }
 
-    /// The processes with this role, sorted.
+    /// Returns the names of the processes with this role, sorted.
     pub async fn with_role(&self, role: &str) -> Vec<String> {
         let script =
             "return [...document.querySelectorAll(`[data-process][data-roles~=${arguments[0]}]`)]
@@ -78,13 +79,13 @@ impl Page {
         self.ask_with(script, vec![role.into()]).await
     }
 
-    /// Whether a process is shown as running.
+    /// Returns whether a process is shown as running.
     pub async fn is_up(&self, process: &str) -> bool {
         self.of_process(process, "e.dataset.state").await == json!("up")
     }
 
-    /// Where the middle of a process is: of its body, without what is written around it. Brings it
-    /// into view, as a user would scroll.
+    /// Scrolls a process into view, waits until it stops moving, and returns the center of its shape, excluding its
+    /// labels.
     pub async fn place_of(&self, process: &str) -> Point {
         let middle = "(e => {
             const body = e.querySelector('circle, rect, ellipse, path, polygon') ?? e;
@@ -93,17 +94,17 @@ impl Page {
             const r = body.getBoundingClientRect();
             return { x: r.x + r.width / 2, y: r.y + r.height / 2 } })(e)";
         let mut before = None;
-        // A page that has just come measures its stage, and moves all that is on it once more.
-        let what = format!("{process} stands still");
+        // A newly loaded page measures its stage and then moves everything once more.
+        let what = format!("{process} has stopped moving");
         let place = self.wait_for(&what, async |page| {
             let now = page.of_process(process, middle).await;
             let last = before.replace(now.clone());
             Ok(last.filter(|last| *last == now))
         });
-        serde_json::from_value(place.await).expect("a point")
+        serde_json::from_value(place.await).expect("the script returns a point")
     }
 
-    /// Where a button is.
+    /// Scrolls a button into view and returns its center.
     pub async fn place_of_button(&self, name: &str) -> Point {
         let button = self.button(name).await;
         let script = "arguments[0].scrollIntoView({ block: 'nearest' });
@@ -113,7 +114,7 @@ impl Page {
         self.ask_with(script, vec![button]).await
     }
 
-    /// The point of the stage that is farthest from every process and from the edge.
+    /// Returns the visible point of the stage that is farthest from all processes and from the edge.
     pub async fn free_spot(&self) -> Point {
         let script = "
             const processes = [...document.querySelectorAll('[data-process]')];
@@ -134,24 +135,24 @@ impl Page {
         spot.expect("the stage has a free spot in view")
     }
 
-    /// Click on a process, which selects it.
+    /// Clicks a process and waits for its card to open.
     pub async fn select_process(&self, process: &str) {
         self.did(format!("selects {process}"));
-        // Another card may cover it.
+        // Another card may cover the process.
         let close = "document.querySelector('.popover header button')?.click(); return null";
         self.ask::<()>(close).await;
         let mut place = self.place_of(process).await;
-        // The middle of a proposer is its value field.
+        // The center of a proposer is its value field, so click its name.
         let name = "(r => r && { x: r.x + r.width / 2, y: r.y + r.height / 2 })(e.querySelector('.who')?.getBoundingClientRect()) ?? false";
         place = serde_json::from_value(self.of_process(process, name).await).unwrap_or(place);
         self.tap(Pointer::Mouse, place).await;
-        let what = format!("{process} can be removed");
+        let what = format!("the card of {process} is open");
         let remove = format!("Remove {process}");
         self.wait_until(&what, async |page| page.has_button(&remove).await)
             .await;
     }
 
-    /// The messages of the accessible list, sorted.
+    /// Returns the entries of the accessible list of messages in flight, sorted.
     pub async fn messages(&self) -> Vec<Message> {
         let script = "return [...document.querySelectorAll(
                 'ul[aria-label=\"Messages in flight\"] [data-message]')]
@@ -161,7 +162,7 @@ impl Page {
         messages
     }
 
-    /// The pictures of messages on the stage.
+    /// Returns the message markers on the stage.
     pub async fn flights(&self) -> Vec<Flight> {
         self.ask(
             "return [...document.querySelectorAll('[data-flight]')]
@@ -170,7 +171,7 @@ impl Page {
         .await
     }
 
-    /// All rows of the log, in the order in which they stand there.
+    /// Returns the rows of the event list up to the current time, in order.
     pub async fn log(&self) -> Vec<LogRow> {
         self.ask(
             "return [...document.querySelectorAll('ol[aria-label=\"Events\"] > li:not(.ahead, .fold)')]
@@ -179,7 +180,7 @@ impl Page {
         .await
     }
 
-    /// The branches that can be shown, by the words on their buttons.
+    /// Returns the labels of the branch buttons.
     pub async fn branches(&self) -> Vec<String> {
         let buttons = "[role=group][aria-label=Branches] button[aria-pressed]";
         let texts = self.shown_texts(buttons).await.into_iter();
@@ -187,7 +188,7 @@ impl Page {
         texts.map(words).collect()
     }
 
-    /// Where the element that this selector finds is: its centre.
+    /// Returns the center of the first element that matches `selector`.
     pub async fn centre_of(&self, selector: &str) -> Point {
         // A message that is still gliding to its resting place would be elsewhere by the time it is tapped.
         let glides = "const flight = document.querySelector(arguments[0])?.closest('[data-flight]');
@@ -199,28 +200,28 @@ impl Page {
         let script = "const box = document.querySelector(arguments[0])?.getBoundingClientRect();
             return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 }";
         let found: Option<Point> = self.ask_with(script, vec![selector.into()]).await;
-        found.unwrap_or_else(|| panic!("nothing is {selector:?}"))
+        found.unwrap_or_else(|| panic!("no element matches {selector:?}"))
     }
 
-    /// Whether some row of the log contains this text.
+    /// Returns whether a row of the event list contains `text`.
     pub async fn log_says(&self, text: &str) -> bool {
         self.log().await.iter().any(|row| row.text.contains(text))
     }
 
-    /// What the page tells its user apart from the log, good and bad.
+    /// Returns the texts of all visible alerts, status messages and notices.
     pub async fn notices(&self) -> Vec<String> {
         self.shown_texts("[role=alert], [role=status], .notice")
             .await
     }
 
-    /// What the page complains about.
+    /// Returns the texts of all visible alerts.
     pub async fn alerts(&self) -> Vec<String> {
         self.shown_texts("[role=alert]").await
     }
 
-    /// Wait until the page complains in these words.
+    /// Waits for an alert that contains `words`.
     pub async fn is_alerted(&self, words: &str) {
-        self.wait_until(&format!("{words:?} is said"), async |page| {
+        self.wait_until(&format!("an alert contains {words:?}"), async |page| {
             let alerts = page.alerts().await;
             alerts.iter().any(|text| text.contains(words))
         })
@@ -233,7 +234,7 @@ impl Page {
         self.ask_with(script, vec![selector.into()]).await
     }
 
-    /// Why nothing can be chosen, if the page shows such a reason.
+    /// Returns the page's explanation of why no value can be chosen, if it shows one.
     pub async fn obstacle(&self) -> Option<String> {
         self.ask(
             "const e = document.querySelector('[data-obstacle]');
@@ -242,31 +243,30 @@ impl Page {
         .await
     }
 
-    /// How many runs can be chosen from; one, if there is no choice.
+    /// Returns the number of runs in the session.
     pub async fn runs(&self) -> usize {
         self.options("Run").await.len().max(1)
     }
 
-    /// Let the next thing happen, and wait until the log tells it and time stands still again.
+    /// Clicks Step, and waits until the event list has grown and playback has stopped.
     pub async fn step(&self) {
         let before = self.log().await.len();
         self.press("Step").await;
         self.wait_until(
-            "the log tells of the step, and it has ended",
+            "the step is listed and playback has stopped",
             async |page| page.log().await.len() > before && !page.state().await.playing,
         )
         .await;
     }
 
-    /// Press Play, unless time runs already.
+    /// Clicks Play, unless playback is already running.
     pub async fn play(&self) {
         if !self.state().await.playing {
             self.press("Play").await;
         }
     }
 
-    /// Let time run until a value is learned this value and the run is over: the log of one that
-    /// goes on has only its last rows.
+    /// Plays until `value` is learned and playback has stopped. During playback, the event list has only its last rows.
     pub async fn play_until_learned(&self, value: &str) {
         self.play().await;
         self.wait_until(&format!("{value:?} is learned"), async |page| {
@@ -276,6 +276,7 @@ impl Page {
         .await;
     }
 
+    /// Evaluates `expression` with `e` bound to a process's element, and waits for a result other than null.
     async fn of_process(&self, process: &str, expression: &str) -> serde_json::Value {
         let script = format!(
             "const e = [...document.querySelectorAll('[data-process]')]

@@ -1,4 +1,5 @@
-//! One story: a site, a browser, what a user does, and the report if it goes wrong.
+//! Runs one end-to-end test: starts a web server and a browser, calls the test's closure, and prints a report if it
+//! fails.
 
 use std::io::{Write, stderr};
 use std::panic::resume_unwind;
@@ -17,9 +18,9 @@ use crate::engine::Engine;
 use crate::page::Page;
 use crate::site::Site;
 
-/// Longer than any story takes on a slow machine.
+/// The time limit of a test, generous enough for a slow machine.
 const STORY_LIMIT: Duration = Duration::from_secs(400);
-/// Longer than what comes after a story takes.
+/// The time limit of each step after a test: the report, the cleanup and quitting the browser.
 pub const END_LIMIT: Duration = Duration::from_secs(20);
 
 /// Returns whether the browser is WebKit, and reports the test as not checked if it is.
@@ -27,37 +28,38 @@ pub fn skipped_in_webkit(reason: &str) -> bool {
     let is_webkit = std::env::var("PAXOS_BROWSER").is_ok_and(|name| name == "webkit");
     if is_webkit {
         let test = thread::current().name().unwrap_or_default().to_owned();
-        // The harness would swallow `eprintln!` in a test that passes.
+        // Rust's test runner would capture `eprintln!` in a test that passes.
         writeln!(stderr(), "\nNOT CHECKED in WebKit: {test}: {reason}").expect("stderr is open");
     }
     is_webkit
 }
 
-/// Tell a story on the built site.
+/// Runs a test against the built site. See [`story_on`].
 pub fn story(told: impl AsyncFnOnce(Page) + 'static) {
     story_on(&built_site(), told);
 }
 
-/// Tell a story on the site in this folder.
+/// Runs a test against the site in this folder.
 ///
 /// # Panics
-/// If the story fails, or if the browser's console is not empty at its end.
+/// Panics if the test fails or times out, or if the browser's console has an unexpected message.
 pub fn story_on(site: &Path, told: impl AsyncFnOnce(Page) + 'static) {
-    // One for all: a browser that serves many stories outlives each of them.
+    // All tests share one runtime, because a pooled browser outlives each test.
     static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
         let runtime = Builder::new_multi_thread().enable_all().build();
-        runtime.expect("a runtime needs nothing but memory")
+        runtime.expect("the Tokio runtime starts")
     });
     LocalSet::new().block_on(&RUNTIME, tell(site, told));
 }
 
+/// Runs the test, checks the console, reports a failure and releases the browser.
 async fn tell(site: &Path, told: impl AsyncFnOnce(Page) + 'static) {
     let site = Site::serve(site).await;
     let engine = Engine::start().await;
     let engine = Rc::new(engine.unwrap_or_else(|missing| panic!("{missing}")));
     let page = Page::new(engine.clone(), site.base().to_owned()).await;
 
-    // In a task of its own, so that a failed assertion still leaves time for the report.
+    // Run the test in its own task, so that the report can still be made after a panic.
     let user = page.clone();
     let ending = timeout(
         STORY_LIMIT,
@@ -74,7 +76,7 @@ async fn tell(site: &Path, told: impl AsyncFnOnce(Page) + 'static) {
         Err(_) => Some(Failure::Endless),
     };
     if failure.is_some() && timeout(END_LIMIT, report(&page, &console)).await.is_err() {
-        eprintln!("the browser does not say what there is to see");
+        eprintln!("the failure report timed out");
     }
     let well = !matches!(failure, Some(Failure::Endless));
     let quit = engine.quit(well).await;
@@ -82,12 +84,10 @@ async fn tell(site: &Path, told: impl AsyncFnOnce(Page) + 'static) {
         eprintln!("the browser did not quit: {error}");
     }
     match failure {
-        // Each story would start a browser of its own, and nobody would know why it takes so long.
-        None => {
-            quit.unwrap_or_else(|error| panic!("the browser is lost to the next story: {error}"))
-        }
+        // Without this panic, every test would silently start a new browser and the suite would be slow.
+        None => quit.unwrap_or_else(|error| panic!("the browser cannot be reused: {error}")),
         Some(Failure::Console) => panic!("the console is not empty:\n{}", console.join("\n")),
-        Some(Failure::Endless) => panic!("the story did not end within {STORY_LIMIT:?}"),
+        Some(Failure::Endless) => panic!("the test did not end within {STORY_LIMIT:?}"),
         Some(Failure::Panic(reason)) => resume_unwind(reason),
     }
 }
@@ -98,9 +98,9 @@ enum Failure {
     Panic(Box<dyn std::any::Any + Send>),
 }
 
-/// All that helps to understand a failure: what was done, what the page is like, a picture.
+/// Prints the test's actions, the state of the page, the console and the path of a screenshot.
 async fn report(page: &Page, console: &[String]) {
-    let name = thread::current().name().unwrap_or("story").to_owned();
+    let name = thread::current().name().unwrap_or("test").to_owned();
     let picture = scratch_folder().join(format!("{}.png", name.replace("::", "-")));
     let picture = match page.picture(&picture).await {
         Ok(()) => picture.display().to_string(),
@@ -111,7 +111,7 @@ async fn report(page: &Page, console: &[String]) {
         lines => lines.join("\n  "),
     };
     eprintln!(
-        "--- {name} ---\nThe user:\n  {}\nThe page: {}\nThe console: {console}\nA picture: {picture}\n",
+        "--- {name} ---\nActions:\n  {}\nPage: {}\nConsole: {console}\nScreenshot: {picture}\n",
         page.deeds().join("\n  "),
         page.describe().await,
     );

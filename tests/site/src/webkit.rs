@@ -1,5 +1,5 @@
-//! WebKit, as the GTK port of it has it: its driver, on a screen of its own, with the window of
-//! `webkit_window.py`, which can do more than MiniBrowser. A finger is a mouse for pages there.
+//! Starts WebKitGTK and its driver on a virtual X display. The browser window is `webkit_window.py`, which implements
+//! the operations that WebDriver and MiniBrowser lack. Pages receive touch input as mouse input.
 
 use std::cell::Cell;
 use std::fs;
@@ -18,25 +18,27 @@ use crate::engine::Outcome;
 use crate::running::Running;
 use crate::site::repository;
 
-/// How often the driver is looked for on its port, and for how long.
+/// The interval between two checks of the driver's port or the window's size, and the maximum number of checks.
 const POLL: Duration = Duration::from_millis(10);
 const LOOKS: u32 = 1_000;
-/// The Python that Debian's bindings are for.
+/// The Python interpreter for which Debian installs the GTK bindings.
 const PYTHON: &str = "/usr/bin/python3";
 
-/// What a story has of a browser, and the folder through which its window is spoken to.
+/// One test's connection to WebKit: the WebDriver session, and the folder with the window's control socket and console
+/// file.
 pub struct WebKit {
     pub session: WebDriver,
     pub running: Cell<Option<Running>>,
     folder: PathBuf,
+    /// The number of bytes of the console file that have been returned.
     read: Cell<usize>,
 }
 
 impl WebKit {
-    /// A browser that is as if it was new.
+    /// Opens a new tab in an idle or newly started browser.
     ///
     /// # Errors
-    /// One sentence that says what is missing and what installs it.
+    /// Fails if the driver or Xvfb is missing. The message says how to install it.
     pub async fn start() -> Outcome<Self> {
         let running = Running::take(start).await?;
         let webkit = Self {
@@ -45,7 +47,7 @@ impl WebKit {
             running: Cell::new(Some(running)),
             read: Cell::new(0),
         };
-        // What was said before is not about this story.
+        // Discard the console messages of earlier tests.
         webkit.console().await?;
         let tab = webkit.new_tab().await?;
         let turned = webkit.session.switch_to_window(tab).await;
@@ -54,12 +56,12 @@ impl WebKit {
         Ok(webkit)
     }
 
-    /// Forget the user.
+    /// Removes this test's init scripts, preferences and stored data.
     pub async fn forget(&self) -> Outcome<()> {
         self.order(json!(["forget"])).await
     }
 
-    /// A further tab of the same user, in front.
+    /// Opens another tab in the foreground. It shares the storage of the other tabs.
     pub async fn new_tab(&self) -> Outcome<WindowHandle> {
         self.session.new_tab().await.map_err(said)
     }
@@ -97,16 +99,16 @@ impl WebKit {
     }
 
     pub async fn show_tab(&self, number: usize) -> Outcome<()> {
-        // The first one is nobody's.
+        // The window's first tab is the empty home tab.
         self.order(json!(["show", number + 1])).await
     }
 
-    /// The window as its screen has it. The driver would wait for a frame, and at rest there is none.
+    /// Takes the screenshot from the X display. The driver would wait for a new frame, which an idle page never draws.
     pub async fn picture(&self, file: &Path) -> Outcome<()> {
         self.order(json!(["picture", file])).await
     }
 
-    /// Have the window do something, and wait until it has.
+    /// Sends a command to `webkit_window.py` and waits for it to finish.
     async fn order(&self, order: Value) -> Outcome<()> {
         let done = async {
             let mut window = UnixStream::connect(self.folder.join("control")).await?;
@@ -123,7 +125,7 @@ impl WebKit {
     }
 }
 
-/// A screen, the driver, and a window that keeps everything in its folder.
+/// Starts Xvfb, the driver and a browser window with a new profile folder.
 async fn start() -> Outcome<Running> {
     let driver = find_program(&["WebKitWebDriver"])?;
     let screen = find_program(&["Xvfb"])?;
@@ -167,12 +169,13 @@ fn said(error: WebDriverError) -> String {
     error.to_string()
 }
 
-/// A port that nobody has now. The driver does not choose one itself.
+/// Returns a port that is free now. The driver cannot choose one itself.
 fn free_port() -> u16 {
     let listener = TcpListener::bind(("127.0.0.1", 0)).expect("this machine has a free port");
     listener.local_addr().expect("it was just bound").port()
 }
 
+/// Waits until the driver accepts connections on `port`.
 async fn listens(port: u16) -> Outcome<()> {
     for _ in 0..LOOKS {
         if TcpStream::connect(("127.0.0.1", port)).await.is_ok() {

@@ -1,10 +1,10 @@
-"""A window of WebKit for WebKitWebDriver, with what its MiniBrowser cannot do.
+"""A browser window for WebKitWebDriver, with the features that MiniBrowser lacks.
 
     webkit_window.py FOLDER
 
-Its first tab stays empty; all others are closed before the user is forgotten. All that it keeps is in
-FOLDER. FOLDER/console gets the console and what failed to load; each
-connection to FOLDER/control brings a line with an order, as JSON, and gets a line when it is done.
+The first tab stays empty, and the others are closed after each test. All data is stored in FOLDER.
+Console messages and failed requests are written to FOLDER/console. Each connection to the socket
+FOLDER/control sends one command as a line of JSON, and receives "done" when it has been executed.
 """
 
 import json
@@ -21,7 +21,7 @@ from gi.repository import Gdk, Gio, GLib, Gtk, WebKit2  # noqa: E402
 SIZE = (1440, 900)
 folder = sys.argv[1]
 
-# Pages print on their own process's output, which they have from here.
+# Web processes write console messages to standard output, which they inherit from this process.
 console = open(os.path.join(folder, "console"), "w", buffering=1)
 os.dup2(console.fileno(), 1)
 os.dup2(console.fileno(), 2)
@@ -45,7 +45,7 @@ window.set_default_size(*SIZE)
 window.add(tabs)
 
 
-# Who asked for it went elsewhere.
+# The errors of requests that were canceled because the page was left.
 LEFT = [
     (WebKit2.network_error_quark(), WebKit2.NetworkError.CANCELLED),
     (
@@ -73,8 +73,8 @@ def watch(_, resource, request):
 
 def open_view(*_):
     views = tabs.get_children()
-    # The first tab of each story goes on with the process of the empty one: to begin one takes a third
-    # of the machine. Further ones have their own, as in Safari.
+    # The first tab of each test reuses the empty tab's web process, because starting one costs a third
+    # of the machine. Further tabs have their own process, as in Safari.
     of = {"related_view": views[0]} if len(views) == 1 else {"web_context": context}
     view = WebKit2.WebView(
         **of,
@@ -89,13 +89,13 @@ def open_view(*_):
     show(len(tabs.get_children()) - 1)
     if not window.get_visible():
         window.show_all()
-        # Nobody else gives it the focus: its screen has no window manager.
+        # The display has no window manager that would focus the window.
         window.get_window().focus(Gdk.CURRENT_TIME)
     return view
 
 
 def close(view):
-    """Its process would live on, and what its page plays."""
+    """Destroys a closed tab, whose process would otherwise keep running its page."""
     tabs.remove(view)
     GLib.idle_add(view.destroy)
 
@@ -121,7 +121,7 @@ def resize(width, height):
 
 
 def show(number):
-    """Bring this tab to the front, from 0; those behind it are hidden for their pages, too."""
+    """Shows the tab with this zero-based index. The pages of the other tabs become hidden."""
     view = tabs.get_children()[number]
     tabs.set_visible_child(view)
     view.grab_focus()
@@ -144,13 +144,13 @@ def picture(file):
 
 
 def forget():
-    """Be as if nobody had been here."""
+    """Removes a test's init scripts, preferences and stored data."""
     content.remove_all_scripts()
     prefer("prefers-color-scheme", "light")
     prefer("prefers-reduced-motion", "no-preference")
-    # Without the service workers, which take three seconds: each host of the tests has a port of its
-    # own, so that nobody meets those of another. And without what was found out about trackers, which
-    # pages do not see, and which takes more than twenty seconds at times.
+    # Skip service workers, which take three seconds to clear: each test's server has its own port, so
+    # no test sees another's. Skip tracking prevention data too, which pages cannot see and which can
+    # take more than twenty seconds.
     types = WebKit2.WebsiteDataTypes
     kinds = types.ALL ^ (types.SERVICE_WORKER_REGISTRATIONS | types.ITP)
     waiting = GLib.MainLoop()

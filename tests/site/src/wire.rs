@@ -1,5 +1,5 @@
-//! Commands and events on a socket beside the session: WebDriver BiDi, and Chromium's own protocol,
-//! which have the same form.
+//! A WebSocket client for WebDriver BiDi and the Chrome DevTools Protocol, whose commands and events have the same JSON
+//! shape.
 
 use std::cell::{Cell, RefCell};
 use std::collections::HashMap;
@@ -15,13 +15,14 @@ use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
 type Socket = WebSocketStream<MaybeTlsStream<TcpStream>>;
 
-/// The other end of one browser's socket.
+/// A WebSocket connection to a browser.
 pub struct Wire {
     sending: Mutex<SplitSink<Socket, Message>>,
     heard: Rc<Heard>,
     next: Cell<u64>,
 }
 
+/// The commands that await a response, by id, and the events received so far.
 #[derive(Default)]
 struct Heard {
     answers: RefCell<HashMap<u64, oneshot::Sender<Value>>>,
@@ -29,7 +30,7 @@ struct Heard {
 }
 
 impl Wire {
-    /// Connect to the address that the browser tells.
+    /// Connects to the browser's WebSocket URL.
     pub async fn connect(address: &str) -> Self {
         let (socket, _) = connect_async(address)
             .await
@@ -52,10 +53,10 @@ impl Wire {
         }
     }
 
-    /// Send a command and wait for its result.
+    /// Sends a command and waits for its result.
     ///
     /// # Errors
-    /// What the browser says is wrong, or that it is gone.
+    /// Fails if the browser returns an error or the connection is closed.
     pub async fn command(&self, method: &str, params: Value) -> Result<Value, String> {
         let id = self.next.replace(self.next.get() + 1);
         let (done, answer) = oneshot::channel();
@@ -70,7 +71,7 @@ impl Wire {
         }
     }
 
-    /// All events since the last call.
+    /// Returns the events received since the last call.
     pub fn events(&self) -> Vec<Value> {
         self.heard.events.take()
     }
@@ -78,10 +79,10 @@ impl Wire {
 
 impl Heard {
     fn take(&self, text: &str) {
-        let message: Value = serde_json::from_str(text).expect("browsers speak JSON");
+        let message: Value = serde_json::from_str(text).expect("the browser sends JSON");
         let id = message["id"].as_u64();
         match id.and_then(|id| self.answers.borrow_mut().remove(&id)) {
-            // Whoever asked may have given up.
+            // The caller may have timed out.
             Some(asked) => drop(asked.send(message)),
             None => self.events.borrow_mut().push(message),
         }

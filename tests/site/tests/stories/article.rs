@@ -1,4 +1,4 @@
-//! A reader of the article.
+//! Tests the two articles, on Paxos and on Multi-Paxos: accessibility, layout, links and interactive figures.
 
 use std::time::Duration;
 
@@ -6,28 +6,29 @@ use site_tests::{Page, key, story};
 
 const ARTICLE: &str = "paxos-explained.html";
 
-/// The one about a log.
+/// The article about Multi-Paxos.
 const LOG: &str = "paxos-log.html";
 
 async fn read(page: &Page, width: u32, height: u32, scheme: &str) {
     read_one(page, ARTICLE, width, height, scheme).await;
 }
 
+/// Opens an article at this size and color scheme, and lets its first figure load.
 async fn read_one(page: &Page, article: &str, width: u32, height: u32, scheme: &str) {
     page.use_screen(width, height).await;
     page.prefer("prefers-color-scheme", scheme).await;
     page.read(article).await;
-    page.wait_until("the elements are there", async |page| {
+    page.wait_until("the custom element is defined", async |page| {
         page.ask("return customElements.get('paxos-playground') !== undefined")
             .await
     })
     .await;
-    // The first figure waits for a first move.
+    // The first figure loads only after the first user input.
     page.ask::<()>("dispatchEvent(new Event('pointermove')); return null")
         .await;
 }
 
-/// What a script finds fault with, one line for each.
+/// Asserts that `script` returns an empty list of problems.
 async fn none(page: &Page, what: &str, script: &str) {
     let found: Vec<String> = page.ask(script).await;
     assert_eq!(found, [""; 0], "{what}");
@@ -47,7 +48,7 @@ async fn is_accessible(page: &Page, width: u32, height: u32, scheme: &str) {
     read(page, width, height, scheme).await;
     let complaints = page.accessibility_complaints().await;
     assert_eq!(complaints, [""; 0]);
-    // A figure is loaded once it is near.
+    // A figure loads only when it is near the viewport.
     page.ask::<()>("document.querySelector('paxos-playground').scrollIntoView(); return null")
         .await;
     page.enter(0).await;
@@ -83,7 +84,7 @@ fn the_one_about_a_log_checks_one_and_plays_what_it_finds() {
             says == "After 14 steps, two commands are chosen for one slot. This is the shortest counterexample."
         })
         .await;
-        page.wait_until("the run is there to be played", async |page| {
+        page.wait_until("the counterexample is embedded", async |page| {
             page.ask("return document.querySelector('.played paxos-playground') !== null")
                 .await
         })
@@ -196,8 +197,8 @@ fn its_figures_come_to_life() {
             .await;
         assert!(count > 15, "{count}");
         for number in 0..count {
-            // One further figure, and no more: each one is a whole playground.
-            page.wait_until("a figure is alive", async |page| {
+            // Load one figure at a time, because each is a whole playground.
+            page.wait_until("the figure is ready", async |page| {
                 let script =
                     "const one = document.querySelectorAll('paxos-playground')[arguments[0]];
                     one.scrollIntoView({ block: 'center', behavior: 'instant' });
@@ -219,7 +220,12 @@ fn nothing_is_folded_and_a_picture_is_never_far() {
             const far = edges.slice(1).filter((next, i) => next.top - edges[i].bottom > 4 * innerHeight);
             return [...document.querySelectorAll('details')].map(e => e.outerHTML)
                 .concat(far.map(next => `no picture above ${next.top}`))";
-        none(&page, "what hides or tires", script).await;
+        none(
+            &page,
+            "collapsed sections or long stretches without a figure",
+            script,
+        )
+        .await;
     });
 }
 
@@ -229,21 +235,24 @@ fn the_first_figure_can_be_attacked_and_does_not_break() {
         let page = page.with_patience(Duration::from_secs(60));
         read(&page, 1280, 800, "light").await;
         let above = "return document.querySelector('#attack paxos-playground').getBoundingClientRect().bottom <= innerHeight";
-        assert!(page.ask::<bool>(above).await, "it is above the fold");
+        assert!(
+            page.ask::<bool>(above).await,
+            "the first figure is above the fold"
+        );
         let tally = async |page: &Page| -> Vec<String> {
             page.ask(
                 "return [...document.querySelectorAll('#attack .tally b')].map(e => e.textContent)",
             )
             .await
         };
-        page.wait_until("messages are on their way", async |page| {
+        page.wait_until("messages are in flight", async |page| {
             let script = "return (await document.querySelector('#attack paxos-playground').state()).inFlight.length > 0";
             page.promised(script).await
         })
         .await;
         page.press("Drop messages").await;
         page.press("Crash a machine").await;
-        page.wait_until("what was done is counted", async |page| {
+        page.wait_until("the faults are counted", async |page| {
             let [crashes, lost, _] = &tally(page).await[..] else {
                 return false;
             };
@@ -251,20 +260,20 @@ fn the_first_figure_can_be_attacked_and_does_not_break() {
         })
         .await;
         page.press("Restart").await;
-        page.wait_until("one value is chosen all the same", async |page| {
+        page.wait_until("exactly one value is chosen", async |page| {
             tally(page).await[2].starts_with("1 ")
         })
         .await;
     });
 }
 
-/// Scrolls until a paragraph that leads a figure is in the middle of the window.
+/// Scrolls a paragraph that controls a figure to the middle of the window.
 async fn read_on_to(page: &Page, selector: &str) {
     let script = "document.querySelector(arguments[0]).scrollIntoView({ block: 'center', behavior: 'instant' }); return null";
     page.ask_with::<()>(script, vec![selector.into()]).await;
 }
 
-/// The time that the figure beside the section “One run” shows.
+/// Returns the virtual time of the figure beside the section “One run”.
 async fn time_beside(page: &Page) -> u64 {
     page.promised("return (await document.querySelector('#hello paxos-playground').state()).time")
         .await
@@ -277,7 +286,7 @@ fn a_figure_follows_the_text_beside_it_until_the_reader_takes_it() {
         read(&page, 1280, 800, "light").await;
         for (paragraph, time) in [(1, 30), (3, 140), (5, 248), (2, 90)] {
             read_on_to(&page, &format!("#hello .beats > :nth-child({paragraph})")).await;
-            page.wait_until("the figure is where the text is", async |page| {
+            page.wait_until("the figure shows the paragraph's time", async |page| {
                 time_beside(page).await == time
             })
             .await;
@@ -286,13 +295,13 @@ fn a_figure_follows_the_text_beside_it_until_the_reader_takes_it() {
         page.ask::<()>(script).await;
         read_on_to(&page, "#hello .beats > :nth-child(4)").await;
         page.stays(
-            "a figure that does not follow",
+            "the time of an unlinked figure",
             Duration::from_secs(1),
             time_beside,
         )
         .await;
         page.ask::<()>(script).await;
-        page.wait_until("it follows again", async |page| {
+        page.wait_until("the figure follows the text again", async |page| {
             time_beside(page).await == 199
         })
         .await;
@@ -304,7 +313,7 @@ fn on_a_phone_a_figure_stays_where_it_is() {
     story(async |page| {
         read(&page, 390, 844, "light").await;
         let sticky = "return [...document.querySelectorAll('figure')].filter(e => getComputedStyle(e).position !== 'static').map(e => e.outerHTML.slice(0, 80))";
-        none(&page, "figures that take room", sticky).await;
+        none(&page, "sticky figures", sticky).await;
     });
 }
 
@@ -327,7 +336,7 @@ fn a_rule_that_is_switched_off_by_keyboard_brings_two_stages() {
                 return all.indexOf(document.querySelectorAll('.ruled')[arguments[0]].querySelector('paxos-playground'))";
             let figure: usize = page.ask_with(script, vec![number.into()]).await;
             page.enter(figure).await;
-            page.wait_until("one side goes wrong", async |page| {
+            page.wait_until("only the right side has a violation", async |page| {
                 let wrong: Vec<bool> = page
                     .ask("return [...document.querySelectorAll('.half')].map(e => e.classList.contains('wrong'))")
                     .await;
@@ -346,7 +355,7 @@ fn it_ends_with_a_check_that_finds_the_shortest_way() {
         read(&page, 390, 844, "dark").await;
         let verdict = "return document.querySelector('.verdict').textContent";
         page.press("Check every schedule").await;
-        page.wait_until("all rules together are safe", async |page| {
+        page.wait_until("unmodified Paxos is safe", async |page| {
             page.ask::<String>(verdict).await == "No schedule chooses two values."
         })
         .await;
@@ -357,7 +366,7 @@ fn it_ends_with_a_check_that_finds_the_shortest_way() {
         page.choose("Paxos", 2).await;
         assert_eq!(page.ask::<String>(verdict).await, "");
         page.press("Check every schedule").await;
-        page.wait_until("a missing rule is missed", async |page| {
+        page.wait_until("the broken rule causes a violation", async |page| {
             page.ask::<String>(verdict)
                 .await
                 .starts_with("After 12 steps, two values are chosen.")

@@ -1,4 +1,4 @@
-//! The ballot table, and what must stay clear of the stage.
+//! Tests the ballot table, and that the stage keeps its layout and focus as the elements around it change.
 
 use site_tests::{Page, key, story};
 
@@ -9,6 +9,7 @@ async fn open_at_step(page: &Page, id: &str, step: usize) {
     page.go_to_step(step).await;
 }
 
+/// Waits until a JavaScript expression is truthy.
 async fn holds(page: &Page, what: &str, condition: &str) {
     let script = format!("return Boolean({condition})");
     page.wait_until(what, async |page| page.ask(&script).await)
@@ -44,13 +45,13 @@ fn a_cell_shows_its_message_and_leads_to_its_moment() {
         )
         .await;
         page.press(adopted).await;
-        page.wait_until("it is the moment of the report", async |page| {
+        page.wait_until("the time is that of the promise", async |page| {
             page.time().await == 400.0
         })
         .await;
         holds(
             &page,
-            "the message in flight is lit",
+            "the message in flight is highlighted",
             "document.querySelector('.flight.promise[data-lit]')",
         )
         .await;
@@ -69,7 +70,7 @@ fn the_table_opens_on_request() {
         page.play_until_learned("Hello").await;
         holds(
             &page,
-            "its column is chosen",
+            "the ballot's column is marked as chosen",
             "document.querySelector('.ballots tfoot').innerText.includes('◆ chosen')",
         )
         .await;
@@ -106,7 +107,7 @@ fn on_a_phone_a_challenge_keeps_its_task_and_next_actions_in_view() {
         }
         holds(
             &page,
-            "the table is there",
+            "the table is shown",
             "document.querySelector('.ballots')",
         )
         .await;
@@ -132,7 +133,7 @@ fn a_narrated_embed_keeps_its_height_to_its_violation() {
         }
         holds(
             &page,
-            "it names both values",
+            "the violation names both values",
             "document.querySelector('.failed')?.innerText.includes('“World” and “Hello”')",
         )
         .await;
@@ -161,7 +162,7 @@ fn the_focus_leaves_a_message_that_starts_to_move() {
         page.open("?scenario=duel&speed=0.1").await;
         page.press("Step").await;
         let message = "document.querySelector('.flights [tabindex]')";
-        holds(&page, "a message rests", message).await;
+        holds(&page, "a paused message is focusable", message).await;
         let play = "document.querySelector('.controls .primary').click(); return null";
         page.ask::<()>(&format!("{message}.focus(); {play}")).await;
         let has_moved = "document.activeElement.matches('svg.stage') && document.querySelector('.flights').ariaHidden === 'true'";

@@ -1,26 +1,26 @@
-//! Somebody takes a lesson: its story is performed, walked, and led on from.
+//! Tests the playback of a lesson: pausing at each note, Next and Back, and moving on to the next lesson.
 
 use serde::Deserialize;
 use site_tests::{Page, key, story};
 
-/// What is seen of the story at a moment.
+/// The state of a lesson in one animation frame.
 #[derive(Debug, Deserialize)]
 struct Scene {
     /// The real time, in milliseconds.
     at: f64,
-    /// Which note is shown.
+    /// The index of the note that is shown.
     beat: Option<usize>,
-    /// What it says.
+    /// The text of the note.
     says: String,
     /// The virtual time.
     time: f64,
-    /// Whether nothing moves.
+    /// Whether all messages have stopped moving.
     rests: bool,
-    /// Messages without a label.
+    /// The number of messages without a label.
     mute: usize,
 }
 
-/// From now on each picture is looked at, and kept if it differs from the one before.
+/// A script that samples every animation frame from now on, and records it if it differs from the previous one.
 const WATCH: &str = "
     const scenes = window.scenes = [], root = document.querySelector('[data-time]');
     let last = '';
@@ -40,6 +40,7 @@ const WATCH: &str = "
     look();
     return null";
 
+/// Returns and clears the recorded frames.
 async fn scenes(page: &Page) -> Vec<Scene> {
     page.ask("return window.scenes.splice(0)").await
 }
@@ -75,18 +76,18 @@ fn play_tells_the_story_and_holds_each_note_as_long_as_it_takes_to_read() {
         let seen = scenes(&page).await;
         assert!(seen.iter().all(|scene| scene.mute == 0), "{seen:#?}");
         let shown: Vec<usize> = seen.iter().filter_map(|scene| scene.beat).collect();
-        assert!(shown.is_sorted(), "none comes twice: {shown:?}");
+        assert!(shown.is_sorted(), "notes appear in order: {shown:?}");
         for beat in [0, 1] {
             let begins = seen.iter().position(|scene| scene.beat == Some(beat));
-            let begins = begins.expect("it is shown");
+            let begins = begins.expect("the note is shown");
             let ends = begins
                 + seen[begins..]
                     .iter()
                     .position(|s| s.beat != Some(beat))
-                    .expect("it goes");
+                    .expect("the note is replaced");
             let stood = seen[ends].at - seen[begins].at;
             let words = seen[begins].says.split_whitespace().count() as f64;
-            // The first was there before anybody looked.
+            // Allow a second, because the first note appeared before the recording began.
             assert!(
                 stood + 1_000.0 > 250.0 * words,
                 "{stood} ms for {words} words"
@@ -94,13 +95,15 @@ fn play_tells_the_story_and_holds_each_note_as_long_as_it_takes_to_read() {
             let moment = &seen[begins..ends];
             assert!(
                 moment.iter().all(|scene| scene.time == seen[begins].time),
-                "time stands still"
+                "time is stopped during a note"
             );
         }
-        // Whoever has read it goes on.
+        // Space skips the rest of the reading time.
         page.strike(key::SPACE).await;
-        page.wait_until("it is on its way", async |page| beat(page).await != Some(2))
-            .await;
+        page.wait_until("playback has left the note", async |page| {
+            beat(page).await != Some(2)
+        })
+        .await;
         assert!(page.state().await.playing);
     });
 }
@@ -112,7 +115,7 @@ fn next_plays_the_stretch_and_back_rewinds_it() {
         page.ask::<()>(WATCH).await;
         page.press("Next").await;
         arrives(&page, 1).await;
-        assert!(!page.state().await.playing, "it waits for the reader");
+        assert!(!page.state().await.playing, "playback stops at the note");
         let way = scenes(&page).await;
         let times: Vec<f64> = way.iter().map(|scene| scene.time).collect();
         assert!(times.is_sorted() && times.len() > 8, "{times:?}");
@@ -158,14 +161,14 @@ fn nothing_runs_while_a_note_is_read() {
         arrives(&page, 0).await;
         page.press("Next").await;
         arrives(&page, 1).await;
-        // What has just flown glides to its place, and one timer waits for the reader.
+        // Messages first glide to their positions. After that, only the note's reading timer is pending.
         let mut before = page.scheduled().await;
-        page.wait_until("nothing more is asked for", async |page| {
+        page.wait_until("no more callbacks are scheduled", async |page| {
             let now = page.scheduled().await;
             std::mem::replace(&mut before, now) == now
         })
         .await;
-        assert_eq!(beat(&page).await, Some(1), "it is still read");
+        assert_eq!(beat(&page).await, Some(1), "the note is still shown");
     });
 }
 
@@ -200,7 +203,7 @@ fn the_end_of_a_lesson_leads_to_the_next() {
             .ask("return document.querySelector('svg.diagram').textContent")
             .await;
         assert!(diagram.matches("” is chosen").count() == 2 && diagram.contains("chosen again"));
-        // The keyboard leads on as well.
+        // The keyboard can open the next lesson too.
         page.tab_to("Lesson 5 of 15 →").await;
         page.strike(key::SPACE).await;
         is_lesson(5).await;
@@ -218,7 +221,7 @@ fn what_a_note_does_not_speak_of_is_dimmed_but_not_where_one_builds() {
         assert_eq!(page.ask::<Vec<String>>(dim).await, ["C", "L", "P", "Q"]);
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
         page.press("Open in sandbox").await;
-        page.wait_until("all is as bright as the rest", async |page| {
+        page.wait_until("no process is dimmed", async |page| {
             page.ask::<Vec<String>>(dim).await.is_empty()
         })
         .await;
@@ -242,12 +245,12 @@ fn seen_as_the_learner_nobody_has_voted_until_it_hears_of_it() {
         })
         .await;
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
-        // It hears of it by and by.
+        // L receives C's vote in the next step.
         page.press("Next").await;
         arrives(&page, 5).await;
         assert!(page.ask::<String>(said).await.contains("voted “Hello”"));
         page.press("See everything").await;
-        page.wait_until("all is seen again", async |page| {
+        page.wait_until("the full state is shown again", async |page| {
             page.ask::<bool>("return document.querySelector('.stage.known') === null")
                 .await
         })

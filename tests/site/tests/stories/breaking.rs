@@ -1,4 +1,4 @@
-//! Somebody breaks machines and mends them.
+//! Tests crashing and restarting processes.
 
 use site_tests::{Page, story};
 
@@ -27,7 +27,7 @@ fn a_process_crashes_and_comes_back() {
         crash(&page, "A").await;
         page.select_process("A").await;
         assert!(page.has_button("Restart A").await);
-        assert!(!page.has_button("Crash A").await, "it is down already");
+        assert!(!page.has_button("Crash A").await, "A is already down");
         assert!(page.log_says("A crashes").await);
         assert_eq!(page.obstacle().await, None, "two of three are enough");
 
@@ -44,7 +44,7 @@ fn with_one_acceptor_down_the_others_choose() {
         page.open("?speed=50").await;
         crash(&page, "C").await;
         page.play_until_learned("Hello").await;
-        page.wait_until("the log tells of the lost Prepare", async |page| {
+        page.wait_until("the lost Prepare is listed", async |page| {
             page.log_says("to C is lost: the receiver is down").await
         })
         .await;
@@ -58,7 +58,7 @@ fn with_two_of_three_acceptors_down_nothing_can_be_chosen() {
         page.open("?speed=50").await;
         crash(&page, "A").await;
         crash(&page, "B").await;
-        let obstacle = page.obstacle().await.expect("the page says so");
+        let obstacle = page.obstacle().await.expect("the page shows an obstacle");
         assert!(
             obstacle.starts_with("Nothing can be chosen"),
             "{obstacle:?}"
@@ -74,7 +74,7 @@ fn with_two_of_three_acceptors_down_nothing_can_be_chosen() {
         assert_eq!((state.chosen, state.learned), (None, None));
 
         restart(&page, "A").await;
-        page.wait_until("nothing is in the way any more", async |page| {
+        page.wait_until("the obstacle is gone", async |page| {
             page.obstacle().await.is_none()
         })
         .await;
@@ -88,7 +88,7 @@ fn with_the_only_proposer_down_nothing_can_be_proposed() {
     story(async |page| {
         page.open("").await;
         crash(&page, "P").await;
-        let obstacle = page.obstacle().await.expect("the page says so");
+        let obstacle = page.obstacle().await.expect("the page shows an obstacle");
         assert!(obstacle.contains("every proposer is down"), "{obstacle:?}");
     });
 }

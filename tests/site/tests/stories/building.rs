@@ -1,13 +1,13 @@
-//! Somebody builds a cluster by hand: adds, moves and removes processes.
+//! Tests editing a cluster in the sandbox: adding, moving and removing processes.
 
 use std::time::Duration;
 
 use site_tests::{Page, Point, Pointer, key, story};
 
-/// As near as a hand puts things.
+/// The tolerance for the position of a dragged process, in pixels.
 const NEAR: f64 = 30.0;
 
-/// What is on the stage now and was not before, once there is something.
+/// Waits for a process that is not in `before`, and returns its name.
 async fn added(page: &Page, before: &[String]) -> String {
     page.wait_for("a process was added", async |page| {
         let now = page.processes().await;
@@ -30,7 +30,7 @@ fn an_added_acceptor_counts_in_the_next_run() {
         page.play_until_learned("Hello").await;
         assert!(
             page.log_says("promise reaches P: 1 of 2").await,
-            "three need two"
+            "the quorum of three acceptors is two"
         );
 
         let before = page.processes().await;
@@ -39,14 +39,14 @@ fn an_added_acceptor_counts_in_the_next_run() {
         assert_eq!(page.with_role("acceptor").await.len(), 4);
         let state = page.state().await;
         assert_eq!((state.time, state.chosen, state.learned), (0.0, None, None));
-        page.wait_until("the page says why it began anew", async |page| {
+        page.wait_until("a notice explains the new run", async |page| {
             let said = page.notices().await.join(" ");
             said.contains("Acceptors are fixed within a run, so this is run 2. Run 1 is saved.")
         })
         .await;
-        assert!(!page.log_says("Hello").await, "nobody has asked here");
+        assert!(!page.log_says("Hello").await, "the new run has no proposal");
         page.press("Replay my actions").await;
-        page.wait_until("it is done again", async |page| {
+        page.wait_until("the proposal is replayed", async |page| {
             page.log_says("P starts ballot 1.P to propose “Hello”")
                 .await
         })
@@ -54,7 +54,7 @@ fn an_added_acceptor_counts_in_the_next_run() {
         page.play_until_learned("Hello").await;
         assert!(
             page.log_says("promise reaches P: 1 of 3").await,
-            "four need three"
+            "the quorum of four acceptors is three"
         );
         assert!(page.log_says("vote reaches P: 1 of 3").await);
         assert!(page.log_says(&format!("{fourth} promises 1.P")).await);
@@ -132,7 +132,7 @@ fn a_drag_that_ends_outside_the_stage_adds_nothing() {
         let palette = page.place_of_button("Add acceptor").await;
         let outside = page.place_of_button("Play").await;
         page.drag(Pointer::Mouse, palette, outside).await;
-        // Whatever the page does about it is done when the next gesture has had its effect.
+        // Once the next gesture has taken effect, the page has finished handling the drag.
         page.select_process("A").await;
         assert_eq!(page.processes().await, before);
     });
@@ -151,8 +151,8 @@ fn a_process_is_moved_with_the_pointer_and_the_run_goes_on() {
             page.drag(pointer, from, spot).await;
             stands_at(&page, "B", spot).await;
         }
-        assert_eq!(page.time().await, time, "time stands where it stood");
-        assert_eq!(page.log().await, log, "nothing is forgotten");
+        assert_eq!(page.time().await, time, "the time is unchanged");
+        assert_eq!(page.log().await, log, "the events are unchanged");
         assert_eq!(page.runs().await, 1, "it is the same run");
         page.play_until_learned("Hello").await;
     });
@@ -192,7 +192,7 @@ fn a_drag_is_over_when_its_process_is_gone() {
             .await;
         let here = async |page: &Page| page.place_of("C").await.distance(from) < NEAR;
         page.stays(
-            "whether C stands where it did",
+            "whether C is at its old position",
             Duration::from_millis(300),
             here,
         )
@@ -202,7 +202,7 @@ fn a_drag_is_over_when_its_process_is_gone() {
 }
 
 async fn stands_at(page: &Page, process: &str, spot: Point) {
-    page.wait_until(&format!("{process} stands at {spot:?}"), async |page| {
+    page.wait_until(&format!("{process} is at {spot:?}"), async |page| {
         page.place_of(process).await.distance(spot) < NEAR
     })
     .await;
@@ -233,8 +233,8 @@ fn a_process_is_moved_with_the_arrow_keys_and_the_run_goes_on() {
             .await;
             assert!(focused_process_is_b(&page).await, "the focus stays");
         }
-        assert_eq!(page.time().await, time, "time stands where it stood");
-        assert_eq!(page.log().await, log, "nothing is forgotten");
+        assert_eq!(page.time().await, time, "the time is unchanged");
+        assert_eq!(page.log().await, log, "the events are unchanged");
         assert_eq!(page.runs().await, 1, "it is the same run");
     });
 }
@@ -256,7 +256,7 @@ fn delete_removes_the_focused_process() {
         page.play_until_learned("Hello").await;
         assert!(
             page.log_says("promise reaches P: 1 of 2").await,
-            "two need two"
+            "the quorum of two acceptors is two"
         );
     });
 }
@@ -286,7 +286,7 @@ fn without_any_acceptor_nothing_can_be_chosen() {
             page.press(&format!("Remove {acceptor}")).await;
             is_gone(&page, acceptor).await;
         }
-        let obstacle = page.obstacle().await.expect("the page says so");
+        let obstacle = page.obstacle().await.expect("the page shows an obstacle");
         assert!(obstacle.contains("no acceptor"), "{obstacle:?}");
         assert!(
             obstacle.starts_with("Nothing can be chosen"),
@@ -323,14 +323,14 @@ fn looking_and_moving_let_nothing_happen() {
     story(async |page| {
         page.open("").await;
         page.select_process("A").await;
-        assert_eq!(page.log().await, [], "selecting is no event");
+        assert_eq!(page.log().await, [], "selecting is not an event");
         let spot = page.free_spot().await;
         let from = page.place_of("A").await;
         page.drag(Pointer::Mouse, from, spot).await;
         stands_at(&page, "A", spot).await;
-        assert_eq!(page.log().await, [], "moving is no event");
+        assert_eq!(page.log().await, [], "moving is not an event");
         page.choose("Speed", 0).await;
-        assert_eq!(page.log().await, [], "changing the pace is no event");
+        assert_eq!(page.log().await, [], "changing the speed is not an event");
         assert_eq!(page.time().await, 0.0);
         assert_eq!(page.messages().await, []);
     });

@@ -1,8 +1,8 @@
-//! The reader is the network: nothing arrives until they let it.
+//! Tests manual delivery, in which a message arrives only when the user delivers it.
 
 use site_tests::{Page, Point, Pointer, key, story};
 
-/// Do the first thing in the strip whose name contains this, once it is there.
+/// Waits for an entry in the list of next actions whose name contains `what`, and clicks it.
 async fn act(page: &Page, what: &str) {
     let script = format!(
         "const all = [...document.querySelectorAll('.acts li button')];
@@ -10,7 +10,7 @@ async fn act(page: &Page, what: &str) {
          const found = all.find(button => called(button).includes({what:?}));
          found?.click(); return found !== undefined"
     );
-    page.wait_until(&format!("{what} may happen"), async |page| {
+    page.wait_until(&format!("{what} is offered"), async |page| {
         page.ask::<bool>(&script).await
     })
     .await;
@@ -20,7 +20,7 @@ async fn time(page: &Page) -> u32 {
     page.time().await as u32
 }
 
-/// Where the first message is whose label begins so.
+/// Returns the position of the first message whose label starts with `label`.
 async fn message(page: &Page, label: &str) -> Point {
     let script = format!(
         "const all = [...document.querySelectorAll('.flights > g')];
@@ -36,12 +36,13 @@ async fn message(page: &Page, label: &str) -> Point {
     page.centre_of("[data-aim] .touch").await
 }
 
+/// Returns the challenge's `data-standing`, which is `fine` once it is solved.
 async fn goal_stands(page: &Page) -> String {
     page.ask("return document.querySelector('[data-standing]').dataset.standing")
         .await
 }
 
-/// The exercise, by what the strip offers. Returns how many gestures it took.
+/// Solves the challenge `outvoted` with the list of next actions. Returns the number of gestures.
 async fn solve(page: &Page) -> u32 {
     let acts = [
         "P will propose",
@@ -69,7 +70,7 @@ fn the_homework_is_solved_in_sixteen_gestures_and_handed_in_as_an_address() {
     story(async |page| {
         page.open("?goal=outvoted").await;
         let gestures = solve(&page).await;
-        page.wait_until("it is reached", async |page| {
+        page.wait_until("the challenge is solved", async |page| {
             goal_stands(page).await == "fine"
         })
         .await;
@@ -80,12 +81,12 @@ fn the_homework_is_solved_in_sixteen_gestures_and_handed_in_as_an_address() {
         let address: String = page
             .ask("return document.querySelector('.address input').value")
             .await;
-        let (_, asks) = address.split_once('?').expect("it names the goal");
+        let (_, asks) = address.split_once('?').expect("the link has a query");
         assert!(asks.starts_with("goal=outvoted#"), "{asks}");
-        // From another address, since a browser does not load the same one again.
+        // Open another URL first, because a browser does not load the current one again.
         page.open("").await;
         page.open(&format!("?{asks}")).await;
-        page.wait_until("so the teacher sees it", async |page| {
+        page.wait_until("the link shows the solved challenge", async |page| {
             goal_stands(page).await == "fine"
         })
         .await;
@@ -98,7 +99,7 @@ fn the_homework_is_solved_on_a_phone() {
         page.use_screen(390, 844).await;
         page.open("?goal=outvoted").await;
         solve(&page).await;
-        page.wait_until("it is reached", async |page| {
+        page.wait_until("the challenge is solved", async |page| {
             goal_stands(page).await == "fine"
         })
         .await;
@@ -112,8 +113,10 @@ fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
         act(&page, "P will propose").await;
         let at = message(&page, "Prepare").await;
         page.tap(Pointer::Mouse, at).await;
-        page.wait_until("it has arrived", async |page| time(page).await == 2)
-            .await;
+        page.wait_until("the message is delivered", async |page| {
+            time(page).await == 2
+        })
+        .await;
         let at = message(&page, "Prepare").await;
         let near = Point {
             x: at.x + 12.0,
@@ -121,14 +124,14 @@ fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
         };
         page.drag(Pointer::Mouse, at, near).await;
         page.settle().await;
-        assert_eq!(time(&page).await, 2, "that was no flick");
+        assert_eq!(time(&page).await, 2, "a short drag does nothing");
         let at = message(&page, "Prepare").await;
         let away = Point {
             y: at.y + 120.0,
             ..at
         };
         page.drag(Pointer::Mouse, at, away).await;
-        page.wait_until("it is dropped", async |page| {
+        page.wait_until("the message is dropped", async |page| {
             page.log_says("you dropped it").await
         })
         .await;
@@ -141,15 +144,15 @@ fn everything_is_done_by_keys_and_the_focus_stays() {
         page.open("?goal=outvoted").await;
         page.strike("]").await;
         page.strike(key::ENTER).await;
-        page.wait_until("P has asked", async |page| time(page).await == 1)
+        page.wait_until("P has proposed", async |page| time(page).await == 1)
             .await;
         page.strike("]").await;
         page.strike("[").await;
         page.strike(key::ENTER).await;
-        page.wait_until("one has arrived", async |page| time(page).await == 2)
+        page.wait_until("a message is delivered", async |page| time(page).await == 2)
             .await;
         page.strike(key::DELETE).await;
-        page.wait_until("one is dropped", async |page| {
+        page.wait_until("a message is dropped", async |page| {
             time(page).await == 3 && page.log_says("you dropped it").await
         })
         .await;
@@ -167,18 +170,16 @@ fn a_run_is_taken_in_hand_where_it_is_and_given_back() {
         }
         let before = page.messages().await;
         page.press("Manual delivery").await;
-        page.wait_until("time is counted in acts", async |page| {
-            time(page).await == 4
-        })
-        .await;
+        page.wait_until("time counts actions", async |page| time(page).await == 4)
+            .await;
         assert_eq!(page.messages().await.len(), before.len());
         page.press("Play").await;
-        page.wait_until("all arrives by itself", async |page| {
+        page.wait_until("a value is learned", async |page| {
             page.state().await.learned.is_some()
         })
         .await;
         page.press("Manual delivery").await;
-        page.wait_until("it begins anew", async |page| page.runs().await == 3)
+        page.wait_until("a third run begins", async |page| page.runs().await == 3)
             .await;
         assert!(!page.has_button("Surprise me").await);
     });

@@ -1,17 +1,17 @@
-//! Somebody leaves the page open: nothing moves and nothing runs unless it is asked to.
+//! Tests that an idle page requests no animation frames or timers, and that playback works with reduced motion.
 
 use std::time::Duration;
 
 use site_tests::{Page, story};
 
-/// Sixty frames, if there were any.
+/// Long enough for sixty animation frames.
 const A_SECOND: Duration = Duration::from_secs(1);
 
-/// So often in a row the count is the same once the page has settled: it is drawn in several acts, and on
-/// a slow machine some time passes from one to the next.
+/// The number of consecutive polls with an unchanged callback count after which the page counts as idle. The page
+/// renders in several passes, with gaps between them on a slow machine.
 const SETTLED: u32 = 10;
 
-/// Nothing is scheduled for a second, once the page has settled.
+/// Waits until the page is idle, and asserts that it schedules nothing for a second.
 async fn rests(page: &Page) {
     let (mut count, mut same) = (page.scheduled().await, 0);
     page.wait_until("the page has settled", async |page| {
@@ -40,13 +40,15 @@ fn a_paused_page_schedules_nothing() {
         page.open("?speed=0.2").await;
         page.press("Play").await;
         let before = page.scheduled().await;
-        page.wait_until("frames are asked for while it plays", async |page| {
+        page.wait_until("playback requests frames", async |page| {
             page.scheduled().await > before + 2
         })
         .await;
         page.press("Pause").await;
-        page.wait_until("it is paused", async |page| !page.state().await.playing)
-            .await;
+        page.wait_until("playback is paused", async |page| {
+            !page.state().await.playing
+        })
+        .await;
         rests(&page).await;
     });
 }
@@ -103,8 +105,10 @@ fn with_reduced_motion_steps_and_pauses_work() {
         page.wait_until("time has passed", async |page| page.time().await > stepped)
             .await;
         page.press("Pause").await;
-        page.wait_until("it is paused", async |page| !page.state().await.playing)
-            .await;
+        page.wait_until("playback is paused", async |page| {
+            !page.state().await.playing
+        })
+        .await;
         rests(&page).await;
     });
 }

@@ -1,4 +1,4 @@
-//! The sandbox as a canvas: the reference task by mouse, touch and keyboard, and the goals for its layout.
+//! Tests the sandbox's canvas: its layout targets, and a reference task by mouse, touch and keyboard.
 
 use std::cell::Cell;
 
@@ -6,6 +6,7 @@ use site_tests::{Page, Point, Pointer, key, story};
 
 use crate::live::until;
 
+/// Opens the sandbox at this window size with a button of the front page.
 pub async fn enter(page: &Page, (width, height): (u32, u32), door: &str) {
     page.use_screen(width, height).await;
     page.arrive().await;
@@ -74,8 +75,8 @@ fn nodes_land_where_they_are_dropped_on_a_blank_canvas_and_nothing_else_moves() 
     });
 }
 
-/// Builds 5 + 2, proposes twice, crashes, drops, partitions, heals and rewinds. Returns the number of gestures, where
-/// typing a value and dragging count as one each.
+/// Builds a cluster of five acceptors and two proposers, proposes twice, crashes a process, drops a message,
+/// partitions, heals and rewinds. Returns the number of gestures, where typing a value and dragging count as one each.
 async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     let gestures = Cell::new(0);
     let tap = async |at: Point| {
@@ -100,7 +101,7 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     tap(page.centre_of("[data-owner=P]").await).await;
     write("Value for P", "cats").await;
     let acceptors = [page.place_of("B").await, page.place_of("C").await];
-    // The pointer of a test is slower than a hand, and cannot follow a message.
+    // Slow playback down, because the driver's pointer cannot follow a moving message.
     page.ask::<()>("document.querySelector('svg.stage').focus(); return null")
         .await;
     for _ in 0..3 {
@@ -154,7 +155,7 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     .await;
     let start = "const r = document.querySelector('.position').getBoundingClientRect(); return { x: r.x + 4, y: r.y + r.height / 2 }";
     tap(page.ask(start).await).await;
-    page.wait_until("it is rewound", async |page| {
+    page.wait_until("the run is rewound", async |page| {
         page.state().await.chosen.is_none()
     })
     .await;
@@ -240,7 +241,7 @@ fn a_keyboard_crashes_an_acceptor_drops_a_message_and_partitions() {
         page.strike(key::ENTER).await;
         until(
             &page,
-            "two are left",
+            "two messages are left",
             "document.querySelectorAll('[data-flight]').length === 2",
         )
         .await;
@@ -278,15 +279,15 @@ fn panels_open_on_demand_stay_open_beside_a_card_and_are_remembered() {
         page.right_click(node).await;
         let crash = page.place_of_button("Crash B").await;
         assert!(crash.distance(node) < 260.0, "the card is at its node");
-        until(&page, "all are open", all).await;
+        until(&page, "all panels are open", all).await;
         page.open("").await;
-        until(&page, "all are open again", all).await;
+        until(&page, "all panels are open again", all).await;
         page.press("Close the details").await;
         page.press("Diagram").await;
         page.open("?scenario=duel").await;
         until(
             &page,
-            "two stay closed",
+            "the closed panels stay closed",
             "!document.querySelector('.log, svg.diagram')",
         )
         .await;
@@ -338,7 +339,7 @@ fn a_lesson_narrates_the_users_crash_and_its_share_leads_to_embed() {
         page.press("Next").await;
         until(
             &page,
-            "the Prepares rest",
+            "the second note is shown",
             "document.documentElement.dataset.beat === '1'",
         )
         .await;
@@ -346,7 +347,7 @@ fn a_lesson_narrates_the_users_crash_and_its_share_leads_to_embed() {
         page.press("Crash A").await;
         page.press("Play").await;
         let said = "/You crashed A.*is lost.*is chosen: B and C/.test(document.querySelector('.telling .note')?.textContent)";
-        until(&page, "the note tells what followed", said).await;
+        until(&page, "the note describes the crash", said).await;
         page.press("Share").await;
         page.press("Embed in your page").await;
         page.button("Close embed").await;
@@ -367,6 +368,6 @@ fn a_typed_value_survives_a_reload_and_is_in_the_link() {
         page.forget().await;
         page.open(&link[link.find('#').unwrap()..]).await;
         let proposed = "document.querySelector('svg.stage').textContent.includes('dogs')";
-        until(&page, "Q proposes it", proposed).await;
+        until(&page, "Q proposes the value", proposed).await;
     });
 }

@@ -1,4 +1,4 @@
-//! Somebody lets the page try every schedule.
+//! Tests the model checker's panel, and `check()` in the JavaScript module.
 
 use std::time::Duration;
 
@@ -9,14 +9,14 @@ async fn open_check(page: &Page, query: &str) {
     page.press("Check every schedule").await;
 }
 
-/// How the check stands, as the panel says for machines, and all of its words.
+/// Returns the panel's `data-check` status and its text.
 async fn standing(page: &Page) -> (String, String) {
     let script = "const panel = document.querySelector('[data-check]');
         return panel ? [panel.dataset.check, panel.innerText] : ['closed', '']";
     page.ask(script).await
 }
 
-/// Waits until the check ends like this, and says all of the panel's words.
+/// Waits until the check has this status, and returns the panel's text.
 pub async fn ends(page: &Page, how: &str) -> String {
     page.wait_until(&format!("the check ends as {how}"), async |page| {
         standing(page).await.0 == how
@@ -69,11 +69,14 @@ fn the_first_vote_wins_safely_and_can_get_stuck() {
         ] {
             assert!(words.contains(says), "{says}: {words}");
         }
-        assert!(!words.contains("ballot"), "it has none: {words}");
+        assert!(
+            !words.contains("ballot"),
+            "the protocol has no ballots: {words}"
+        );
     });
 }
 
-/// Breaks rules of the first cluster, which proposes one value.
+/// Breaks these rules in the default cluster, which proposes one value, and starts a check.
 async fn break_rules(page: &Page, mutations: &[&str]) {
     page.press("Rules").await;
     for mutation in mutations {
@@ -175,12 +178,14 @@ fn a_broken_cluster_is_shown_broken_as_an_ordinary_session() {
             page.log_says("Two values are chosen!").await
         })
         .await;
-        assert_eq!(page.runs().await, 2, "the reader's own run is kept");
-        page.wait_until("it is over", async |page| !page.state().await.playing)
-            .await;
+        assert_eq!(page.runs().await, 2, "the user's run is retained");
+        page.wait_until("playback has stopped", async |page| {
+            !page.state().await.playing
+        })
+        .await;
         let all = page.log().await.len();
         page.press("Step back").await;
-        page.wait_until("the last thing has not happened", async |page| {
+        page.wait_until("the last event is undone", async |page| {
             page.log().await.len() < all
         })
         .await;
@@ -195,26 +200,26 @@ fn a_counterexample_is_told_in_time_and_is_no_other_cluster() {
         ends(&page, "violated").await;
         let other = "This result is for a different cluster";
         page.press("Play it").await;
-        page.wait_until("it is over", async |page| {
+        page.wait_until("playback has stopped", async |page| {
             page.log_says("Two values are chosen!").await && !page.state().await.playing
         })
         .await;
         assert!(
             !standing(&page).await.1.contains(other),
-            "it is what was found"
+            "the counterexample counts as the checked cluster"
         );
         let note = "return document.querySelector('.story .now').innerText";
         let told: String = page.ask(note).await;
         assert!(told.starts_with("Two values are chosen"), "{told}");
         assert!(told.contains(", 2 of 4, voted in ballot "), "{told}");
         page.strike(site_tests::key::HOME).await;
-        page.wait_until("nothing has happened yet", async |page| {
+        page.wait_until("the first note is shown", async |page| {
             let told: String = page.ask(note).await;
             told.contains("In 12 steps, two values are chosen. No schedule does it in fewer.")
         })
         .await;
         page.strike("a").await;
-        page.wait_until("there is one acceptor more", async |page| {
+        page.wait_until("the result is marked as outdated", async |page| {
             standing(page).await.1.contains(other)
         })
         .await;
@@ -231,7 +236,7 @@ fn what_cannot_be_checked_is_called_as_the_page_calls_it() {
             r#"{{"version": 1, "title": "Many", "processes": [{{"id": "P", "roles": ["proposer"]}}{acceptors}]}}"#
         );
         crate::library::give(&page, "many.json", &text).await;
-        page.wait_until("it is open", async |page| {
+        page.wait_until("the file is open", async |page| {
             page.title().await.starts_with("Many")
         })
         .await;
@@ -283,9 +288,9 @@ fn a_long_check_shows_how_far_it_is_and_stops_at_once() {
         page.choose("Ballots", 5).await;
         page.choose("Symmetry", 1).await;
         page.press("Check").await;
-        page.wait_until("it has found some states", async |page| {
+        page.wait_until("the check has found thousands of states", async |page| {
             let (how, words) = standing(page).await;
-            // A number of thousands.
+            // Look for a count with a thousands separator.
             let is_number = |part: &str| part.starts_with(|c: char| c.is_ascii_digit());
             how == "running" && words.split(',').skip(1).any(is_number)
         })
@@ -309,10 +314,12 @@ fn a_check_that_is_stopped_was_about_the_cluster_that_it_began_with() {
         page.choose("Ballots", 5).await;
         page.choose("Symmetry", 1).await;
         page.press("Check").await;
-        page.wait_until("it runs", async |page| standing(page).await.0 == "running")
-            .await;
+        page.wait_until("the check is running", async |page| {
+            standing(page).await.0 == "running"
+        })
+        .await;
         page.press("Add acceptor").await;
-        page.wait_until("there are four", async |page| {
+        page.wait_until("there are four acceptors", async |page| {
             page.with_role("acceptor").await.len() == 4
         })
         .await;
@@ -344,7 +351,6 @@ fn the_panel_checks_what_the_reader_built() {
 fn the_module_checks_for_other_pages() {
     story(async |page| {
         page.open("").await;
-        // The module is imported as a page would do it; what comes out is left on the window.
         let script = r#"
             window.checked = null;
             (async () => {

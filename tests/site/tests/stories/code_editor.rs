@@ -1,4 +1,4 @@
-//! The sandbox with a program. Its logic is tested natively, in crates/ui-programs.
+//! Tests the code editor, in which users run their own programs. Its logic is tested natively, in `crates/ui-programs`.
 
 use std::time::Duration;
 
@@ -9,19 +9,22 @@ use crate::offline::controlled;
 
 const LEARNS_AT_ONCE: &str = "function propose(value) { learn(value); }";
 
+/// Opens the editor with `?code={id}`, and returns a handle with a long timeout.
 pub async fn open(page: Page, id: &str) -> Page {
-    // A pass needs all searches, which take long on a busy machine.
+    // A program passes only after all searches, which are slow on a busy machine.
     let page = page.with_patience(Duration::from_secs(240));
     page.open(&format!("?code={id}")).await;
     page
 }
 
+/// Returns the texts of all elements that match `selector`, one per line.
 pub async fn text(page: &Page, selector: &str) -> String {
     let script =
         "return [...document.querySelectorAll(arguments[0])].map(it => it.textContent).join('\\n')";
     page.ask_with(script, vec![selector.into()]).await
 }
 
+/// Waits until the text of the elements that match `selector` contains `expected`.
 pub async fn shows(page: &Page, selector: &str, expected: &str) {
     let what = format!("{selector} shows {expected:?}");
     page.wait_until(&what, async |page| {
@@ -30,6 +33,7 @@ pub async fn shows(page: &Page, selector: &str, expected: &str) {
     .await;
 }
 
+/// Waits for an element that matches `selector`, and sends it a synthetic click.
 pub async fn click(page: &Page, selector: &str) {
     let script = "const found = document.querySelector(arguments[0]);
         found?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
@@ -40,7 +44,7 @@ pub async fn click(page: &Page, selector: &str) {
     .await;
 }
 
-/// Replaces a text in the editor, or all of the code.
+/// Replaces the first occurrence of `old` in the editor, or all of the code if `old` is `None`.
 pub async fn edit(page: &Page, old: Option<&str>, new: &str) {
     let script = "const [old, insert] = arguments, { view } = document.querySelector('.cm-content').cmTile.root;
         const code = String(view.state.doc), from = old === null ? 0 : code.indexOf(old);
@@ -49,7 +53,7 @@ pub async fn edit(page: &Page, old: Option<&str>, new: &str) {
     page.ask_with(script, vec![json!(old), new.into()]).await
 }
 
-/// Moves the slider to this share of the run.
+/// Moves the position slider to this fraction of the run.
 pub async fn seek(page: &Page, share: f64) {
     let script = "const slider = document.querySelector('.controls input[type=range]');
         slider.value = slider.max * arguments[0];
@@ -71,7 +75,7 @@ pub async fn choose(page: &Page, title: &str) {
     shows(page, ".opens-scenarios", title).await;
 }
 
-/// Shows the end of the counterexample.
+/// Opens the counterexample and seeks to its end.
 async fn play_counterexample(page: &Page) {
     page.press("Play it").await;
     shows(page, ".story", "Counterexample").await;
@@ -89,7 +93,7 @@ async fn figure_names_the_violation(page: &Page) {
     .await;
 }
 
-/// From now on, no timer with this delay fires.
+/// Prevents all future timers with this delay from firing.
 async fn stop_timers(page: &Page, millis: u32) {
     let script = "const wait = setTimeout, [stopped] = arguments;
         window.setTimeout = (callback, ms) => ms === stopped ? 0 : wait(callback, ms);
@@ -97,7 +101,7 @@ async fn stop_timers(page: &Page, millis: u32) {
     page.ask_with::<()>(script, vec![millis.into()]).await;
 }
 
-/// Presses a key with Ctrl in the code, as every browser's driver can.
+/// Presses Ctrl and `key` in the editor. It uses a synthetic event, which works with every driver.
 async fn shortcut(page: &Page, key: &str) {
     let script =
         "const init = { key: arguments[0], ctrlKey: true, bubbles: true, cancelable: true };
@@ -106,6 +110,7 @@ async fn shortcut(page: &Page, key: &str) {
     page.ask_with::<()>(script, vec![key.into()]).await;
 }
 
+/// Waits until the editor no longer contains `code`.
 async fn lacks(page: &Page, code: &str) {
     page.wait_until(code, async |page| {
         !text(page, ".cm-content").await.contains(code)
@@ -460,7 +465,7 @@ fn your_code_returns_to_the_last_program() {
 fn a_fault_is_saved_when_another_program_is_opened_at_once() {
     story(async |page| {
         let page = open(page, "paxos").await;
-        // The delay before a run is saved never ends.
+        // Disable the timer that saves a run after a delay.
         stop_timers(&page, 1_000).await;
         edit(&page, Some(""), "/* mine */ ").await;
         page.select_process("A").await;
@@ -509,7 +514,7 @@ fn a_presentation_names_the_violation() {
 fn code_that_another_tab_overwrites_during_typing_is_saved_as_a_copy() {
     story(async |page| {
         let page = open(page, "first-vote").await;
-        // The pause in typing never comes.
+        // Disable the timer that detects a pause in typing.
         stop_timers(&page, 400).await;
         edit(&page, Some(""), "/* mine */ ").await;
         shows(&page, ".opens-scenarios", "edited").await;

@@ -1,4 +1,5 @@
-//! Programs with clients, the famous bugs and the pair. Their logic is tested natively, in crates/ui-programs.
+//! Tests the code editor with replicated logs: Raft, a well-known bug, and Paxos beside Raft. The logic is tested
+//! natively, in `crates/ui-programs`.
 
 use site_tests::story;
 

@@ -1,4 +1,4 @@
-//! Somebody looks at two runs side by side, on one scrubber.
+//! Tests the comparison view, which shows two runs side by side with one time slider.
 
 use serde_json::json;
 use site_tests::{Page, Pointer, key, story};
@@ -10,19 +10,19 @@ use crate::reaching::{fits, is_fine};
 
 const BROKEN: &str = "?scenario=own-value-always&compare=own-value-always";
 
-/// The names of the sides, from left to right; none where nothing is compared.
+/// Returns the titles of the sides from left to right, or an empty list if no comparison is open.
 async fn sides(page: &Page) -> Vec<String> {
     page.ask("return [...document.querySelectorAll('.half h2 b')].map(e => e.innerText)")
         .await
 }
 
-/// How each side stands.
+/// Returns the outcome text of each side.
 async fn endings(page: &Page) -> Vec<String> {
     page.ask("return [...document.querySelectorAll('.half .ending')].map(e => e.innerText)")
         .await
 }
 
-/// The processes of a side that are lit, because they are not the same on the other.
+/// Returns the processes of a side that are highlighted because they differ from the other side.
 async fn lit(page: &Page, side: usize) -> Vec<String> {
     let script = "return [...document.querySelectorAll('.half')[arguments[0]].querySelectorAll('.stage.lit .process:not(.dim)')]
         .map(e => e.dataset.process).sort()";
@@ -43,7 +43,7 @@ async fn are_left(page: &Page) {
     .await;
 }
 
-/// The time that the handle shows.
+/// Returns the virtual time of the slider.
 async fn time(page: &Page) -> u64 {
     let script = "return Number(document.querySelector('.rails').getAttribute('aria-valuenow'))";
     page.ask(script).await
@@ -63,7 +63,7 @@ fn an_address_shows_a_run_with_a_rule_and_without_it() {
         assert!(!differ.is_empty() && differ.len() < 6, "{differ:?}");
         let end = time(&page).await;
         page.strike(key::HOME).await;
-        page.wait_until("both are at the beginning", async |page| {
+        page.wait_until("both runs are at their start", async |page| {
             time(page).await == 0
         })
         .await;
@@ -76,7 +76,7 @@ fn an_address_shows_a_run_with_a_rule_and_without_it() {
         .await;
         page.press("Pause").await;
         page.strike(key::END).await;
-        page.wait_until("both are at their end", async |page| {
+        page.wait_until("both runs are at their end", async |page| {
             time(page).await == end
         })
         .await;
@@ -132,11 +132,15 @@ fn by_keyboard_one_comes_goes_through_time_and_leaves() {
         page.tab_to("Time in both runs").await;
         let end = time(&page).await;
         page.strike(key::LEFT).await;
-        page.wait_until("one moment back", async |page| time(page).await < end)
-            .await;
+        page.wait_until("the time has gone back", async |page| {
+            time(page).await < end
+        })
+        .await;
         page.strike(key::RIGHT).await;
-        page.wait_until("and on again", async |page| time(page).await == end)
-            .await;
+        page.wait_until("the time is at the end again", async |page| {
+            time(page).await == end
+        })
+        .await;
         page.strike(key::ESCAPE).await;
         are_left(&page).await;
         assert_eq!(page.processes().await.len(), 6);
@@ -150,11 +154,14 @@ fn the_browsers_way_back_leads_out_of_it_and_on_leads_in_again() {
         page.press("Compare: the same run with and without a rule")
             .await;
         are_compared(&page).await;
-        // The entry comes after what it is of is drawn.
-        page.wait_until("the browser has noted it", async |page| {
-            let state = "return String(history.state)";
-            page.ask::<String>(state).await.starts_with("compare")
-        })
+        // The history entry is added only after the comparison has rendered.
+        page.wait_until(
+            "the history has an entry for the comparison",
+            async |page| {
+                let state = "return String(history.state)";
+                page.ask::<String>(state).await.starts_with("compare")
+            },
+        )
         .await;
         page.ask::<()>("history.back(); return null").await;
         are_left(&page).await;
@@ -183,7 +190,7 @@ fn two_branches_are_compared_shared_and_one_of_them_kept() {
         assert_eq!(sides(&page).await, ["Branch 1", "Branch 2"]);
         assert!(lit(&page, 1).await.contains(&"A".to_owned()));
         page.press("Swap sides").await;
-        page.wait_until("they are swapped", async |page| {
+        page.wait_until("the sides are swapped", async |page| {
             sides(page).await == ["Branch 2", "Branch 1"]
         })
         .await;
@@ -193,8 +200,8 @@ fn two_branches_are_compared_shared_and_one_of_them_kept() {
         page.press("Close share").await;
         page.press("Keep this one: Branch 2").await;
         are_left(&page).await;
-        assert!(!page.is_up("A").await, "it is the one with the crash");
-        // Somebody else sees the same.
+        assert!(!page.is_up("A").await, "the branch with the crash is shown");
+        // A new visitor who opens the link sees the same comparison.
         page.forget().await;
         page.open(&address[address.find('#').unwrap()..]).await;
         are_compared(&page).await;
@@ -207,7 +214,7 @@ fn runs_with_other_processes_are_compared_by_their_names() {
     story(async |page| {
         page.open("?speed=50").await;
         page.play_until_learned("Hello").await;
-        // Another acceptor is another run, beside the first one.
+        // Adding an acceptor starts a second run.
         page.press("Add acceptor").await;
         page.wait_until("there are two runs", async |page| page.runs().await == 2)
             .await;
@@ -215,7 +222,7 @@ fn runs_with_other_processes_are_compared_by_their_names() {
         are_compared(&page).await;
         assert_eq!(sides(&page).await, ["Run 1", "Run 2"]);
         page.strike(key::HOME).await;
-        page.wait_until("who is only in one of them is lit", async |page| {
+        page.wait_until("the added acceptor is highlighted", async |page| {
             lit(page, 1).await.contains(&"D".to_owned())
         })
         .await;
@@ -245,7 +252,7 @@ fn on_a_phone_one_is_below_the_other_and_a_finger_moves_the_time() {
             },
         )
         .await;
-        page.wait_until("both are at an earlier time", async |page| {
+        page.wait_until("both runs are at an earlier time", async |page| {
             time(page).await < end
         })
         .await;

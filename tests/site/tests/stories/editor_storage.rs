@@ -1,5 +1,5 @@
-//! The code editor loses nothing that was typed, and finds what its release stored. crates/ui-programs tests the runs and
-//! notes of that release.
+//! Tests that the code editor never loses typed code, and that it opens the links and storage of release `03d36b2c`.
+//! `crates/ui-programs` tests the runs and notes of that release.
 
 use serde_json::Value;
 use site_tests::{Page, key, story};
@@ -9,10 +9,12 @@ use crate::code_editor::{choose, edit, open, shows, text};
 const LINKS: &str = include_str!("../../../compat/03d36b2c/page-links.json");
 const STORAGE: &str = include_str!("../../../compat/03d36b2c/page-storage.json");
 
+/// A script that fills local storage completely.
 const FILL: &str = "for (let size = 1 << 20, key = 0; size >= 1;) {
         try { localStorage.setItem(key++, 'x'.repeat(size)); } catch { size >>= 1; }
     }
     return null";
+/// A script that returns whether the page would warn before it is closed.
 const ASKS_BEFORE_LEAVING: &str = "const event = new Event('beforeunload', { cancelable: true });
     dispatchEvent(event);
     return event.defaultPrevented";
@@ -70,6 +72,7 @@ fn a_second_tab_keeps_a_new_title() {
     });
 }
 
+/// Asserts that the editor's title, code and verdict match a recorded case.
 async fn assert_editor(page: &Page, expected: &Value) {
     let shown = "return {
         title: document.title.replace(' – Paxos Playground', ''),

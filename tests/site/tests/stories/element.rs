@@ -1,14 +1,16 @@
-//! A program around the element: it hears and does what the module for JavaScript does.
+//! Tests the scripting API of `<paxos-playground>`: its states, events and commands match those of the JavaScript
+//! module.
 
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, repository, story};
 
 use crate::embedding::{HELLO, WITNESS, call, read, told, wait_for};
 
-/// What the element tells of a run up to a time, and what the module does: the states, and all events.
+/// Runs a scenario up to `time` in both the element and the module. Returns the element's state, the module's state,
+/// the element's events and the module's events.
 async fn compared(page: &Page, id: &str, time: u32) -> [Value; 4] {
     let path = repository().join(format!("crates/scenario/src/scenario/library/{id}.json"));
-    let scenario = std::fs::read_to_string(path).expect("the library is there");
+    let scenario = std::fs::read_to_string(path).expect("the scenario file exists");
     let body = format!(
         "const scenario = {scenario};
         const {{ Cluster }} = await import('/own/paxos_playground.js');
@@ -26,7 +28,7 @@ async fn compared(page: &Page, id: &str, time: u32) -> [Value; 4] {
     page.promised(&body).await
 }
 
-/// That one has all that the other has, with the same values.
+/// Asserts that `one` has every field of `other`, recursively and with equal values.
 fn has_all(one: &Value, other: &Value, place: &str) {
     match (one, other) {
         (Value::Object(one), Value::Object(other)) => {
@@ -42,7 +44,7 @@ fn has_all(one: &Value, other: &Value, place: &str) {
                 has_all(one, other, &format!("{place}[{index}]"));
             }
         }
-        // One number may be whole here and not there.
+        // The same number may be an integer on one side and a float on the other.
         (Value::Number(one), Value::Number(other)) => {
             assert_eq!(one.as_f64(), other.as_f64(), "{place}");
         }
@@ -64,7 +66,7 @@ fn it_tells_what_the_module_tells() {
             ("learner-adds-ballots", 5_000),
         ] {
             let [state, mut cluster, told, events] = compared(&page, id, time).await;
-            // A run ends at its last event, and its picture stays there.
+            // The element's time stops at the last event of a run.
             if cluster["nextDue"].is_null() {
                 cluster["time"] = state["time"].clone();
             }
@@ -83,7 +85,7 @@ fn the_names_of_before_go_on_working() {
         let process = |id: &str| {
             let all = state["processes"].as_array().expect("a list");
             let found = all.iter().find(|process| process["id"] == id);
-            found.expect("it is there").clone()
+            found.expect("the process exists").clone()
         };
         assert_eq!(
             (&state["learned"], &state["violation"], &state["over"]),
@@ -120,7 +122,7 @@ fn commands_are_followed_at_the_moment_that_is_shown() {
         assert_eq!(
             (up(&crashed, 2), &crashed["time"], &crashed["playing"]),
             (json!(false), &json!(100), &json!(false)),
-            "time stands still as before"
+            "the command leaves playback paused"
         );
         let dropped = call(
             &page,
@@ -135,7 +137,7 @@ fn commands_are_followed_at_the_moment_that_is_shown() {
         call(&page, "do({ do: 'restart', process: 'B' })").await;
         assert_eq!(call(&page, "seek(9000)").await["over"], true);
 
-        // What would change nothing is an event that says why.
+        // A command that would change nothing produces an event that says why.
         call(&page, "do({ do: 'restart', process: 'B' })").await;
         let refused: Vec<Value> = told(&page, "event").await;
         let last = refused.last().expect("something happened");
@@ -179,7 +181,7 @@ fn what_is_no_command_is_an_error_that_names_the_field() {
         assert_eq!(
             call(&page, "state()").await,
             before,
-            "and nothing has changed"
+            "failed calls change nothing"
         );
     });
 }

@@ -1,4 +1,4 @@
-//! A read a blog with the playground in it.
+//! Tests an embedded playground as its readers see it: lazy loading, themes, sizes and controls.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ pub struct Fit {
     pub scrolls: bool,
 }
 
-/// How the first frame fits what is in it.
+/// Returns the height of the first embed's frame, and whether its content overflows.
 pub async fn fit(page: &Page) -> Fit {
     page.enter(0).await;
     let script = "const root = document.documentElement;
@@ -25,18 +25,19 @@ pub async fn fit(page: &Page) -> Fit {
     fit
 }
 
-/// Many embeds far below each other.
+/// Returns the HTML of `count` embeds that are far apart.
 fn long(count: usize) -> String {
     let one = "<paxos-playground scenario=duel speed=0.5 autoplay></paxos-playground><div style='height: 2000px'></div>";
     one.repeat(count)
 }
 
-/// How many of the elements have loaded their frame.
+/// Returns the number of embeds that have loaded their frame.
 async fn loaded(page: &Page) -> usize {
     page.ask("return [...document.querySelectorAll('paxos-playground')].filter(e => e.shadowRoot.querySelector('iframe[src]')).length").await
 }
 
-/// Whether this one plays. Time runs and frames are asked for only then, but not while a note is read.
+/// Returns whether this embed is playing. If it is not, asserts that its time is stopped and that it requests no
+/// frames. The reverse does not hold, because a playing embed waits at each note.
 async fn moves(page: &Page, number: usize) -> bool {
     page.enter(number).await;
     let moves = loop {
@@ -46,7 +47,7 @@ async fn moves(page: &Page, number: usize) -> bool {
         tokio::time::sleep(Duration::from_millis(400)).await;
         let (time, frames) = (page.time().await, page.scheduled().await);
         let playing = page.state().await.playing;
-        // It may begin or end just now.
+        // Measure again if playback started or stopped meanwhile.
         if was == playing {
             break (playing, time > before, frames > scheduled);
         }
@@ -69,25 +70,28 @@ fn of_ten_on_a_long_page_only_what_is_seen_is_there_and_runs() {
             )
         };
         page.ask::<()>(&show(4)).await;
-        page.wait_until("the fifth is loaded", async |page| loaded(page).await == 2)
-            .await;
+        page.wait_until("the fifth embed is loaded", async |page| {
+            loaded(page).await == 2
+        })
+        .await;
         page.enter(4).await;
         page.leave().await;
-        page.wait_until("two are ready", async |page| {
+        page.wait_until("two embeds are ready", async |page| {
             told(page, "ready").await.len() == 2
         })
         .await;
-        page.wait_until("the first stands still, and the fifth runs", async |page| {
+        page.wait_until("the first embed pauses and the fifth plays", async |page| {
             !moves(page, 0).await && moves(page, 4).await
         })
         .await;
         page.ask::<()>(&show(0)).await;
-        page.wait_until("the first goes on", async |page| moves(page, 0).await)
+        page.wait_until("the first embed resumes", async |page| moves(page, 0).await)
             .await;
         assert!(!moves(&page, 4).await);
     });
 }
 
+/// Returns the background color of the first embed.
 async fn ground(page: &Page) -> String {
     page.enter(0).await;
     let script = "return getComputedStyle(document.querySelector('.figure')).backgroundColor";
@@ -96,7 +100,7 @@ async fn ground(page: &Page) -> String {
     ground
 }
 
-/// Has the page around be as light or dark as its reader prefers.
+/// A script that makes the host page follow the user's preferred color scheme.
 pub const AS_THE_READER: &str =
     "document.documentElement.style.colorScheme = 'light dark'; return null";
 
@@ -116,21 +120,25 @@ fn it_is_as_light_or_dark_as_the_page_around() {
         );
         page.ask::<()>("document.body.className = 'dark'; return null")
             .await;
-        page.wait_until("it is dark", async |page| ground(page).await == DARK)
+        page.wait_until("the embed is dark", async |page| ground(page).await == DARK)
             .await;
         let fixed = "document.querySelector('paxos-playground').setAttribute('theme', 'light'); return null";
         page.ask::<()>(fixed).await;
-        page.wait_until("it is light", async |page| ground(page).await == LIGHT)
-            .await;
+        page.wait_until("the embed is light", async |page| {
+            ground(page).await == LIGHT
+        })
+        .await;
         page.ask::<()>("document.body.className = ''; document.documentElement.style.colorScheme = 'light dark';
             document.querySelector('paxos-playground').setAttribute('theme', 'auto'); return null").await;
-        page.wait_until("it follows the reader", async |page| {
+        page.wait_until("the embed follows the system theme", async |page| {
             ground(page).await == DARK
         })
         .await;
         page.prefer("prefers-color-scheme", "light").await;
-        page.wait_until("and goes on to", async |page| ground(page).await == LIGHT)
-            .await;
+        page.wait_until("the embed turns light again", async |page| {
+            ground(page).await == LIGHT
+        })
+        .await;
         page.ask::<()>("document.documentElement.style.colorScheme = '';
             document.head.insertAdjacentHTML('beforeend', '<meta name=color-scheme content=\"light dark\">'); return null").await;
         page.prefer("prefers-color-scheme", "dark").await;
@@ -176,7 +184,6 @@ fn it_fits_every_column_without_bars_and_with_words_that_can_be_read() {
 
 #[test]
 fn who_goes_on_reading_by_keys_is_not_called_back() {
-    // A WebKit that is steered takes no keys in a frame.
     if site_tests::skipped_in_webkit("its driver sends no keys to a frame") {
         return;
     }
@@ -188,14 +195,16 @@ fn who_goes_on_reading_by_keys_is_not_called_back() {
         page.strike(key::ENTER).await;
         page.leave().await;
         let here = "return document.activeElement.id === 'after'";
-        page.tab_until("the playground is left", async |page| page.ask(here).await)
-            .await;
+        page.tab_until("the focus has left the embed", async |page| {
+            page.ask(here).await
+        })
+        .await;
         page.stays("the focus", Duration::from_secs(2), async |page| {
             page.ask::<bool>(here).await
         })
         .await;
         page.enter(0).await;
-        assert!(page.time().await > 0.0, "it plays on");
+        assert!(page.time().await > 0.0, "playback continues");
     });
 }
 
@@ -206,7 +215,7 @@ fn a_reader_walks_and_crashes_by_touch() {
         let _blog = read(&page, HELLO).await;
         page.enter(0).await;
         page.press("Next").await;
-        page.wait_until("the second note is told, and it stands", async |page| {
+        page.wait_until("playback stops at the second note", async |page| {
             let title: String = page
                 .ask("return document.querySelector('.note h2')?.textContent ?? ''")
                 .await;
@@ -223,7 +232,7 @@ fn a_reader_walks_and_crashes_by_touch() {
             "the card has closed"
         );
         page.play().await;
-        page.wait_until("two are enough", async |page| {
+        page.wait_until("a value is learned without A", async |page| {
             page.state().await.learned.is_some()
         })
         .await;
@@ -235,7 +244,7 @@ fn a_reader_walks_and_crashes_by_touch() {
         assert_eq!(
             page.processes().await,
             ["A", "B", "C", "L", "P"],
-            "its cluster stays"
+            "keys do not edit the cluster"
         );
     });
 }
@@ -260,7 +269,7 @@ fn without_controls_the_reader_looks_and_the_author_leads() {
         );
         assert!(
             !page.messages().await.is_empty(),
-            "the list is for those who listen"
+            "screen readers still get the list of messages"
         );
         let place = page.place_of("A").await;
         page.tap(Pointer::Mouse, place).await;
@@ -270,7 +279,7 @@ fn without_controls_the_reader_looks_and_the_author_leads() {
             page.strike(key).await;
         }
         let while_ago = Duration::from_millis(300);
-        page.stays("what is shown", while_ago, async |page| page.state().await)
+        page.stays("the state", while_ago, async |page| page.state().await)
             .await;
         assert_eq!(page.state().await, before, "keys do nothing either");
         page.leave().await;
@@ -279,7 +288,7 @@ fn without_controls_the_reader_looks_and_the_author_leads() {
     });
 }
 
-/// A scenario that a reader has, of one proposer X.
+/// A scenario file with one proposer, X.
 const OTHER: &str = r#"{"version": 1, "processes": [
     {"id": "X", "roles": ["proposer"]}, {"id": "Y", "roles": ["acceptor", "learner"]}]}"#;
 
@@ -293,7 +302,7 @@ fn a_file_that_is_dropped_on_it_changes_nothing() {
             page.enter(0).await;
             give(&page, "other.json", OTHER).await;
             let a_while = Duration::from_millis(300);
-            page.stays("its cluster", a_while, async |page| page.processes().await)
+            page.stays("the cluster", a_while, async |page| page.processes().await)
                 .await;
             assert_eq!(page.processes().await, ["A", "B", "C", "L", "P"]);
             page.leave().await;
@@ -329,7 +338,7 @@ fn all_controls_are_there_if_one_wants_them() {
         page.tap(Pointer::Mouse, place).await;
         page.press("Crash with amnesia").await;
         page.wait_until(
-            "what it has on its disk can be lost no more",
+            "a crashed acceptor can still forget its vote",
             async |page| page.has_button("Crash, forgetting the vote").await,
         )
         .await;
@@ -342,7 +351,7 @@ fn all_controls_are_there_if_one_wants_them() {
         assert!(!fit(&page).await.scrolls);
         page.use_screen(390, 844).await;
         page.enter(0).await;
-        is_fine(&page, "the same on a phone").await;
+        is_fine(&page, "an embed with all controls on a phone").await;
         page.leave().await;
     });
 }

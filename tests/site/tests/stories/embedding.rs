@@ -1,16 +1,18 @@
-//! Somebody writes a blog with the playground in it.
+//! Tests `<paxos-playground>` as an author uses it: its script tag, attributes, methods and events. Other embed tests
+//! share the helpers in this file.
 
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, story};
 
 use crate::embedded::fit;
 
-/// Hears all that the elements tell, in a page that may have scripts of its own.
+/// A script tag that records the elements' `paxos:*` events in `window.seen`. The page's policy must allow inline
+/// scripts.
 pub const WITNESS: &str = "<script>window.seen = [];
     for (const name of ['ready', 'event', 'chosen', 'learned', 'violation', 'error'])
       document.addEventListener('paxos:' + name, e => seen.push([name, e.detail]));</script>";
 
-/// A page with this in it, which loads the element from the site.
+/// Returns the HTML of a blog page that contains `inside` and loads `embed.js` from the site.
 pub fn article(page: &Page, inside: &str) -> String {
     let site = page.site();
     format!(
@@ -20,7 +22,7 @@ pub fn article(page: &Page, inside: &str) -> String {
     )
 }
 
-/// Serves an article and opens it.
+/// Serves and opens a blog page that contains `inside`.
 pub async fn read(page: &Page, inside: &str) -> Blog {
     let blog = Blog::serve(article(page, inside), None).await;
     page.visit(&blog.address()).await;
@@ -29,21 +31,22 @@ pub async fn read(page: &Page, inside: &str) -> Blog {
 
 pub const HELLO: &str = "<paxos-playground scenario=hello speed=50></paxos-playground>";
 
-/// What was told of this kind.
+/// Returns the details of the recorded `paxos:{name}` events.
 pub async fn told(page: &Page, name: &str) -> Vec<Value> {
     let script =
         "return seen.filter(([name]) => name === arguments[0]).map(([, detail]) => detail)";
     page.ask_with(script, vec![name.into()]).await
 }
 
+/// Waits for a `paxos:{name}` event, and returns the detail of the first one.
 pub async fn wait_for(page: &Page, name: &str) -> Value {
-    page.wait_for(&format!("paxos:{name} is told"), async |page| {
+    page.wait_for(&format!("paxos:{name} is dispatched"), async |page| {
         Ok(told(page, name).await.into_iter().next())
     })
     .await
 }
 
-/// A method of the first element, and its answer or the text of its error.
+/// Calls a method of the first element, such as `seek(0)`, and returns its result or its error as a string.
 pub async fn call(page: &Page, method: &str) -> Value {
     let body = format!("return await document.querySelector('paxos-playground').{method}");
     page.promised(&body).await
@@ -88,7 +91,7 @@ fn another_site_with_a_strict_policy_can_embed_it() {
             page.site()
         );
         let blog = Blog::serve(html, Some(policy)).await;
-        // The blog has forbidden itself its own icon.
+        // The blog's own policy blocks its favicon.
         page.expect_on_console("favicon.ico");
         page.visit(&blog.foreign_address()).await;
         page.enter(0).await;
@@ -99,7 +102,7 @@ fn another_site_with_a_strict_policy_can_embed_it() {
             .ask("const f = document.querySelector('paxos-playground').shadowRoot.querySelector('iframe');
                 return f.clientWidth === f.parentNode.host.clientWidth && getComputedStyle(f).borderTopWidth === '0px'")
             .await;
-        assert!(wide, "its style applies");
+        assert!(wide, "the element's style applies");
     });
 }
 
@@ -122,6 +125,7 @@ const OWN: &str = r#"{"version": 1, "title": "Mine", "processes": [
     {"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]}, {"id": "L", "roles": ["learner"]}],
     "script": [{"at": 0, "do": "propose", "process": "P", "value": "<b>mine</b>"}]}"#;
 
+/// Returns the HTML of an element with an inline scenario.
 fn inside(json: &str) -> String {
     format!(
         "<paxos-playground autoplay speed=50><script type='application/json'>{json}</script></paxos-playground>"
@@ -156,7 +160,7 @@ fn what_is_wrong_with_it_is_said_in_the_frame_and_to_the_page() {
         let loaded = call(&page, "load('hello')").await;
         assert_eq!(
             loaded["scenario"]["id"], "hello",
-            "and another one can be loaded"
+            "another scenario can be loaded"
         );
     });
 }
@@ -206,7 +210,7 @@ fn methods_lead_through_it() {
         wait_for(&page, "learned").await;
         assert_eq!(call(&page, "pause()").await["playing"], false);
         assert_eq!(call(&page, "load('duel')").await["scenario"]["id"], "duel");
-        // That one never ends: it is played until it is long.
+        // The duel never ends, so seeking stops at a limit.
         let far = call(&page, "seek(1e12)").await;
         let reached = far["time"].as_f64().expect("a time");
         assert!((1e5..1e6).contains(&reached), "{far}");
@@ -230,7 +234,7 @@ fn methods_lead_through_it() {
         assert_eq!(
             call(&page, "state()").await["scenario"]["title"],
             "Mine",
-            "and nothing has changed"
+            "failed calls change nothing"
         );
     });
 }
@@ -254,7 +258,7 @@ fn events_come_in_the_order_in_which_things_happen() {
             .filter(|(_, (name, _))| name == "chosen" || name == "learned")
         {
             let (before, detail) = &seen[index - 1];
-            assert_eq!(before, "event", "{name} comes with what it is about");
+            assert_eq!(before, "event", "{name} follows the event that caused it");
             assert!(
                 detail["text"]
                     .as_str()
@@ -269,7 +273,7 @@ fn events_come_in_the_order_in_which_things_happen() {
         assert_eq!(
             page.ask::<usize>("return seen.length").await,
             count,
-            "nothing is told twice"
+            "no event is dispatched twice"
         );
     });
 }
@@ -303,7 +307,7 @@ fn what_is_removed_is_gone_and_what_is_moved_goes_on() {
             .await;
         assert_eq!(
             moved["scenario"]["id"], "hello",
-            "what was asked before is answered after"
+            "a pending call survives the move"
         );
         let rejected: String = page
             .promised(
@@ -325,12 +329,12 @@ fn what_is_removed_is_gone_and_what_is_moved_goes_on() {
         let back: Value = page
             .promised("document.body.append(gone); return await gone.state()")
             .await;
-        assert_eq!(back["time"], 0, "and it can come back");
+        assert_eq!(back["time"], 0, "the element works again once reattached");
     });
 }
 
-/// A frame that is gone cannot answer any more what its page waits for. WebKit had the whole tab hang
-/// when its module itself waited.
+/// The requests of a removed frame never complete. WebKit hangs the whole tab if the frame's module is waiting for one
+/// in a top-level `await`.
 #[test]
 fn what_is_removed_while_it_loads_leaves_the_page_alone() {
     story(async |page| {
@@ -408,7 +412,7 @@ fn without_a_page_around_it_works_too() {
         page.open("").await;
         assert!(
             !page.notices().await.join(" ").contains("last session"),
-            "it keeps nothing"
+            "an embed saves no session"
         );
     });
 }

@@ -1,4 +1,5 @@
-//! What happens around the page, and what users do without thinking, must not break it.
+//! Tests that the page survives random input, unavailable storage, clock jumps, a failing model checker and a hidden
+//! tab.
 
 use std::time::Duration;
 
@@ -12,14 +13,13 @@ mod dice;
 
 use dice::Dice;
 
-/// One of these.
+/// Picks a random element.
 fn one<'a, T>(dice: &mut Dice, of: &'a [T]) -> &'a T {
     &of[dice.below(of.len() as u64) as usize]
 }
 
-/// Name and middle of something that can be pressed now: it is neither hidden nor covered. Of all that is
-/// there one is tried after the other, from the one on that the dice say. What leaves the page, or asks
-/// the system for a file, is left alone.
+/// A script that returns the name and center of a visible, uncovered control, and the viewport size. It searches from
+/// the random index in `arguments[0]`, and skips controls that leave the page or open a file dialog.
 const TARGET: &str = "const leaves = /explained|open a file|reload|in a new tab|svg|png|mermaid|shiviz|itf|tla|save|report|example/i;
     // A gesture on the crash dialog would load a new page, and hide the crash.
     if ('failed' in document.documentElement.dataset) return null;
@@ -35,7 +35,7 @@ const TARGET: &str = "const leaves = /explained|open a file|reload|in a new tab|
     }
     return null";
 
-/// What must be true of the page whatever was done to it; what is not, in words.
+/// A script that returns the page's violated invariants, which must hold after any input.
 const CHECK: &str = "const d = document.documentElement.dataset, wrong = [];
     const is = (truth, what) => truth || wrong.push(what);
     is(d.ready === 'true', 'ready');
@@ -78,7 +78,8 @@ const KEYS: [&str; 24] = [
     ",",
 ];
 
-/// A thousand in one browser; some hundred others in each of the others, where each takes as long.
+/// Returns the random generator and the number of gestures for this browser. Firefox and WebKit get other seeds, and
+/// fewer gestures because they are slower.
 fn dice_and_gestures(page: &Page) -> (Dice, u32) {
     match page.browser() {
         "chromium" => (Dice(20_260_101), 1_000),
@@ -91,10 +92,10 @@ fn dice_and_gestures(page: &Page) -> (Dice, u32) {
 fn gestures_at_random_leave_it_usable() {
     story(async |page| {
         page.forget().await;
-        // This page keeps its session.
+        // This URL names no scenario, so the session is saved.
         page.open("?speed=5").await;
         page.open_scenario("Hello", "duel").await;
-        // Nothing of this leaves the page.
+        // Disable links, downloads and pop-ups.
         page.ask::<()>(
             "HTMLAnchorElement.prototype.click = () => {}; window.open = () => null; return null",
         )
@@ -104,9 +105,9 @@ fn gestures_at_random_leave_it_usable() {
             let from = dice.below(1_000_000);
             let target: Option<(String, f64, f64, f64, f64)> =
                 page.ask_with(TARGET, vec![from.into()]).await;
-            // A window is smaller after it has filled the screen.
+            // Read the viewport size each time, because leaving full screen shrinks the window.
             let (name, x, y, width, height) =
-                target.expect("the page has not crashed, and has something to press");
+                target.expect("the page has not crashed, and has a control");
             let at = Point { x, y };
             match dice.below(10) {
                 0..=4 => page.tap(Pointer::Mouse, at).await,
@@ -144,12 +145,12 @@ fn gestures_at_random_leave_it_usable() {
                 assert_eq!(wrong, [""; 0], "gesture {round}, at “{name}”");
             }
         }
-        // The same page goes on, whatever is open and however slow it is.
+        // The page must still work without a reload, whatever is open and however slow it has become.
         for _ in 0..3 {
             page.strike(key::ESCAPE).await;
         }
         let page = page.with_patience(Duration::from_secs(90));
-        // The last gestures may have led back to the first screen.
+        // The last gestures may have led back to the front page.
         let enter = "const front = document.getElementById('front');
             if (front && !front.hidden) front.querySelector('[data-door=build]').click(); return null";
         page.ask::<()>(enter).await;
@@ -165,7 +166,7 @@ fn gestures_at_random_leave_it_usable() {
         page.open_scenario(shown.expect("the library can be opened"), "hello")
             .await;
         page.play_until_learned("Hello").await;
-        // And what was done can be read again.
+        // The resulting session can be restored.
         page.open("").await;
         assert_eq!(page.alerts().await, [""; 0]);
         page.wait_until("the session is back", async |page| {
@@ -178,7 +179,7 @@ fn gestures_at_random_leave_it_usable() {
     });
 }
 
-/// The site with a script that runs before its own.
+/// Returns a handle to a copy of the site that runs `script` before its own scripts.
 pub async fn hurt(page: &Page, script: &str) -> Page {
     let host = Host::serve().await;
     host.write("hurt.js", script);
@@ -192,6 +193,7 @@ pub async fn hurt(page: &Page, script: &str) -> Page {
     page.at(&host)
 }
 
+/// Asserts that the page works without storage, and says that it cannot save.
 async fn works_without_keeping(page: &Page) {
     page.open("?speed=50").await;
     page.play_until_learned("Hello").await;
@@ -201,7 +203,7 @@ async fn works_without_keeping(page: &Page) {
         .await;
     page.is_alerted("Browser storage is unavailable").await;
     assert!(page.state().await.ready);
-    // Nor does it promise that anything is kept.
+    // The crash dialog does not claim that the session was saved.
     page.expect_on_console("a fault of the core");
     page.ask::<()>(FAIL).await;
     page.button("Reload").await;
@@ -241,13 +243,13 @@ fn a_clock_that_jumps_moves_nothing_far() {
         let begin = std::time::Instant::now();
         page.play_until_learned("Hello").await;
         let passed = begin.elapsed().as_secs_f64();
-        // At speed 1 this takes five seconds; each jump counts as a tenth of one at most.
+        // At speed 1 this takes five seconds, and each jump counts as at most a tenth of a second.
         assert!(passed > 1.0, "{passed}");
         assert_eq!(page.state().await.chosen.as_deref(), Some("Hello"));
     });
 }
 
-/// Has the workers at hand that the page starts.
+/// A script that collects the page's workers in `window.workers`.
 const WORKERS: &str = "window.workers = [];
     window.Worker = class extends Worker { constructor(...all) { super(...all); workers.push(this); } };";
 
@@ -262,13 +264,13 @@ fn a_checker_that_was_killed_is_noticed_and_can_begin_again() {
         page.choose("Property", 1).await;
         page.choose("Symmetry", 1).await;
         page.press("Check").await;
-        page.wait_until("it is under way", async |page| {
+        page.wait_until("the check is running", async |page| {
             page.ask("return /\\d,\\d{3}/.test(document.querySelector('[data-check=running]')?.innerText)")
                 .await
         })
         .await;
         page.ask::<()>("workers[0].terminate(); return null").await;
-        page.wait_until("it is noticed", async |page| {
+        page.wait_until("the dead worker is reported", async |page| {
             page.ask::<String>("return document.querySelector('[data-check]').innerText")
                 .await
                 .contains("stopped responding")
@@ -280,7 +282,7 @@ fn a_checker_that_was_killed_is_noticed_and_can_begin_again() {
     });
 }
 
-/// Has the core of the checker trap in its second slice, if it checks four ballots.
+/// A script that makes the model checker's WebAssembly trap in its second time slice, if it checks four ballots.
 const TRAP: &str = "
     let four = false, slices = 0;
     addEventListener('message', ({ data }) => { four ||= data.options?.ballots === 4; });
@@ -336,17 +338,19 @@ fn a_page_that_is_hidden_stands_still_and_goes_on() {
         page.open_tab().await;
         tokio::time::sleep(Duration::from_secs(2)).await;
         page.go_to_tab(0).await;
-        page.wait_until("it is drawn again", async |page| {
+        page.wait_until("the page renders again", async |page| {
             page.ask::<usize>("return moments.length").await > 2
         })
         .await;
         let moments: Vec<(String, f64)> = page.ask("return moments").await;
         let whens: Vec<&str> = moments.iter().map(|(when, _)| when.as_str()).collect();
         assert_eq!(whens, ["hidden", "visible", "drawn"]);
-        // Eight hundred milliseconds would have passed; a machine at its limit may be some frames behind.
+        // Two seconds of playback would be 800 virtual milliseconds. Allow a few frames on a busy machine.
         let (before, after) = (moments[0].1, moments[2].1);
         assert!(after - before < 200.0, "{moments:?}");
-        page.wait_until("it goes on", async |page| page.time().await > after + 40.0)
-            .await;
+        page.wait_until("playback continues", async |page| {
+            page.time().await > after + 40.0
+        })
+        .await;
     });
 }

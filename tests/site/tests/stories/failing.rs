@@ -1,4 +1,5 @@
-//! Embeds where something is wrong: strangers, no playground, a failure inside.
+//! Tests embeds under adverse conditions: forged messages, a playground that cannot be loaded, and a crash inside the
+//! frame.
 
 use std::time::Duration;
 
@@ -19,12 +20,12 @@ fn strangers_are_not_listened_to() {
         .await;
         call(&page, "state()").await;
         let before: usize = page.ask("return seen.length").await;
-        // To the page: from its own window and from another frame.
+        // Forge messages to the host page, from its own window and from another frame.
         page.ask::<()>("const forged = { paxos: 1, tell: [['chosen', { value: 'forged' }]], height: 3000 };
             postMessage(forged, '*');
             const stranger = document.querySelector('iframe').contentWindow;
             stranger.eval('parent.postMessage(' + JSON.stringify(forged) + ', \"*\")'); return null").await;
-        // To the frame: from a frame beside it, which is not the page around it.
+        // Forge messages to the embed from a sibling frame.
         let frame = "document.querySelector('paxos-playground').shadowRoot.querySelector('iframe').contentWindow";
         page.enter(0).await;
         page.ask::<()>("window.strange = 0; addEventListener('message', e => { window.strange += e.source !== parent; }); return null")
@@ -34,12 +35,12 @@ fn strangers_are_not_listened_to() {
             stranger.eval(`for (const what of ['hello', 'play', 'step']) parent.{frame}.postMessage({{ paxos: 1, do: what, id: 1, visible: true }}, '*')`);
             return null")).await;
         page.enter(0).await;
-        page.wait_until("it has come from a stranger", async |page| {
+        page.wait_until("the forged messages have arrived", async |page| {
             page.ask::<u32>("return window.strange").await == 3
         })
         .await;
         page.leave().await;
-        // To the frame, from the page around it, but in another shape.
+        // Send malformed messages to the embed from the host page.
         page.ask::<()>(&format!("for (const odd of [null, 7, 'play', {{ do: 'play' }}, {{ paxos: 2, do: 'play' }}, {{ paxos: 1, do: {{}} }}]) {frame}.postMessage(odd, '*');
             return null")).await;
         tokio::time::sleep(Duration::from_millis(400)).await;
@@ -55,11 +56,11 @@ fn strangers_are_not_listened_to() {
 
 #[test]
 fn a_frame_that_went_elsewhere_or_speaks_oddly_is_not_believed() {
-    /// What was told, and how high the frame is.
+    /// A script that returns the number of recorded events and the frame's height.
     const SHOWN: &str = "return [seen.length,
         document.querySelector('paxos-playground').shadowRoot.querySelector('iframe').clientHeight]";
     story(async |page| {
-        // Browsers say that it would not have reached whom it is for.
+        // Browsers log that a message's target origin does not match.
         page.expect_on_console("recipient window");
         page.expect_on_console("Recipient has origin");
         let blog = read(&page, HELLO).await;
@@ -69,7 +70,7 @@ fn a_frame_that_went_elsewhere_or_speaks_oddly_is_not_believed() {
             "window.odd = 0; addEventListener('message', () => { window.odd += 1; }); return null",
         )
         .await;
-        // The playground's own frame, but in another shape.
+        // Send malformed messages from the embed's own frame.
         page.enter(0).await;
         page.ask::<()>("for (const odd of [null, 7, 'chosen', [], { tell: [['chosen', {}]] }, { paxos: 2, tell: [['chosen', {}]] },
             { paxos: 1, tell: 5 }, { paxos: 1, tell: [5, null, ['forged', 1], ['click', {}]] }, { paxos: 1, tell: { 0: ['chosen', {}] } },
@@ -77,14 +78,14 @@ fn a_frame_that_went_elsewhere_or_speaks_oddly_is_not_believed() {
             parent.postMessage(odd, '*');
             return null").await;
         page.leave().await;
-        page.wait_until("all was heard", async |page| {
+        page.wait_until("all messages have arrived", async |page| {
             page.ask::<u32>("return odd").await >= 14
         })
         .await;
         tokio::time::sleep(Duration::from_millis(200)).await;
         let now = page.ask::<(usize, f64)>(SHOWN).await;
         assert_eq!(now, before);
-        // The same frame, which shows somebody else's page now.
+        // Navigate the same frame to a page on another origin.
         let strange = "<!doctype html><title>Strange</title><script>
             for (const said of [{ here: true }, { height: 3000 }, { tell: [['chosen', { value: 'forged' }]] }])
                 parent.postMessage({ paxos: 1, ...said }, '*');
@@ -98,7 +99,7 @@ fn a_frame_that_went_elsewhere_or_speaks_oddly_is_not_believed() {
             vec![stranger.address().into()],
         )
         .await;
-        page.wait_until("the stranger has spoken", async |page| {
+        page.wait_until("the foreign page's messages have arrived", async |page| {
             page.ask::<usize>("return heard.length").await >= 3
         })
         .await;
@@ -115,7 +116,7 @@ fn a_frame_that_went_elsewhere_or_speaks_oddly_is_not_believed() {
         );
         assert!(
             from.iter().all(|(_, said)| said.is_object()),
-            "nothing is told to a stranger: {from:?}"
+            "nothing is sent to the foreign page: {from:?}"
         );
         let now = page.ask::<(usize, f64)>(SHOWN).await;
         assert_eq!(now, before);
@@ -135,7 +136,7 @@ fn where_the_playground_is_not_there_is_a_sentence_and_a_link() {
         let blog = Blog::serve(html, None).await;
         page.visit(&blog.address()).await;
         let shown = "return document.querySelector('a').checkVisibility()";
-        page.wait_until("the element is there", async |page| {
+        page.wait_until("the element hides its fallback", async |page| {
             !page.ask::<bool>(shown).await
         })
         .await;
@@ -148,7 +149,7 @@ fn where_the_playground_is_not_there_is_a_sentence_and_a_link() {
         );
         assert!(
             page.ask::<bool>(shown).await,
-            "what is written inside is shown"
+            "the fallback content is shown"
         );
         assert!(
             call(&page, "state()")
@@ -156,7 +157,7 @@ fn where_the_playground_is_not_there_is_a_sentence_and_a_link() {
                 .to_string()
                 .contains("is not responding")
         );
-        // With another scenario it tries anew.
+        // Changing the scenario makes the element try again.
         let anew: String = page
             .promised(
                 "const e = document.querySelector('paxos-playground'); e.setAttribute('scenario', 'duel');
@@ -192,7 +193,7 @@ fn where_the_element_does_not_know_where_it_is_from_is_a_sentence() {
     });
 }
 
-/// The core of this page fails, as far as the page can tell.
+/// A script that simulates a panic of the WebAssembly core, and sets `window.old` so that a reload can be detected.
 pub const FAIL: &str = "
     dispatchEvent(new CustomEvent('paxos:panic', { detail: 'a fault of the core' }));
     dispatchEvent(new ErrorEvent('error', { message: 'a fault of the core' }));
@@ -207,16 +208,18 @@ fn a_failure_inside_is_told_and_the_same_is_loaded_again() {
         let _blog = read(&page, HELLO).await;
         call(&page, "state()").await;
         page.ask::<()>(AS_THE_READER).await;
-        // What a frame keeps is not everywhere what the page keeps by itself.
+        // Write from inside the frame, because some browsers partition a frame's storage.
         page.enter(0).await;
         page.ask::<()>(keep).await;
         page.leave().await;
-        // Twice in short time, as a session would that fails when it opens.
+        // Crash twice in quick succession, like a session that crashes whenever it is opened.
         for time in 1..=2 {
             page.enter(0).await;
             page.ask::<()>(FAIL).await;
-            page.wait_until("it is said", async |page| page.has_button("Reload").await)
-                .await;
+            page.wait_until("the crash dialog is shown", async |page| {
+                page.has_button("Reload").await
+            })
+            .await;
             assert!(!page.has_button("Start fresh").await);
             if time == 1 {
                 is_fine(&page, "a failure in an embed").await;
@@ -224,9 +227,9 @@ fn a_failure_inside_is_told_and_the_same_is_loaded_again() {
             let words: String = page
                 .ask("return document.querySelector('[role=alertdialog]').innerText")
                 .await;
-            assert!(!words.contains("kept"), "nothing is: {words}");
+            assert!(!words.contains("kept"), "an embed saves nothing: {words}");
             page.press("Reload").await;
-            page.wait_until("it is loaded again", async |page| {
+            page.wait_until("the frame has reloaded", async |page| {
                 let there =
                     "return !window.old && document.documentElement?.dataset.ready === 'true'";
                 page.ask::<Option<bool>>(there).await == Some(true)
@@ -257,7 +260,7 @@ fn a_crash_rejects_pending_and_later_calls() {
         let _blog = read(&page, HELLO).await;
         call(&page, "state()").await;
         page.enter(0).await;
-        // From now on the frame hears no call, as if it had crashed while answering.
+        // From now on the frame ignores all calls, as if it had crashed while answering.
         let deaf = "Object.defineProperty(MessageEvent.prototype, 'data', { get: () => null }); return null";
         page.ask::<()>(deaf).await;
         page.leave().await;
@@ -284,7 +287,7 @@ fn a_failure_is_told_to_nobody_who_has_not_greeted() {
         let blog = Blog::serve(html.to_owned(), None).await;
         page.visit(&blog.address()).await;
         let heard = async |page: &Page| page.ask::<Value>("return heard").await;
-        page.wait_until("it is there", async |page| {
+        page.wait_until("the frame has announced itself", async |page| {
             heard(page).await == json!([{ "paxos": 1, "here": true }])
         })
         .await;
@@ -293,8 +296,10 @@ fn a_failure_is_told_to_nobody_who_has_not_greeted() {
             inside.dispatchEvent(new inside.ErrorEvent('error', { message: 'a fault of the core' }));
             return null").await;
         let words = "return frames[0].document.querySelector('[role=alertdialog]') !== null";
-        page.wait_until("it is said inside", async |page| page.ask(words).await)
-            .await;
+        page.wait_until("the crash dialog is shown", async |page| {
+            page.ask(words).await
+        })
+        .await;
         tokio::time::sleep(Duration::from_millis(300)).await;
         let before = heard(&page).await;
         assert_eq!(before, json!([{ "paxos": 1, "here": true }]));
@@ -302,7 +307,7 @@ fn a_failure_is_told_to_nobody_who_has_not_greeted() {
             "frames[0].postMessage({ paxos: 1, do: 'hello', visible: true }, '*'); return null";
         page.ask::<()>(greet).await;
         let error = json!({ "paxos": 1, "tell": [["error", { "message": "a fault of the core" }]], "crashed": "a fault of the core" });
-        page.wait_until("it is told", async |page| {
+        page.wait_until("the error is sent to the parent", async |page| {
             heard(page)
                 .await
                 .as_array()

@@ -1,11 +1,11 @@
-//! Somebody has a window of some size, and sees and reaches everything.
+//! Tests that the page fits windows of all sizes, and printed paper.
 
 use site_tests::{Page, story};
 
 use crate::live::until;
 
-/// What is wrong with the page in this window: it scrolls sideways, or a control of the header
-/// cannot be seen and pressed. Where the header is a row that is pushed aside, it is pushed.
+/// A script that returns layout problems: horizontal overflow, and header controls that are cut off or covered. It
+/// scrolls the header if that is a scrollable row.
 const WRONG: &str = r"
     const wrong = [], root = document.documentElement;
     if (root.scrollWidth > innerWidth) wrong.push(`scrolls sideways to ${root.scrollWidth}`);
@@ -25,7 +25,7 @@ const WRONG: &str = r"
     scrollTo(0, 0);
     return wrong";
 
-/// Nothing is wrong in any of these windows.
+/// Asserts that the layout has no problems at any of these window sizes.
 async fn fits(page: &Page, sizes: impl Iterator<Item = (u32, u32)>) {
     for (width, height) in sizes {
         page.use_screen(width, height).await;
@@ -33,7 +33,7 @@ async fn fits(page: &Page, sizes: impl Iterator<Item = (u32, u32)>) {
             page.ask::<u32>("return innerWidth").await == width
         })
         .await;
-        // WebKit says its new width before it lays the page out anew.
+        // WebKit reports its new width before it updates the layout.
         page.promised::<Option<()>>("await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))); return null")
             .await;
         let wrong: Vec<String> = page.ask(WRONG).await;
@@ -41,7 +41,7 @@ async fn fits(page: &Page, sizes: impl Iterator<Item = (u32, u32)>) {
     }
 }
 
-/// Every width that a window may have, and phones held upright and lying, and small windows.
+/// Returns widths from 320 to 1920 pixels, phones in portrait and landscape, and some small windows.
 fn sizes() -> impl Iterator<Item = (u32, u32)> {
     let widths = (320..=1920).step_by(20).map(|width| (width, 800));
     let others = [
@@ -84,7 +84,7 @@ fn a_long_title_and_a_broken_invariant_leave_room_for_all_of_the_header() {
         fits(&page, sizes().step_by(3)).await;
         page.use_screen(1280, 800).await;
         crate::library::give(&page, "long.json", &text).await;
-        page.wait_until("it is open", async |page| {
+        page.wait_until("the file is open", async |page| {
             page.title().await.starts_with("A title that is")
         })
         .await;
@@ -114,7 +114,7 @@ fn an_embedded_page_of_any_size_scrolls_nowhere() {
 
 #[test]
 fn the_page_fits_on_paper_light_and_without_what_only_a_screen_can_do() {
-    // A style sheet for paper is none to WebKit until it prints, whatever becomes of its `media`.
+    // WebKit ignores a print style sheet until it prints, even if its `media` attribute changes.
     if !crate::printing::prints() {
         return;
     }
@@ -126,11 +126,11 @@ fn the_page_fits_on_paper_light_and_without_what_only_a_screen_can_do() {
         // A4 with margins of 12 mm.
         for (width, height) in [(703, 1032), (1032, 703)] {
             page.use_screen(width, height).await;
-            page.wait_until("it has this size", async |page| {
+            page.wait_until("the page has this size", async |page| {
                 page.ask::<u32>("return innerWidth").await == width
             })
             .await;
-            // As a browser prints: nothing is measured or drawn anew for the paper.
+            // Use a single script, because a printing browser does not let the page measure or render again.
             let script = "
                 const rules = document.querySelector('link[media=print]');
                 dispatchEvent(new Event('beforeprint'));

@@ -1,17 +1,17 @@
-//! The playground in a frame of a page that gives it little room, or few rights.
+//! Tests the playground in restrictive frames: short, sandboxed or cross-origin isolated.
 
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, story};
 
 use crate::embedding::{HELLO, WITNESS, call};
 
-/// A page with frames of the playground below `/own/`.
+/// Serves a page with these `<iframe>` tags, which can load the playground from `/own/`.
 async fn frames(tags: &str) -> Blog {
     let html = format!("<!doctype html><html lang=en><title>Frames</title>{tags}</html>");
     Blog::serve(html, None).await
 }
 
-/// The controls that cannot be pressed, since they are outside of the frame or under something.
+/// Returns the controls that are outside the frame or covered.
 async fn out_of_reach(page: &Page) -> Vec<String> {
     page.ask(
         "const bad = [];
@@ -47,7 +47,7 @@ fn a_low_frame_shows_its_controls() {
                 .ask("return document.querySelector('svg.stage').getBoundingClientRect().height")
                 .await;
             assert!(stage >= 200.0, "{width} by {height}: {stage}");
-            // All that is said can be read, if need be by scrolling.
+            // Scrolling reveals the end of the caption.
             let reached: bool = page
                 .ask(
                     "scrollTo(0, 10_000);
@@ -90,12 +90,11 @@ fn the_element_is_as_high_as_what_it_shows() {
     });
 }
 
-/// A host that lets others have its files: a sandbox has an origin of its own.
+/// CORS headers that allow every origin. A sandboxed frame needs them, because its origin is opaque.
 const OPEN: &[(&str, &str)] = &[("access-control-allow-origin", "*")];
 
 #[test]
 fn in_a_sandbox_nothing_is_thrown() {
-    // To WebKit no file of the page is from “self” there, whatever the host says.
     if site_tests::skipped_in_webkit("it does not match 'self' in a sandboxed frame") {
         return;
     }
@@ -105,7 +104,7 @@ fn in_a_sandbox_nothing_is_thrown() {
         let blog = Blog::with_headers(html.into(), OPEN).await;
         page.visit(&blog.address()).await;
         page.enter_plain(0).await;
-        // What is thrown in a frame of another origin is on no console of the driver: its scripts run again.
+        // The driver does not report errors from a cross-origin frame, so run its scripts again with a listener.
         let thrown: Vec<String> = page
             .promised(
                 "const thrown = [];
@@ -124,7 +123,7 @@ fn in_a_sandbox_nothing_is_thrown() {
             .ask("return [window.origin, document.documentElement.dataset.failed ?? null]")
             .await;
         assert_eq!((origin.as_str(), failed), ("null", Value::Null));
-        // The driver finds nothing by its role in there.
+        // The driver cannot find elements by role in a sandboxed frame.
         page.ask::<()>("document.querySelector('.bar .primary').click(); return null")
             .await;
         page.wait_until("time passes", async |page| page.state().await.time > 0.0)

@@ -1,8 +1,8 @@
-//! Somebody comes for the first time: the first screen, its three doors, and the way back to it.
+//! Tests the front page: its live cluster, its entry points to the playground, and navigating back to it.
 
 use site_tests::{Page, Pointer, key, story};
 
-/// Whether the first screen is seen, and not what it covers.
+/// Returns whether the front page is visible and the playground behind it is not.
 async fn is_first(page: &Page) -> bool {
     page.ask(
         "const seen = selector => document.querySelector(selector)?.checkVisibility({ visibilityProperty: true }) ?? false;
@@ -94,16 +94,18 @@ fn play_begins_the_first_lesson_and_the_browser_leads_back_and_on() {
     story(async |page| {
         page.arrive().await;
         page.press("Play lesson 1 of 15").await;
-        page.wait_until("it plays", async |page| page.state().await.time > 0.0)
-            .await;
+        page.wait_until("playback has started", async |page| {
+            page.state().await.time > 0.0
+        })
+        .await;
         assert!(is_lesson(&page).await);
         let beside = "return document.querySelector('.details, .palette, .timeline') === null";
         assert!(page.ask::<bool>(beside).await, "no tool is open");
         go_back(&page).await;
-        page.wait_until("it is the first screen", is_first).await;
+        page.wait_until("the front page is shown", is_first).await;
         assert!(!page.state().await.playing);
         page.ask::<()>("history.forward(); return null").await;
-        page.wait_until("the lesson is there again", is_lesson)
+        page.wait_until("the lesson is shown again", is_lesson)
             .await;
     });
 }
@@ -113,8 +115,10 @@ fn space_plays() {
     story(async |page| {
         page.arrive().await;
         page.strike(" ").await;
-        page.wait_until("it plays", async |page| page.state().await.time > 0.0)
-            .await;
+        page.wait_until("playback has started", async |page| {
+            page.state().await.time > 0.0
+        })
+        .await;
         assert!(is_lesson(&page).await);
     });
 }
@@ -125,7 +129,7 @@ fn what_is_pressed_before_the_program_has_come_is_not_lost() {
         let early = "addEventListener('DOMContentLoaded', () => document.querySelector('[data-door=build]').click())";
         let page = crate::enduring::hurt(&page, early).await;
         page.arrive().await;
-        page.wait_until("the tools are there", is_build).await;
+        page.wait_until("the sandbox is shown", is_build).await;
     });
 }
 
@@ -137,7 +141,7 @@ fn lessons_stand_in_order_and_the_browser_leads_back_from_each() {
         page.strike(key::ENTER).await;
         let entries = "return [...document.querySelectorAll('dialog[open] [data-scenario]')]
             .map(e => [e.dataset.scenario, e.querySelector('.picture g.process, .picture circle') !== null, e.classList.contains('next')])";
-        page.wait_until("the lessons are there", async |page| {
+        page.wait_until("the lessons are listed", async |page| {
             !page
                 .ask::<Vec<(String, bool, bool)>>(entries)
                 .await
@@ -155,24 +159,24 @@ fn lessons_stand_in_order_and_the_browser_leads_back_from_each() {
         let second = entries[1].0.clone();
         let open = "document.querySelector(`dialog[open] [data-scenario='${arguments[0]}']`).click(); return null";
         page.ask_with::<()>(open, vec![second.into()]).await;
-        page.wait_until("the second lesson is there", async |page| {
+        page.wait_until("the second lesson is open", async |page| {
             page.ask("return document.querySelector('.crumb').innerText.startsWith('Lesson 2 of')")
                 .await
         })
         .await;
         let title = page.title().await;
         page.open_lesson("Lessons", "hello").await;
-        page.wait_until("the first one is there", async |page| {
+        page.wait_until("another lesson is open", async |page| {
             page.title().await != title
         })
         .await;
         go_back(&page).await;
-        page.wait_until("the second one is back", async |page| {
+        page.wait_until("the second lesson is back", async |page| {
             page.title().await == title
         })
         .await;
         go_back(&page).await;
-        page.wait_until("it is the first screen", is_first).await;
+        page.wait_until("the front page is shown", is_first).await;
     });
 }
 
@@ -181,17 +185,17 @@ fn who_builds_has_tools_and_may_begin_with_nothing() {
     story(async |page| {
         page.arrive().await;
         page.press("Let me build").await;
-        page.wait_until("the tools are there", is_build).await;
+        page.wait_until("the sandbox is shown", is_build).await;
         assert!(page.has_button("Add acceptor").await);
         go_back(&page).await;
-        page.wait_until("it is the first screen", is_first).await;
+        page.wait_until("the front page is shown", is_first).await;
         page.press("a blank canvas").await;
-        page.wait_until("nobody is there", async |page| {
+        page.wait_until("the canvas is empty", async |page| {
             is_build(page).await && page.processes().await.is_empty()
         })
         .await;
         page.press("Add acceptor").await;
-        page.wait_until("somebody is there", async |page| {
+        page.wait_until("the canvas has one process", async |page| {
             page.processes().await.len() == 1
         })
         .await;
@@ -205,18 +209,20 @@ fn a_challenge_comes_with_tools_and_its_fewest_moves_are_kept() {
         page.press("Challenge me").await;
         let choose = "const b = [...document.querySelectorAll('dialog[open] li button')].find(b => b.innerText.startsWith('One crash stops it all'));
             b?.click(); return b !== undefined";
-        page.wait_until("it is offered", async |page| page.ask(choose).await)
-            .await;
-        page.wait_until("the tools are there", is_build).await;
+        page.wait_until("the challenge is offered", async |page| {
+            page.ask(choose).await
+        })
+        .await;
+        page.wait_until("the sandbox is shown", is_build).await;
         page.select_process("P").await;
         page.press("Crash P").await;
-        page.wait_until("it is reached", async |page| {
+        page.wait_until("the challenge is solved", async |page| {
             page.ask("return document.querySelector('[data-goal]')?.dataset.standing === 'fine'")
                 .await
         })
         .await;
         page.press("Challenges").await;
-        page.wait_until("one move is kept", async |page| {
+        page.wait_until("the number of moves is listed", async |page| {
             page.ask("return document.querySelector('dialog[open]')?.innerText.includes('✓ Solved in 1 move') ?? false")
                 .await
         })
@@ -230,14 +236,16 @@ fn what_was_seen_to_its_end_is_marked_and_the_next_one_is_named() {
         page.open("?scenario=one-boss&speed=100").await;
         page.go_to_step(5).await;
         let seen = "return localStorage.getItem('paxos-seen')";
-        page.wait_until("it is kept", async |page| {
+        page.wait_until("the lesson is saved as seen", async |page| {
             page.ask::<Option<String>>(seen).await.as_deref() == Some("one-boss")
         })
         .await;
         page.press("Scenarios: One boss").await;
         let next = "return document.querySelector('dialog[open] .next')?.innerText.startsWith('2. ') ?? false";
-        page.wait_until("the second one is next", async |page| page.ask(next).await)
-            .await;
+        page.wait_until("the second lesson is marked as next", async |page| {
+            page.ask(next).await
+        })
+        .await;
     });
 }
 
@@ -253,7 +261,7 @@ fn who_comes_with_a_wish_gets_that() {
         assert!(is_first(&page).await);
         page.press("Let me build").await;
         page.press("Step").await;
-        page.wait_until("it is kept", async |page| {
+        page.wait_until("the session is saved", async |page| {
             page.ask("return localStorage.getItem('paxos-session') !== null")
                 .await
         })
@@ -261,7 +269,7 @@ fn who_comes_with_a_wish_gets_that() {
         page.arrive().await;
         assert!(is_build(&page).await, "the last session is back");
         page.press("Paxos Playground").await;
-        page.wait_until("the first screen can be had again", is_first)
+        page.wait_until("the front page is shown again", is_first)
             .await;
     });
 }

@@ -1,4 +1,4 @@
-//! The harness itself, on a small page of its own: it finds what is there, and it can fail.
+//! Tests the harness itself on a small fixture page: it finds controls, sends input, and fails when it should.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -108,7 +108,7 @@ fn an_uncaught_error_is_a_failure() {
 fn a_missing_file_is_a_failure() {
     on_fixture(async |page| {
         page.open("?fetch").await;
-        // The answer may come after the page is usable.
+        // The response may arrive after the page is ready.
         page.wait_until("the request has ended", async |page| {
             page.ask("return performance.getEntriesByType('resource').length > 0")
                 .await

@@ -1,4 +1,4 @@
-//! Somebody does not see the page: it is its roles and names, and what it says by itself.
+//! Tests the page as a screen reader presents it: roles, accessible names and live announcements.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -7,7 +7,7 @@ use site_tests::{Page, story};
 
 use crate::checking::ends;
 
-/// Roles that somebody acts on, which therefore need a name.
+/// The roles of interactive controls, which need an accessible name.
 const ACTED_ON: [&str; 8] = [
     "button",
     "link",
@@ -19,6 +19,7 @@ const ACTED_ON: [&str; 8] = [
     "checkbox",
 ];
 
+/// Waits for an element with this role and accessible name.
 async fn has(page: &Page, role: &str, name: &str) {
     page.wait_until(&format!("there is the {role} {name:?}"), async |page| {
         let heard = page.heard().await;
@@ -27,7 +28,7 @@ async fn has(page: &Page, role: &str, name: &str) {
     .await;
 }
 
-/// All that somebody acts on has a name, and no two have the same.
+/// Asserts that every control has a name, and that no two controls have the same role and name.
 fn are_told_apart(heard: &[(String, String)]) {
     let acted_on = heard
         .iter()
@@ -58,14 +59,14 @@ fn every_message_has_a_button_of_its_own() {
     });
 }
 
-/// What is said from now on, by all that speaks by itself.
+/// A script that records the announcements of all live regions in `window.said`.
 const LISTEN: &str = "
     window.said = [];
     const speaks = '[role=status], [role=alert], output, [aria-live]';
     new MutationObserver(changes => {
         const regions = new Set(changes.map(change =>
             (change.target.closest ? change.target : change.target.parentElement)?.closest(speaks)));
-        // An alert speaks as soon as it is there.
+        // An alert is announced as soon as it is added.
         for (const { addedNodes } of changes) for (const added of addedNodes)
             if (added.matches?.('[role=alert]')) regions.add(added);
         for (const region of regions) {
@@ -75,6 +76,7 @@ const LISTEN: &str = "
     }).observe(document.body, { childList: true, characterData: true, subtree: true });
     return null";
 
+/// Returns and clears the recorded announcements.
 async fn said(page: &Page) -> Vec<String> {
     page.ask("return window.said.splice(0)").await
 }
@@ -110,14 +112,14 @@ fn a_session_is_had_by_roles_and_names_alone() {
         page.press(voted).await;
         has(&page, "heading", "A").await;
         page.press("Crash A").await;
-        page.wait_until("its name says that it is down", async |page| {
+        page.wait_until("A's name says that it is down", async |page| {
             let heard = page.heard().await;
             let mut names = heard.iter().map(|(_, name)| name);
             names.any(|name| name.starts_with("A, ") && name.contains("down"))
         })
         .await;
         page.press("Play").await;
-        page.wait_until("Q has got its ballot through", async |page| {
+        page.wait_until("a value is chosen and playback has stopped", async |page| {
             page.log_says("chosen").await && !page.state().await.playing
         })
         .await;
@@ -143,11 +145,11 @@ fn what_is_said_while_it_plays_is_neither_nothing_nor_everything() {
         );
         assert!(said.len() <= 6, "{said:#?}");
 
-        // Where nothing comes out nothing is said.
+        // A run that chooses nothing must not flood the announcements either.
         page.open("?scenario=duel&speed=10").await;
         page.ask::<()>(LISTEN).await;
         page.play().await;
-        page.wait_until("they have outbid each other for a while", async |page| {
+        page.wait_until("the duel has run for a while", async |page| {
             page.time().await > 1_000.0
         })
         .await;
@@ -181,9 +183,9 @@ fn a_check_says_that_it_goes_on_and_how_it_ends_and_no_figures() {
         page.choose("Ballots", 5).await;
         page.ask::<()>(LISTEN).await;
         page.press("Check").await;
-        // A million states depend on the speed of the machine, which this test is not about.
+        // The time to reach a million states depends on the machine, which is not under test.
         let patient = page.clone().with_patience(Duration::from_secs(60));
-        patient.wait_until("some figures were shown", async |page| {
+        patient.wait_until("the check has passed a million states", async |page| {
             page.ask("return /\\d,\\d{3},\\d{3}/.test(document.querySelector('[data-check=running]')?.innerText)")
                 .await
         })
@@ -193,7 +195,7 @@ fn a_check_says_that_it_goes_on_and_how_it_ends_and_no_figures() {
         assert!(running.len() <= 2, "{running:#?}");
         assert!(running.join(" ").contains("Trying every schedule"));
         page.press("Stop").await;
-        page.wait_until("it is said how it ends", async |page| {
+        page.wait_until("the result is announced", async |page| {
             said(page).await.join(" ").contains("Stopped: no violation")
         })
         .await;

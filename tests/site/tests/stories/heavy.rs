@@ -1,9 +1,9 @@
-//! What is within all limits and heavy: the page shows it, or refuses it and stays free.
+//! Tests very large scenarios within the limits: the page either shows them or rejects them, and stays responsive.
 
 use serde_json::{Value, json};
 use site_tests::{Page, key, story};
 
-/// So many processes with all roles, and this is done to them.
+/// Returns a scenario with this script and this many processes, each of which has every role.
 fn crowd(processes: usize, script: Vec<Value>) -> Value {
     let process = |number| {
         let roles = ["proposer", "acceptor", "learner"];
@@ -13,7 +13,7 @@ fn crowd(processes: usize, script: Vec<Value>) -> Value {
     json!({"version": 1, "processes": processes, "script": script})
 }
 
-/// A session with this scenario, whose branches were played so many steps, one each millisecond.
+/// Returns a saved session for `scenario` in which each branch has run for `steps` steps, one per millisecond.
 fn session(scenario: &Value, branches: usize, steps: usize) -> String {
     let branch = |id| {
         let end = [0, 0, steps, steps, steps, steps];
@@ -52,7 +52,10 @@ fn a_kept_session_that_is_too_heavy_is_put_aside_once() {
         assert_eq!(page.ask::<String>(aside).await, heavy, "nothing is lost");
         page.open("").await;
         let said = page.notices().await.join(" ");
-        assert!(!said.contains("cannot be read"), "and it is over: {said}");
+        assert!(
+            !said.contains("cannot be read"),
+            "the error is not repeated: {said}"
+        );
     });
 }
 
@@ -64,7 +67,7 @@ fn of_half_a_million_links_those_are_drawn_that_matter() {
         keep(&page, &session(&crowd(1_000, vec![cut]), 1, 0)).await;
         page.open("").await;
         let count = "return document.querySelectorAll('[data-process]').length";
-        page.wait_until("all are there", async |page| {
+        page.wait_until("all processes are drawn", async |page| {
             page.ask::<usize>(count).await == 1_000
         })
         .await;
@@ -80,7 +83,7 @@ fn of_half_a_million_links_those_are_drawn_that_matter() {
         let focus = "document.querySelector('[data-process=\"p7\"]').focus(); return null";
         page.ask::<()>(focus).await;
         page.strike(key::ENTER).await;
-        page.wait_until("its own links are drawn", async |page| {
+        page.wait_until("the selected process's links are drawn", async |page| {
             drawn(page).await == 999
         })
         .await;

@@ -1,4 +1,5 @@
-//! Somebody wants the page to run what they wrote, through every entrance that it has.
+//! Tests that markup and script in any input stay text: files, links, URLs, storage, fields and embed attributes. Also
+//! tests the content security policy.
 
 use serde_json::{Value, json};
 use site_tests::{Page, key, story};
@@ -6,7 +7,7 @@ use site_tests::{Page, key, story};
 use crate::embedding::{call, read};
 use crate::library::give;
 
-/// What would set `window.ran` if it were taken for more than text.
+/// Payloads that would have an effect, mostly setting `window.ran`, if they were treated as markup or code.
 const CORPUS: [&str; 14] = [
     "<script>ran=1</script>",
     "</script><script>ran=1</script>",
@@ -24,18 +25,18 @@ const CORPUS: [&str; 14] = [
     "&lt;img src=x onerror=ran=1&gt;\u{202e}\u{0}",
 ];
 
-/// What a field takes.
+/// Returns the payloads that a text field accepts.
 fn typable() -> impl Iterator<Item = &'static str> {
     CORPUS.into_iter().filter(|evil| !evil.contains('\0'))
 }
 
-/// From the beginning of the page: hears what the content policy had to stop.
+/// A script that records content security policy violations in `window.stopped` from now on.
 const GUARD: &str = "window.stopped ??= [];
     addEventListener('securitypolicyviolation', e => stopped.push(e.violatedDirective + ' ' + e.blockedURI));
     return null";
 
-/// What there is that a text cannot have made: scripts and frames beyond the page's own, handlers,
-/// addresses that run, and what the policy had to stop.
+/// A script that returns the evidence of an injection: `window.ran`, unexpected elements, event handlers or
+/// `javascript:` URLs, and policy violations.
 const FOUND: &str = "
     const roots = [document, ...[...document.querySelectorAll('paxos-playground')].map(e => e.shadowRoot).filter(Boolean)];
     const odd = roots.flatMap(root => [...root.querySelectorAll('*')]).filter(e =>
@@ -46,17 +47,21 @@ const FOUND: &str = "
         || e.tagName === 'IFRAME' && e.hasAttribute('srcdoc'));
     return [window.ran ?? null, odd.map(e => e.outerHTML.slice(0, 200)), window.stopped ?? []]";
 
+/// Asserts that nothing was injected. `entrance` describes the input for the failure message.
 async fn nothing_ran(page: &Page, entrance: &str) {
     let (ran, odd, stopped): (Value, Vec<String>, Vec<String>) = page.ask(FOUND).await;
-    assert_eq!(ran, Value::Null, "something ran by {entrance}");
-    assert_eq!(odd, [""; 0], "there is markup by {entrance}");
-    assert_eq!(stopped, [""; 0], "the policy had to stop it by {entrance}");
+    assert_eq!(ran, Value::Null, "code ran from {entrance}");
+    assert_eq!(odd, [""; 0], "markup was injected from {entrance}");
+    assert_eq!(
+        stopped, [""; 0],
+        "the policy blocked an injection from {entrance}"
+    );
 }
 
-/// A scenario with this wherever a text may be.
+/// Returns a scenario with the payload in every text field.
 fn scenario(evil: &str) -> Value {
     let name = |place: usize| {
-        // What is no name is refused, which another story sees.
+        // Leave out characters that are invalid in names. Another test covers those.
         let allowed = |c: &char| !matches!(c, '\0' | '\u{202e}');
         let short: String = evil.chars().filter(allowed).take(38).collect();
         format!("{place} {short}")
@@ -73,15 +78,15 @@ fn scenario(evil: &str) -> Value {
     })
 }
 
-/// Looks at everything that shows texts of a scenario.
+/// Opens the card and the tabs that show a scenario's texts.
 async fn look_around(page: &Page) {
-    // The card of the acceptor, with its links and those who hold what it voted.
+    // Open the acceptor's card and expand all its sections.
     page.ask::<()>(
         "document.querySelectorAll('[data-process]')[1].dispatchEvent(new MouseEvent('click', { bubbles: true }));
         return null",
     )
     .await;
-    page.wait_until("its card is open", async |page| {
+    page.wait_until("the card is open", async |page| {
         page.ask::<bool>(
             "const parts = document.querySelectorAll('.inspector details');
             for (const part of parts) part.open = true;
@@ -122,34 +127,34 @@ fn a_file_is_text_and_so_is_the_link_made_of_it() {
             let address = field.value().await.unwrap().unwrap();
             page.press("Close share").await;
             links.push((evil, address.split_once('#').unwrap().1.to_owned()));
-            // What is no scenario is quoted in an error.
+            // The error for an invalid scenario quotes the payload.
             give(
                 &page,
                 evil,
                 &json!({ "version": evil, evil: 1 }).to_string(),
             )
             .await;
-            page.wait_until("it is refused", async |page| {
+            page.wait_until("the file is rejected", async |page| {
                 !page.alerts().await.is_empty()
             })
             .await;
-            nothing_ran(&page, &format!("the wrong file {evil}")).await;
+            nothing_ran(&page, &format!("the invalid file {evil}")).await;
         }
         for (evil, link) in &links {
             page.follow(link).await;
-            page.wait_until("it is what was shared", async |page| {
+            page.wait_until("the shared run is shown", async |page| {
                 page.state().await.learned.as_deref() == Some(evil)
             })
             .await;
             nothing_ran(&page, &format!("the link of {evil}")).await;
         }
-        // An embed opens each as the page does: a few will do.
+        // An embed opens links with the same code as the page, so a sample is enough.
         for (evil, link) in links.iter().step_by(4) {
             let element = format!("<paxos-playground link=\"{link}\"></paxos-playground>");
             let blog = read(&page, &element).await;
             page.enter(0).await;
             page.ask::<()>(GUARD).await;
-            page.wait_until("it is what was shared", async |page| {
+            page.wait_until("the shared run is shown", async |page| {
                 page.processes().await.len() == 3
             })
             .await;
@@ -171,7 +176,7 @@ fn an_address_is_text() {
             ))
             .await;
             page.ask::<()>(GUARD).await;
-            nothing_ran(&page, &format!("the address {evil}")).await;
+            nothing_ran(&page, &format!("the URL {evil}")).await;
             page.follow(&format!("s1-{evil}")).await;
             page.follow(evil).await;
             nothing_ran(&page, &format!("the fragment {evil}")).await;
@@ -194,7 +199,7 @@ fn what_was_kept_is_text() {
                 evil.to_owned(),
                 json!({ "version": evil }).to_string(),
             ] {
-                // What the page itself would keep when it is left is not kept.
+                // Disable `setItem`, so that the page cannot overwrite the payload when it is left.
                 page.ask_with::<()>(
                     "for (const part of ['session', 'session-broken-1', 'theme', 'goals', 'keys'])
                       localStorage.setItem('paxos-' + part, arguments[0]);
@@ -203,7 +208,7 @@ fn what_was_kept_is_text() {
                 )
                 .await;
                 page.open("").await;
-                page.wait_until("it is shown, or said to be wrong", async |page| {
+                page.wait_until("the session is restored or rejected", async |page| {
                     page.ask("return document.querySelectorAll('[data-process]').length === 3")
                         .await
                         || !page.alerts().await.is_empty()
@@ -242,7 +247,7 @@ fn names_searches_and_json_are_text() {
             page.press("Rename").await;
             page.paste_into("New name for A", &name).await;
             page.strike(key::ENTER).await;
-            page.wait_until("it has its name", async |page| {
+            page.wait_until("the process is renamed", async |page| {
                 page.processes().await.contains(&name)
             })
             .await;
@@ -255,7 +260,7 @@ fn names_searches_and_json_are_text() {
             page.press("Edit scenario").await;
             page.paste_into("Scenario as JSON", evil).await;
             page.press("Apply changes").await;
-            page.wait_until("it is refused", async |page| {
+            page.wait_until("the JSON is rejected", async |page| {
                 !page.alerts().await.is_empty()
             })
             .await;
@@ -264,8 +269,8 @@ fn names_searches_and_json_are_text() {
     });
 }
 
-/// What is not the page's own does not even run where it is markup. A script of a driver may do more than
-/// one of the page, so this begins by itself.
+/// A script that adds foreign markup and code to the page, all of which the policy must block. It runs from a timer,
+/// because a driver's script has more privileges than the page's own.
 const INTRUDE: &str = "setTimeout(() => {
     const body = document.body;
     const add = (name, more) => body.append(Object.assign(document.createElement(name), more));
@@ -284,11 +289,11 @@ const INTRUDE: &str = "setTimeout(() => {
     window.intruded = [getComputedStyle(body).visibility, new URL('x', document.baseURI).host === location.host];
     }); return null";
 
-/// The kinds of rules that had to stop something.
+/// Runs [`INTRUDE`] and asserts that each directive of the policy blocks its part.
 async fn what_is_stopped(page: &Page) {
     page.ask::<()>(GUARD).await;
     page.ask::<()>(INTRUDE).await;
-    page.wait_until("each of them was stopped", async |page| {
+    page.wait_until("every directive has blocked something", async |page| {
         let stopped: Vec<String> = page.ask("return window.stopped").await;
         let kinds = [
             "script-src",
@@ -358,7 +363,7 @@ fn an_element_shows_text_and_hears_nothing_odd() {
             page.ask_with::<()>(second, vec![scenario(evil).to_string().into()])
                 .await;
             page.enter(1).await;
-            page.wait_until("it has come", async |page| {
+            page.wait_until("the scenario is loaded", async |page| {
                 page.processes().await.len() == 3
             })
             .await;
@@ -376,8 +381,8 @@ fn an_element_shows_text_and_hears_nothing_odd() {
     });
 }
 
-/// Made when such names could still be given: “A”, a mark that turns the writing around, and
-/// “evil”; and a letter that is not seen.
+/// A link from a version that still allowed invisible characters in names. One name has a right-to-left override
+/// (U+202E) between “A” and “evil”, and another is the Hangul filler (U+3164).
 const ODD_NAMES: &str = "1BWhlbGxvAAAAAAAFAQICCgQEAVAIQeKArmV2aWwBQgPjhaQBAegghAcHAAAoUAAAAACQAwABBUhlbGxvAQAAAAABAAAAAAAAIKAfH58fH58fAAAAACO6";
 
 #[test]
@@ -393,7 +398,7 @@ fn a_name_that_turns_the_writing_around_is_refused_and_an_old_one_is_shown_by_it
             assert!(page.processes().await.contains(&"A".to_owned()));
         }
         page.open(&format!("#{ODD_NAMES}")).await;
-        page.wait_until("the old run is there", async |page| {
+        page.wait_until("the old link is open", async |page| {
             page.log_says("A\\u{202e}evil promises 1.P").await
         })
         .await;
@@ -401,6 +406,6 @@ fn a_name_that_turns_the_writing_around_is_refused_and_an_old_one_is_shown_by_it
         assert!(page.log_says(learned).await);
         let odd = "return /[\\u202e\\u3164]/.test(document.body.innerText)";
         let odd = page.ask::<bool>(odd).await;
-        assert!(!odd, "nothing turns around what stands beside it");
+        assert!(!odd, "the invisible characters are escaped");
     });
 }

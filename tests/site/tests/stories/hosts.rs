@@ -1,4 +1,4 @@
-//! Hosts that redirect URLs, alter files or have no folder indexes.
+//! Tests the site on web hosts that redirect URLs, alter files or have no folder indexes.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -9,7 +9,7 @@ use site_tests::{Blog, Host, Page, Serve, built_site, story};
 use crate::embedding::{WITNESS, wait_for};
 use crate::offline::{controlled, has_looked, is_offered, is_renewed, kept, looks_for_news};
 
-/// The service worker that returning readers of the release 1187049 hold.
+/// The service worker that returning visitors of release `1187049` have installed.
 const RELEASED_WORKER: &str = include_str!("../fixture/sw-1187049.js");
 
 /// Embeds the playground at `base` in a page on another origin, and returns the state once it is ready.
@@ -24,6 +24,7 @@ async fn embed(page: &Page, base: &str) -> (Blog, Value) {
     (blog, state)
 }
 
+/// Serves `root` with npm's `serve`, and asserts that an embed of the site at `path` gets its attributes.
 async fn embeds_under_serve(page: &Page, root: &Path, path: &str) {
     let serve = Serve::start(root).await;
     let (_blog, state) = embed(page, &format!("{}{path}", serve.origin())).await;
@@ -34,7 +35,7 @@ async fn embeds_under_serve(page: &Page, root: &Path, path: &str) {
     page.leave().await;
 }
 
-/// Changes every page after the build, as a host does.
+/// Modifies the main page and both articles after the build, as some hosts do.
 fn alter_pages(host: &Host, alter: impl Fn(String) -> String) {
     for name in ["index.html", "paxos-explained.html", "paxos-log.html"] {
         host.change(name, &alter);
@@ -48,16 +49,18 @@ fn inject_analytics(host: &Host) {
     });
 }
 
-/// Visits a host once, and takes it off the network.
+/// Visits a host once, and then stops it.
 async fn go_offline_after_a_visit(page: &Page, host: &Rc<Host>, path: &str) -> Page {
     let page = page.at(host);
     page.open(path).await;
-    page.wait_until("the worker is in charge", controlled).await;
+    page.wait_until("the service worker controls the page", controlled)
+        .await;
     host.stop().await;
     page.expect_on_console("CONNECTION_REFUSED");
     page
 }
 
+/// Deploys a build with an injected script, and asserts that the page updates to it.
 async fn updates_despite_analytics(page: &Page, host: &Host) {
     host.deploy("second");
     inject_analytics(host);
@@ -81,8 +84,11 @@ fn an_embed_works_in_a_subfolder_under_serve() {
             page.expect_on_console(words);
         }
         let site = built_site();
-        let name = site.file_name().expect("it has a name").display();
-        let root = site.parent().expect("it is in a folder");
+        let name = site
+            .file_name()
+            .expect("the site's folder has a name")
+            .display();
+        let root = site.parent().expect("the site's folder has a parent");
         embeds_under_serve(&page, root, &format!("/{name}/")).await;
     });
 }
@@ -122,7 +128,8 @@ fn a_reader_with_the_released_worker_gets_a_build_with_injected_html() {
         host.list();
         let page = page.at(&host);
         page.open("?scenario=hello").await;
-        page.wait_until("the worker is in charge", controlled).await;
+        page.wait_until("the service worker controls the page", controlled)
+            .await;
         page.reload().await;
 
         host.write("sw.js", &worker);

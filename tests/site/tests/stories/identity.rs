@@ -1,8 +1,9 @@
-//! What is shown is never that of something else with the same number.
+//! Tests that the page never confuses messages or runs that have the same number on different branches or in different
+//! runs.
 
 use site_tests::{Message, Page, key, story};
 
-/// Who is to get what, as the stage has it.
+/// Returns the senders and receivers in the list of messages in flight, sorted and without duplicates.
 async fn ends(page: &Page) -> Vec<String> {
     let named: Vec<Message> = page.messages().await;
     let ends = named
@@ -19,7 +20,7 @@ async fn rename(page: &Page, old: &str, new: &str) {
     page.press("Rename").await;
     page.type_into(&format!("New name for {old}"), new).await;
     page.strike(key::ENTER).await;
-    page.wait_until("it has another name", async |page| {
+    page.wait_until("the process is renamed", async |page| {
         page.processes().await.contains(&new.to_owned())
     })
     .await;
@@ -35,12 +36,12 @@ fn the_list_of_messages_has_the_names_that_there_are() {
         rename(&page, "P", "Paula").await;
         assert_eq!(ends(&page).await, ["A", "B", "C", "Paula"]);
         page.press("Undo").await;
-        page.wait_until("it is P again", async |page| {
+        page.wait_until("the messages name P again", async |page| {
             ends(page).await == ["A", "B", "C", "P"]
         })
         .await;
         page.press("Redo").await;
-        page.wait_until("it is Paula again", async |page| {
+        page.wait_until("the messages name Paula again", async |page| {
             ends(page).await == ["A", "B", "C", "Paula"]
         })
         .await;
@@ -53,7 +54,7 @@ fn the_list_of_messages_is_that_of_the_run_that_is_shown() {
         page.open("").await;
         page.step().await;
         rename(&page, "P", "Paula").await;
-        // The same cluster once more, with other quorums: its messages have the same numbers and times.
+        // Start a second run with other quorums. Its messages have the same numbers and times.
         page.press("Settings").await;
         page.press("Increase the quorum of promises").await;
         page.wait_until("another run begins", async |page| page.runs().await == 2)
@@ -64,7 +65,7 @@ fn the_list_of_messages_is_that_of_the_run_that_is_shown() {
         assert_eq!(ends(&page).await, ["A", "B", "C", "Pia"]);
         for (run, name) in [(0, "Paula"), (1, "Pia"), (0, "Paula")] {
             page.choose("Run", run).await;
-            page.wait_until("its own names are there", async |page| {
+            page.wait_until("the messages have this run's names", async |page| {
                 ends(page).await == ["A", "B", "C", name]
             })
             .await;
@@ -81,13 +82,13 @@ fn the_card_of_a_message_does_not_become_that_of_another_one() {
         page.press("Actions for Prepare(1.P), P → A").await;
         page.button("Drop").await;
         page.press("Step back").await;
-        page.wait_until("it is the beginning", async |page| {
+        page.wait_until("the run is back at its start", async |page| {
             page.messages().await.is_empty()
         })
         .await;
-        // On this branch Q is the first to send something.
+        // On this branch, Q sends the first message.
         page.propose("Q", "World").await;
-        page.wait_until("Q has sent it", async |page| {
+        page.wait_until("Q has sent its Prepare", async |page| {
             page.has_button("Actions for Prepare(1.Q), Q → A").await
         })
         .await;
@@ -105,7 +106,7 @@ fn the_card_of_a_message_does_not_say_that_it_is_gone_before_it_is_sent() {
         page.button("Drop").await;
         page.press("Events").await;
         page.press("Step back").await;
-        page.wait_until("its card says where it is", async |page| {
+        page.wait_until("the card says that the message is unsent", async |page| {
             let card = "return document.querySelector('.card')?.textContent ?? ''";
             let text: String = page.ask(card).await;
             text.contains("This message has not been sent yet.")
@@ -123,19 +124,19 @@ fn undo_does_not_take_another_run_for_the_one_that_is_gone() {
         page.wait_until("another run begins", async |page| page.runs().await == 2)
             .await;
         page.choose("Run", 0).await;
-        page.wait_until("the first one is shown", async |page| {
+        page.wait_until("the first run is shown", async |page| {
             page.processes().await.len() == 5
         })
         .await;
-        // Nothing was done in it, so it makes way.
+        // The first run has no user actions, so the new scenario replaces it.
         page.open_scenario("Hello", "duel").await;
-        page.wait_until("the duel is there", async |page| {
+        page.wait_until("the duel is open", async |page| {
             page.processes().await.contains(&"Q".to_owned())
         })
         .await;
         assert_eq!(page.runs().await, 2);
         page.choose("Run", 1).await;
-        page.wait_until("the second one is shown", async |page| {
+        page.wait_until("the second run is shown", async |page| {
             page.with_role("acceptor").await.len() == 4
         })
         .await;
@@ -145,7 +146,7 @@ fn undo_does_not_take_another_run_for_the_one_that_is_gone() {
         })
         .await;
         page.choose("Run", 1).await;
-        page.wait_until("the second one is as it was", async |page| {
+        page.wait_until("the second run is unchanged", async |page| {
             page.with_role("acceptor").await.len() == 4
         })
         .await;

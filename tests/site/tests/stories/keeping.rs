@@ -1,4 +1,4 @@
-//! Somebody comes back: the session is kept, also when the page fails.
+//! Tests saving and restoring the session: reloads, competing tabs, unreadable data and crashes.
 
 use std::time::Duration;
 
@@ -7,19 +7,20 @@ use site_tests::{Blog, Page, key, story};
 use crate::enduring::hurt;
 use crate::failing::FAIL;
 
-/// Waits until the session is in the storage as the page has it now, and returns it.
+/// Waits until local storage holds the page's current session, and returns it.
 pub async fn kept(page: &Page) -> String {
     let script = "
         const detail = { session: null };
         dispatchEvent(new CustomEvent('paxos:author', { detail }));
         const stored = localStorage.getItem('paxos-session');
         return stored === detail.session ? stored : null";
-    page.wait_for("the session is kept", async |page| {
+    page.wait_for("the session is saved", async |page| {
         Ok(page.ask::<Option<String>>(script).await)
     })
     .await
 }
 
+/// Takes a step and crashes A, so that the session differs from a new one.
 pub async fn crash_a(page: &Page) {
     page.step().await;
     page.select_process("A").await;
@@ -44,7 +45,10 @@ fn in_somebody_elses_frame_nothing_kept_is_opened_and_nothing_is_kept() {
         let blog = Blog::serve(html, None).await;
         page.visit(&blog.address()).await;
         page.enter(0).await;
-        assert!(page.is_up("A").await, "the reader's session is not here");
+        assert!(
+            page.is_up("A").await,
+            "the frame does not restore the session"
+        );
         let said = page.notices().await.join(" ");
         assert!(
             said.contains("saves and restores nothing inside another page"),
@@ -58,7 +62,7 @@ fn in_somebody_elses_frame_nothing_kept_is_opened_and_nothing_is_kept() {
             .await;
         page.leave().await;
         page.open("").await;
-        assert!(!page.is_up("A").await, "it is as it was");
+        assert!(!page.is_up("A").await, "the saved session is unchanged");
         page.button("Theme: auto").await;
     });
 }
@@ -83,11 +87,14 @@ fn a_reload_brings_the_session_back() {
         let focus = "[...document.querySelectorAll('.notice button')].find(b => b.ariaLabel === 'Dismiss').focus(); return null";
         page.ask::<()>(focus).await;
         page.strike(key::ENTER).await;
-        page.wait_until("it is dismissed", async |page| {
+        page.wait_until("the notice is dismissed", async |page| {
             !page.has_button("Dismiss").await
         })
         .await;
-        assert!(page.ask::<bool>(ON_STAGE).await, "whoever did that goes on");
+        assert!(
+            page.ask::<bool>(ON_STAGE).await,
+            "the focus moves to the stage"
+        );
         page.open("").await;
         page.press("Start fresh").await;
         page.wait_until("A is up", async |page| page.is_up("A").await)
@@ -104,7 +111,7 @@ fn who_is_overwritten_by_another_tab_is_told() {
         kept(&page).await;
         page.open_tab().await;
         page.open("").await;
-        page.wait_until("the session is there too", async |page| {
+        page.wait_until("the second tab restores the session", async |page| {
             !page.is_up("A").await
         })
         .await;
@@ -118,9 +125,9 @@ fn who_is_overwritten_by_another_tab_is_told() {
         .await;
         kept(&page).await;
         let told = async |page: &Page| page.alerts().await.join(" ").contains("Another tab");
-        assert!(!told(&page).await, "who came last is not");
+        assert!(!told(&page).await, "the tab that saved last has no alert");
         page.go_to_tab(0).await;
-        page.wait_until("the first is told", told).await;
+        page.wait_until("the first tab shows an alert", told).await;
     });
 }
 
@@ -132,7 +139,7 @@ fn what_another_page_has_kept_is_not_lost() {
         page.open("").await;
         crash_a(&page).await;
         let others = kept(&page).await;
-        // The first has been there all the time, and knows nothing of that.
+        // The first tab was open all along and has not seen that session.
         page.go_to_tab(0).await;
         page.step().await;
         page.is_alerted("Another tab had saved a session").await;
@@ -141,19 +148,25 @@ fn what_another_page_has_kept_is_not_lost() {
         let aside = "return localStorage.getItem('paxos-session-other')";
         assert_eq!(page.ask::<String>(aside).await, others);
         page.press("Open it here too").await;
-        page.wait_until("it is there", async |page| !page.is_up("A").await)
-            .await;
+        page.wait_until("the other tab's session is open", async |page| {
+            !page.is_up("A").await
+        })
+        .await;
         assert_eq!(page.alerts().await, [""; 0]);
         assert!(page.ask::<bool>(ON_STAGE).await);
-        // What is kept now has both.
+        // The saved session now includes both.
         kept(&page).await;
         page.step().await;
         tokio::time::sleep(Duration::from_millis(1_500)).await;
-        assert_eq!(page.alerts().await, [""; 0], "it is its own");
+        assert_eq!(
+            page.alerts().await,
+            [""; 0],
+            "the tab's own save causes no alert"
+        );
     });
 }
 
-/// Whether the focus is on the stage.
+/// A script that returns whether the stage has the focus.
 const ON_STAGE: &str = "return document.activeElement.matches('svg.stage')";
 
 #[test]
@@ -190,11 +203,11 @@ fn what_cannot_be_read_is_put_aside_and_said() {
         )
         .await;
         page.press("Save it as a file").await;
-        page.wait_until("it is saved", async |page| {
+        page.wait_until("the file is downloaded", async |page| {
             page.ask("return window.saved === '{\"version\":99}'").await
         })
         .await;
-        // The next one has a place of its own, the same one has not.
+        // A different unreadable session gets its own key, and a repeated one does not.
         for text in ["what nobody can read", "{\"version\":99}"] {
             let keep = "localStorage.setItem('paxos-session', arguments[0]); return null";
             page.ask_with::<()>(keep, vec![text.into()]).await;
@@ -208,11 +221,11 @@ fn what_cannot_be_read_is_put_aside_and_said() {
                 ]
             );
         }
-        // And they can be had later.
+        // The library offers the recovered sessions later.
         page.press("Scenarios: Hello").await;
         page.press("Save paxos-session-broken-2").await;
         page.press("Delete paxos-session-broken").await;
-        page.wait_until("it is gone", async |page| {
+        page.wait_until("the backup is deleted", async |page| {
             !page.has_button("Delete paxos-session-broken").await
         })
         .await;
@@ -246,8 +259,8 @@ fn what_can_be_neither_read_nor_put_aside_stays_where_it_is() {
     });
 }
 
-/// The largest session that this browser keeps, in units of half a million characters, which
-/// nobody can read.
+/// A script that stores the largest unreadable session that fits, in steps of 500,000 characters, and returns its
+/// length.
 const LARGEST: &str = "
     try { for (let n = 1; ; n++) localStorage.setItem('paxos-session', '{\"version\":99}' + ' '.repeat(n * 5e5)); } catch {}
     return localStorage.getItem('paxos-session').length";
@@ -263,14 +276,14 @@ fn what_is_put_aside_may_be_larger_than_half_of_what_fits() {
         assert!(said.contains("cannot be read"), "{said}");
         let aside = "return localStorage.getItem('paxos-session-broken')?.length ?? 0";
         assert_eq!(page.ask::<usize>(aside).await, length);
-        // And so may what a page puts aside that has failed.
+        // The crash dialog can back up a session of that size too.
         page.forget().await;
         page.open("").await;
         let length: usize = page.ask(LARGEST).await;
         page.expect_on_console("a fault of the core");
         page.ask::<()>(FAIL).await;
         page.press("Start fresh").await;
-        page.wait_until("it has begun anew", async |page| {
+        page.wait_until("the page has restarted with a backup", async |page| {
             page.state().await.ready && page.ask::<usize>(aside).await == length
         })
         .await;
@@ -286,12 +299,12 @@ fn a_failure_of_the_core_is_survived() {
         page.open("?crash-test").await;
         crash_a(&page).await;
         kept(&page).await;
-        // Above everything else, as long as it is open.
+        // The crash dialog must appear above an open modal dialog.
         page.press("Help").await;
         page.button("Close help").await;
         page.ask::<()>("window.dispatchEvent(new Event('paxos:crash-test')); return null")
             .await;
-        page.wait_until("it is said", async |page| {
+        page.wait_until("the crash dialog is shown", async |page| {
             page.has_button("Copy the report").await
         })
         .await;
@@ -309,7 +322,7 @@ fn a_failure_of_the_core_is_survived() {
     });
 }
 
-/// Writes to the clipboard what it is asked to from the second time on.
+/// A script that installs a fake clipboard, which rejects the first write and stores later ones in `window.copied`.
 const CLIPBOARD: &str = "
     let denied = false;
     Object.defineProperty(navigator, 'clipboard', { value: { writeText: async text => {
@@ -343,20 +356,20 @@ fn a_session_that_fails_whenever_it_is_opened_is_put_aside() {
 
         let report = "return window.copied ?? document.activeElement.value ?? ''";
         page.press("Copy the report").await;
-        page.wait_until("it can be copied by hand", async |page| {
+        page.wait_until("the report is shown for manual copying", async |page| {
             let report: String = page.ask(report).await;
             report.contains("a fault of the core") && report.contains("The last session:\n{")
         })
         .await;
         page.press("Copy the report").await;
-        page.wait_until("it is copied", async |page| {
+        page.wait_until("the report is copied", async |page| {
             let copied: Option<String> = page.ask("return window.copied ?? null").await;
             copied.is_some_and(|report| report.contains(&session))
         })
         .await;
 
         page.press("Reload").await;
-        page.wait_until("it is there without the session", async |page| {
+        page.wait_until("the page has reloaded without the session", async |page| {
             page.ask::<bool>("return !window.old").await
                 && page.state().await.ready
                 && page.is_up("A").await
@@ -375,7 +388,7 @@ fn the_theme_is_chosen_and_remembered() {
         assert_eq!(page.ask::<String>(theme).await, "auto");
         page.press("Theme: auto").await;
         page.press("Theme: light").await;
-        page.wait_until("it is dark", async |page| {
+        page.wait_until("the page is dark", async |page| {
             page.ask::<String>("return getComputedStyle(document.documentElement).colorScheme")
                 .await
                 == "dark"

@@ -1,4 +1,4 @@
-//! Somebody has only a keyboard.
+//! Tests operating the page with only a keyboard, and where the focus goes.
 
 use std::time::Duration;
 
@@ -18,7 +18,7 @@ async fn is_playing(page: &Page, playing: bool) {
         .await;
 }
 
-/// Goes to a control with Tab, and presses it with Enter.
+/// Moves to a control with Tab, and activates it with Enter.
 async fn press_by_key(page: &Page, name: &str) {
     page.tab_to(name).await;
     page.strike(key::ENTER).await;
@@ -56,7 +56,7 @@ fn space_on_play_plays_once() {
         page.tab_to("Play").await;
         page.strike(key::SPACE).await;
         is_playing(&page, true).await;
-        page.stays("what was begun with one key", A_WHILE, async |page| {
+        page.stays("whether playback is running", A_WHILE, async |page| {
             page.state().await.playing
         })
         .await;
@@ -130,12 +130,13 @@ fn a_cluster_is_built_broken_and_mended_with_keys_alone() {
         .await;
         assert!(
             page.log_says("promise reaches P: 1 of 3").await,
-            "four need three"
+            "the quorum of four acceptors is three"
         );
     });
 }
 
-/// What has the focus after this button's dialog or panel closes: the button, or the menu that it is in.
+/// Returns the control that has the focus after this button's dialog or panel closes: the button, or the menu that
+/// contains it.
 fn opener(button: &str) -> &str {
     match button {
         "Challenges" | "Embed" | "Help" => "More",
@@ -143,7 +144,7 @@ fn opener(button: &str) -> &str {
     }
 }
 
-/// Opens what this button opens, and closes it with Escape: the focus is inside, and then back.
+/// Opens a dialog with this button and closes it with Escape. Asserts that the focus moves into the dialog and back.
 async fn opens_and_closes(page: &Page, button: &str) {
     press_by_key(page, button).await;
     page.wait_until("the focus is in the dialog", async |page| {
@@ -173,7 +174,7 @@ fn a_whole_session_is_had_by_keys() {
         })
         .await;
         page.strike(key::ENTER).await;
-        page.wait_until("it is open", async |page| {
+        page.wait_until("the lesson is open", async |page| {
             page.ask(
                 "return document.querySelector('.telling h2')?.textContent === 'A late proposer'",
             )
@@ -195,7 +196,7 @@ fn a_whole_session_is_had_by_keys() {
         times(&page, ",", |time| time == 0.0).await;
         page.tab_to("Play").await;
         page.strike(key::SPACE).await;
-        page.wait_until("Q has learned from others", async |page| {
+        page.wait_until("the run has ended with Hello learned", async |page| {
             let state = page.state().await;
             state.learned.as_deref() == Some("Hello") && !state.playing
         })
@@ -207,7 +208,7 @@ fn a_whole_session_is_had_by_keys() {
         };
         let end = moment(&page).await;
         page.strike(key::LEFT).await;
-        page.wait_until("it is one event earlier", async |page| {
+        page.wait_until("the cursor is one event earlier", async |page| {
             moment(page).await != end
         })
         .await;
@@ -272,7 +273,7 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
         closes(&page, "Check every schedule", "Close the model checker").await;
 
         press_by_key(&page, "Challenges").await;
-        page.tab_until("the goal that nobody reaches has the focus", async |page| {
+        page.tab_until("the impossible challenge has the focus", async |page| {
             page.focused_name()
                 .await
                 .contains("Two values, by the rules")
@@ -288,13 +289,13 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
         })
         .await;
         press_by_key(&page, "Check every schedule").await;
-        page.wait_until("it is open", async |page| {
+        page.wait_until("the model checker is open", async |page| {
             page.ask("return document.querySelector('[data-check]') !== null")
                 .await
         })
         .await;
         press_by_key(&page, "Check every schedule").await;
-        page.wait_until("it is closed", async |page| {
+        page.wait_until("the model checker is closed", async |page| {
             page.ask("return document.querySelector('[data-check]') === null")
                 .await
         })
@@ -302,8 +303,8 @@ fn whoever_closes_a_panel_goes_on_where_it_was_opened() {
     });
 }
 
-/// Looks at what has the focus: whether that is the body, and whether what had it before looks
-/// different now that it has it no more.
+/// A script that returns whether the body has the focus, and whether the previously focused element looks different now
+/// that it has lost the focus.
 const LOOK: &str = "
     const look = e => [e, ...e.querySelectorAll('*')].map(part => {
         const s = getComputedStyle(part);
@@ -325,7 +326,7 @@ fn the_focus_is_never_lost_and_always_seen() {
             page.strike(key::TAB).await;
             let name = page.focused_name().await;
             let (on_body, differs): (bool, bool) = page.ask(LOOK).await;
-            assert!(differs, "the focus on {:?} is not seen", visited.last());
+            assert!(differs, "the focus on {:?} is not visible", visited.last());
             if on_body || visited.first() == Some(&name) {
                 break;
             }
@@ -370,12 +371,12 @@ fn the_focus_stays_with_what_one_works_on() {
         page.press("Messages").await;
         press_by_key(&page, "Actions for Prepare(1.P), P → A").await;
         press_by_key(&page, "Hold").await;
-        page.wait_until("the focus is on what undoes it", async |page| {
+        page.wait_until("Release has the focus", async |page| {
             page.focused_name().await == "Release"
         })
         .await;
         press_by_key(&page, "Drop").await;
-        page.wait_until("the focus is in the list still", async |page| {
+        page.wait_until("the focus is still in the list", async |page| {
             page.ask("return document.activeElement.closest('.in-flight') !== null")
                 .await
         })
@@ -387,7 +388,7 @@ fn the_focus_stays_with_what_one_works_on() {
 fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
     story(async |page| {
         page.open("").await;
-        // With this clock Yew takes every rendering for a slow one, and yields before its effects.
+        // With this clock, Yew considers every render slow and yields before running its effects.
         let script = "const done = arguments[arguments.length - 1];
             let now = Date.now();
             Date.now = () => now += 20;
@@ -408,7 +409,8 @@ fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
 fn a_dialog_returns_the_focus_to_its_button_even_if_it_moved_before_the_dialog_appeared() {
     story(async |page| {
         page.open("").await;
-        // Firefox builds its accessibility tree at the first question, and has no names for a modal that is open by then.
+        // Firefox builds its accessibility tree at the first query, and computes no names for a modal that is already
+        // open by then.
         page.button("Share").await;
         let script = "document.querySelector('.opens-share').click();
             document.querySelector('.opens-scenarios').focus();

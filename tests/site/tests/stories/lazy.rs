@@ -1,4 +1,4 @@
-//! What a first visit waits for, and what comes when the reader makes a move.
+//! Tests lazy loading: what a first visit downloads, and the WebAssembly that loads at the first interaction.
 
 use std::fs;
 use std::process::Command;
@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use site_tests::{Host, Page, built_site, repository, story};
 
-/// The file of the built site whose name begins and ends so.
+/// Returns the name of the file in the built site that has this prefix and suffix.
 fn built(begin: &str, end: &str) -> String {
     let files = fs::read_dir(built_site()).expect("the site is built");
     let mut names = files
@@ -17,12 +17,12 @@ fn built(begin: &str, end: &str) -> String {
     file.unwrap_or_else(|| panic!("script/build makes {begin}…{end}"))
 }
 
-/// The program of the page.
+/// Returns the name of the page's WebAssembly file.
 fn program() -> String {
     built("playground-", "_bg.wasm")
 }
 
-/// The files that the page has fetched.
+/// Returns the paths that the page has fetched, relative to the site.
 async fn fetched(page: &Page) -> Vec<String> {
     page.ask(
         "const home = new URL('./', location.href).href;
@@ -36,7 +36,7 @@ async fn has_program(page: &Page) -> bool {
     fetched(page).await.contains(&program())
 }
 
-/// The program is not there, nor will it be.
+/// Returns a host on which the page's WebAssembly file is missing, and a handle for that host.
 async fn without_program(page: &Page) -> (Rc<Host>, Page) {
     let host = Host::serve().await;
     host.rename(&program(), "elsewhere.wasm");
@@ -55,13 +55,17 @@ async fn says_that_it_is_missing(page: &Page) {
 fn a_first_visit_is_within_its_budget() {
     story(async |page| {
         page.arrive().await;
-        // The worker is not the page, though WebKit lists it. The icon may come at any time, or
-        // unseen: it is counted below.
-        page.stays("what is fetched", Duration::from_secs(1), async |page| {
-            let mut files = fetched(page).await;
-            files.retain(|name| name != "sw.js" && name != "icon.svg");
-            files
-        })
+        // WebKit lists the service worker as a resource, and the icon may load late or not be listed. Both are added
+        // below.
+        page.stays(
+            "the list of fetched files",
+            Duration::from_secs(1),
+            async |page| {
+                let mut files = fetched(page).await;
+                files.retain(|name| name != "sw.js" && name != "icon.svg");
+                files
+            },
+        )
         .await;
         let mut files = fetched(&page).await;
         assert!(!files.contains(&program()), "{files:?}");
@@ -74,7 +78,7 @@ fn a_first_visit_is_within_its_budget() {
             .arg(built_site())
             .args(&files)
             .output()
-            .expect("node is a program");
+            .expect("node runs");
         assert!(run.status.success(), "{files:?}: {run:?}");
     });
 }
@@ -85,8 +89,10 @@ fn the_first_click_and_the_first_key_are_not_lost() {
         page.arrive().await;
         assert!(!has_program(&page).await);
         page.strike(" ").await;
-        page.wait_until("it plays", async |page| page.state().await.time > 0.0)
-            .await;
+        page.wait_until("playback has started", async |page| {
+            page.state().await.time > 0.0
+        })
+        .await;
         assert!(has_program(&page).await);
 
         page.forget().await;
@@ -118,7 +124,7 @@ fn a_page_whose_program_is_missing_says_so_and_can_try_again() {
 
         host.rename("elsewhere.wasm", &program());
         page.press("Try again").await;
-        page.wait_until("the duel is there", async |page| {
+        page.wait_until("the duel is open", async |page| {
             page.state().await.ready && page.processes().await.len() > 4
         })
         .await;
@@ -134,17 +140,16 @@ fn who_leaves_before_the_program_is_there_hears_nothing_of_it() {
         host.never_ends(&program());
         page.arrive().await;
         page.press("Help").await;
-        page.wait_until("it is waited for", has_begun).await;
+        page.wait_until("the click waits for the WebAssembly", has_begun)
+            .await;
         page.reload().await;
         let window = Duration::from_millis(300);
-        page.stays("what it complains about", window, async |page| {
-            page.alerts().await
-        })
-        .await;
+        page.stays("the alerts", window, async |page| page.alerts().await)
+            .await;
     });
 }
 
-/// Whether what was pressed waits for the program.
+/// Returns whether the click on Help is waiting for the WebAssembly to load.
 async fn has_begun(page: &Page) -> bool {
     page.ask("return document.documentElement.dataset.door === 'help'")
         .await

@@ -1,8 +1,8 @@
-//! No text is clipped or wrapped in the middle of a word, on any screen at any size.
+//! Tests that no text is clipped or wrapped in the middle of a word, on the main screens at several sizes.
 
 use site_tests::{Page, story};
 
-/// Finds words that span two lines, and words that a box cuts off without an ellipsis or a scrollbar.
+/// A script that finds words that span two lines, and words that a box cuts off without an ellipsis or a scrollbar.
 const BROKEN: &str = r"
     const wrong = [], texts = document.createTreeWalker(document.querySelector('dialog:modal') ?? document.body, NodeFilter.SHOW_TEXT);
     const range = document.createRange();
@@ -90,7 +90,7 @@ fn assert_legible(sizes: &'static [(u32, u32)]) {
             for (query, keys) in screens {
                 page.open(query).await;
                 for key in keys.chars() {
-                    // A question is the state that is wanted.
+                    // Stop at a quiz question, which is the state to check.
                     if !page
                         .ask::<bool>("return document.querySelector('.answers') !== null")
                         .await

@@ -1,19 +1,20 @@
-//! A lesson has a large stage, few controls and a caption that stays put.
+//! Tests that a lesson has a large stage, few controls and a caption that does not move.
 
 use site_tests::{Page, key, story};
 
-/// The stage's share of the window, the caption's corner, and whether the two overlap.
+/// A script that returns the stage's share of the window, the caption's top left corner, and whether the two overlap.
 const LAYOUT: &str =
     "const stage = document.querySelector('.table-stage, svg.stage').getBoundingClientRect();
     const caption = document.querySelector('.telling').getBoundingClientRect();
     return [stage.width * stage.height / innerWidth / innerHeight, [caption.left, caption.top],
         caption.left < stage.right - 1 && caption.top < stage.bottom - 1]";
 
-/// Every visible control that is not part of the stage or its table.
+/// A script that returns the names of the visible controls outside the stage and the ballot table.
 const CONTROLS: &str = "return [...document.querySelectorAll('a[href], button, input, select, summary, [role=button], [role=slider]')]
     .filter(e => e.checkVisibility({ visibilityProperty: true }) && e.getBoundingClientRect().width > 1 && !e.closest('svg.stage, .ballots'))
     .map(e => e.ariaLabel ?? e.textContent)";
 
+/// Goes to the lesson step with this zero-based index, and waits until it is shown.
 async fn at_step(page: &Page, step: usize) {
     page.go_to_step(step + 1).await;
     page.wait_until("the step is shown", async |page| {

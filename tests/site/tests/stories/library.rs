@@ -1,7 +1,8 @@
-//! Somebody looks for a scenario, brings one along, writes one, and takes a run away.
+//! Tests the scenario library: searching, opening dropped files, editing a scenario as JSON, and exporting a run.
 
 use site_tests::{Host, Page, key, story};
 
+/// Returns the ids of the scenarios that the library lists.
 async fn offered(page: &Page) -> Vec<String> {
     let script =
         "return [...document.querySelectorAll('[data-scenario]')].map(b => b.dataset.scenario)";
@@ -10,13 +11,13 @@ async fn offered(page: &Page) -> Vec<String> {
 
 async fn open_library(page: &Page) {
     page.press("Scenarios: Hello").await;
-    page.wait_until("the library is there", async |page| {
+    page.wait_until("the library is open", async |page| {
         !offered(page).await.is_empty()
     })
     .await;
 }
 
-/// Gives a file to whatever hears this event, as the browser does.
+/// Drops a file on the page with a synthetic `drop` event.
 pub async fn give(page: &Page, name: &str, text: &str) {
     let script = "const data = new DataTransfer();
         data.items.add(new File([arguments[1]], arguments[0], { type: 'application/json' }));
@@ -26,7 +27,7 @@ pub async fn give(page: &Page, name: &str, text: &str) {
         .await;
 }
 
-/// Gives several files at once.
+/// Drops several files at once, given as names and contents.
 async fn give_all(page: &Page, files: &[(&str, &str)]) {
     let script = "const data = new DataTransfer();
         for (const [name, text] of arguments[0]) data.items.add(new File([text], name, { type: 'application/json' }));
@@ -50,7 +51,7 @@ fn a_scenario_is_found_by_a_word_and_opened() {
             env!("CARGO_MANIFEST_DIR"),
             "/../../crates/scenario/src/scenario/library"
         );
-        let all = std::fs::read_dir(all).expect("the library is there");
+        let all = std::fs::read_dir(all).expect("the library folder exists");
         assert_eq!(offered(&page).await.len(), all.count());
         page.type_into("Search scenarios", "seed of doubt").await;
         page.wait_until("nothing is found", async |page| {
@@ -58,17 +59,17 @@ fn a_scenario_is_found_by_a_word_and_opened() {
         })
         .await;
         page.type_into("Search scenarios", "DUEL").await;
-        page.wait_until("three are found", async |page| {
+        page.wait_until("three scenarios are found", async |page| {
             offered(page).await == ["duel", "duel-ends", "log-duel"]
         })
         .await;
         page.press("Close scenarios").await;
         page.open_scenario("Hello", "duel").await;
-        page.wait_until("it is the duel", async |page| {
+        page.wait_until("the duel is open", async |page| {
             page.has_button("Scenarios: Dueling proposers").await
         })
         .await;
-        // What had the focus went with the lesson.
+        // The focused element was removed with the lesson, so the focus moves to the stage.
         assert_eq!(page.focused_name().await, "Cluster");
     });
 }
@@ -78,7 +79,7 @@ fn a_file_is_dropped_and_a_wrong_one_is_named() {
     story(async |page| {
         page.open("").await;
         give(&page, "mine.json", OWN).await;
-        page.wait_until("it is open", async |page| {
+        page.wait_until("the file is open", async |page| {
             page.with_role("proposer").await == ["X"]
         })
         .await;
@@ -104,8 +105,10 @@ fn all_files_that_are_dropped_are_opened_and_what_cannot_be_is_said() {
             ("no.json", "no"),
         ];
         give_all(&page, &files).await;
-        page.wait_until("both are open", async |page| page.runs().await == 3)
-            .await;
+        page.wait_until("both valid files are open", async |page| {
+            page.runs().await == 3
+        })
+        .await;
         assert_eq!(page.title().await, "Other, run 3 – Paxos Playground");
         let said = page.notices().await.join(" ");
         for words in [
@@ -117,7 +120,7 @@ fn all_files_that_are_dropped_are_opened_and_what_cannot_be_is_said() {
         }
         let many: Vec<(&str, &str)> = vec![("mine.json", OWN); 23];
         give_all(&page, &many).await;
-        page.wait_until("what was left is said", async |page| {
+        page.wait_until("the skipped files are reported", async |page| {
             page.notices()
                 .await
                 .join(" ")
@@ -134,7 +137,7 @@ fn a_file_that_is_dropped_before_anything_else_is_opened() {
         page.forget().await;
         page.open("").await;
         give(&page, "mine.json", OWN).await;
-        page.wait_until("it is open", async |page| {
+        page.wait_until("the file is open", async |page| {
             page.title().await == "Mine, run 2 – Paxos Playground"
         })
         .await;
@@ -149,12 +152,12 @@ fn the_title_says_what_is_shown() {
         page.open("?scenario=duel").await;
         assert_eq!(page.title().await, "Dueling proposers – Paxos Playground");
         page.open_scenario("Dueling proposers", "hello").await;
-        page.wait_until("it is the other one", async |page| {
+        page.wait_until("the title names the new scenario", async |page| {
             page.title().await == "Hello – Paxos Playground"
         })
         .await;
         page.open("?embed&scenario=late-proposer").await;
-        page.wait_until("a frame has one too", async |page| {
+        page.wait_until("an embed has a title too", async |page| {
             page.title().await == "A late proposer adopts the chosen value – Paxos Playground"
         })
         .await;
@@ -174,7 +177,7 @@ fn the_scenario_is_edited_as_text_and_a_mistake_keeps_what_was_written() {
         assert!(text.contains("\"hello\""), "{text}");
         assert!(
             !text.contains("\"until\""),
-            "it plays as long as it did: {text}"
+            "no time limit is added: {text}"
         );
         let wrong = text.replace("\"proposer\"", "\"king\"");
         page.paste_into(field, &wrong).await;
@@ -189,7 +192,7 @@ fn the_scenario_is_edited_as_text_and_a_mistake_keeps_what_was_written() {
         assert_eq!(kept, wrong);
         page.paste_into(field, OWN).await;
         page.press("Apply changes").await;
-        page.wait_until("it is open", async |page| {
+        page.wait_until("the edited scenario is open", async |page| {
             page.with_role("proposer").await == ["X"]
         })
         .await;
@@ -219,13 +222,14 @@ fn what_cannot_be_loaded_or_saved_is_said() {
             page.ask::<bool>("return document.querySelector('dialog[open]')?.innerText.includes('If nothing appears') ?? false").await
         };
         page.press("Share").await;
-        page.wait_until("it says so of the formats", could).await;
+        page.wait_until("the Share dialog shows its fallback text", could)
+            .await;
         page.press("Close share").await;
         open_library(&page).await;
         page.ask::<()>("URL.createObjectURL = () => { throw new Error('no'); }; return null")
             .await;
         page.press("Save scenario").await;
-        page.wait_until("it is not said to be saved", async |page| {
+        page.wait_until("the failed download is reported", async |page| {
             page.alerts()
                 .await
                 .join(" ")
@@ -234,11 +238,12 @@ fn what_cannot_be_loaded_or_saved_is_said() {
         .await;
         page.press("Close scenarios").await;
         page.press("Embed").await;
-        page.wait_until("it says so of what to paste", could).await;
+        page.wait_until("the Embed dialog shows its fallback text", could)
+            .await;
     });
 }
 
-/// Catches what the page saves: names and texts.
+/// A script that intercepts downloads, and records their names and texts in `window.saved`.
 const CATCH: &str = "window.saved = [];
     window.given = new Set();
     const texts = new Map(), real = URL.createObjectURL, revoke = URL.revokeObjectURL;
@@ -260,7 +265,10 @@ fn a_run_is_taken_along_in_every_format() {
         open_library(&page).await;
         page.press("Save scenario").await;
         let given: usize = page.ask("return given.size").await;
-        assert_eq!(given, 1, "not every browser reads a file at once");
+        assert_eq!(
+            given, 1,
+            "the blob URL stays valid for browsers that read it later"
+        );
         page.press("Export this run").await;
         for label in [
             "Diagram, SVG",
@@ -281,7 +289,7 @@ fn a_run_is_taken_along_in_every_format() {
         let all = "return saved.every(one => one.text !== null)
             ? saved.map(one => [one.name, one.text.slice(0, 60).trim()]) : null";
         let saved = page
-            .wait_for("all are there", async |page| {
+            .wait_for("all downloads are recorded", async |page| {
                 Ok(page.ask::<Option<Vec<(String, String)>>>(all).await)
             })
             .await;
@@ -312,7 +320,7 @@ fn a_run_is_taken_along_from_where_one_shares_by_keyboard_and_on_a_phone() {
         page.strike(key::ENTER).await;
         page.tab_to("Share").await;
         page.strike(key::ENTER).await;
-        page.wait_until("the formats are there", async |page| {
+        page.wait_until("the formats are listed", async |page| {
             page.has_button("Diagram, SVG").await
         })
         .await;
@@ -320,7 +328,7 @@ fn a_run_is_taken_along_from_where_one_shares_by_keyboard_and_on_a_phone() {
         page.strike(key::ENTER).await;
         let saved = "return saved[0]?.text?.slice(0, 4) ?? null";
         let text = page
-            .wait_for("it is saved", async |page| {
+            .wait_for("the file is downloaded", async |page| {
                 Ok(page.ask::<Option<String>>(saved).await)
             })
             .await;
@@ -332,7 +340,7 @@ fn a_run_is_taken_along_from_where_one_shares_by_keyboard_and_on_a_phone() {
     });
 }
 
-/// Catches the picture that the page saves, as the brightness of its corner.
+/// A script that intercepts a PNG download, and stores the brightness of its top left pixel in `window.corner`.
 const CATCH_PICTURE: &str = "window.corner = null;
     const real = URL.createObjectURL;
     URL.createObjectURL = blob => {
@@ -345,7 +353,7 @@ const CATCH_PICTURE: &str = "window.corner = null;
     };
     HTMLAnchorElement.prototype.click = () => {}; return null";
 
-/// Slides and documents are light, whatever the reader has chosen here.
+/// Exported images go into slides and documents, which are usually light.
 #[test]
 fn a_picture_is_light_also_for_a_reader_who_has_it_dark() {
     story(async |page| {
@@ -355,7 +363,7 @@ fn a_picture_is_light_also_for_a_reader_who_has_it_dark() {
         page.press("Share").await;
         page.press("Diagram, PNG").await;
         let corner = page
-            .wait_for("there is a picture", async |page| {
+            .wait_for("the image is downloaded", async |page| {
                 Ok(page.ask::<Option<u8>>("return window.corner").await)
             })
             .await;
@@ -363,7 +371,7 @@ fn a_picture_is_light_also_for_a_reader_who_has_it_dark() {
     });
 }
 
-/// Many messages, most of them lost.
+/// A scenario with many messages, most of which are lost.
 const LONG: &str = r#"{"version": 1, "id": "long", "title": "Long", "until": 12000, "processes": [
     {"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]}, {"id": "B", "roles": ["acceptor"]},
     {"id": "C", "roles": ["acceptor"]}], "network": {"loss": 0.9}, "retry": {"timeout": 20, "backoff": "fixed"},
@@ -374,17 +382,19 @@ fn a_diagram_that_mermaid_refuses_is_saved_with_a_word_about_it() {
     story(async |page| {
         page.open("?speed=50").await;
         give(&page, "long.json", LONG).await;
-        page.wait_until("it is open", async |page| page.processes().await.len() == 4)
-            .await;
+        page.wait_until("the file is open", async |page| {
+            page.processes().await.len() == 4
+        })
+        .await;
         page.play().await;
-        page.wait_until("it rests at its end", async |page| {
+        page.wait_until("playback has stopped at the end", async |page| {
             page.time().await >= 12_000.0 && page.has_button("Play").await
         })
         .await;
         page.ask::<()>(CATCH).await;
         page.press("Share").await;
         page.press("Mermaid").await;
-        page.wait_until("it says so", async |page| {
+        page.wait_until("the warning is shown", async |page| {
             let said = page.notices().await.join(" ");
             said.contains(" Note: this diagram has")
                 && said.contains("Mermaid rejects more than 50000")
@@ -400,7 +410,7 @@ fn what_no_scenario_can_hold_is_saved_as_a_session_and_opens_again() {
         for name in ["A", "B", "C"] {
             page.select_process(name).await;
             page.press(&format!("Remove {name}")).await;
-            page.wait_until("it is gone", async |page| {
+            page.wait_until("the acceptor is removed", async |page| {
                 !page.processes().await.contains(&name.into())
             })
             .await;
@@ -410,12 +420,12 @@ fn what_no_scenario_can_hold_is_saved_as_a_session_and_opens_again() {
         page.press("Save scenario").await;
         let first = "return saved[0]?.text ? [saved[0].name, saved[0].text] : null";
         let (name, text) = page
-            .wait_for("it is saved", async |page| {
+            .wait_for("the file is downloaded", async |page| {
                 Ok(page.ask::<Option<(String, String)>>(first).await)
             })
             .await;
         assert_eq!(name, "paxos-session.json");
-        // This address brings no session back.
+        // A URL that names a scenario does not restore the session.
         page.open("?scenario=hello").await;
         give(&page, &name, &text).await;
         page.wait_until("only P and L are there", async |page| {

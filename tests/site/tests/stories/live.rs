@@ -1,10 +1,10 @@
-//! A reader who knows Raft opens the live Multi-Paxos cluster and breaks it.
+//! Tests the live Multi-Paxos cluster: leader crashes, partitions, chaos, many clients and embedding.
 
 use site_tests::{Page, Pointer, story};
 
 use crate::embedding::{read, wait_for};
 
-/// The names of the servers that believe that they lead.
+/// Returns the names of the servers that consider themselves leader.
 async fn leaders(page: &Page) -> Vec<String> {
     page.ask(
         "return [...document.querySelectorAll('[data-role=leader]')].map(it => it.dataset.process)",
@@ -12,6 +12,7 @@ async fn leaders(page: &Page) -> Vec<String> {
     .await
 }
 
+/// Waits until a JavaScript expression is truthy.
 pub async fn until(page: &Page, what: &str, condition: &str) {
     let script = format!("return Boolean({condition})");
     page.wait_until(what, async |page| page.ask(&script).await)
@@ -39,7 +40,7 @@ fn the_leader_is_crashed_in_three_clicks_from_the_front_page() {
         assert_eq!(page.processes().await, ["A", "Ann", "B", "C", "D", "E"]);
         page.select_process(&old).await;
         page.press(&format!("Crash {old}")).await;
-        page.wait_until("it is down", async |page| !page.is_up(&old).await)
+        page.wait_until("the process is down", async |page| !page.is_up(&old).await)
             .await;
         let timers = "return document.querySelectorAll('.timers circle').length";
         assert_eq!(page.ask::<usize>(timers).await, 4);
@@ -64,7 +65,7 @@ fn a_leader_in_a_minority_is_shown_to_lack_votes() {
         let says = format!(
             "/[^{old}] is the leader. {old} can get only 1 of the 3/.test(document.querySelector('.status').innerText)"
         );
-        until(&page, "the majority has elected another", &says).await;
+        until(&page, "the majority has elected another leader", &says).await;
         page.press("Heal").await;
         page.wait_until("one leader is left", async |page| {
             leaders(page).await.len() == 1
@@ -116,11 +117,11 @@ fn a_slot_is_highlighted_together_with_its_messages() {
         let lit = "document.querySelector('col[data-lit]')?.dataset.slot === '1'
             && document.querySelector('.flight.accept[data-lit]')
             && !document.querySelector('.flight.promise[data-lit]')";
-        until(&page, "the column and its Accept are lit", lit).await;
+        until(&page, "the column and its Accept are highlighted", lit).await;
     });
 }
 
-/// Whether the verdict and every server are inside the window and uncovered.
+/// A script that returns whether the verdict and every server are inside the window and uncovered.
 const ALL_IN_VIEW: &str = "return [...document.querySelectorAll('.sees, .process.server:not(.client) .outline')].every(it => {
     const box = it.getBoundingClientRect(), top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
     return box.top >= 0 && box.bottom <= innerHeight && box.right <= innerWidth && box.width >= 16
@@ -139,7 +140,7 @@ fn sixteen_clients_hide_neither_the_servers_nor_the_verdict() {
         assert_eq!(page.with_role("client").await.len(), 16);
         for (width, height) in [(1280, 800), (1366, 650), (390, 844)] {
             page.use_screen(width, height).await;
-            page.wait_until(&format!("all is in view at {width}"), async |page| {
+            page.wait_until(&format!("everything is in view at {width}"), async |page| {
                 page.ask(ALL_IN_VIEW).await
             })
             .await;

@@ -1,11 +1,12 @@
-//! Somebody who knows one value wants to see a log.
+//! Tests the Multi-Paxos scenarios: the table of replicated logs, client commands and model checking.
 
 use serde_json::Value;
 use site_tests::{Page, key, story};
 
 use crate::embedding::{read, told};
 
-/// The log of each server from slot 1: each entry's state and command, or nothing for a slot that is not shown.
+/// A script that returns each server's log from slot 1. An entry is its state and command, or two empty strings if its
+/// slot is not shown.
 const ENTRIES: &str = "return [...document.querySelectorAll('.log-stage tbody tr')].map(row => {
     const entries = [];
     for (const entry of row.querySelectorAll('.entry'))
@@ -17,7 +18,7 @@ async fn entries(page: &Page) -> Vec<Vec<(String, String)>> {
     page.ask(ENTRIES).await
 }
 
-/// Waits until all servers have executed this in this slot, from 0.
+/// Waits until all servers have executed `command` in the slot with this zero-based index.
 async fn executed(page: &Page, slot: usize, command: &str) {
     let wanted = ("executed".to_owned(), command.to_owned());
     page.wait_until(&format!("{command} is executed"), async |page| {
@@ -27,10 +28,10 @@ async fn executed(page: &Page, slot: usize, command: &str) {
     .await;
 }
 
-/// Waits for the end of the story of the gap.
+/// Waits until all four slots of the scenario `log-gap` are chosen.
 async fn all_is_chosen(page: &Page) {
     let says = "return document.querySelector('.status').innerText";
-    page.wait_until("all of it is chosen", async |page| {
+    page.wait_until("all slots are chosen", async |page| {
         let said: String = page.ask(says).await;
         said.contains("Slots 1 to 4 are chosen.")
     })
@@ -51,7 +52,7 @@ fn a_log_is_a_table_in_which_a_gap_is_seen() {
         assert_eq!(
             left[1],
             ("voted".into(), "set x 2".into()),
-            "A is down, and knows no better"
+            "A is down and still has its old vote"
         );
         all_is_chosen(&page).await;
         assert_eq!(page.accessibility_complaints().await, Vec::<String>::new());
@@ -89,7 +90,7 @@ fn a_rule_of_a_log_is_left_out_and_its_harm_is_seen() {
         let switch = "document.querySelector('[data-rule=no-sessions] input').click(); return true";
         page.ask::<bool>(switch).await;
         page.press("Play").await;
-        page.wait_until("it is executed twice", async |page| {
+        page.wait_until("the command is executed twice", async |page| {
             let broken =
                 "return document.querySelector('[data-violation]')?.dataset.violation ?? ''";
             page.ask::<String>(broken).await.contains("exactly-once")
@@ -114,7 +115,7 @@ fn clients_are_told_what_one_server_would_have_told_them() {
         assert_eq!(page.ask::<String>(sound).await, "true");
         let lines = "return [...document.querySelectorAll('.diagram .strokes .beside')]
             .every(line => getComputedStyle(line).visibility === 'visible')";
-        assert!(page.ask::<bool>(lines).await, "what clients say is drawn");
+        assert!(page.ask::<bool>(lines).await, "client messages are drawn");
         page.press("Add client").await;
         page.type_into("Command", "get x").await;
         page.press("Propose").await;
@@ -134,7 +135,7 @@ fn a_server_and_a_message_have_cards_by_keyboard() {
         page.ask::<bool>("document.querySelector('.log-stage .server').focus(); return true")
             .await;
         page.strike(key::ENTER).await;
-        page.wait_until("its card is there", async |page| {
+        page.wait_until("the server's card is open", async |page| {
             page.has_button("Crash A").await
         })
         .await;
@@ -156,7 +157,7 @@ fn a_log_plays_in_a_page_on_another_origin() {
         let inside =
             "<paxos-playground scenario=log-pipelining speed=50 autoplay></paxos-playground>";
         let _blog = read(&page, inside).await;
-        page.wait_until("a slot is chosen behind another", async |page| {
+        page.wait_until("slot 4 is executed", async |page| {
             let chosen = told(page, "event").await;
             let slot = |event: &Value| event["event"] == "executed" && event["slot"] == 4;
             chosen.iter().any(slot)
@@ -172,7 +173,7 @@ fn a_log_fits_a_phone() {
         page.open("?scenario=log-gap&speed=50").await;
         page.press("Play").await;
         all_is_chosen(&page).await;
-        // The last slots are there, and say which they are.
+        // The last slots are visible and labeled with their numbers.
         let slots = "return [...document.querySelectorAll('.log-stage th[data-slot]')].map(head => head.dataset.slot)";
         assert_eq!(page.ask::<Vec<String>>(slots).await, ["1", "2", "3", "4"]);
         let wide = "const stage = document.querySelector('.log-stage');
@@ -188,13 +189,13 @@ fn every_schedule_of_a_log_is_tried_and_what_is_found_plays() {
         page.press("Check every schedule").await;
         page.press("Check").await;
         let panel = "return document.querySelector('.checker').innerText";
-        page.wait_until("the shortest way is found", async |page| {
+        page.wait_until("the shortest counterexample is found", async |page| {
             let says = "Violated in 14 steps: agreement";
             page.ask::<String>(panel).await.contains(says)
         })
         .await;
         page.press("Play it").await;
-        page.wait_until("the run breaks it too", async |page| {
+        page.wait_until("the run violates agreement too", async |page| {
             let broken =
                 "return document.querySelector('[data-violation]')?.dataset.violation ?? ''";
             page.ask::<String>(broken).await.contains("agreement")

@@ -1,7 +1,8 @@
-//! Stories of people who use the playground, told in a real browser.
+//! The end-to-end tests, one module per feature. They run in a real browser, against the site that `script/build`
+//! writes to `dist`.
 //!
-//! `script/test` runs them all; `cargo test -p site-tests opening` those of one file, on the site
-//! that is in `dist`.
+//! `script/test` runs those listed in `main-flows.txt`, and `script/test --chromium` runs all. To run one module, use
+//! `cargo test -p site-tests -- playback::`.
 
 mod article;
 mod ballots;

@@ -1,4 +1,4 @@
-//! An operator replaces servers in a running cluster, and reads with a lease.
+//! Tests membership changes and leases in a running Multi-Paxos cluster.
 
 use site_tests::{Page, story};
 
@@ -7,6 +7,7 @@ use crate::live::{until, working};
 
 const VERDICT: &str = "return document.querySelector('.sees').innerText";
 
+/// Returns the servers of the latest configuration, separated by spaces.
 async fn voters(page: &Page) -> String {
     page.ask("return [...document.querySelectorAll('.configurations td')].at(-1)?.title ?? ''")
         .await

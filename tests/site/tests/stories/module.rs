@@ -1,4 +1,4 @@
-//! Other pages use the module, from here and from elsewhere.
+//! Tests the JavaScript module in a browser, imported from the same origin and from another.
 
 use std::fs;
 use std::time::Duration;
@@ -6,7 +6,8 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, Site, built_site, repository, story};
 
-/// Runs what an async function of a page does, and says what it returns.
+/// Runs `body` as an async function with the arguments in `given`, and polls for its result for up to a minute. An
+/// error is returned as `{ failed }`.
 async fn does(page: &Page, body: &str, arguments: Vec<Value>) -> Value {
     let script = format!(
         "window.done = null;
@@ -25,7 +26,7 @@ async fn does(page: &Page, body: &str, arguments: Vec<Value>) -> Value {
     patient.ask("return window.done").await
 }
 
-/// Goes to a page of somebody, without a content policy; below `own/` it has a copy of the site.
+/// Opens an empty third-party page without a content security policy. Its server has a copy of the site under `own/`.
 async fn elsewhere(page: &Page) -> Blog {
     let html = "<!doctype html><html lang=en><title>A page</title></html>";
     let blog = Blog::serve(html.to_owned(), None).await;
@@ -33,7 +34,7 @@ async fn elsewhere(page: &Page) -> Blog {
     blog
 }
 
-/// Plays a scenario and says every event, as a golden file does.
+/// A script that runs a scenario and returns its events in the format of the golden files.
 const TELL: &str = "
     const [address, scenario] = given;
     const { Cluster } = await import(address + 'paxos_playground.js');
@@ -47,7 +48,7 @@ fn scenario(id: &str) -> String {
     fs::read_to_string(repository().join(file)).expect("a built-in scenario")
 }
 
-/// The events of a built-in scenario, without its title.
+/// Returns the golden transcript of a built-in scenario, without its title line.
 fn golden(id: &str) -> String {
     let file = repository().join(format!("tests/library/{id}.txt"));
     let text = fs::read_to_string(file).expect("a golden file");
@@ -55,6 +56,7 @@ fn golden(id: &str) -> String {
     events.to_owned()
 }
 
+/// Asserts that the module at `address` produces the golden transcripts of four scenarios.
 async fn tells_as_natively(page: &Page, address: &str) {
     for id in ["hello", "duel-ends", "rough-network", "amnesia"] {
         let out = does(page, TELL, vec![address.into(), scenario(id).into()]).await;
@@ -75,7 +77,7 @@ fn every_scenario_of_the_library_tells_what_it_tells_natively() {
         page.open("").await;
         let here: String = page.ask("return new URL('.', document.baseURI).href").await;
         for file in fs::read_dir(repository().join("tests/library")).expect("golden files") {
-            let file = file.expect("it can be read").path();
+            let file = file.expect("the folder entry can be read").path();
             let id = file.file_stem().expect("a name").to_string_lossy();
             let arguments = vec![here.clone().into(), scenario(&id).into()];
             let out = does(&page, TELL, arguments).await;
@@ -84,7 +86,7 @@ fn every_scenario_of_the_library_tells_what_it_tells_natively() {
     });
 }
 
-/// Runs the next minute of a scenario, forgets each second once it has passed, and measures the core's memory. One
+/// A script that runs the next minute of a scenario, discards each second's events, and measures the core's memory. One
 /// call per minute keeps the page responsive to WebDriver, however slow the browser is.
 const MINUTE: &str = "
     const [address, scenario, minute] = given;
@@ -117,7 +119,7 @@ fn an_hour_of_a_duel_takes_no_more_memory_than_a_minute() {
     });
 }
 
-/// Checks, and says by which workers.
+/// A script that runs the model checker, and returns the number of states and the URLs of the workers that it started.
 const CHECK: &str = "
     const [address] = given;
     const made = [];
@@ -154,7 +156,7 @@ fn a_page_of_another_host_plays_and_checks() {
         let blob = made[0].as_str().is_some_and(|it| it.starts_with("blob:"));
         assert!(
             made.len() == 1 && blob,
-            "one worker, of the page's own: {out}"
+            "one worker, from a blob URL: {out}"
         );
     });
 }
@@ -174,7 +176,7 @@ fn a_host_that_does_not_share_is_an_error_of_the_import() {
             page.expect_on_console(words);
         }
         let out = does(&page, TELL, vec![other.base().into(), "".into()]).await;
-        let failed = out["failed"].as_str().expect("it failed");
+        let failed = out["failed"].as_str().expect("the import failed");
         let known = [
             "Failed to fetch dynamically imported module",
             "error loading dynamically imported module",
@@ -195,7 +197,7 @@ fn where_no_worker_may_be_made_the_check_goes_on_without() {
             const { check } = await import(new URL('check.js', document.baseURI));
             const Real = window.Worker;
             const out = [];
-            // Refused at once, and, as a policy of the page does it, only when it would start.
+            // A worker that throws, one that fails later as under a content security policy, and no Worker at all.
             for (const no of [
                 class { constructor() { throw new DOMException('no', 'SecurityError'); } },
                 class extends EventTarget {
@@ -214,13 +216,13 @@ fn where_no_worker_may_be_made_the_check_goes_on_without() {
                 out.push([distinct >= 4e6, told.length > 0, (await stopped).limit]);
             }
             window.Worker = Real;
-            // What no worker can be sent is wrong, and the core says what.
+            // An option that cannot be sent to a worker still gets the core's error message.
             out.push(await check(null, { break: () => {} }).catch(error => error.message));
             return [...out, warnings];";
         let out = does(&page, body, vec![]).await;
         let each = json!([true, true, "stopped"]);
         let why = "options.break must be a list of names";
-        // Each of the four checks whose worker failed warns.
+        // Each of the four checks whose worker failed logs a warning.
         assert_eq!(out, json!([each, each, each, why, 4]));
     });
 }
@@ -305,7 +307,7 @@ fn the_schema_for_editors_lies_beside_the_page_and_is_kept_by_nobody() {
     });
 }
 
-/// Opens the page that draws a cluster with the module alone.
+/// Opens the example page, which draws a cluster with only the JavaScript module.
 async fn open_example(page: &Page) {
     page.open("").await;
     let go = "location.href = 'example.html'; return null";
@@ -348,7 +350,7 @@ fn the_example_draws_a_cluster_that_agrees_and_then_rests() {
         })
         .await;
         let again: u32 = page.ask("return again").await;
-        assert_eq!(again, 0, "nothing is said twice");
+        assert_eq!(again, 0, "nothing is announced twice");
         let wide: u32 = page
             .ask("return document.documentElement.scrollWidth")
             .await;
@@ -356,6 +358,10 @@ fn the_example_draws_a_cluster_that_agrees_and_then_rests() {
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
         let before = page.scheduled().await;
         tokio::time::sleep(Duration::from_millis(500)).await;
-        assert_eq!(page.scheduled().await, before, "nothing runs at rest");
+        assert_eq!(
+            page.scheduled().await,
+            before,
+            "an idle page schedules nothing"
+        );
     });
 }

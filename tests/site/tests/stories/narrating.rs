@@ -1,4 +1,4 @@
-//! An author narrates a run, and a reader plays its figure.
+//! Tests adding notes to a run, and the figure that is exported from a narrated run.
 
 use std::time::Duration;
 
@@ -23,7 +23,7 @@ async fn press_in_figure(page: &Page, index: usize) {
     .await;
 }
 
-/// Presses the first button under "Your other runs".
+/// Clicks the first button under "Your other runs".
 async fn open_other_run(page: &Page) {
     let press = "const button = document.querySelector('.other-runs button'); button?.click(); return !!button";
     page.wait_until("another run is listed", async |page| page.ask(press).await)
@@ -131,7 +131,7 @@ fn a_run_is_saved_as_a_gif() {
         choose_destination(&page, "platform").await;
         page.press("Save as GIF").await;
         let page = page.with_patience(Duration::from_secs(60));
-        page.wait_until("the file is there", async |page| {
+        page.wait_until("the file is downloaded", async |page| {
             page.ask::<usize>("return saved.length").await == 1
         })
         .await;

@@ -1,4 +1,4 @@
-//! The site without a network, and the change from one build to the next.
+//! Tests the service worker: using the site offline, and updating from one build to the next.
 
 use std::rc::Rc;
 use std::time::Duration;
@@ -7,7 +7,7 @@ use site_tests::{Host, Page, story};
 
 use crate::checking::ends;
 
-/// A page on a host of its own, with all of it kept by the browser.
+/// Serves the site on a new host, and opens it until the service worker has cached it and controls the page.
 pub async fn kept(page: &Page) -> (Rc<Host>, Page) {
     let host = Host::serve().await;
     let page = page.at(&host);
@@ -18,13 +18,14 @@ pub async fn kept(page: &Page) -> (Rc<Host>, Page) {
     (host, page)
 }
 
+/// Returns whether a service worker controls the page.
 pub async fn controlled(page: &Page) -> bool {
     page.ask("return navigator.serviceWorker.controller !== null")
         .await
 }
 
 async fn is_kept(page: &Page) {
-    page.wait_until("the site is kept", async |page| {
+    page.wait_until("the site is cached", async |page| {
         page.ask(
             "navigator.serviceWorker.getRegistration().then(r => { window.kept = r?.active?.state; });
             return window.kept === 'activated'",
@@ -34,7 +35,8 @@ async fn is_kept(page: &Page) {
     .await;
 }
 
-/// Which build the page is of, and which one it gets its files from: the module and the style.
+/// Returns the build of the page, the build of the JavaScript module that it fetches, and the HTTP status of its style
+/// sheet.
 async fn builds(page: &Page) -> (String, String, u16) {
     page.ask::<()>(
         "window.got = null;
@@ -48,26 +50,27 @@ async fn builds(page: &Page) -> (String, String, u16) {
         return null",
     )
     .await;
-    page.wait_for("the files are there", async |page| {
+    page.wait_for("the files are fetched", async |page| {
         Ok(page.ask("return window.got").await)
     })
     .await
 }
 
+/// Returns the result that [`builds`] has if all files come from this build.
 fn all_of(build: &str) -> (String, String, u16) {
     (build.to_owned(), build.to_owned(), 200)
 }
 
-/// The page itself is replaced, so nothing that takes its time can be asked before.
+/// Waits until the page is of the build `second`. It uses only synchronous scripts, because the page is being replaced.
 pub async fn is_renewed(page: &Page) {
     let second = "return document.querySelector('meta[name=build]')?.content === 'second'";
-    page.wait_until("the new version is there", async |page| {
+    page.wait_until("the new build is loaded", async |page| {
         page.ask(second).await && page.state().await.ready
     })
     .await;
 }
 
-/// The browser looks for a newer build now, and not only at the next visit.
+/// Makes the browser check for a new service worker now, instead of at the next visit.
 pub async fn looks_for_news(page: &Page) {
     page.ask::<()>(
         "window.looked = navigator.serviceWorker.getRegistration().then(r => r.update()).catch(() => {}); return null",
@@ -75,13 +78,13 @@ pub async fn looks_for_news(page: &Page) {
     .await;
 }
 
-/// It has ended with that.
+/// Waits until the check that [`looks_for_news`] started has finished.
 pub async fn has_looked(page: &Page) {
     let script = "looked.then(() => arguments[arguments.length - 1](null))";
     page.ask_later::<()>(script).await;
 }
 
-/// All its files are fetched and looked at first.
+/// Waits until the page offers the new build, which first requires downloading and verifying all its files.
 pub async fn is_offered(page: &Page) {
     let patient = page.clone().with_patience(Duration::from_secs(40));
     patient
@@ -115,7 +118,7 @@ fn what_was_visited_once_works_without_a_network() {
             .ask("return [document.querySelector('h1').textContent, getComputedStyle(document.querySelector('.contents')).position]")
             .await;
         assert_eq!(styled.0, "Paxos, explained by breaking it");
-        assert_eq!(styled.1, "sticky", "it has its style");
+        assert_eq!(styled.1, "sticky", "the article has its style sheet");
     });
 }
 
@@ -125,7 +128,8 @@ fn the_first_visit_can_go_on_without_a_network() {
         let host = Host::serve().await;
         let page = page.at(&host);
         page.open("?scenario=hello&speed=50").await;
-        page.wait_until("the worker is in charge", controlled).await;
+        page.wait_until("the service worker controls the page", controlled)
+            .await;
         host.stop().await;
         page.play_until_learned("Hello").await;
         page.press("Check every schedule").await;
@@ -150,7 +154,12 @@ fn a_first_visit_to_another_build_goes_on_with_the_network() {
         page.open("before.html?scenario=hello").await;
         is_kept(&page).await;
         let window = Duration::from_millis(700);
-        page.stays("who is in charge", window, controlled).await;
+        page.stays(
+            "whether the service worker controls the page",
+            window,
+            controlled,
+        )
+        .await;
         assert!(!controlled(&page).await);
         assert!(!offered(&page).await);
     });
@@ -170,7 +179,7 @@ fn a_page_keeps_the_build_that_it_began_with() {
         assert_eq!(
             builds(&page).await,
             all_of("first"),
-            "the old build is in charge"
+            "a new tab still gets the old build"
         );
         is_offered(&page).await;
 
@@ -182,7 +191,7 @@ fn a_page_keeps_the_build_that_it_began_with() {
         assert_eq!(
             builds(&page).await,
             all_of("first"),
-            "nobody has asked here"
+            "the first tab has not reloaded"
         );
         page.press("Reload").await;
         is_renewed(&page).await;
@@ -227,15 +236,17 @@ fn a_build_that_is_only_half_there_is_not_taken() {
         });
         page.expect_on_console("of another build");
         looks_for_news(&page).await;
-        // WebKit never ends an update, nor begins another, if the page that wants it goes before it has heard of it.
+        // If the page that requested an update is left before the result arrives, WebKit never finishes it or starts
+        // another.
         has_looked(&page).await;
         page.reload().await;
         assert_eq!(builds(&page).await, all_of("first"));
         let window = Duration::from_millis(500);
-        page.stays("that nothing is offered", window, offered).await;
+        page.stays("whether an update is offered", window, offered)
+            .await;
 
         host.list();
-        // To look again while the first look goes on is to look once.
+        // Keep checking, because a check that starts during another one is merged into it.
         let patient = page.clone().with_patience(Duration::from_secs(40));
         patient
             .wait_until("the new version is offered", async |page| {
@@ -256,7 +267,7 @@ fn without_what_was_kept_the_network_does() {
             });
             return null";
         page.ask::<()>(forget).await;
-        page.wait_until("all is forgotten", async |page| {
+        page.wait_until("all caches are deleted", async |page| {
             page.ask("return window.forgotten === true").await
         })
         .await;
@@ -276,7 +287,7 @@ fn what_is_not_ours_is_left_to_the_network() {
         page.expect_on_console("404");
         page.ask::<()>(script).await;
         let answers: Vec<u16> = page
-            .wait_for("all have answered", async |page| {
+            .wait_for("all requests have finished", async |page| {
                 Ok(page.ask("return window.answers").await)
             })
             .await;
@@ -288,7 +299,7 @@ fn what_is_not_ours_is_left_to_the_network() {
 fn what_is_noted_of_pages_does_not_grow_with_each_visit() {
     story(async |page| {
         let (_host, page) = kept(&page).await;
-        // As if there had been many visits, the last of them two hours ago, and one just now.
+        // Simulate 49 visits two hours ago and one just now.
         let note = "const name = (await caches.keys()).find(name => name.endsWith(' pages'));
             const pages = await caches.open(name);
             const { build } = await (await pages.match('./active')).json();
@@ -302,7 +313,7 @@ fn what_is_noted_of_pages_does_not_grow_with_each_visit() {
         let look = "const name = (await caches.keys()).find(name => name.endsWith(' pages'));
             return (await (await caches.open(name)).keys()).map(({ url }) => url.split('/').at(-1))";
         let left: Vec<String> = page
-            .wait_for("old visits are forgotten", async |page| {
+            .wait_for("old visits are removed", async |page| {
                 let left: Vec<String> = page.promised(look).await;
                 Ok((left.len() < 20).then_some(left))
             })
@@ -327,13 +338,13 @@ fn in_a_frame_nothing_is_kept() {
             "<!doctype html><title>Blog</title><link rel=icon href=data:,><iframe src=./></iframe>";
         host.write("blog.html", blog);
         page.read("blog.html").await;
-        page.wait_until("the frame is usable", async |page| {
+        page.wait_until("the frame is ready", async |page| {
             page.ask("return frames[0].document.documentElement.dataset.ready === 'true'")
                 .await
         })
         .await;
         let window = Duration::from_millis(700);
-        page.stays("what is registered", window, async |page| {
+        page.stays("the service worker registrations", window, async |page| {
             let look = "navigator.serviceWorker.getRegistrations().then(all => { window.all = all.length; });
                 return window.all ?? 0";
             assert_eq!(page.ask::<u32>(look).await, 0);

@@ -1,9 +1,9 @@
-//! What the site does for older browsers, tested in a current one. `script/test-clients` uses a real old Firefox.
+//! Tests the fallbacks for older browsers, in a current browser. `script/test-clients` uses a real old Firefox.
 
 use site_tests::{Host, Page, story};
 
-/// Compares the elements that `legacy.js` has marked with those that the browser's own `:has()` matches. Returns how
-/// many selectors match something, and those for which the two differ.
+/// A script that compares the elements that `legacy.js` has marked with those that the browser's own `:has()` matches.
+/// It returns the number of selectors that match something, and the selectors for which the two differ.
 const COMPARE: &str = r#"
     await import(new URL('legacy.js', document.baseURI));
     const styles = await Promise.all([...document.styleSheets].map(async ({ href }) => (await fetch(href)).text()));

@@ -1,8 +1,8 @@
-//! A reader opens the page, with whatever address the author of a blog wrote.
+//! Tests opening the playground: its initial state, the files that it loads, and valid and invalid URL parameters.
 
 use site_tests::{Page, State, story};
 
-/// How the page is when hello was opened and nothing done.
+/// Returns the state of a newly opened scenario.
 fn at_rest() -> State {
     State {
         ready: true,
@@ -32,7 +32,7 @@ fn opens_on_hello_paused_at_time_zero() {
         }
         assert_eq!(page.messages().await, []);
         assert_eq!(page.log().await, []);
-        assert_eq!(page.alerts().await, [""; 0], "nothing to complain about");
+        assert_eq!(page.alerts().await, [""; 0], "there are no alerts");
         assert_eq!(page.obstacle().await, None);
     });
 }

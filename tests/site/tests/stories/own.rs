@@ -1,9 +1,8 @@
-//! Somebody makes the cluster their own: nobody asks for anything there but they, and who joins a
-//! run does so in the present.
+//! Tests viewing and removing a scenario's scripted actions, and that an edited cluster runs without them.
 
 use site_tests::{Page, story};
 
-/// What the script is still going to do, by the words on the stage.
+/// Returns the labels of the scripted actions that are still pending.
 async fn plans(page: &Page) -> Vec<String> {
     page.ask("return [...document.querySelectorAll('[data-plan]')].map(e => e.getAttribute('aria-label'))")
         .await
@@ -12,7 +11,7 @@ async fn plans(page: &Page) -> Vec<String> {
 const HELLO: &str = "Remove from the script: P will propose “Hello” at 0 ms";
 
 async fn is_planned(page: &Page, wanted: &[&str]) {
-    let what = format!("the script is going to do {wanted:?}");
+    let what = format!("the pending scripted actions are {wanted:?}");
     page.wait_until(&what, async |page| plans(page).await == wanted)
         .await;
 }
@@ -34,7 +33,7 @@ fn what_the_script_will_do_is_seen_at_its_process_and_can_be_dropped() {
         );
         page.press("Undo").await;
         is_planned(&page, &[HELLO]).await;
-        // By keyboard, and from the list.
+        // Remove the action with Enter, then with Space, and then from the list.
         page.tab_to(HELLO).await;
         page.strike(site_tests::key::ENTER).await;
         is_planned(&page, &[]).await;
@@ -56,21 +55,23 @@ fn what_is_dropped_while_it_runs_does_not_happen_and_is_taken_back() {
         page.open("?scenario=duel").await;
         page.step().await;
         page.press("Messages").await;
-        let drop = page.wait_for("something is to come", async |page| {
+        let drop = page.wait_for("a scripted action is pending", async |page| {
             Ok(plans(page).await.into_iter().next())
         });
         let name = drop.await;
         assert!(name.contains("Q will propose"), "{name}");
         page.press(&name).await;
-        page.wait_until("it is gone", async |page| {
+        page.wait_until("the action is removed", async |page| {
             !plans(page).await.contains(&name)
         })
         .await;
         page.press("Events").await;
         assert!(page.log_says("removed from the script").await);
         page.press("Undo").await;
-        page.wait_until("it is back", async |page| plans(page).await.contains(&name))
-            .await;
+        page.wait_until("the action is back", async |page| {
+            plans(page).await.contains(&name)
+        })
+        .await;
     });
 }
 
@@ -79,11 +80,11 @@ fn in_a_cluster_of_ones_own_nobody_asks_but_the_reader() {
     story(async |page| {
         page.open("").await;
         page.press("Add acceptor").await;
-        page.wait_until("it is there", async |page| {
+        page.wait_until("the acceptor is added", async |page| {
             page.processes().await.len() == 6
         })
         .await;
-        // The scripted proposal is back in its field, and waits for the reader.
+        // The scripted value moves to the proposer's field and waits for the user.
         let said = page.notices().await.join(" ");
         assert!(said.contains("Press Play to propose “Hello”"), "{said}");
         is_planned(&page, &[]).await;

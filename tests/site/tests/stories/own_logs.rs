@@ -1,4 +1,4 @@
-//! An engineer brings the log of a Paxos of their own.
+//! Tests trace validation in the page: a user drops or pastes a trace of their own Paxos implementation.
 
 use site_tests::{Page, key, story};
 
@@ -7,10 +7,10 @@ use crate::library::give;
 const GOOD: &str = include_str!("../../../conform/cases/good.jsonl");
 const HIDES: &str = include_str!("../../../conform/cases/hides.jsonl");
 
-/// What is said about the log, once it is judged so.
+/// Waits until the trace has this verdict, and returns the text of the result.
 async fn answer(page: &Page, verdict: &str) -> String {
     let text = format!("return document.querySelector('[data-log={verdict}]')?.innerText ?? null");
-    page.wait_for(&format!("the log is {verdict}"), async |page| {
+    page.wait_for(&format!("the verdict is {verdict}"), async |page| {
         Ok(page.ask::<Option<String>>(&text).await)
     })
     .await
@@ -39,13 +39,13 @@ fn a_log_is_dropped_and_its_wrong_line_is_shown_and_played() {
         ] {
             assert!(says.contains(words), "{words}: {says}");
         }
-        assert_eq!(page.runs().await, 2, "the run before is kept");
+        assert_eq!(page.runs().await, 2, "the previous run is retained");
         let marked = "return [
             document.querySelector('.diagram .mark.violated') !== null,
             document.querySelector('.log li.violated')?.innerText.includes('Violation at line 6') ?? false]";
         assert_eq!(page.ask::<[bool; 2]>(marked).await, [true, true]);
         page.press("Show A3 in the pseudocode").await;
-        page.wait_until("the rule has the line", async |page| {
+        page.wait_until("the rule names the trace's line", async |page| {
             let rule = "return document.querySelector('[data-line=A3]')?.innerText ?? ''";
             page.ask::<String>(rule)
                 .await
@@ -53,16 +53,18 @@ fn a_log_is_dropped_and_its_wrong_line_is_shown_and_played() {
         })
         .await;
         assert_eq!(page.accessibility_complaints().await, Vec::<String>::new());
-        // Played from its beginning, it rests at the note of that line.
+        // Playback starts at the beginning and stops at the note for the violating line.
         page.press("Play the trace").await;
-        page.wait_until("it plays", async |page| page.time().await < 300.0)
-            .await;
-        page.wait_until("it rests at the note", async |page| {
+        page.wait_until("playback has started", async |page| {
+            page.time().await < 300.0
+        })
+        .await;
+        page.wait_until("playback stops at the note", async |page| {
             let beat = "return document.documentElement.dataset.beat ?? null";
             page.ask::<Option<String>>(beat).await.as_deref() == Some("0")
         })
         .await;
-        // From there one goes on by hand, and the log stays as it was.
+        // A user action from there opens a branch, and leaves the trace unchanged.
         page.select_process("B").await;
         page.press("Crash B").await;
         page.wait_until("there is another branch", async |page| {
@@ -79,7 +81,7 @@ fn the_worst_that_the_broken_rule_can_do_is_played() {
         give(&page, "app.log", HIDES).await;
         answer(&page, "violated").await;
         page.press("Shortest counterexample: 12 steps").await;
-        page.wait_until("it is", async |page| {
+        page.wait_until("the counterexample is open", async |page| {
             page.title()
                 .await
                 .contains("Shortest counterexample to agreement: 12 steps")
@@ -101,7 +103,7 @@ fn a_log_is_pasted_and_conforms() {
         );
         assert_eq!(page.state().await.chosen.as_deref(), Some("x"));
         paste(&page, "no log at all").await;
-        page.wait_until("it is said", async |page| {
+        page.wait_until("the pasted text is rejected", async |page| {
             page.alerts()
                 .await
                 .join(" ")
@@ -120,7 +122,7 @@ fn whoever_has_no_log_at_hand_tries_the_sample_by_keyboard_on_a_phone() {
         page.press("Scenarios: Hello").await;
         page.tab_to("Check your implementation").await;
         page.strike(key::ENTER).await;
-        page.wait_until("there is a place for it", async |page| {
+        page.wait_until("the trace form is open", async |page| {
             page.has_button("Try the sample").await
         })
         .await;
@@ -145,7 +147,7 @@ fn what_is_wrong_with_a_log_is_named_and_nothing_is_lost() {
         })
         .await;
         assert_eq!(page.runs().await, 1);
-        // Without the promises nobody can tell.
+        // Without the promises, the trace cannot be decided.
         let votes = GOOD.lines().filter(|line| !line.contains("promise"));
         let votes: Vec<&str> = votes.take(2).collect();
         give(&page, "votes.jsonl", &votes.join("\n")).await;
@@ -190,7 +192,7 @@ fn one_file_per_node_is_one_trace_even_if_compressed_or_in_utf16() {
 fn a_long_log_is_read_in_a_worker_and_its_latest_lines_are_played() {
     story(async |page| {
         page.open("").await;
-        // 100,000 lines of one decision, 8 MB.
+        // A trace of a single decision with 100,000 lines (8 MB).
         let script = "const lines = ['{\"paxos\":1,\"acceptors\":[\"A\",\"B\",\"C\"]}'];
             for (let ballot = 1; ballot <= 25000; ballot++) {
                 const vote = ballot === 1 ? 'null' : `{\"ballot\":[${ballot - 1},\"P\"],\"value\":\"x\"}`;
@@ -202,13 +204,15 @@ fn a_long_log_is_read_in_a_worker_and_its_latest_lines_are_played() {
             window.drop = () => document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true, cancelable: true }));
             drop(); return null";
         page.ask::<()>(script).await;
-        page.wait_until("it can be stopped", async |page| {
+        page.wait_until("the Stop button is shown", async |page| {
             page.has_button("Stop").await
         })
         .await;
         page.press("Stop").await;
-        page.wait_until("it is", async |page| !page.has_button("Stop").await)
-            .await;
+        page.wait_until("validation has stopped", async |page| {
+            !page.has_button("Stop").await
+        })
+        .await;
         assert_eq!(page.runs().await, 1);
         page.ask::<()>("drop(); return null").await;
         let says = answer(&page, "conforms").await;

@@ -1,13 +1,13 @@
-//! Somebody pastes what the dialog *Embed* says into a page of theirs.
+//! Tests the HTML snippets of the Embed dialog by pasting them into a third-party page.
 
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, story};
 
 use crate::embedding::{WITNESS, call};
 
-/// What there is to paste, once it is there.
+/// Waits for the dialog's snippet and returns it.
 async fn snippet(page: &Page) -> String {
-    page.wait_for("there is what to paste", async |page| {
+    page.wait_for("the snippet is shown", async |page| {
         let text: String = page
             .ask("return document.querySelector('dialog textarea')?.value ?? ''")
             .await;
@@ -37,7 +37,7 @@ fn the_dialog_says_what_to_paste_and_shows_it() {
         page.leave().await;
         assert_eq!(page.accessibility_complaints().await, [""; 0]);
         page.press("Copy").await;
-        page.wait_until("it says so", async |page| {
+        page.wait_until("the result of copying is shown", async |page| {
             let said: String = page
                 .ask("return document.querySelector('dialog .actions [role=status]').textContent")
                 .await;
@@ -67,7 +67,7 @@ fn what_an_element_shows_where_it_cannot_be_is_there() {
         let (width, height, leads): (u32, u32, String) = page.promised(script).await;
         assert_eq!((width, height), (1200, 630));
         page.visit(&leads).await;
-        page.wait_until("the playground is usable", async |page| {
+        page.wait_until("the playground is ready", async |page| {
             page.state().await.ready
         })
         .await;
@@ -98,10 +98,10 @@ fn ones_own_cluster_is_pasted_with_all_it_says() {
         );
         assert_eq!(state["learned"], "</script><b>&");
 
-        // Where the element cannot be, the link shows the same cluster and not another one.
+        // The fallback link opens the same cluster.
         let leads: String = page.ask("return document.querySelector('a').href").await;
         page.visit(&leads).await;
-        page.wait_until("the playground is usable", async |page| {
+        page.wait_until("the playground is ready", async |page| {
             page.state().await.ready
         })
         .await;
@@ -147,9 +147,9 @@ fn what_is_too_large_for_a_link_stands_inside() {
         assert_eq!(text.matches("</script>").count(), 2, "{text}");
         assert!(
             text.contains("<img src=") && !text.contains("<a "),
-            "nothing promises what no address shows: {text}"
+            "the snippet has an image but no link: {text}"
         );
-        // A frame has nothing but its address, so there is nothing to copy, and nothing says "Copied.".
+        // An iframe can carry the scenario only in its URL, so there is no snippet and Copy is disabled.
         page.choose("Format", 1).await;
         let script = "return [document.querySelector('dialog textarea').value,
             document.querySelector('paxos-author .actions button').disabled]";
@@ -166,7 +166,7 @@ fn what_is_too_large_for_a_link_stands_inside() {
         let state = call(&page, "seek(1000)").await;
         assert_eq!(state["learned"], "</script>".repeat(1_200));
 
-        // Nor does the element itself, should it not reach the playground.
+        // The element's own fallback has no link either.
         let script = "const element = document.querySelector('paxos-playground');
             return [element.shadowRoot.querySelectorAll('a').length,
                 element.shadowRoot.querySelector('.fallback > :last-child').textContent]";

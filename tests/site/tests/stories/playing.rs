@@ -1,4 +1,4 @@
-//! Somebody watches: plays, pauses, steps, and sees the choice before anyone knows of it.
+//! Tests playback: playing, pausing, stepping, speed and restarting.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -6,11 +6,12 @@ use std::time::Duration;
 
 use site_tests::{Message, Page, repository, story};
 
-/// Virtual milliseconds a second at speed 1.
+/// Virtual milliseconds per real second at speed 1.
 const USUAL_PACE: f64 = 40.0;
-/// How far off the pace may seem: a busy machine falls behind, since late frames are not made up for.
+/// The allowed ratio of measured to expected speed. A busy machine falls behind, because playback does not catch up
+/// after late frames.
 const SLACK: std::ops::Range<f64> = 0.3..1.4;
-/// Long enough to see that something stands still.
+/// Long enough to show that something has stopped.
 const A_WHILE: Duration = Duration::from_millis(400);
 
 #[test]
@@ -26,8 +27,8 @@ fn play_leads_to_hello_chosen_and_then_learned() {
 
         let log = page.log().await;
         let row = |fact: &str| log.iter().position(|row| row.fact.as_deref() == Some(fact));
-        let chosen = row("chosen").expect("the log marks the choice");
-        let learned = row("learned").expect("the log marks who learned it");
+        let chosen = row("chosen").expect("the event list marks the choice");
+        let learned = row("learned").expect("the event list marks the learning");
         assert!(
             chosen < learned,
             "chosen in row {chosen}, learned in {learned}"
@@ -72,7 +73,7 @@ fn the_speed_can_be_chosen() {
     });
 }
 
-/// The number in a text such as `0.5×`.
+/// Parses the number in a label such as `0.5×`.
 fn speed(text: &str) -> f64 {
     let digits: String = text
         .chars()
@@ -80,10 +81,10 @@ fn speed(text: &str) -> f64 {
         .collect();
     digits
         .parse()
-        .unwrap_or_else(|_| panic!("{text:?} tells no number"))
+        .unwrap_or_else(|_| panic!("{text:?} contains no number"))
 }
 
-/// Plays, and compares how fast time runs with how fast it should.
+/// Starts playback and asserts that it runs at about this speed.
 async fn has_pace(page: &Page, speed: f64) {
     let pace = page.pace(async |page| page.press("Play").await).await;
     let share = pace / (speed * USUAL_PACE);
@@ -104,17 +105,17 @@ fn pause_stops_time_and_everything_that_moves() {
         })
         .await;
         page.press("Pause").await;
-        page.wait_until("time stands still", async |page| {
+        page.wait_until("playback has stopped", async |page| {
             !page.state().await.playing
         })
         .await;
-        page.stays("the time and the pictures", A_WHILE, async |page| {
+        page.stays("the time and the message markers", A_WHILE, async |page| {
             (page.time().await, page.flights().await)
         })
         .await;
         assert!(
             !page.flights().await.is_empty(),
-            "they stand still, they do not vanish"
+            "paused messages stay visible"
         );
 
         let paused_at = page.time().await;
@@ -150,8 +151,8 @@ fn the_list_of_messages_names_the_three_prepares() {
         page.step().await;
         let prepares = ["A", "B", "C"].map(|to| Message::new("prepare", "P", to));
         assert_eq!(page.messages().await, prepares);
-        assert_eq!(page.flights().await.len(), 3, "each has its picture");
-        // Each is told to those who do not see its picture.
+        assert_eq!(page.flights().await.len(), 3, "each message has a marker");
+        // Each message also has a text for screen readers.
         let texts: Vec<String> = page
             .ask("return [...document.querySelectorAll('[data-message]')].map(e => e.textContent)")
             .await;
@@ -178,6 +179,7 @@ fn restart_returns_to_zero() {
     });
 }
 
+/// Clicks Restart and asserts that the run is back in its initial state.
 async fn begins_anew(page: &Page) {
     page.press("Restart").await;
     page.wait_until("the time is 0", async |page| page.time().await == 0.0)
@@ -192,8 +194,8 @@ async fn begins_anew(page: &Page) {
     assert_eq!(page.log().await, []);
 }
 
-/// What the golden transcript of a built-in scenario tells, but for messages that are sent and arrive: the
-/// page draws those.
+/// Returns the golden transcript of a built-in scenario without the sending and arrival of messages, which the page
+/// draws instead of listing.
 fn told_natively(id: &str) -> Vec<String> {
     let file = repository().join(format!("tests/library/{id}.txt"));
     let text = fs::read_to_string(file).expect("a golden file");
@@ -255,7 +257,7 @@ fn the_clock_follows_a_multi_paxos_run_and_its_edits() {
 fn time_stops_with_a_step_even_if_effects_run_late() {
     story(async |page| {
         page.open("").await;
-        // Yew takes every rendering for a slow one, and several frames pass before its effects.
+        // Yew now considers every render slow, and several frames pass before its effects run.
         let slow = "let now = Date.now();
             Date.now = () => now += 20;
             window.setTimeout = (later => (run, delay) => later(run, delay || 60))(setTimeout);

@@ -1,16 +1,16 @@
-//! A reader is asked what happens next, says so, and sees whether it was so.
+//! Tests quiz mode, which pauses before a key event and asks the user to predict it.
 
 use std::time::Duration;
 
 use site_tests::{Page, Pointer, key, story};
 
-/// What is read: the title and the text of a note, or of a question in its place.
+/// Returns the title and text of the current note or question.
 async fn read(page: &Page) -> String {
     let script = "return document.querySelector('.telling :is(h2, .now h2)')?.closest('.note')?.innerText ?? ''";
     page.ask(script).await
 }
 
-/// What the answers say.
+/// Returns the texts of the offered answers.
 async fn answers(page: &Page) -> Vec<String> {
     let script =
         "return [...document.querySelectorAll('.answers button span')].map(e => e.innerText)";
@@ -18,7 +18,7 @@ async fn answers(page: &Page) -> Vec<String> {
 }
 
 async fn is_asked(page: &Page, words: &str) {
-    page.wait_until(&format!("it asks {words:?}"), async |page| {
+    page.wait_until(&format!("the question contains {words:?}"), async |page| {
         let open: bool = page
             .ask("return document.documentElement.dataset.asks === 'true' && !document.querySelector('.answers .said')")
             .await;
@@ -28,23 +28,25 @@ async fn is_asked(page: &Page, words: &str) {
 }
 
 async fn is_told(page: &Page, words: &str) {
-    page.wait_until(&format!("it says {words:?}"), async |page| {
+    page.wait_until(&format!("the note contains {words:?}"), async |page| {
         read(page).await.contains(words)
     })
     .await;
 }
 
-/// Goes on to the next note or question, and says what is read there.
+/// Advances to the next note or question, and returns its text.
 async fn go_on(page: &Page) -> String {
     let before = read(page).await;
     page.strike("n").await;
-    page.wait_until("time stands still at something else", async |page| {
-        !page.state().await.playing && read(page).await != before
-    })
+    page.wait_until(
+        "playback stops at the next note or question",
+        async |page| !page.state().await.playing && read(page).await != before,
+    )
     .await;
     read(page).await
 }
 
+/// Opens the page with `query`, and then the lesson `late-proposer`.
 async fn lesson(page: &Page, query: &str) {
     page.use_screen(1440, 900).await;
     page.open(query).await;
@@ -55,7 +57,8 @@ async fn lesson(page: &Page, query: &str) {
     page.open_lesson(shown, "late-proposer").await;
 }
 
-/// All that can be read in the page, and what its controls are called.
+/// Returns all visible text, tooltips and accessible names, the diagram's labels up to the current time, and the page
+/// title.
 async fn seen(page: &Page) -> String {
     let script = "const seen = e => e.checkVisibility({ visibilityProperty: true });
         const named = [...document.querySelectorAll('[title], [aria-label]')].filter(seen);
@@ -72,16 +75,18 @@ async fn seen(page: &Page) -> String {
 fn the_late_proposer_is_asked_about_twice_and_nothing_gives_it_away() {
     story(async |page| {
         lesson(&page, "?predict&speed=5").await;
-        // Once to the end and back: all of it is recorded then.
+        // Go to the end and back first, so that the whole run is recorded and could leak.
         page.go_to_step(7).await;
-        page.wait_until("it is over", async |page| {
+        page.wait_until("playback has stopped", async |page| {
             let state = page.state().await;
             state.learned.is_some() && !state.playing
         })
         .await;
         page.strike(key::HOME).await;
-        page.wait_until("it is the beginning", async |page| page.time().await == 0.0)
-            .await;
+        page.wait_until("the run is back at its start", async |page| {
+            page.time().await == 0.0
+        })
+        .await;
         let mut asked = 0;
         while asked < 2 {
             let now = go_on(&page).await;
@@ -115,7 +120,7 @@ fn the_late_proposer_is_asked_about_twice_and_nothing_gives_it_away() {
             let offered = answers(&page).await;
             assert_eq!(offered.len(), 3);
             let wrong = offered.iter().position(|answer| answer.contains("World"));
-            page.strike(&(wrong.expect("it wants that") + 1).to_string())
+            page.strike(&(wrong.expect("World is an offered answer") + 1).to_string())
                 .await;
             is_told(&page, "Not quite. The answer: “Hello”").await;
             is_told(
@@ -156,14 +161,16 @@ fn nobody_is_asked_who_reads_alone_until_they_want_it() {
         page.press("Quiz me").await;
         page.press("Play").await;
         is_asked(&page, "Whose promise will decide what Q proposes?").await;
-        // It waits, however long that takes.
+        // The question waits for an answer indefinitely.
         page.stays("the question", Duration::from_millis(600), async |page| {
             read(page).await
         })
         .await;
         page.press("Quiz me").await;
-        page.wait_until("it is gone", async |page| answers(page).await.is_empty())
-            .await;
+        page.wait_until("the question is gone", async |page| {
+            answers(page).await.is_empty()
+        })
+        .await;
     });
 }
 
@@ -201,9 +208,10 @@ fn a_figure_asks_too_if_its_author_wants_that() {
         for _ in 0..3 {
             let before = shown(&page).await;
             page.ask::<()>(next).await;
-            page.wait_until("time stands still at something else", async |page| {
-                !page.state().await.playing && shown(page).await != before
-            })
+            page.wait_until(
+                "playback stops at the next note or question",
+                async |page| !page.state().await.playing && shown(page).await != before,
+            )
             .await;
         }
         assert!(
@@ -212,7 +220,7 @@ fn a_figure_asks_too_if_its_author_wants_that() {
                 .contains("Whose promise will decide what Q proposes?")
         );
         page.press("3 C").await;
-        page.wait_until("it says what was right", async |page| {
+        page.wait_until("the correct answer is shown", async |page| {
             shown(page).await.contains("The answer: B")
         })
         .await;

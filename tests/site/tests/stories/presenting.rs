@@ -1,4 +1,4 @@
-//! A teacher shows the page to a hall, with nothing in the hand but a clicker.
+//! Tests presentation mode, with a clicker (Page Down and Page Up) and with keyboard shortcuts.
 
 use site_tests::{Page, key, story};
 
@@ -7,8 +7,9 @@ async fn read(page: &Page) -> String {
     page.ask(script).await
 }
 
+/// Waits until playback has stopped and no message is moving.
 async fn rests(page: &Page) {
-    page.wait_until("time stands still", async |page| {
+    page.wait_until("playback has stopped", async |page| {
         let still = "return document.documentElement.dataset.pose === 'true'";
         !page.state().await.playing && page.ask(still).await
     })
@@ -20,8 +21,8 @@ async fn presents(page: &Page) -> bool {
         .await
 }
 
-/// The sizes of all letters that are seen, in pixels of a screen of 1920 × 1080, each with its text. A browser that
-/// fills the screen may have another one.
+/// Returns the font size and content of every visible text. Sizes are scaled to a screen of 1920 × 1080 pixels, because
+/// full screen may have another size.
 async fn letters(page: &Page) -> Vec<(f64, String)> {
     let script = "const texts = document.createTreeWalker(document.querySelector('.presents'), NodeFilter.SHOW_TEXT);
         const found = [], scale = Math.min(innerWidth / 1920, innerHeight / 1080);
@@ -75,7 +76,7 @@ fn a_smaller_projector_shows_the_same_as_large_as_it_can() {
             page.strike(key::PAGE_DOWN).await;
             rests(&page).await;
         }
-        page.wait_until("all of it is on the screen", async |page| {
+        page.wait_until("everything is on the screen", async |page| {
             let script = "const seen = document.querySelectorAll('.presents :is([data-process], .telling p, .walk button, .strip)');
                 return [...seen].every(e => { const r = e.getBoundingClientRect();
                     return r.left >= -1 && r.top >= -1 && r.right <= innerWidth + 1 && r.bottom <= innerHeight + 1; })
@@ -106,7 +107,7 @@ fn a_clicker_alone_leads_through_the_lessons() {
             page.strike(key::PAGE_DOWN).await;
             rests(&page).await;
             let before = titles.last().cloned().unwrap_or_default();
-            page.wait_until("something else is read", async |page| {
+            page.wait_until("the note has changed", async |page| {
                 read(page).await != before
             })
             .await;
@@ -129,43 +130,47 @@ fn a_desk_has_keys_for_all_else_and_the_focus_stays() {
         page.use_screen(1280, 800).await;
         page.open("?scenario=late-proposer&speed=20").await;
         page.strike("f").await;
-        page.wait_until("it is shown to the hall", presents).await;
+        page.wait_until("presentation mode is on", presents).await;
         let has_focus = "return document.activeElement !== document.body";
         page.wait_until("something has the focus", async |page| {
             page.ask(has_focus).await
         })
         .await;
         page.strike("c").await;
-        page.wait_until("it is chosen", async |page| {
+        page.wait_until("the value is chosen", async |page| {
             page.state().await.chosen.as_deref() == Some("Hello")
         })
         .await;
         page.strike("b").await;
         let blank =
             "return document.elementFromPoint(innerWidth / 2, innerHeight / 2).matches('.blank')";
-        page.wait_until("nothing is seen", async |page| page.ask(blank).await)
+        page.wait_until("the screen is blank", async |page| page.ask(blank).await)
             .await;
         let before = read(&page).await;
         page.strike(key::PAGE_DOWN).await;
-        page.wait_until("the picture is back", async |page| {
+        page.wait_until("the screen is no longer blank", async |page| {
             !page.ask::<bool>(blank).await
         })
         .await;
-        assert_eq!(read(&page).await, before, "and has not gone on");
+        assert_eq!(
+            read(&page).await,
+            before,
+            "the key did not advance the lesson"
+        );
         page.strike("3").await;
-        page.wait_until("it is the third lesson", async |page| {
+        page.wait_until("the third lesson is open", async |page| {
             read(page).await.starts_with("One value")
         })
         .await;
         page.strike(key::PAGE_DOWN).await;
         rests(&page).await;
         page.strike(key::PAGE_UP).await;
-        page.wait_until("it is the note before", async |page| {
+        page.wait_until("the previous note is shown", async |page| {
             read(page).await.starts_with("One value")
         })
         .await;
         page.strike("f").await;
-        page.wait_until("all of the page is back", async |page| {
+        page.wait_until("presentation mode is off", async |page| {
             !presents(page).await
         })
         .await;

@@ -1,13 +1,13 @@
-//! Somebody passes on a link, and a chat or a network shows what it leads to.
+//! Tests link previews: the Open Graph tags and images that chats and social networks show for a link.
 
 use serde_json::Value;
 use site_tests::{Host, Page, story};
 
-/// What a page says of itself to other sites, by name.
+/// A script that returns the page's Open Graph and Twitter tags by name.
 const SAYS: &str = "return Object.fromEntries([...document.querySelectorAll('meta[property], meta[name^=twitter]')]
     .map(meta => [meta.getAttribute('property') ?? meta.name, meta.content]))";
 
-/// What is wrong with what the page says of itself.
+/// Returns the problems with the page's preview: missing tags, or an image of the wrong size.
 async fn faults(page: &Page) -> Vec<String> {
     let says: Value = page.ask(SAYS).await;
     let mut faults = Vec::new();
@@ -51,25 +51,32 @@ fn the_page_and_the_article_have_a_card() {
 fn every_scenario_has_a_page_with_a_card() {
     story(async |page| {
         let folder = site_tests::repository().join("crates/scenario/src/scenario/library");
-        let files = std::fs::read_dir(folder).expect("the library is there");
+        let files = std::fs::read_dir(folder).expect("the library folder exists");
         let mut count = 0;
         for file in files.flatten() {
-            let text = std::fs::read_to_string(file.path()).expect("it can be read");
-            let scenario: Value = serde_json::from_str(&text).expect("it is JSON");
-            let id = scenario["id"].as_str().expect("it has an id");
+            let text = std::fs::read_to_string(file.path()).expect("the scenario file can be read");
+            let scenario: Value = serde_json::from_str(&text).expect("the scenario is JSON");
+            let id = scenario["id"].as_str().expect("the scenario has an id");
             page.read(&format!("scenario/{id}.html")).await;
             assert_eq!(faults(&page).await, [""; 0], "{id}");
             let (title, summary, leads, seen): (String, String, String, bool) = page
                 .ask("return [document.querySelector('h1').textContent, document.querySelector('.lede').textContent,
                     document.querySelector('a.open').getAttribute('href'), document.querySelector('figure img').naturalWidth > 0]")
                 .await;
-            assert_eq!(title, scenario["title"].as_str().expect("it has a title"));
+            assert_eq!(
+                title,
+                scenario["title"]
+                    .as_str()
+                    .expect("the scenario has a title")
+            );
             assert_eq!(
                 summary,
-                scenario["summary"].as_str().expect("it has a summary")
+                scenario["summary"]
+                    .as_str()
+                    .expect("the scenario has a summary")
             );
             assert_eq!(leads, format!("../?scenario={id}"));
-            assert!(seen, "{id}: its picture is there");
+            assert!(seen, "{id}: the image loads");
             count += 1;
         }
         assert!(count >= 25);
@@ -93,7 +100,7 @@ fn the_page_of_a_scenario_can_be_read_by_everybody() {
             .ask("return document.querySelector('a.open').href")
             .await;
         page.visit(&play).await;
-        page.wait_until("the playground is usable", async |page| {
+        page.wait_until("the playground is ready", async |page| {
             page.state().await.ready
         })
         .await;
@@ -133,7 +140,7 @@ fn a_build_that_knows_its_address_names_it_whole() {
     story(async |_page| {
         let host = Host::serve().await;
         host.tell_address("https://example.org/tools/paxos")
-            .expect("the address is one");
+            .expect("the URL is valid");
         for (name, image, of_its_own) in [
             ("index.html", "preview.png", ""),
             (

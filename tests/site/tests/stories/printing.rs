@@ -1,4 +1,4 @@
-//! Somebody prints a page with figures.
+//! Tests printing a page that embeds the playground.
 
 use std::time::Duration;
 
@@ -6,12 +6,12 @@ use site_tests::{Blog, Page, story};
 
 use crate::embedding::call;
 
-/// Whether the browser shows a page as it prints it: WebKit's window does not.
+/// Returns whether the browser can emulate printing, and reports the test as not checked if it cannot.
 pub fn prints() -> bool {
     !site_tests::skipped_in_webkit("it cannot emulate printing")
 }
 
-/// A dark page with a figure at its head, and one so far below that nobody comes near.
+/// Opens a dark page with one embed at the top, and two that are too far down to load.
 async fn blog(page: &Page) -> Blog {
     let figure = |id: &str| {
         format!(
@@ -31,7 +31,7 @@ async fn blog(page: &Page) -> Blog {
     blog
 }
 
-/// What is seen of this, from anything but a light picture up to nothing at all.
+/// Returns for each embed whether its frame is rendered, and whether its fallback image is.
 async fn seen(page: &Page) -> Vec<(bool, bool)> {
     page.ask(
         "return [...document.querySelectorAll('paxos-playground')].map(element => {
@@ -59,9 +59,9 @@ fn a_figure_is_printed_as_a_light_picture_of_its_moment() {
         assert_eq!(
             (&*scheme, &*ground),
             ("light", "rgb(255, 255, 255)"),
-            "light, though it is dark on the screen"
+            "a dark embed prints light"
         );
-        assert_eq!(controls, [""; 0], "nothing to press");
+        assert_eq!(controls, [""; 0], "no control is printed");
         assert!(!page.processes().await.is_empty());
         page.leave().await;
         page.prefer("media", "screen").await;
@@ -82,7 +82,7 @@ fn a_figure_that_was_never_loaded_is_printed_as_the_picture_inside() {
         let on_screen = seen(&page).await;
         assert_eq!(on_screen, [(true, false), (false, false), (false, false)]);
         page.prefer("media", "print").await;
-        page.wait_until("the other one is a picture", async |page| {
+        page.wait_until("the unloaded embed shows its image", async |page| {
             seen(page).await == [(true, false), (false, true), (false, false)]
         })
         .await;
@@ -92,7 +92,7 @@ fn a_figure_that_was_never_loaded_is_printed_as_the_picture_inside() {
                 return link.getClientRects().length > 0 && link.href.includes('/own/')",
             )
             .await;
-        assert!(bare, "and one without a picture says where it is");
+        assert!(bare, "an embed without an image shows a link");
     });
 }
 
@@ -103,13 +103,13 @@ fn every_figure_of_the_article_is_on_paper() {
             return;
         }
         page.read("paxos-explained.html").await;
-        page.wait_until("the elements are there", async |page| {
+        page.wait_until("the custom element is defined", async |page| {
             page.ask("return customElements.get('paxos-playground') !== undefined")
                 .await
         })
         .await;
         page.prefer("media", "print").await;
-        // What a browser does with a picture that is to be printed, and the driver does not.
+        // A browser loads lazy images before it prints, but print emulation does not.
         page.ask::<()>("for (const image of document.images) image.loading = 'eager'; return null")
             .await;
         let patient = page.clone().with_patience(Duration::from_secs(20));

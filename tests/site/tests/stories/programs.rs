@@ -1,4 +1,4 @@
-//! A user's program in a browser's worker, under the page's content security policy.
+//! Tests checking a user's program in a worker, under the page's content security policy.
 
 use std::time::Duration;
 

@@ -1,11 +1,11 @@
-//! Somebody proposes values of their own.
+//! Tests proposing values, including empty, very long and HTML values.
 
 use site_tests::{Page, story};
 
 const LONG: usize = 10_000;
 const MARKUP: &str = "<img src=x onerror=alert(1)>";
 
-/// Replace P, whose script proposes Hello, by a proposer that has nothing planned.
+/// Replaces P, whose script proposes Hello, with a proposer that has no script. Returns the new proposer's name.
 async fn replace_the_proposer(page: &Page) -> String {
     let before = page.processes().await;
     page.press("Add proposer").await;
@@ -177,6 +177,6 @@ fn markup_is_text() {
         let made: u32 = page
             .ask("return document.querySelectorAll('img, [onerror]').length")
             .await;
-        assert_eq!(made, 0, "no element is made of it");
+        assert_eq!(made, 0, "the value creates no element");
     });
 }

@@ -1,4 +1,4 @@
-//! Somebody asks the checker a question of their own.
+//! Tests custom queries to the model checker (reachability and termination), and checking with several threads.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use site_tests::{Page, story};
 
 use crate::checking::ends;
 
-/// Opens the checker's panel with one of the questions unfolded.
+/// Opens the model checker's panel and expands the section with this title.
 async fn ask(page: &Page, query: &str, question: &str) {
     page.open(query).await;
     page.press("Check every schedule").await;
@@ -33,7 +33,7 @@ fn a_state_is_sketched_and_the_way_there_plays() {
             "{words}"
         );
         page.press("Play it").await;
-        page.wait_until("the way plays", async |page| page.time().await > 0.0)
+        page.wait_until("the run plays", async |page| page.time().await > 0.0)
             .await;
     });
 }
@@ -88,7 +88,7 @@ fn a_duel_that_never_ends_plays_round_and_round() {
         let patient = page.with_patience(Duration::from_secs(60));
         let mut latest = 0.0;
         patient
-            .wait_until("it begins again", async |page| {
+            .wait_until("playback loops", async |page| {
                 let now = page.time().await;
                 let again = now < latest;
                 latest = now;
@@ -98,7 +98,7 @@ fn a_duel_that_never_ends_plays_round_and_round() {
     });
 }
 
-/// Where several workers may search, they find what one finds.
+/// Two threads must find the same states as one.
 #[test]
 fn a_long_check_has_several_threads() {
     story(async |page| {

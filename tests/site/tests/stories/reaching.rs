@@ -1,4 +1,5 @@
-//! The page reaches everybody: on phones, in the dark, with a screen reader.
+//! Tests accessibility: small screens, zoom, touch, overlapping text, announcements and axe-core's rules in both
+//! themes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,15 +11,15 @@ use crate::library::give;
 
 const DESK: (u32, u32) = (1440, 900);
 const PHONE: (u32, u32) = (390, 844);
-/// The controls of an open card, which covers part of the page.
+/// The selector for the controls of an open card, which covers part of the page.
 const CARD: &str = ".popover :is(button, input)";
 
-/// Everything fits the width of the screen, and every button can be hit.
+/// Asserts that the page fits the screen's width, and that every control is uncovered and large enough to tap.
 pub async fn fits(page: &Page, width: u32) {
     fits_in(page, width, "button:not(.skip), select, input").await;
 }
 
-/// The same for these controls.
+/// Like [`fits`], but checks only the controls that match this selector.
 async fn fits_in(page: &Page, width: u32, controls: &str) {
     page.settle().await;
     let wide: u32 = page
@@ -29,7 +30,7 @@ async fn fits_in(page: &Page, width: u32, controls: &str) {
         "the page is {wide} pixels wide on a screen of {width}"
     );
 
-    // Smaller than 24 by 24 is what WCAG 2.2 (2.5.8) calls too small to hit.
+    // WCAG 2.2 (2.5.8) requires targets of at least 24 by 24 pixels.
     let unreachable: Vec<String> = page
         .ask_with(
             "return [...document.querySelectorAll(arguments[0])]
@@ -56,7 +57,7 @@ async fn fits_in(page: &Page, width: u32, controls: &str) {
     assert_eq!(unreachable, [""; 0]);
 }
 
-/// The menu opens and fits too.
+/// Opens the menu, asserts that it fits, and closes it.
 async fn menu_fits(page: &Page, width: u32) {
     page.press("More").await;
     fits_in(page, width, ".menu.open button").await;
@@ -72,7 +73,7 @@ async fn play_by_touch(page: &Page) {
     .await;
 }
 
-/// What is said to those who do not see the page.
+/// Returns the current announcement for screen readers.
 async fn said(page: &Page) -> String {
     page.ask("return document.querySelector('p.unseen[role=status]').textContent")
         .await
@@ -89,17 +90,20 @@ fn what_happens_is_said() {
             ("Manual delivery", "You are the network now"),
         ] {
             page.press(button).await;
-            page.wait_until(&format!("{sentence:?} is said"), async |page| {
+            page.wait_until(&format!("{sentence:?} is announced"), async |page| {
                 said(page).await.contains(sentence)
             })
             .await;
         }
         page.open("?scenario=hello&speed=50&autoplay").await;
-        page.wait_until("what came out is said", async |page| {
+        page.wait_until("the outcome is announced", async |page| {
             said(page).await.contains("L learns “Hello”")
         })
         .await;
-        assert!(!said(&page).await.contains("promises"), "no chatter");
+        assert!(
+            !said(&page).await.contains("promises"),
+            "minor events are not announced"
+        );
     });
 }
 
@@ -180,7 +184,7 @@ fn everything_fits_on_the_narrowest_screen() {
 
 #[test]
 fn everything_fits_at_twice_the_size() {
-    // What a browser does with a page at 200 %: half as many pixels of the page on the screen.
+    // Zooming to 200% halves the viewport's size in CSS pixels.
     story(async |page| {
         for (width, height) in [(DESK.0 / 2, DESK.1 / 2), (640, 400)] {
             page.use_screen(width, height).await;
@@ -259,7 +263,7 @@ fn no_process_covers_another_ones_text() {
             covers_no_text(&page, "with four acceptors").await;
             page.propose("P", "Hello").await;
             page.play_until_learned("Hello").await;
-            covers_no_text(&page, "when all have something to tell").await;
+            covers_no_text(&page, "when every process shows a state").await;
         }
     });
 }
@@ -271,7 +275,7 @@ fn long_names_stay_in_their_shapes_and_hide_no_others() {
             page.use_screen(width, height).await;
             page.open("").await;
             give(&page, "long.json", LONG).await;
-            page.wait_until("it is open", async |page| {
+            page.wait_until("the file is open", async |page| {
                 page.with_role("acceptor").await.len() == 4
             })
             .await;
@@ -302,7 +306,7 @@ fn long_names_stay_in_their_shapes_and_hide_no_others() {
                 .ask("return [...document.querySelectorAll('[data-process] .who')].map(e => e.textContent)")
                 .await;
             assert_eq!(shown.len(), 5, "{shown:?}");
-            // Whoever listens hears all of it, after what is seen.
+            // The accessible name starts with the visible text and ends with the full name.
             let label: String = page
                 .ask("return document.querySelector('[data-process$=\"1b\"]').getAttribute('aria-label')")
                 .await;
@@ -358,6 +362,7 @@ fn no_label_of_a_quorum_covers_a_text() {
     });
 }
 
+/// Asserts that the texts of different processes do not overlap.
 async fn covers_no_text(page: &Page, when: &str) {
     let covered: Vec<String> = page
         .ask(
@@ -376,8 +381,8 @@ async fn covers_no_text(page: &Page, when: &str) {
     assert_eq!(covered, [""; 0], "{when}, {width} pixels wide");
 }
 
-/// axe-core has nothing to say about the page as it opens, in the middle of a run with a process
-/// selected, when the value is learned, when something is wrong, and with a complaint; in light and dark.
+/// Asserts that axe-core finds no violation in either theme, in each main state of the page: newly opened, during a
+/// run, with each panel and dialog, when no value can be chosen, and with an alert.
 async fn is_accessible(page: &Page, (width, height): (u32, u32)) {
     let mut complaints = BTreeMap::new();
     let mut look = async |when: &'static str| {
@@ -427,19 +432,19 @@ async fn is_accessible(page: &Page, (width, height): (u32, u32)) {
         page.select_process(acceptor).await;
         page.press(&format!("Crash {acceptor}")).await;
     }
-    page.wait_until("something is in the way", async |page| {
+    page.wait_until("an obstacle is shown", async |page| {
         page.obstacle().await.is_some()
     })
     .await;
     look("when something is wrong").await;
 
     page.open("?scenario=nope").await;
-    look("with a complaint").await;
+    look("with an alert").await;
 
     assert!(complaints.is_empty(), "{complaints:#?}");
 }
 
-/// What axe-core says of the page as it is now, in light, and of its colours in dark.
+/// Returns axe-core's violations in the light theme, and its color violations in the dark theme.
 async fn complaints_of(page: &Page) -> Vec<String> {
     const INK: &str = "return getComputedStyle(document.body).color";
     let mut complaints = page.accessibility_complaints().await;
@@ -455,7 +460,7 @@ async fn complaints_of(page: &Page) -> Vec<String> {
     complaints
 }
 
-/// axe-core has nothing to say of it.
+/// Asserts that axe-core finds no violation in either theme. `when` describes the page's state.
 pub async fn is_fine(page: &Page, when: &str) {
     assert_eq!(complaints_of(page).await, [""; 0], "{when}");
 }
@@ -474,7 +479,7 @@ fn axe_has_no_complaint_of_what_is_seldom_seen() {
             .await;
         is_fine(&page, "a check that found something").await;
         page.press("Play it").await;
-        page.wait_until("it is broken, and no other note fades in", async |page| {
+        page.wait_until("playback has stopped after the violation", async |page| {
             let broken = "return 'violation' in document.documentElement.dataset";
             page.ask(broken).await && !page.state().await.playing
         })

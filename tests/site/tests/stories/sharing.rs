@@ -1,10 +1,10 @@
-//! Somebody shares what is seen, and somebody else opens it.
+//! Tests sharing a run as a link, and opening valid and broken links.
 
 use site_tests::{Page, Pointer, State, key, story};
 
 use crate::keeping;
 
-/// What one person sees and another is to see.
+/// The state that a link must reproduce.
 #[derive(Debug, PartialEq)]
 struct Seen {
     state: State,
@@ -22,7 +22,7 @@ async fn seen(page: &Page) -> Seen {
     }
 }
 
-/// Presses Share and takes the address that the page offers, with the dialog closed again.
+/// Opens the Share dialog, closes it again, and returns the link's URL.
 async fn share(page: &Page) -> String {
     page.press("Share").await;
     let field = page.field("Link").await;
@@ -31,13 +31,13 @@ async fn share(page: &Page) -> String {
     address
 }
 
-/// What follows the number sign, to be opened by somebody who has never been here.
+/// Returns the fragment of a URL, including the `#`.
 fn link(address: &str) -> &str {
     let at = address.find('#').unwrap();
     &address[at..]
 }
 
-/// As another person's browser: nothing is kept, and the page is loaded anew.
+/// Opens a link as a new visitor would, with empty storage and a fresh page load.
 async fn elsewhere(page: &Page, link: &str) {
     page.forget().await;
     page.open(link).await;
@@ -67,7 +67,7 @@ fn the_link_holds_the_moment_that_the_screen_shows_and_time_goes_on_after_it() {
     });
 }
 
-/// How far across the stage a process stands: 0 is where P is, 1 where L is.
+/// Returns the horizontal position of a process, where 0 is P's position and 1 is L's.
 async fn across(page: &Page, process: &str) -> f64 {
     let (left, right) = (page.place_of("P").await.x, page.place_of("L").await.x);
     (page.place_of(process).await.x - left) / (right - left)
@@ -76,17 +76,19 @@ async fn across(page: &Page, process: &str) -> f64 {
 async fn crash(page: &Page, process: &str) {
     page.select_process(process).await;
     page.press(&format!("Crash {process}")).await;
-    page.wait_until("it is down", async |page| !page.is_up(process).await)
-        .await;
+    page.wait_until("the process is down", async |page| {
+        !page.is_up(process).await
+    })
+    .await;
 }
 
 #[test]
 fn what_is_shared_is_seen_by_somebody_else() {
     story(async |page| {
         page.open("?speed=50").await;
-        // A cluster of one's own, with a process moved, and a run with two branches.
+        // Build a custom cluster with a moved process, and a run with two branches.
         page.press("Add acceptor").await;
-        page.wait_until("there are four", async |page| {
+        page.wait_until("there are four acceptors", async |page| {
             page.with_role("acceptor").await.len() == 4
         })
         .await;
@@ -116,7 +118,7 @@ fn what_is_shared_is_seen_by_somebody_else() {
         let there = across(&page, "B").await;
         assert!((there - place).abs() < 0.005, "{there} {place}");
         assert_eq!(page.alerts().await, [""; 0]);
-        // And it can go on from there.
+        // The shared run can be continued.
         page.play_until_learned("Hello").await;
     });
 }
@@ -144,7 +146,7 @@ fn the_address_is_copied_or_there_to_be_copied() {
         )
         .await;
         page.press("Share").await;
-        page.wait_until("it says so", async |page| {
+        page.wait_until("the link is reported as copied", async |page| {
             page.notices().await.join(" ").contains("Link copied.")
         })
         .await;
@@ -163,7 +165,7 @@ fn the_address_is_copied_or_there_to_be_copied() {
             );
             page.ask::<()>(&script).await;
             page.press("Share").await;
-            page.wait_until("it says what to do", async |page| {
+            page.wait_until("the link is reported as selected", async |page| {
                 page.notices()
                     .await
                     .join(" ")
@@ -215,7 +217,10 @@ fn a_broken_link_leaves_the_page_usable_and_says_why() {
             assert_eq!(images, 0);
         }
         page.open("?autoplay#1AAAA").await;
-        assert!(!page.state().await.playing, "nothing of it runs");
+        assert!(
+            !page.state().await.playing,
+            "a broken link does not autoplay"
+        );
         page.step().await;
     });
 }
@@ -245,12 +250,14 @@ fn another_address_opens_another_run_and_the_old_ones_stay() {
         assert_eq!(seen(&page).await, two);
         assert_eq!(page.runs().await, 2);
         page.follow("#1nonsense").await;
-        page.wait_until("it is said", async |page| !page.alerts().await.is_empty())
-            .await;
+        page.wait_until("the broken link is reported", async |page| {
+            !page.alerts().await.is_empty()
+        })
+        .await;
         assert_eq!(page.runs().await, 2);
-        // The first one again is there already.
+        // Opening the first link again reuses its run.
         page.follow(link(&first)).await;
-        page.wait_until("it is shown", async |page| {
+        page.wait_until("the first run is shown", async |page| {
             page.processes().await == one.processes
         })
         .await;
@@ -277,19 +284,23 @@ fn a_link_does_not_cost_the_session_that_was_kept() {
         let said = page.notices().await.join(" ");
         assert!(said.contains("Run 1 is saved"), "{said}");
         page.open("").await;
-        assert_eq!(seen(&page).await, kept, "to look at a link changes nothing");
-        // Whoever does something there keeps both.
+        assert_eq!(
+            seen(&page).await,
+            kept,
+            "viewing a link leaves the session unchanged"
+        );
+        // Acting in the linked run saves both runs.
         page.open("?scenario=duel").await;
         page.open(link(&address)).await;
         page.step().await;
-        page.wait_until("both are kept", async |page| {
+        page.wait_until("both runs are saved", async |page| {
             let runs = "return JSON.parse(localStorage.getItem('paxos-session')).runs.length";
             page.ask::<u32>(runs).await == 2
         })
         .await;
         page.open("?scenario=duel").await;
         page.open(link(&address)).await;
-        assert_eq!(page.runs().await, 2, "opened again it is there once");
+        assert_eq!(page.runs().await, 2, "reopening the link adds no run");
         page.choose("Run", 0).await;
         page.wait_until("the old run is shown", async |page| !page.is_up("A").await)
             .await;
@@ -307,10 +318,12 @@ fn what_is_too_long_for_an_address_is_a_file() {
         )
         .await;
         page.propose("P", &"long ".repeat(2_000)).await;
-        page.wait_until("it is proposed", async |page| page.state().await.playing)
-            .await;
+        page.wait_until("the value is proposed", async |page| {
+            page.state().await.playing
+        })
+        .await;
         page.press("Share").await;
-        page.wait_until("it says why", async |page| {
+        page.wait_until("a notice names the limit", async |page| {
             page.notices().await.join(" ").contains("the limit is 8000")
         })
         .await;

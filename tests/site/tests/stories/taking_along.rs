@@ -1,10 +1,10 @@
-//! Somebody takes the picture along: as a drawing that moves, and as a video.
+//! Tests exporting a run as an animated SVG and as a video.
 
 use std::time::Duration;
 
 use site_tests::{Page, story};
 
-/// Catches what the page saves: names and bytes, as numbers.
+/// A script that intercepts downloads, and records their names and bytes in `window.saved`.
 pub const CATCH: &str = "window.saved = [];
     const files = new Map(), real = URL.createObjectURL;
     URL.createObjectURL = blob => { const address = real.call(URL, blob); files.set(address, blob); return address; };
@@ -13,34 +13,35 @@ pub const CATCH: &str = "window.saved = [];
         files.get(this.href).arrayBuffer().then(bytes => saved.push({ name, bytes: new Uint8Array(bytes) }));
     }; return null";
 
-/// Opens the dialog in which runs are taken along.
+/// Intercepts downloads and opens the Share dialog at its video options.
 async fn share(page: &Page) {
     page.ask::<()>(CATCH).await;
     page.press("Share").await;
     choose_destination(page, "platform").await;
-    // A video up to this moment is short.
+    // Export only up to the current time, to keep the video short.
     page.ask::<()>("const part = document.querySelector('.destinations select'); if (part) part.selectedIndex = 1; return null")
             .await;
 }
 
+/// Selects an export destination in the Share dialog.
 pub async fn choose_destination(page: &Page, destination: &str) {
     let choose = format!(
         "const choice = document.querySelector('[name=destination][value={destination}]'); choice?.click(); return !!choice"
     );
-    page.wait_until("the destinations are there", async |page| {
+    page.wait_until("the destinations are listed", async |page| {
         page.ask(&choose).await
     })
     .await;
 }
 
 pub async fn says(page: &Page, what: &str) {
-    page.wait_until(&format!("it says “{what}”"), async |page| {
+    page.wait_until(&format!("a notice contains “{what}”"), async |page| {
         page.notices().await.join(" ").contains(what)
     })
     .await;
 }
 
-/// The first thing has happened: a video of that is short.
+/// Opens a scenario and takes one step, which makes for a short video.
 async fn begin(page: &Page) {
     page.open("?scenario=late-proposer").await;
     page.step().await;
@@ -55,11 +56,11 @@ fn a_run_is_saved_as_a_drawing_that_moves() {
         choose_destination(&page, "readme").await;
         page.press("Download animated SVG").await;
         says(&page, "Saved hello-animated.svg: ").await;
-        page.wait_until("the file is there", async |page| {
+        page.wait_until("the file is downloaded", async |page| {
             page.ask::<usize>("return saved.length").await == 1
         })
         .await;
-        // As a page shows it that has it in an <img>.
+        // Load the file as an `<img>` would.
         let width: u32 = page
             .ask_later(
                 "const done = arguments[arguments.length - 1], { bytes } = saved[0], image = new Image();
@@ -76,11 +77,11 @@ fn a_run_is_saved_as_a_drawing_that_moves() {
     });
 }
 
-/// The length that a WebM says that it has, in milliseconds: the element 0x4489, a number of eight bytes.
+/// A script that reads the saved WebM's duration in milliseconds: the element 0x4489, an eight-byte float.
 const WEBM_DURATION: &str = "const { bytes } = saved[0], view = new DataView(bytes.buffer);
     const at = bytes.findIndex((byte, at) => byte === 0x44 && bytes[at + 1] === 0x89 && bytes[at + 2] === 0x88);
     return at < 0 ? null : view.getFloat64(at + 3)";
-/// The same for an MP4, whose `mvhd` box has a time scale and a duration.
+/// A script that reads the saved MP4's duration in milliseconds from its `mvhd` box.
 const MP4_DURATION: &str = "const { bytes } = saved[0], view = new DataView(bytes.buffer);
     const at = new TextDecoder('latin1').decode(bytes).indexOf('mvhd');
     return at < 0 ? null : 1000 * view.getUint32(at + 20) / view.getUint32(at + 16)";
@@ -90,31 +91,32 @@ const WITHOUT_H264: &str = "const ask = VideoEncoder.isConfigSupported.bind(Vide
     VideoEncoder.isConfigSupported = async settings => settings.codec.startsWith('avc') ? { supported: false } : ask(settings);
     return null";
 
+/// Saves a video and checks its file signature, its duration and the warning about MP4.
 async fn assert_saves_video(page: Page, is_mp4: bool) {
     share(&page).await;
     page.press("Save as video").await;
-    // As long as the video is, and more where others work on the machine.
+    // Encoding can take as long as the video, and longer on a busy machine.
     let page = page.with_patience(Duration::from_secs(60));
     let (extension, at, signature, duration) = match is_mp4 {
         true => ("mp4", 4, *b"ftyp", MP4_DURATION),
         false => ("webm", 0, [0x1a, 0x45, 0xdf, 0xa3], WEBM_DURATION),
     };
     says(&page, &format!("Saved late-proposer.{extension}: ")).await;
-    page.wait_until("the file is there", async |page| {
+    page.wait_until("the file is downloaded", async |page| {
         page.ask::<usize>("return saved.length").await == 1
     })
     .await;
     let begins: Vec<u8> = page.ask("return [...saved[0].bytes.slice(0, 8)]").await;
     assert_eq!(begins[at..at + 4], signature);
     let duration: Option<f64> = page.ask(duration).await;
-    let duration = duration.expect("it says how long it is");
+    let duration = duration.expect("the video has a duration");
     assert!((4_000.0..30_000.0).contains(&duration), "{duration}");
     let warns =
         "return document.querySelector('.destinations').innerText.includes('cannot encode MP4')";
     assert_eq!(page.ask::<bool>(warns).await, !is_mp4);
     assert!(
         page.has_button("Save as video").await,
-        "there can be another"
+        "another video can be saved"
     );
 }
 
@@ -122,7 +124,7 @@ async fn assert_saves_video(page: Page, is_mp4: bool) {
 fn a_run_is_saved_as_a_video() {
     story(async |page| {
         begin(&page).await;
-        // On Linux it falls over its own encoder, and the page does not ask it.
+        // WebKit's video encoder fails on Linux, so the page does not use it.
         if site_tests::skipped_in_webkit("its video encoder fails on Linux") {
             return;
         }
@@ -155,11 +157,11 @@ fn a_video_is_cancelled_and_nothing_is_left_of_it() {
         page.press("Cancel video").await;
         says(&page, "The video was canceled.").await;
         assert_eq!(page.focused_name().await, "Save as video");
-        // Who closes the dialog does not wait for it either.
+        // Closing the dialog also cancels the video.
         page.press("Save as video").await;
         page.press("Close share").await;
         let window = Duration::from_secs(2);
-        page.stays("nothing is saved", window, async |page| {
+        page.stays("the number of downloads", window, async |page| {
             page.ask::<usize>("return saved.length").await
         })
         .await;

@@ -1,4 +1,4 @@
-//! Somebody walks through the story of a scenario, and goes after goals.
+//! Tests a scenario's notes in the sandbox, and challenges.
 
 use site_tests::{Page, Point, story};
 
@@ -7,6 +7,7 @@ async fn note(page: &Page) -> String {
     page.ask(script).await
 }
 
+/// Clicks `button` and waits for the note with the title `to`.
 async fn walk(page: &Page, button: &str, to: &str) {
     page.press(button).await;
     page.wait_until(&format!("the note is {to:?}"), async |page| {
@@ -34,21 +35,25 @@ fn the_notes_are_walked_at_ones_own_pace_and_the_buttons_stay() {
         walk(&page, NEXT, "They promise").await;
         walk(&page, NEXT, "P has a majority").await;
         walk(&page, NEXT, "Chosen").await;
-        page.wait_until("it is chosen", async |page| {
+        page.wait_until("the value is chosen", async |page| {
             page.state().await.chosen.as_deref() == Some("Hello")
         })
         .await;
-        assert_eq!(page.state().await.learned, None, "nobody knows yet");
+        assert_eq!(
+            page.state().await.learned,
+            None,
+            "the value is not learned yet"
+        );
         walk(&page, NEXT, "L knows").await;
-        page.wait_until("it is learned", async |page| {
+        page.wait_until("the value is learned", async |page| {
             page.state().await.learned.as_deref() == Some("Hello")
         })
         .await;
         walk(&page, NEXT, "Your turn").await;
-        assert!(!page.state().await.playing, "nothing is waited for");
+        assert!(!page.state().await.playing, "playback has stopped");
         walk(&page, BACK, "L knows").await;
         walk(&page, BACK, "Chosen").await;
-        page.wait_until("it is not known any more", async |page| {
+        page.wait_until("the value is no longer learned", async |page| {
             page.state().await.learned.is_none()
         })
         .await;
@@ -61,24 +66,24 @@ fn the_story_follows_while_it_plays_and_is_walked_by_keys() {
     story(async |page| {
         page.open("?speed=50").await;
         page.play_until_learned("Hello").await;
-        page.wait_until("the note is of this moment", async |page| {
+        page.wait_until("the last note is shown", async |page| {
             note(page).await == "Your turn"
         })
         .await;
         page.strike("p").await;
-        page.wait_until("it is the one before", async |page| {
+        page.wait_until("the previous note is shown", async |page| {
             note(page).await == "L knows"
         })
         .await;
         page.strike("n").await;
-        page.wait_until("it is the next", async |page| {
+        page.wait_until("the next note is shown", async |page| {
             note(page).await == "Your turn"
         })
         .await;
     });
 }
 
-/// What is read in the place of the notes, title and text.
+/// Returns the title and text in the notes panel.
 async fn read(page: &Page) -> String {
     let script = "return document.querySelector('.story .now')?.innerText ?? ''";
     page.ask(script).await
@@ -93,7 +98,7 @@ fn two_quick_presses_go_two_notes_back() {
         }
         page.press(BACK).await;
         walk(&page, BACK, "P asks").await;
-        page.wait_until("time stands still there", async |page| {
+        page.wait_until("playback stops at that note", async |page| {
             let still = "return document.documentElement.dataset.pose === 'true'";
             page.ask::<bool>(still).await && note(page).await == "P asks"
         })
@@ -125,12 +130,12 @@ fn notes_give_way_to_what_the_reader_did_and_come_back_before_it() {
         walk(&page, NEXT, "They promise").await;
         page.select_process("A").await;
         page.press("Crash A").await;
-        page.wait_until("the notes give way", async |page| {
+        page.wait_until("the user's experiment replaces the notes", async |page| {
             read(page).await.starts_with("Your experiment")
         })
         .await;
         page.press(BACK).await;
-        page.wait_until("it is the note before the change", async |page| {
+        page.wait_until("the note before the crash is shown", async |page| {
             note(page).await == "They promise"
         })
         .await;
@@ -142,10 +147,12 @@ fn a_scenario_ends_where_it_says_and_goes_on_if_one_likes() {
     story(async |page| {
         page.open("?scenario=duel&speed=100").await;
         page.press("Play").await;
-        page.wait_until("it has begun", async |page| page.time().await > 0.0)
+        page.wait_until("playback has started", async |page| page.time().await > 0.0)
             .await;
-        page.wait_until("it stands still", async |page| !page.state().await.playing)
-            .await;
+        page.wait_until("playback has stopped", async |page| {
+            !page.state().await.playing
+        })
+        .await;
         let said = page.notices().await.join(" ");
         assert!(
             said.contains("The scenario ends here, at 1600 ms"),
@@ -154,8 +161,10 @@ fn a_scenario_ends_where_it_says_and_goes_on_if_one_likes() {
         let end = page.time().await;
         assert!(end <= 1600.0);
         page.press("Play").await;
-        page.wait_until("it goes on", async |page| page.time().await > 1700.0)
-            .await;
+        page.wait_until("playback continues", async |page| {
+            page.time().await > 1700.0
+        })
+        .await;
     });
 }
 
@@ -163,16 +172,17 @@ async fn aim(page: &Page, goal: &str) {
     page.press("Challenges").await;
     let script = "for (const b of document.querySelectorAll('.goals li button'))
         if (b.textContent.includes(arguments[0])) { b.click(); return true } return false";
-    page.wait_until(&format!("{goal:?} can be aimed at"), async |page| {
+    page.wait_until(&format!("{goal:?} is offered"), async |page| {
         page.ask_with(script, vec![goal.into()]).await
     })
     .await;
-    page.wait_until("the goal is there", async |page| {
+    page.wait_until("the challenge has started", async |page| {
         !standing(page).await.is_empty()
     })
     .await;
 }
 
+/// Returns the challenge's `data-standing`: `open`, `fine` (solved) or `wrong` (disqualified).
 async fn standing(page: &Page) -> String {
     page.ask("return document.querySelector('[data-goal]')?.dataset.standing ?? ''")
         .await
@@ -187,8 +197,10 @@ fn a_goal_is_reached_by_doing_it_and_remembered() {
         page.step().await;
         page.select_process("P").await;
         page.press("Crash P").await;
-        page.wait_until("it is reached", async |page| standing(page).await == "fine")
-            .await;
+        page.wait_until("the challenge is solved", async |page| {
+            standing(page).await == "fine"
+        })
+        .await;
         page.press("Challenges").await;
         let list: String = page
             .ask("return document.querySelector('.goals').innerText")
@@ -204,12 +216,12 @@ fn the_impossible_goal_is_answered_by_the_checker() {
         page.open("").await;
         aim(&page, "Two values, by the rules").await;
         page.press("Ask the model checker").await;
-        page.wait_until("no schedule does it", async |page| {
+        page.wait_until("the check finds no violation", async |page| {
             let script = "return document.querySelector('.checker')?.dataset.check ?? ''";
             page.ask::<String>(script).await == "holds"
         })
         .await;
-        page.wait_until("that settles it", async |page| {
+        page.wait_until("the challenge is solved", async |page| {
             standing(page).await == "fine"
         })
         .await;
@@ -228,7 +240,7 @@ fn a_goal_does_not_count_with_a_rule_broken() {
         let script =
             "document.querySelector('[data-rule=own-value-always] input').click(); return null";
         page.ask::<()>(script).await;
-        page.wait_until("it does not count", async |page| {
+        page.wait_until("the attempt is disqualified", async |page| {
             standing(page).await == "wrong"
         })
         .await;

@@ -1,11 +1,11 @@
-//! Somebody goes back in time, does something else, and opens other scenarios.
+//! Tests moving back in time, branches and the space-time diagram.
 
 use site_tests::{Page, key, story};
 
 async fn back(page: &Page) {
     let before = page.log().await.len();
     page.press("Step back").await;
-    page.wait_until("the last thing has not happened", async |page| {
+    page.wait_until("the last event is undone", async |page| {
         page.log().await.len() < before
     })
     .await;
@@ -21,7 +21,7 @@ fn the_diagram_follows_a_process_as_long_as_it_is_there() {
         };
         page.choose("Show", 4).await;
         assert_eq!(shown(&page).await, "messages of B");
-        // C and L have other numbers then.
+        // Removing A changes the indexes of the later processes.
         page.select_process("A").await;
         page.press("Remove A").await;
         page.wait_until("A is gone", async |page| {
@@ -31,7 +31,7 @@ fn the_diagram_follows_a_process_as_long_as_it_is_there() {
         assert_eq!(shown(&page).await, "messages of B");
         page.select_process("B").await;
         page.press("Remove B").await;
-        page.wait_until("all is shown", async |page| {
+        page.wait_until("all messages are shown", async |page| {
             shown(page).await == "all messages"
         })
         .await;
@@ -49,7 +49,7 @@ fn the_diagram_gets_more_room_by_its_edge() {
         let before = height(&page).await;
         page.tab_to("Height of the diagram").await;
         page.strike(key::UP).await;
-        page.wait_until("it is higher", async |page| {
+        page.wait_until("the diagram is taller", async |page| {
             (height(page).await - before - 24.0).abs() < 1.0
         })
         .await;
@@ -80,8 +80,11 @@ fn acting_in_the_past_opens_a_branch_and_the_old_future_stays() {
         })
         .await;
         page.play_until_learned("Hello").await;
-        page.wait_until("all is as it was", async |page| page.log().await == whole)
-            .await;
+        page.wait_until(
+            "the events are those of the original branch",
+            async |page| page.log().await == whole,
+        )
+        .await;
     });
 }
 
@@ -111,18 +114,24 @@ fn scenarios_are_gone_through_backwards() {
         for id in ["late-proposer", "duel", "own-value-always", "amnesia"] {
             page.open(&format!("?scenario={id}&speed=100&autoplay"))
                 .await;
-            page.wait_until("it is over", async |page| !page.state().await.playing)
-                .await;
+            page.wait_until("playback has stopped", async |page| {
+                !page.state().await.playing
+            })
+            .await;
             let end = page.time().await;
-            // More than happens in one instant.
+            // Step back over more events than happen in one instant.
             for _ in 0..8 {
                 page.strike(",").await;
             }
-            page.wait_until("it is before", async |page| page.time().await < end)
-                .await;
+            page.wait_until("the time has gone back", async |page| {
+                page.time().await < end
+            })
+            .await;
             page.strike(key::HOME).await;
-            page.wait_until("it is the beginning", async |page| page.time().await == 0.0)
-                .await;
+            page.wait_until("the run is back at its start", async |page| {
+                page.time().await == 0.0
+            })
+            .await;
         }
     });
 }

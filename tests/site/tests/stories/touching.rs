@@ -1,13 +1,14 @@
-//! Somebody is the network: messages, links and partitions, by pointer and by keyboard.
+//! Tests direct manipulation of the stage: dropping and duplicating messages, cutting links, partitions and zoom.
 
 use std::time::Duration;
 
 use site_tests::{Page, Pointer, key, story};
 
+/// Opens the default scenario and steps until its three Prepare messages are in flight.
 async fn sent(page: &Page) {
     page.open("").await;
     page.step().await;
-    page.wait_until("three are on their way", async |page| {
+    page.wait_until("three messages are in flight", async |page| {
         page.messages().await.len() == 3
     })
     .await;
@@ -16,7 +17,7 @@ async fn sent(page: &Page) {
 async fn touch_a_flight(page: &Page, pointer: Pointer) {
     let at = page.centre_of("[data-flight] .touch").await;
     page.tap(pointer, at).await;
-    page.wait_until("its card is open", async |page| {
+    page.wait_until("the card is open", async |page| {
         page.has_button("Drop").await
     })
     .await;
@@ -28,8 +29,10 @@ fn a_message_is_touched_and_dropped() {
         sent(&page).await;
         touch_a_flight(&page, Pointer::Mouse).await;
         page.press("Drop").await;
-        page.wait_until("it is gone", async |page| page.messages().await.len() == 2)
-            .await;
+        page.wait_until("the message is gone", async |page| {
+            page.messages().await.len() == 2
+        })
+        .await;
         assert!(page.log_says("you dropped it").await);
     });
 }
@@ -40,7 +43,7 @@ fn a_message_is_doubled_and_delivered_by_touch() {
         sent(&page).await;
         touch_a_flight(&page, Pointer::Touch).await;
         page.press("Duplicate").await;
-        page.wait_until("there are two of it", async |page| {
+        page.wait_until("the message is duplicated", async |page| {
             page.messages().await.len() == 4
         })
         .await;
@@ -99,18 +102,18 @@ fn a_line_parts_the_cluster_and_it_heals() {
             y: stage.y + 110.0,
         };
         page.drag(Pointer::Mouse, from, to).await;
-        page.wait_until("it says so", async |page| {
+        page.wait_until("the partition is drawn", async |page| {
             page.ask::<bool>("return document.querySelectorAll('.islands path').length === 2")
                 .await
         })
         .await;
         page.press("Play").await;
-        page.wait_until("nothing gets through", async |page| {
+        page.wait_until("a message is lost", async |page| {
             page.log_says("lost").await
         })
         .await;
         page.press("Heal").await;
-        page.wait_until("it is whole", async |page| {
+        page.wait_until("the partition is healed", async |page| {
             page.ask::<bool>("return document.querySelectorAll('.islands path').length === 0")
                 .await
         })
@@ -127,7 +130,7 @@ fn a_finger_picks_one_side_on_the_stage() {
         page.tap(Pointer::Touch, page.place_of("P").await).await;
         page.press("Split").await;
         page.press("Play").await;
-        page.wait_until("P reaches nobody", async |page| {
+        page.wait_until("P's message is lost", async |page| {
             page.log_says("from P to C is lost").await
         })
         .await;
@@ -141,7 +144,7 @@ fn a_link_is_cut_one_way_from_the_card_of_a_process() {
         page.select_process("P").await;
         page.press("Links").await;
         page.press("Cut P → A").await;
-        page.wait_until("it is drawn", async |page| {
+        page.wait_until("the cut link is drawn", async |page| {
             page.ask::<bool>(
                 "return document.querySelector('.links .severed').getAttribute('d') !== ''",
             )
@@ -166,8 +169,10 @@ fn the_network_loses_all_when_told_so() {
             page.log_says("lost").await
         })
         .await;
-        page.wait_until("it is over", async |page| !page.state().await.playing)
-            .await;
+        page.wait_until("playback has stopped", async |page| {
+            !page.state().await.playing
+        })
+        .await;
         assert_eq!(page.state().await.chosen, None);
     });
 }
@@ -180,7 +185,7 @@ fn a_process_gets_another_name() {
         page.press("Rename").await;
         page.type_into("New name for A", "Alice").await;
         page.strike(key::ENTER).await;
-        page.wait_until("it is Alice", async |page| {
+        page.wait_until("A is renamed", async |page| {
             page.processes().await.contains(&"Alice".to_owned())
         })
         .await;
@@ -193,12 +198,12 @@ fn the_stage_is_seen_closer_and_whole_again() {
         page.open("").await;
         let far = page.place_of("P").await.distance(page.place_of("L").await);
         page.strike("+").await;
-        page.wait_until("they are further apart", async |page| {
+        page.wait_until("the stage is zoomed in", async |page| {
             page.place_of("P").await.distance(page.place_of("L").await) > far * 1.2
         })
         .await;
         page.press("Fit: show everything").await;
-        page.wait_until("it is as before", async |page| {
+        page.wait_until("the zoom is reset", async |page| {
             (page.place_of("P").await.distance(page.place_of("L").await) - far).abs() < 2.0
         })
         .await;
@@ -211,12 +216,12 @@ fn why_a_button_is_off_is_said_to_a_finger_too() {
         page.open("").await;
         let button = page.place_of_button("Fit: show everything").await;
         page.tap(Pointer::Touch, button).await;
-        page.wait_until("it is said", async |page| {
+        page.wait_until("the reason is shown", async |page| {
             let said = page.notices().await.join(" ");
             said.contains("Not possible now: everything is shown.")
         })
         .await;
-        assert!(page.alerts().await.is_empty(), "nothing is wrong");
+        assert!(page.alerts().await.is_empty(), "the reason is not an alert");
     });
 }
 
@@ -225,7 +230,7 @@ trait Counted {
 }
 
 impl Counted for Page {
-    /// Whether the event was told, also while another tab is shown.
+    /// Switches from the Messages tab to the event list and back, and returns whether an event contains `text`.
     async fn log_count(&self, text: &str) -> bool {
         self.press("Events").await;
         let said = self.log_says(text).await;
@@ -234,8 +239,8 @@ impl Counted for Page {
     }
 }
 
-/// A finger goes down on the diagram, moves by this much, and leaves. A browser that is steered by a test has not
-/// always one, so the page is told of it.
+/// Swipes a finger across the diagram by this many pixels. It uses synthetic events, because not every driver supports
+/// touch.
 async fn swipe(page: &Page, across: i32, down: i32) {
     let script = format!(
         "const diagram = document.querySelector('svg.diagram');
@@ -265,7 +270,7 @@ fn a_finger_that_scrolls_past_the_diagram_leaves_time_alone() {
         .await;
         assert_eq!(page.time().await, time);
         swipe(&page, -60, 5).await;
-        page.wait_until("it goes with a finger that moves along it", async |page| {
+        page.wait_until("a horizontal swipe changes the time", async |page| {
             page.time().await != time
         })
         .await;

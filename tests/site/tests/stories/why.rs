@@ -1,15 +1,16 @@
-//! Somebody asks why: the log, the rules, what everybody holds.
+//! Tests the panels that explain a run (events, rules and state), the diagram's time cursor, and undo.
 
 use site_tests::key;
 use site_tests::{Page, story};
 
-/// Hello is over; says when.
+/// Plays the default scenario to its end, and returns the final time.
 async fn over(page: &Page) -> f64 {
     page.open("?speed=50").await;
     page.play_until_learned("Hello").await;
     page.time().await
 }
 
+/// Clicks the first row of the event list that contains `text`.
 async fn row(page: &Page, text: &str) {
     let script = "for (const b of document.querySelectorAll('ol[aria-label=Events] button'))
         if (b.textContent.includes(arguments[0])) { b.click(); return true } return false";
@@ -24,14 +25,15 @@ fn a_row_of_the_log_leads_to_its_moment_and_the_future_stays_in_sight() {
     story(async |page| {
         let end = over(&page).await;
         row(&page, "“Hello” is chosen").await;
-        page.wait_until("it is the moment of choice", async |page| {
-            page.state().await.learned.is_none()
-        })
+        page.wait_until(
+            "the run is back before the value was learned",
+            async |page| page.state().await.learned.is_none(),
+        )
         .await;
         assert_eq!(page.state().await.chosen.as_deref(), Some("Hello"));
         assert!(page.time().await < end);
         row(&page, "learns").await;
-        page.wait_until("it is known again", async |page| {
+        page.wait_until("the value is learned again", async |page| {
             page.state().await.learned.is_some()
         })
         .await;
@@ -50,7 +52,7 @@ fn the_log_is_filtered_by_a_word() {
         })
         .await;
         page.type_into("Filter events", "nonsense").await;
-        page.wait_until("it says that there is none", async |page| {
+        page.wait_until("the list says that nothing matches", async |page| {
             let script = "return document.querySelector('.log').innerText";
             page.ask::<String>(script)
                 .await
@@ -60,7 +62,7 @@ fn the_log_is_filtered_by_a_word() {
     });
 }
 
-/// A step, while the log is not shown.
+/// Takes a step and waits on the diagram's cursor, for tests in which the event list is hidden.
 async fn step(page: &Page) {
     let cursor = "return document.querySelector('svg.diagram').getAttribute('aria-valuetext')";
     let before: String = page.ask(cursor).await;
@@ -71,6 +73,7 @@ async fn step(page: &Page) {
     .await;
 }
 
+/// Returns the pseudocode lines that ran in the last step, each with its process.
 async fn ran(page: &Page) -> Vec<String> {
     page.ask("return [...document.querySelectorAll('[data-ran]')].map(e => e.dataset.line + ' ' + e.dataset.ran)")
         .await
@@ -97,8 +100,10 @@ fn the_lines_that_ran_are_marked_step_by_step() {
 fn a_rule_is_broken_in_a_run_of_its_own() {
     story(async |page| {
         page.open("?scenario=late-proposer&speed=50&autoplay").await;
-        page.wait_until("it is over", async |page| !page.state().await.playing)
-            .await;
+        page.wait_until("playback has stopped", async |page| {
+            !page.state().await.playing
+        })
+        .await;
         page.press("Rules").await;
         page.ask::<()>(
             "document.querySelector('[data-rule=own-value-always] input').click(); return null",
@@ -148,20 +153,28 @@ fn time_is_scrubbed_by_pointer_and_by_keys() {
         let script = "document.querySelector('svg.diagram').focus(); return null";
         page.ask::<()>(script).await;
         page.strike(key::LEFT).await;
-        page.wait_until("it is earlier", async |page| page.time().await < end)
-            .await;
+        page.wait_until("the time has gone back", async |page| {
+            page.time().await < end
+        })
+        .await;
         page.strike(key::END).await;
-        page.wait_until("it is the end", async |page| page.time().await == end)
-            .await;
+        page.wait_until("the run is at its end", async |page| {
+            page.time().await == end
+        })
+        .await;
         let middle = page.centre_of("svg.diagram").await;
         let start = middle.offset(-200.0, 0.0);
         page.drag(site_tests::Pointer::Mouse, middle, start).await;
-        page.wait_until("it is earlier again", async |page| page.time().await < end)
-            .await;
+        page.wait_until("the time has gone back again", async |page| {
+            page.time().await < end
+        })
+        .await;
         page.ask::<()>(script).await;
         page.strike(key::HOME).await;
-        page.wait_until("it is the beginning", async |page| page.time().await == 0.0)
-            .await;
+        page.wait_until("the run is back at its start", async |page| {
+            page.time().await == 0.0
+        })
+        .await;
     });
 }
 
