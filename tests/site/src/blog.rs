@@ -29,15 +29,15 @@ impl Blog {
             None => HeaderName::from_static("x-no-policy"),
         };
         let policy = policy.unwrap_or_default();
-        Self::answer(move || async move { ([(name, policy)], Html(page)) }, &[]).await
+        Self::start(move || async move { ([(name, policy)], Html(page)) }, &[]).await
     }
 
     /// Serves `page`, and adds `headers` to every response, including those for the copy of the site.
     pub async fn with_headers(page: String, headers: &[(&'static str, &'static str)]) -> Self {
-        Self::answer(move || async move { Html(page) }, headers).await
+        Self::start(move || async move { Html(page) }, headers).await
     }
 
-    async fn answer<T: 'static>(
+    async fn start<T: 'static>(
         answer: impl Handler<T, ()>,
         headers: &[(&'static str, &'static str)],
     ) -> Self {
@@ -68,12 +68,12 @@ impl Blog {
     }
 
     /// Returns the page's URL. Its origin differs from the site's only by port.
-    pub fn address(&self) -> String {
+    pub fn url(&self) -> String {
         format!("http://127.0.0.1:{}/", self.port)
     }
 
     /// Returns the page's URL with the host name `localhost`, which the browser treats as cross-site.
-    pub fn foreign_address(&self) -> String {
+    pub fn cross_site_url(&self) -> String {
         format!("http://localhost:{}/", self.port)
     }
 }
@@ -86,33 +86,33 @@ impl Drop for Blog {
 
 impl Page {
     /// Returns the site's URL, with a trailing slash.
-    pub fn site(&self) -> &str {
+    pub fn base_url(&self) -> &str {
         &self.base
     }
 
     /// Navigates to any URL, without waiting for the playground.
-    pub async fn visit(&self, address: &str) {
-        self.did(format!("visits {address}"));
-        let opened = self.session.goto(address).await;
+    pub async fn visit(&self, url: &str) {
+        self.record_action(format!("visits {url}"));
+        let opened = self.session.goto(url).await;
         opened.unwrap_or_else(|error| panic!("the page does not open: {error}"));
     }
 
     /// Switches to the frame of the `<paxos-playground>` element with this zero-based index, and waits until it is
     /// ready.
-    pub async fn enter(&self, number: usize) {
+    pub async fn enter_embed(&self, number: usize) {
         let script = "const all = document.querySelectorAll('paxos-playground');
             return all[arguments[0]]?.shadowRoot?.querySelector('iframe[src]') ?? null";
-        self.enter_found(script, number).await;
+        self.enter_frame_found_by(script, number).await;
     }
 
     /// Switches to the plain `<iframe>` with this zero-based index, and waits until it is ready.
-    pub async fn enter_plain(&self, number: usize) {
+    pub async fn enter_iframe(&self, number: usize) {
         let script = "return document.querySelectorAll('iframe')[arguments[0]] ?? null";
-        self.enter_found(script, number).await;
+        self.enter_frame_found_by(script, number).await;
     }
 
     /// Switches to the frame that `script` returns for `number`, and waits until it is ready.
-    async fn enter_found(&self, script: &str, number: usize) {
+    async fn enter_frame_found_by(&self, script: &str, number: usize) {
         let what = format!("embed {number} has a frame");
         let frame = self
             .wait_for(&what, async |page| {
@@ -124,19 +124,19 @@ impl Page {
         // A cross-site frame may move to another browser process meanwhile, and the script then returns null.
         let ready = "return document.documentElement?.dataset.ready === 'true'";
         self.wait_until("the frame is ready", async |page| {
-            page.ask::<Option<bool>>(ready).await == Some(true)
+            page.eval::<Option<bool>>(ready).await == Some(true)
         })
         .await;
     }
 
     /// Switches back to the top-level page.
-    pub async fn leave(&self) {
+    pub async fn leave_frame(&self) {
         let left = self.session.enter_default_frame().await;
         left.expect("the top-level page exists");
     }
 
     /// Runs `body` as an async function in the page and returns its result. A thrown error is returned as a string.
-    pub async fn promised<T: serde::de::DeserializeOwned>(&self, body: &str) -> T {
+    pub async fn eval_async<T: serde::de::DeserializeOwned>(&self, body: &str) -> T {
         let script = format!(
             "const done = arguments[arguments.length - 1];
             (async () => {{ {body} }})().then(done, error => done(String(error)))"

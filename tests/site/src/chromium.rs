@@ -6,10 +6,10 @@ use std::fs;
 use serde_json::{Value, json};
 use thirtyfour::{WebDriver, WindowHandle};
 
-use crate::driver::{Profile, connect, find_program, held, start_telling};
-use crate::engine::Outcome;
-use crate::running::Running;
-use crate::wire::Wire;
+use crate::connection::Connection;
+use crate::driver::{Profile, connect, find_program, spawn_and_parse, supervised};
+use crate::engine::BrowserResult;
+use crate::pool::PooledBrowser;
 
 /// The flags for a headless browser without background network traffic.
 const FLAGS: [&str; 10] = [
@@ -32,8 +32,8 @@ const FLAGS: [&str; 10] = [
 /// machine.
 pub struct Chromium {
     pub session: WebDriver,
-    pub running: Cell<Option<Running>>,
-    wire: Wire,
+    pub browser_process: Cell<Option<PooledBrowser>>,
+    devtools: Connection,
 }
 
 impl Chromium {
@@ -41,37 +41,37 @@ impl Chromium {
     ///
     /// # Errors
     /// Fails if the browser or its driver is missing. The message says how to install it.
-    pub async fn start() -> Outcome<Self> {
-        let running = Running::take(start).await?;
-        let wire = Wire::connect(&running.address).await;
+    pub async fn start() -> BrowserResult<Self> {
+        let browser_process = PooledBrowser::take(start).await?;
+        let devtools = Connection::connect(&browser_process.url).await;
         let chromium = Self {
-            session: running.session.clone(),
-            running: Cell::new(Some(running)),
-            wire,
+            session: browser_process.session.clone(),
+            browser_process: Cell::new(Some(browser_process)),
+            devtools,
         };
         let tab = chromium.new_tab().await?;
-        let turned = chromium.session.switch_to_window(tab).await;
-        turned.map_err(|error| error.to_string())?;
+        let switched = chromium.session.switch_to_window(tab).await;
+        switched.map_err(|error| error.to_string())?;
         // Discard the console messages of earlier tests.
         chromium.console().await?;
         Ok(chromium)
     }
 
     /// Opens another tab in the foreground. It shares the storage of the other tabs.
-    pub async fn new_tab(&self) -> Outcome<WindowHandle> {
+    pub async fn new_tab(&self) -> BrowserResult<WindowHandle> {
         let empty = json!({ "url": "about:blank" });
-        let tab = self.wire.command("Target.createTarget", empty).await?;
+        let tab = self.devtools.command("Target.createTarget", empty).await?;
         let tab = tab["targetId"].as_str().expect("the new tab has an id");
         Ok(WindowHandle::from(tab.to_owned()))
     }
 
-    pub async fn before_load(&self, script: &str) -> Outcome<()> {
+    pub async fn add_init_script(&self, script: &str) -> BrowserResult<()> {
         let params = json!({ "source": script });
         self.command("Page.addScriptToEvaluateOnNewDocument", params)
             .await
     }
 
-    pub async fn console(&self) -> Outcome<Vec<String>> {
+    pub async fn console(&self) -> BrowserResult<Vec<String>> {
         let entries = self.session.browser_log().await;
         let entries = entries.map_err(|error| error.to_string())?;
         let lines = entries
@@ -80,7 +80,7 @@ impl Chromium {
         Ok(lines.collect())
     }
 
-    pub async fn screen(&self, width: u32, height: u32) -> Outcome<()> {
+    pub async fn set_viewport(&self, width: u32, height: u32) -> BrowserResult<()> {
         let phone = width < 600;
         let metrics =
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": phone });
@@ -91,7 +91,7 @@ impl Chromium {
             .await
     }
 
-    pub async fn prefer(&self, feature: &str, value: &str) -> Outcome<()> {
+    pub async fn emulate_media(&self, feature: &str, value: &str) -> BrowserResult<()> {
         let media = match feature {
             "media" => json!({ "media": value }),
             _ => json!({ "features": [{ "name": feature, "value": value }] }),
@@ -99,40 +99,40 @@ impl Chromium {
         self.command("Emulation.setEmulatedMedia", media).await
     }
 
-    async fn command(&self, name: &str, params: Value) -> Outcome<()> {
+    async fn command(&self, name: &str, params: Value) -> BrowserResult<()> {
         let done = self.session.cdp().send_raw(name, params).await;
         done.map(drop).map_err(|error| error.to_string())
     }
 }
 
 /// Starts the driver and a browser with a new profile.
-async fn start() -> Outcome<Running> {
+async fn start() -> BrowserResult<PooledBrowser> {
     let browser = find_program(&["chromium", "google-chrome"])?;
     let driver = find_program(&["chromedriver"])?;
     let folder = Profile::new();
     let command = || {
-        let mut command = held(&driver, &folder);
+        let mut command = supervised(&driver, &folder);
         command.arg("--port=0");
         command
     };
-    let (driver, port) = start_telling(command, port).await;
+    let (driver, port) = spawn_and_parse(command, parse_port).await;
     let profile = format!("--user-data-dir={}", folder.0.display());
     let args: Vec<&str> = FLAGS.into_iter().chain([profile.as_str()]).collect();
-    let wanted = json!({
+    let capabilities = json!({
         "browserName": "chrome",
         "goog:chromeOptions": { "binary": browser, "args": args },
         "goog:loggingPrefs": { "browser": "ALL" },
     });
-    let session = connect(port, wanted).await;
-    let told = fs::read_to_string(folder.0.join("DevToolsActivePort"));
-    let told = told.map_err(|error| error.to_string())?;
-    let (port, path) = told
+    let session = connect(port, capabilities).await;
+    let contents = fs::read_to_string(folder.0.join("DevToolsActivePort"));
+    let contents = contents.map_err(|error| error.to_string())?;
+    let (port, path) = contents
         .split_once('\n')
         .expect("DevToolsActivePort has a port and a path");
     let home = session.window().await;
-    Ok(Running {
+    Ok(PooledBrowser {
         home: home.map_err(|error| error.to_string())?,
-        address: format!("ws://127.0.0.1:{port}{path}"),
+        url: format!("ws://127.0.0.1:{port}{path}"),
         session,
         processes: vec![driver],
         profile: folder,
@@ -140,7 +140,7 @@ async fn start() -> Outcome<Running> {
 }
 
 /// Parses the port from the line in which the driver announces it.
-fn port(line: &str) -> Option<u16> {
+fn parse_port(line: &str) -> Option<u16> {
     let (_, port) = line.split_once("started successfully on port ")?;
     port.trim_end_matches('.').parse().ok()
 }

@@ -7,7 +7,7 @@ use thirtyfour::prelude::{By, WebElement};
 use thirtyfour::{ElementId, SessionId};
 
 use crate::gestures::{Pointer, key};
-use crate::page::{Page, vanished};
+use crate::page::{Page, is_stale};
 use crate::stage::Point;
 
 /// A kind of control that tests look for.
@@ -49,30 +49,30 @@ impl Page {
 
     /// Returns whether a button with this name is visible now.
     pub async fn has_button(&self, name: &str) -> bool {
-        there(self.look_for(Role::Button, name).await).is_some()
+        ignore_stale(self.find_control(Role::Button, name).await).is_some()
     }
 
     /// Clicks the button with this accessible name.
-    pub async fn press(&self, name: &str) {
-        self.did(format!("clicks {name:?}"));
+    pub async fn click_button(&self, name: &str) {
+        self.record_action(format!("clicks {name:?}"));
         let button = self.button(name).await;
         let pressed = self.click(&button).await;
         pressed.unwrap_or_else(|error| panic!("{name:?} cannot be clicked: {error}"));
     }
 
     /// Clicks a button, and first opens `menu` if the button is not visible, as on a narrow screen.
-    pub async fn press_in(&self, menu: &str, name: &str) {
+    pub async fn click_in_menu(&self, menu: &str, name: &str) {
         if !self.has_button(name).await && self.has_button(menu).await {
-            self.press(menu).await;
+            self.click_button(menu).await;
         }
-        self.press(name).await;
+        self.click_button(name).await;
     }
 
     /// Enters a value in a proposer's field and presses Enter.
     pub async fn propose(&self, proposer: &str, value: &str) {
         self.paste_into(&format!("Value for {proposer}"), value)
             .await;
-        self.strike(key::ENTER).await;
+        self.press_key(key::ENTER).await;
     }
 
     /// Returns whether the control with this name is hidden in the sandbox's closed menu.
@@ -81,7 +81,7 @@ impl Page {
                 .filter(e => !e.closest('dialog') && (e.ariaLabel ?? e.textContent) === arguments[0]);
             return !document.querySelector('dialog:modal') && !named.some(e => e.checkVisibility({ visibilityProperty: true }))
                 && named.some(e => e.closest('.popup:not(.open) .items')) && document.querySelector('.popup').checkVisibility({ visibilityProperty: true })";
-        self.ask_with(script, vec![name.into()]).await
+        self.eval_with(script, vec![name.into()]).await
     }
 
     /// Opens the folded group that hides the control with this name, if there is one.
@@ -89,21 +89,21 @@ impl Page {
         let script = "for (const control of document.querySelectorAll('details:is(.fold, .asks):not([open]) :is(button, select)'))
                 if ((control.ariaLabel ?? control.textContent) === arguments[0]) control.closest('details:is(.fold, .asks)').open = true;
             return null";
-        self.ask_with::<()>(script, vec![name.into()]).await;
+        self.eval_with::<()>(script, vec![name.into()]).await;
     }
 
     /// Moves the slider of a lesson to a step, counted from 1.
     pub async fn go_to_step(&self, step: usize) {
-        self.did(format!("goes to step {step}"));
+        self.record_action(format!("goes to step {step}"));
         let script = "const slider = document.querySelector('.steps input');
             slider.value = arguments[0];
             slider.dispatchEvent(new Event('input', { bubbles: true }));
             return null";
-        self.ask_with::<()>(script, vec![step.into()]).await;
+        self.eval_with::<()>(script, vec![step.into()]).await;
     }
 
     /// Selects the option at this zero-based position, and returns its text.
-    pub async fn choose(&self, label: &str, position: usize) -> String {
+    pub async fn select_option(&self, label: &str, position: usize) -> String {
         let select = self.select(label).await;
         let options = select.find_all(By::Tag("option")).await;
         let options = options.expect("a select has options");
@@ -111,7 +111,7 @@ impl Page {
             .get(position)
             .unwrap_or_else(|| panic!("{label:?} has only {} options", options.len()));
         let text = option.text().await.expect("an option has a text");
-        self.did(format!("chooses {text:?} as {label}"));
+        self.record_action(format!("chooses {text:?} as {label}"));
         // WebKit selects an option only if the `<select>` is in view, and compares it with the value at the last focus.
         // Smooth scrolling would still be moving the page at the next click.
         let script = "const [select] = arguments;
@@ -119,13 +119,13 @@ impl Page {
             select.focus();
             return null";
         let select = select.to_json().expect("an element is JSON");
-        self.ask_with::<()>(script, vec![select]).await;
+        self.eval_with::<()>(script, vec![select]).await;
         option.click().await.expect("an option can be chosen");
         if self
-            .ask("return document.querySelector('.popup.open') !== null")
+            .eval("return document.querySelector('.popup.open') !== null")
             .await
         {
-            self.press("More").await;
+            self.click_button("More").await;
         }
         text
     }
@@ -133,36 +133,36 @@ impl Page {
     /// Opens the library's scenario `id` in the sandbox. `shown` is the title on the button that opens the library.
     pub async fn open_scenario(&self, shown: &str, id: &str) {
         self.open_lesson(shown, id).await;
-        self.press("Open in sandbox").await;
+        self.click_button("Open in sandbox").await;
     }
 
     /// Opens the library's scenario `id` as a lesson. `shown` is the title on the button that opens the library.
     pub async fn open_lesson(&self, shown: &str, id: &str) {
-        self.press(&format!("Scenarios: {shown}")).await;
+        self.click_button(&format!("Scenarios: {shown}")).await;
         // The entry may exist before its dialog is open.
         let script =
             "const b = document.querySelector(`dialog[open] [data-scenario='${arguments[0]}']`);
             b?.click(); return b !== null";
         self.wait_until(&format!("there is the scenario {id}"), async |page| {
-            page.ask_with(script, vec![id.into()]).await
+            page.eval_with(script, vec![id.into()]).await
         })
         .await;
     }
 
     /// Returns the texts of a `<select>`'s options, or an empty list if it is not visible.
     pub async fn options(&self, label: &str) -> Vec<String> {
-        let Some(select) = there(self.look_for(Role::Select, label).await) else {
+        let Some(select) = ignore_stale(self.find_control(Role::Select, label).await) else {
             return vec![];
         };
         let script = "return [...arguments[0].options].map(o => o.text.trim())";
         let select = select.to_json().expect("an element is JSON");
-        self.ask_with(script, vec![select]).await
+        self.eval_with(script, vec![select]).await
     }
 
     /// Replaces the text of a field by typing each key.
     pub async fn type_into(&self, label: &str, text: &str) {
-        self.did(format!("types {text:?} into {label:?}"));
-        self.empty(label).await;
+        self.record_action(format!("types {text:?} into {label:?}"));
+        self.clear_field(label).await;
         if text.is_empty() {
             return;
         }
@@ -172,22 +172,22 @@ impl Page {
 
     /// Replaces the text of a field with a single insertion, as pasting does.
     pub async fn paste_into(&self, label: &str, text: &str) {
-        self.did(format!(
+        self.record_action(format!(
             "pastes {} characters into {label:?}",
             text.chars().count()
         ));
-        self.empty(label).await;
+        self.clear_field(label).await;
         let script = "document.execCommand('insertText', false, arguments[0]); return null";
-        self.ask_with::<()>(script, vec![text.into()]).await;
+        self.eval_with::<()>(script, vec![text.into()]).await;
     }
 
     /// Clears a field and leaves it focused.
-    pub async fn empty(&self, label: &str) {
+    pub async fn clear_field(&self, label: &str) {
         let field = self.field(label).await;
         let clicked = self.click(&field).await;
         clicked.expect("a field can be clicked");
-        self.hold(key::CONTROL, "a").await;
-        self.strike(key::BACKSPACE).await;
+        self.press_with_modifier(key::CONTROL, "a").await;
+        self.press_key(key::BACKSPACE).await;
     }
 
     /// Scrolls an element into view and clicks it. Not every driver scrolls nested containers by itself.
@@ -213,26 +213,26 @@ impl Page {
     }
 
     /// Returns the visible text that a control's `aria-describedby` refers to.
-    pub async fn description(&self, control: &WebElement) -> String {
+    pub async fn accessible_description(&self, control: &WebElement) -> String {
         let script = "return (arguments[0].getAttribute('aria-describedby') ?? '').split(/\\s+/)
             .map(id => id && document.getElementById(id)).filter(e => e && e.checkVisibility())
             .map(e => e.innerText.trim()).join(' ')";
         let control = control.to_json().expect("an element is JSON");
-        self.ask_with(script, vec![control]).await
+        self.eval_with(script, vec![control]).await
     }
 
     /// Returns the accessible names of all visible buttons.
     pub async fn button_names(&self) -> Vec<String> {
         let mut names = vec![];
-        let shown = self.shown(Role::Button, "").await.map(Some);
-        for button in there(shown).unwrap_or_default() {
-            names.extend(there(self.label(&button).await.map(Some)));
+        let shown = self.visible_candidates(Role::Button, "").await.map(Some);
+        for button in ignore_stale(shown).unwrap_or_default() {
+            names.extend(ignore_stale(self.accessible_name(&button).await.map(Some)));
         }
         names
     }
 
     /// Returns the computed role and accessible name of each visible heading, landmark and control, in document order.
-    pub async fn heard(&self) -> Vec<(String, String)> {
+    pub async fn roles_and_names(&self) -> Vec<(String, String)> {
         let script = "return [...document.querySelectorAll(`h1, h2, h3, header, main, aside, form[aria-label],
             section[aria-label], [role], button, a[href], input, select, textarea, summary`)]
             .filter(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('[aria-hidden=true], [inert]'))";
@@ -244,31 +244,31 @@ impl Page {
                 .elements()
                 .map(Some)
         });
-        let mut heard = vec![];
+        let mut named = vec![];
         for element in found.await {
-            let role = self.session.cmd(Computed("role", element.element_id()));
+            let role = self.session.cmd(GetComputed("role", element.element_id()));
             let role = role.await.and_then(|role| role.value());
-            let name = self.label(&element).await;
-            heard.extend(role.ok().zip(name.ok()));
+            let name = self.accessible_name(&element).await;
+            named.extend(role.ok().zip(name.ok()));
         }
-        heard
+        named
     }
 
     /// Returns the accessible name of the focused element.
     pub async fn focused_name(&self) -> String {
         let focused = self.session.active_element().await;
         let focused = focused.expect("an element has the focus, if only the body");
-        self.label(&focused).await.unwrap_or_default()
+        self.accessible_name(&focused).await.unwrap_or_default()
     }
 
     /// Waits for a control, and opens the menu or the collapsed group that hides it.
     async fn control(&self, role: Role, name: &str) -> WebElement {
         let what = format!("there is a {role:?} called {name:?}");
         self.wait_for(&what, async |page| {
-            let found = page.look_for(role, name).await?;
+            let found = page.find_control(role, name).await?;
             if found.is_none()
                 && page.is_in_menu(name).await
-                && let Some(menu) = page.look_for(Role::Button, "More").await?
+                && let Some(menu) = page.find_control(Role::Button, "More").await?
             {
                 page.click(&menu).await?;
             } else if found.is_none() {
@@ -280,10 +280,10 @@ impl Page {
     }
 
     /// Returns the visible control with this role and name. Panics if there are two.
-    async fn look_for(&self, role: Role, name: &str) -> WebDriverResult<Option<WebElement>> {
+    async fn find_control(&self, role: Role, name: &str) -> WebDriverResult<Option<WebElement>> {
         let mut found = None;
-        for element in self.shown(role, name).await? {
-            if self.label(&element).await? == name {
+        for element in self.visible_candidates(role, name).await? {
+            if self.accessible_name(&element).await? == name {
                 assert!(found.is_none(), "two {role:?}s are called {name:?}");
                 found = Some(element);
             }
@@ -293,7 +293,7 @@ impl Page {
 
     /// Returns the visible elements of a role whose accessible name could be `name`. Filtering them in one script saves
     /// time, because the browser computes names one request at a time.
-    async fn shown(&self, role: Role, name: &str) -> WebDriverResult<Vec<WebElement>> {
+    async fn visible_candidates(&self, role: Role, name: &str) -> WebDriverResult<Vec<WebElement>> {
         let script = "const byId = id => document.getElementById(id)?.textContent;
             const sources = e => [e.ariaLabel, e.textContent, e.title, e.value, e.placeholder, e.alt,
                 ...(e.getAttribute('aria-labelledby') ?? '').split(/\\s+/).map(byId),
@@ -311,25 +311,25 @@ impl Page {
         found.elements()
     }
 
-    async fn label(&self, element: &WebElement) -> WebDriverResult<String> {
-        let label = Computed("label", element.element_id());
+    async fn accessible_name(&self, element: &WebElement) -> WebDriverResult<String> {
+        let label = GetComputed("label", element.element_id());
         self.session.cmd(label).await?.value()
     }
 }
 
 /// Unwraps the result of a lookup, and treats an element that has gone stale as not found.
-fn there<T>(looked: WebDriverResult<Option<T>>) -> Option<T> {
+fn ignore_stale<T>(looked: WebDriverResult<Option<T>>) -> Option<T> {
     looked.unwrap_or_else(|error| {
-        assert!(vanished(&error), "the lookup failed: {error}");
+        assert!(is_stale(&error), "the lookup failed: {error}");
         None
     })
 }
 
 /// The WebDriver command that gets an element's computed `role` or `label` (its accessible name).
 #[derive(Debug)]
-struct Computed(&'static str, ElementId);
+struct GetComputed(&'static str, ElementId);
 
-impl FormatRequestData for Computed {
+impl FormatRequestData for GetComputed {
     fn format_request(&self, session: &SessionId) -> RequestData {
         let Self(what, element) = self;
         let path = format!("session/{session}/element/{element}/computed{what}");

@@ -18,13 +18,14 @@ use crate::site::repository;
 
 const START_LIMIT: Duration = Duration::from_secs(30);
 /// The number of attempts to start a driver.
-const STARTS: u32 = 4;
+const START_ATTEMPTS: u32 = 4;
 const REQUEST_LIMIT: Duration = Duration::from_secs(60);
 
 /// Opens a WebDriver session with these capabilities through the driver on `port`.
-pub async fn connect(port: u16, wanted: Value) -> WebDriver {
-    let wanted: Capabilities = serde_json::from_value(wanted).expect("capabilities are an object");
-    WebDriver::builder(format!("http://127.0.0.1:{port}"), wanted)
+pub async fn connect(port: u16, capabilities: Value) -> WebDriver {
+    let capabilities: Capabilities =
+        serde_json::from_value(capabilities).expect("capabilities are an object");
+    WebDriver::builder(format!("http://127.0.0.1:{port}"), capabilities)
         .request_timeout(REQUEST_LIMIT)
         .connect()
         .await
@@ -33,7 +34,7 @@ pub async fn connect(port: u16, wanted: Value) -> WebDriver {
 
 /// A shell script that runs a program, kills its process group when standard input closes, and then deletes `$FOLDER`.
 /// Nothing else would delete that folder when the test process exits.
-const HELD: &str = r#"
+const SUPERVISOR: &str = r#"
     trap : TERM
     "$@" &
     cat >/dev/null
@@ -43,63 +44,68 @@ const HELD: &str = r#"
     rm -rf "$FOLDER"
 "#;
 
-/// Returns a command that runs `program` under [`HELD`]. The program and its children stop when [`let_go`] is called,
-/// or when the test process exits.
-pub fn held(program: &Path, folder: &Profile) -> Command {
+/// Returns a command that runs `program` under [`SUPERVISOR`]. The program and its children stop when [`terminate`] is
+/// called, or when the test process exits.
+pub fn supervised(program: &Path, folder: &Profile) -> Command {
     let mut command = Command::new("/bin/sh");
-    command.args(["-c", HELD, "sh"]).arg(program);
+    command.args(["-c", SUPERVISOR, "sh"]).arg(program);
     command.env("FOLDER", &folder.0).process_group(0);
     command.stdin(Stdio::piped()).stderr(Stdio::null());
     command
 }
 
-/// Stops a process that was started with [`held`], and waits for it to exit.
-pub async fn let_go(mut process: Child) {
+/// Stops a process that was started with [`supervised`], and waits for it to exit.
+pub async fn terminate(mut process: Child) {
     drop(process.stdin.take());
     if let Err(error) = process.wait().await {
         eprintln!("the driver did not stop: {error}");
     }
 }
 
-/// Spawns a command and reads its output until `tells` extracts a value from a line, such as the port that a driver
+/// Spawns a command and reads its output until `parse` extracts a value from a line, such as the port that a driver
 /// chose.
 ///
 /// A driver exits if another process takes its port before it has bound both IPv4 and IPv6, so this tries up to
-/// [`STARTS`] times.
-pub async fn start_telling<T>(
+/// [`START_ATTEMPTS`] times.
+pub async fn spawn_and_parse<T>(
     mut command: impl FnMut() -> Command,
-    tells: impl Fn(&str) -> Option<T>,
+    parse: impl Fn(&str) -> Option<T>,
 ) -> (Child, T) {
-    let mut said = String::new();
-    for _ in 0..STARTS {
+    let mut printed = String::new();
+    for _ in 0..START_ATTEMPTS {
         let mut program = command()
             .stdout(Stdio::piped())
             .spawn()
             .expect("the driver starts");
-        let told = timeout(START_LIMIT, listen(&mut program, &tells)).await;
-        match told.expect("the driver prints its port within 30 s") {
-            Ok(told) => return (program, told),
-            Err(last) => said = last,
+        let parsed = timeout(START_LIMIT, read_until_parsed(&mut program, &parse)).await;
+        match parsed.expect("the driver prints its port within 30 s") {
+            Ok(parsed) => return (program, parsed),
+            Err(last) => printed = last,
         }
     }
-    panic!("the driver exited {STARTS} times without printing its port; its output was:\n{said}");
+    panic!(
+        "the driver exited {START_ATTEMPTS} times without printing its port; its output was:\n{printed}"
+    );
 }
 
-/// Reads a program's output until `tells` extracts a value from a line, and then discards the rest so that the pipe
+/// Reads a program's output until `parse` extracts a value from a line, and then discards the rest so that the pipe
 /// never fills. If the program exits first, the error contains its output.
-async fn listen<T>(program: &mut Child, tells: impl Fn(&str) -> Option<T>) -> Result<T, String> {
+async fn read_until_parsed<T>(
+    program: &mut Child,
+    parse: impl Fn(&str) -> Option<T>,
+) -> Result<T, String> {
     let output = program.stdout.take().expect("its output is piped");
     let mut lines = BufReader::new(output).lines();
-    let mut said = String::new();
+    let mut printed = String::new();
     while let Ok(Some(line)) = lines.next_line().await {
-        if let Some(told) = tells(&line) {
+        if let Some(parsed) = parse(&line) {
             tokio::spawn(async move { while let Ok(Some(_)) = lines.next_line().await {} });
-            return Ok(told);
+            return Ok(parsed);
         }
-        said.push_str(&line);
-        said.push('\n');
+        printed.push_str(&line);
+        printed.push('\n');
     }
-    Err(said)
+    Err(printed)
 }
 
 /// A temporary folder for a browser profile, which is deleted on drop.

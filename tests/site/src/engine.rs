@@ -8,11 +8,11 @@ use tokio::time::timeout;
 
 use crate::chromium::Chromium;
 use crate::firefox::Firefox;
-use crate::story::END_LIMIT;
+use crate::runner::CLEANUP_LIMIT;
 use crate::webkit::WebKit;
 
 /// The result of a browser operation, with a readable message as its error.
-pub type Outcome<T> = Result<T, String>;
+pub type BrowserResult<T> = Result<T, String>;
 
 /// The browser of one test, with the operations that standard WebDriver lacks.
 pub enum Engine {
@@ -23,7 +23,7 @@ pub enum Engine {
 
 impl Engine {
     /// Opens a clean tab in the browser that `PAXOS_BROWSER` names. The default is Chromium.
-    pub async fn start() -> Outcome<Self> {
+    pub async fn start() -> BrowserResult<Self> {
         let name = env::var("PAXOS_BROWSER").unwrap_or_default();
         match name.as_str() {
             "" | "chromium" => {
@@ -53,32 +53,34 @@ impl Engine {
         }
     }
 
-    /// Cleans up after a test and returns the browser to the pool. Quits the browser instead if `well` is false or the
-    /// cleanup fails.
-    pub async fn quit(&self, well: bool) -> Outcome<()> {
-        let running = match self {
-            Self::Chromium(it) => &it.running,
-            Self::Firefox(it) => &it.running,
-            Self::WebKit(it) => &it.running,
+    /// Cleans up after a test and returns the browser to the pool. Quits the browser instead if `is_responsive` is
+    /// false or the cleanup fails.
+    pub async fn release(&self, is_responsive: bool) -> BrowserResult<()> {
+        let browser_process = match self {
+            Self::Chromium(it) => &it.browser_process,
+            Self::Firefox(it) => &it.browser_process,
+            Self::WebKit(it) => &it.browser_process,
         };
-        let running = running.take().expect("a test releases its browser once");
-        let forget = async {
-            if !well {
+        let browser_process = browser_process
+            .take()
+            .expect("a test releases its browser once");
+        let cleanup = async {
+            if !is_responsive {
                 return Err("the test timed out".to_owned());
             }
             match self {
-                Self::Chromium(_) => running.close_tabs().await,
+                Self::Chromium(_) => browser_process.close_tabs().await,
                 // Removing the user context also closes its tabs.
-                Self::Firefox(it) => it.forget().await,
+                Self::Firefox(it) => it.reset().await,
                 Self::WebKit(it) => {
-                    running.close_tabs().await?;
-                    it.forget().await
+                    browser_process.close_tabs().await?;
+                    it.reset().await
                 }
             }
         };
-        let forgot = timeout(END_LIMIT, forget).await;
-        let forgot = forgot.unwrap_or_else(|late| Err(late.to_string()));
-        running.leave(forgot).await
+        let cleaned_up = timeout(CLEANUP_LIMIT, cleanup).await;
+        let cleaned_up = cleaned_up.unwrap_or_else(|late| Err(late.to_string()));
+        browser_process.release(cleaned_up).await
     }
 
     pub fn session(&self) -> &WebDriver {
@@ -90,16 +92,16 @@ impl Engine {
     }
 
     /// Adds a script that runs in every page before the page's own scripts.
-    pub async fn before_load(&self, script: &str) -> Outcome<()> {
+    pub async fn add_init_script(&self, script: &str) -> BrowserResult<()> {
         match self {
-            Self::Chromium(it) => it.before_load(script).await,
-            Self::Firefox(it) => it.before_load(script).await,
-            Self::WebKit(it) => it.before_load(script).await,
+            Self::Chromium(it) => it.add_init_script(script).await,
+            Self::Firefox(it) => it.add_init_script(script).await,
+            Self::WebKit(it) => it.add_init_script(script).await,
         }
     }
 
     /// Returns the console messages, uncaught errors and failed requests since the last call.
-    pub async fn console(&self) -> Outcome<Vec<String>> {
+    pub async fn console(&self) -> BrowserResult<Vec<String>> {
         match self {
             Self::Chromium(it) => it.console().await,
             Self::Firefox(it) => it.console().await,
@@ -109,25 +111,25 @@ impl Engine {
 
     /// Sets the viewport size, which may be narrower than a real window can be. A width below 600 pixels emulates a
     /// phone.
-    pub async fn screen(&self, width: u32, height: u32) -> Outcome<()> {
+    pub async fn set_viewport(&self, width: u32, height: u32) -> BrowserResult<()> {
         match self {
-            Self::Chromium(it) => it.screen(width, height).await,
-            Self::Firefox(it) => it.screen(width, height).await,
-            Self::WebKit(it) => it.screen(width, height).await,
+            Self::Chromium(it) => it.set_viewport(width, height).await,
+            Self::Firefox(it) => it.set_viewport(width, height).await,
+            Self::WebKit(it) => it.set_viewport(width, height).await,
         }
     }
 
     /// Emulates a media feature, such as `prefers-color-scheme: dark`.
-    pub async fn prefer(&self, feature: &str, value: &str) -> Outcome<()> {
+    pub async fn emulate_media(&self, feature: &str, value: &str) -> BrowserResult<()> {
         match self {
-            Self::Chromium(it) => it.prefer(feature, value).await,
-            Self::Firefox(it) => it.prefer(feature, value).await,
-            Self::WebKit(it) => it.prefer(feature, value).await,
+            Self::Chromium(it) => it.emulate_media(feature, value).await,
+            Self::Firefox(it) => it.emulate_media(feature, value).await,
+            Self::WebKit(it) => it.emulate_media(feature, value).await,
         }
     }
 
     /// Opens another tab, which shares the storage of the other tabs.
-    pub async fn new_tab(&self) -> Outcome<WindowHandle> {
+    pub async fn new_tab(&self) -> BrowserResult<WindowHandle> {
         match self {
             Self::Chromium(it) => it.new_tab().await,
             Self::Firefox(it) => it.new_tab().await,
@@ -136,7 +138,7 @@ impl Engine {
     }
 
     /// Brings the tab with this zero-based index to the foreground. Only WebKit needs this after switching to a tab.
-    pub async fn show_tab(&self, number: usize) -> Outcome<()> {
+    pub async fn show_tab(&self, number: usize) -> BrowserResult<()> {
         match self {
             Self::WebKit(it) => it.show_tab(number).await,
             _ => Ok(()),
@@ -145,17 +147,17 @@ impl Engine {
 
     /// Returns the focus to the page after Tab has moved it to the browser's toolbar. In Firefox, the driver's Tab key
     /// never leads back.
-    pub async fn come_back(&self) -> Outcome<()> {
+    pub async fn refocus_page(&self) -> BrowserResult<()> {
         match self {
-            Self::Firefox(it) => it.come_back().await,
+            Self::Firefox(it) => it.refocus_page().await,
             _ => Ok(()),
         }
     }
 
     /// Saves a screenshot as a PNG file.
-    pub async fn picture(&self, file: &Path) -> Outcome<()> {
+    pub async fn screenshot(&self, file: &Path) -> BrowserResult<()> {
         match self {
-            Self::WebKit(it) => it.picture(file).await,
+            Self::WebKit(it) => it.screenshot(file).await,
             _ => {
                 let taken = self.session().screenshot(file).await;
                 taken.map_err(|error| error.to_string())

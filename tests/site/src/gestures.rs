@@ -34,27 +34,27 @@ pub enum Pointer {
 }
 
 /// The duration of each move of a drag, in milliseconds. It is long enough for the gesture to count as a drag.
-const DRAG_PART: u32 = 60;
+const DRAG_MOVE_MILLIS: u32 = 60;
 
 impl Page {
     /// Presses and releases a key.
-    pub async fn strike(&self, key: &str) {
-        self.did(format!("presses the key {key:?}"));
-        self.keyboard(vec![down(key), up(key)]).await;
+    pub async fn press_key(&self, key: &str) {
+        self.record_action(format!("presses the key {key:?}"));
+        self.send_keyboard(vec![down(key), up(key)]).await;
     }
 
     /// Presses and releases `key` while a modifier key is down.
-    pub async fn hold(&self, held: &str, key: &str) {
-        self.keyboard(vec![down(held), down(key), up(key), up(held)])
+    pub async fn press_with_modifier(&self, modifier: &str, key: &str) {
+        self.send_keyboard(vec![down(modifier), down(key), up(key), up(modifier)])
             .await;
     }
 
     /// Presses Tab until `reached` returns true, at most 100 times.
     pub async fn tab_until(&self, what: &str, mut reached: impl AsyncFnMut(&Page) -> bool) {
-        self.did(format!("presses Tab until {what}"));
+        self.record_action(format!("presses Tab until {what}"));
         for _ in 0..100 {
-            self.keyboard(vec![down(key::TAB), up(key::TAB)]).await;
-            let back = self.engine.come_back().await;
+            self.send_keyboard(vec![down(key::TAB), up(key::TAB)]).await;
+            let back = self.engine.refocus_page().await;
             back.expect("the browser gives the page the focus");
             if reached(self).await {
                 return;
@@ -67,13 +67,13 @@ impl Page {
     pub async fn tab_to(&self, name: &str) {
         if self.is_in_menu(name).await {
             Box::pin(self.tab_to("More")).await;
-            self.strike(key::ENTER).await;
+            self.press_key(key::ENTER).await;
         }
         let what = format!("{name:?} has the focus");
         self.tab_until(&what, async |page| {
             let focused = page.focused_name().await;
             let reached = focused == name;
-            page.did(format!("focuses {focused:?}"));
+            page.record_action(format!("focuses {focused:?}"));
             reached
         })
         .await;
@@ -81,63 +81,64 @@ impl Page {
 
     /// Clicks or taps at a point.
     pub async fn tap(&self, pointer: Pointer, at: Point) {
-        self.did(format!("taps at {at:?} ({pointer:?})"));
-        let parts = vec![
-            go(at, 0),
+        self.record_action(format!("taps at {at:?} ({pointer:?})"));
+        let actions = vec![
+            move_to(at, 0),
             json!({ "type": "pointerDown", "button": 0 }),
             release(),
         ];
-        self.point(pointer, parts).await;
+        self.send_pointer(pointer, actions).await;
     }
 
     /// Right-clicks at a point.
     pub async fn right_click(&self, at: Point) {
-        self.did(format!("right-clicks at {at:?}"));
+        self.record_action(format!("right-clicks at {at:?}"));
         // After a real right click, WebKit's driver delivers no more pointer clicks, even to later tests.
         if self.browser() == "webkit" {
             let script = "const [clientX, clientY] = arguments;
                 const event = new MouseEvent('contextmenu', { bubbles: true, cancelable: true, button: 2, clientX, clientY });
                 document.elementFromPoint(clientX, clientY).dispatchEvent(event);
                 return null";
-            return self.ask_with(script, vec![at.x.into(), at.y.into()]).await;
+            return self.eval_with(script, vec![at.x.into(), at.y.into()]).await;
         }
         let [down, up] =
             ["pointerDown", "pointerUp"].map(|kind| json!({ "type": kind, "button": 2 }));
-        self.point(Pointer::Mouse, vec![go(at, 0), down, up]).await;
+        self.send_pointer(Pointer::Mouse, vec![move_to(at, 0), down, up])
+            .await;
     }
 
     /// Drags from one point to another.
     pub async fn drag(&self, pointer: Pointer, from: Point, to: Point) {
-        self.did(format!("drags from {from:?} to {to:?} ({pointer:?})"));
+        self.record_action(format!("drags from {from:?} to {to:?} ({pointer:?})"));
         let part = |share: f64| Point {
             x: from.x + (to.x - from.x) * share,
             y: from.y + (to.y - from.y) * share,
         };
-        let parts = vec![
-            go(from, 0),
+        let actions = vec![
+            move_to(from, 0),
             json!({ "type": "pointerDown", "button": 0 }),
-            go(part(0.1), DRAG_PART),
-            go(part(0.5), DRAG_PART),
-            go(to, DRAG_PART),
+            move_to(part(0.1), DRAG_MOVE_MILLIS),
+            move_to(part(0.5), DRAG_MOVE_MILLIS),
+            move_to(to, DRAG_MOVE_MILLIS),
             release(),
         ];
-        self.point(pointer, parts).await;
+        self.send_pointer(pointer, actions).await;
     }
 
-    async fn point(&self, pointer: Pointer, parts: Vec<Value>) {
+    async fn send_pointer(&self, pointer: Pointer, actions: Vec<Value>) {
         let kind = match pointer {
             Pointer::Mouse => "mouse",
             Pointer::Touch => "touch",
         };
         let parameters = json!({ "pointerType": kind });
-        self.act(json!([
-            { "type": "pointer", "id": kind, "parameters": parameters, "actions": parts }
+        self.perform_actions(json!([
+            { "type": "pointer", "id": kind, "parameters": parameters, "actions": actions }
         ]))
         .await;
     }
 
-    async fn keyboard(&self, parts: Vec<Value>) {
-        self.act(json!([{ "type": "key", "id": "keyboard", "actions": parts }]))
+    async fn send_keyboard(&self, actions: Vec<Value>) {
+        self.perform_actions(json!([{ "type": "key", "id": "keyboard", "actions": actions }]))
             .await;
     }
 }
@@ -150,7 +151,7 @@ fn up(key: &str) -> Value {
     json!({ "type": "keyUp", "value": key })
 }
 
-fn go(to: Point, duration: u32) -> Value {
+fn move_to(to: Point, duration: u32) -> Value {
     let (x, y) = (to.x.round(), to.y.round());
     json!({ "type": "pointerMove", "origin": "viewport", "duration": duration, "x": x as i64, "y": y as i64 })
 }

@@ -37,9 +37,9 @@ pub struct Host {
     base: String,
     folder: PathBuf,
     /// The modification time given to changed files, which conditional requests compare with.
-    changed: Cell<SystemTime>,
+    modified: Cell<SystemTime>,
     /// The name of the file whose download never finishes.
-    endless: Arc<Mutex<Option<String>>>,
+    stalled: Arc<Mutex<Option<String>>>,
     refuses_folders: Arc<AtomicBool>,
     stopping: Arc<AtomicBool>,
     serving: Cell<Option<JoinHandle<()>>>,
@@ -54,23 +54,23 @@ impl Host {
         let folder = scratch_folder().join(name);
         copy(&built_site(), &folder);
         let (listener, port) = listen().await;
-        let endless = Arc::<Mutex<Option<String>>>::default();
-        let without_end = endless.clone();
+        let stalled = Arc::<Mutex<Option<String>>>::default();
+        let stalled_file = stalled.clone();
         let refuses_folders = Arc::<AtomicBool>::default();
         let refuses = refuses_folders.clone();
         let app = Router::new().nest_service(SUB_PATH, ServeDir::new(&folder));
         let app = app.layer(from_fn(move |request: Request, next: Next| {
-            let name = without_end
+            let name = stalled_file
                 .lock()
                 .expect("the mutex is not poisoned")
                 .clone();
-            let never = name.is_some_and(|name| request.uri().path().ends_with(&name));
+            let is_stalled = name.is_some_and(|name| request.uri().path().ends_with(&name));
             let refused = refuses.load(Ordering::Relaxed) && request.uri().path().ends_with('/');
             async move {
                 if refused {
                     return StatusCode::FORBIDDEN.into_response();
                 }
-                if never {
+                if is_stalled {
                     let nothing = stream::pending::<Result<Vec<u8>, Infallible>>();
                     let mut answer = Response::new(Body::from_stream(nothing));
                     // Browsers require this type before they compile WebAssembly from a stream.
@@ -82,10 +82,10 @@ impl Host {
             }
         }));
         let stopping = Arc::<AtomicBool>::default();
-        let told = stopping.clone();
+        let should_stop = stopping.clone();
         let serving = tokio::spawn(async move {
             let serving = axum::serve(listener, app).with_graceful_shutdown(async move {
-                while !told.load(Ordering::Relaxed) {
+                while !should_stop.load(Ordering::Relaxed) {
                     sleep(POLL).await;
                 }
             });
@@ -94,8 +94,8 @@ impl Host {
         Rc::new(Self {
             base: format!("http://127.0.0.1:{port}{SUB_PATH}/"),
             folder,
-            changed: Cell::new(SystemTime::now()),
-            endless,
+            modified: Cell::new(SystemTime::now()),
+            stalled,
             refuses_folders,
             stopping,
             serving: Cell::new(Some(serving)),
@@ -122,19 +122,19 @@ impl Host {
     pub fn write(&self, name: &str, text: &str) {
         let file = self.folder.join(name);
         fs::write(file, text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        self.date(name, self.changed.get());
+        self.set_modified(name, self.modified.get());
     }
 
     /// Dates every top-level file except the service worker an hour back, so that the server reports it as unmodified.
     pub fn backdate(&self) {
         for name in self.files().filter(|name| name != "sw.js") {
-            self.date(&name, SystemTime::now() - Duration::from_secs(3600));
+            self.set_modified(&name, SystemTime::now() - Duration::from_secs(3600));
         }
     }
 
     /// Makes later downloads of this file start but never finish.
-    pub fn never_ends(&self, name: &str) {
-        *self.endless.lock().expect("the mutex is not poisoned") = Some(name.to_owned());
+    pub fn stall_download(&self, name: &str) {
+        *self.stalled.lock().expect("the mutex is not poisoned") = Some(name.to_owned());
     }
 
     /// Answers a folder's URL with 403 instead of its `index.html`, as an object store does.
@@ -149,7 +149,7 @@ impl Host {
     }
 
     /// Replaces the text of a file with the result of `change`.
-    pub fn change(&self, name: &str, change: impl FnOnce(String) -> String) {
+    pub fn edit(&self, name: &str, change: impl FnOnce(String) -> String) {
         self.write(name, &change(self.read(name)));
     }
 
@@ -162,52 +162,52 @@ impl Host {
     /// Simulates the deployment of a new build called `name`. The name appears in a `<meta>` tag of the page and in a
     /// comment at the end of the JavaScript module, and the style sheet gets a new file name.
     pub fn deploy(&self, name: &str) {
-        self.later();
-        self.change("paxos_playground.js", |text| format!("{text}// {name}\n"));
-        let before = self.style();
+        self.advance_clock();
+        self.edit("paxos_playground.js", |text| format!("{text}// {name}\n"));
+        let before = self.style_sheet();
         let after = format!("style-{:0>16}.css", name.len());
         fs::rename(self.folder.join(&before), self.folder.join(&after))
             .expect("the style sheet exists");
         let build = format!("<head><meta name=\"build\" content=\"{name}\">");
-        self.change("index.html", |text| {
+        self.edit("index.html", |text| {
             text.replace(&before, &after).replacen("<head>", &build, 1)
         });
-        self.list();
+        self.rebuild_file_list();
     }
 
     /// Regenerates the service worker's file list, as the last step of a build does.
-    pub fn list(&self) {
-        self.later();
+    pub fn rebuild_file_list(&self) {
+        self.advance_clock();
         let script = repository().join("script/site/offline.mjs");
         let run = Command::new("node").arg(script).arg(&self.folder).status();
         assert!(run.expect("node runs").success());
         for name in self.files() {
             if name == "sw.js" || name.ends_with(".html") {
-                self.date(&name, self.changed.get());
+                self.set_modified(&name, self.modified.get());
             }
         }
     }
 
-    /// Regenerates the link previews, as a build with `PAXOS_URL` set to `address` does. The error is the script's
+    /// Regenerates the link previews, as a build with `PAXOS_URL` set to `url` does. The error is the script's
     /// standard error output.
-    pub fn tell_address(&self, address: &str) -> Result<(), String> {
+    pub fn rebuild_previews(&self, url: &str) -> Result<(), String> {
         let script = repository().join("script/site/previews.mjs");
         let mut command = Command::new("node");
         command.arg(script).arg(&self.folder);
-        let run = command.env("PAXOS_URL", address).output();
+        let run = command.env("PAXOS_URL", url).output();
         let run = run.expect("node runs");
-        let said = String::from_utf8_lossy(&run.stderr).into_owned();
-        run.status.success().then_some(()).ok_or(said)
+        let stderr = String::from_utf8_lossy(&run.stderr).into_owned();
+        run.status.success().then_some(()).ok_or(stderr)
     }
 
     /// Advances the modification time for later changes by one second. HTTP dates have a resolution of one second, and
     /// a test may change a file twice within that time.
-    fn later(&self) {
-        self.changed
-            .set(self.changed.get() + Duration::from_secs(1));
+    fn advance_clock(&self) {
+        self.modified
+            .set(self.modified.get() + Duration::from_secs(1));
     }
 
-    fn date(&self, name: &str, time: SystemTime) {
+    fn set_modified(&self, name: &str, time: SystemTime) {
         let file = File::options().append(true).open(self.folder.join(name));
         let dated = file.and_then(|file| file.set_modified(time));
         dated.unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -219,7 +219,7 @@ impl Host {
         files.map(|file| file.file_name().to_string_lossy().into_owned())
     }
 
-    fn style(&self) -> String {
+    fn style_sheet(&self) -> String {
         let mut files = self.files();
         let style = files.find(|name| name.starts_with("style-") && name.ends_with(".css"));
         style.expect("the site has a style sheet")
@@ -251,18 +251,18 @@ fn copy(from: &Path, to: &Path) {
 impl Page {
     /// Opens a page of the site, such as an article, without waiting for the playground. `path` is relative to the
     /// site.
-    pub async fn read(&self, path: &str) {
-        self.did(format!("opens {path:?}"));
+    pub async fn open_static(&self, path: &str) {
+        self.record_action(format!("opens {path:?}"));
         let opened = self.session.goto(format!("{}{path}", self.base)).await;
         opened.unwrap_or_else(|error| panic!("the page does not open: {error}"));
     }
 
     /// Reloads the page as the browser's button does, and waits until it is ready.
     pub async fn reload(&self) {
-        self.did("reloads".to_owned());
+        self.record_action("reloads".to_owned());
         // Firefox's driver would bypass the caches, which the reload button does only with Shift.
         let script = "window.left = true; location.reload(); return null";
-        self.ask::<()>(script).await;
+        self.eval::<()>(script).await;
         // A page that is about to be replaced by a newer build is still empty.
         let arrived = "return !window.left && document.documentElement?.dataset.ready === 'true'";
         self.wait_for("the page is ready", async |page| {
@@ -275,7 +275,7 @@ impl Page {
 
     /// Opens another tab and switches to it.
     pub async fn open_tab(&self) {
-        self.did("opens a tab".to_owned());
+        self.record_action("opens a tab".to_owned());
         if self.tabs.borrow().is_empty() {
             let first = self.session.window().await.expect("the session has a tab");
             self.tabs.borrow_mut().push(first);
@@ -289,8 +289,8 @@ impl Page {
     }
 
     /// Switches to the tab with this zero-based index.
-    pub async fn go_to_tab(&self, number: usize) {
-        self.did(format!("goes to tab {number}"));
+    pub async fn switch_to_tab(&self, number: usize) {
+        self.record_action(format!("goes to tab {number}"));
         let tab = self.tabs.borrow()[number].clone();
         let there = self.session.switch_to_window(tab).await;
         there.expect("the tab is open");

@@ -21,10 +21,10 @@ use crate::host::Host;
 const POLL: Duration = Duration::from_millis(50);
 
 /// A query that sets only the default speed. Any query skips the front page and opens the sandbox.
-const TOOLS: &str = "?speed=1";
+const SANDBOX_QUERY: &str = "?speed=1";
 
 /// An init script that records uncaught errors, and counts the timers and animation frames that the page requests.
-const WITNESS: &str = r"
+const INSTRUMENTATION: &str = r"
   window.witness = { errors: [], scheduled: 0, deferred: new Map() };
   addEventListener('error', e => witness.errors.push(String(e.message || 'a resource failed')), true);
   addEventListener('unhandledrejection', e => witness.errors.push(String(e.reason)));
@@ -52,8 +52,8 @@ const WITNESS: &str = r"
 ";
 
 /// An init script that opens the event list and the diagram, so that tests can read them, as if a returning user had
-/// left them open. It applies only to URLs with a query or fragment, and so not to [`Page::arrive`].
-const RETURNING: &str = r"
+/// left them open. It applies only to URLs with a query or fragment, and so not to [`Page::open_front_page`].
+const OPEN_PANELS: &str = r"
   try {
     if (window === top && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
       localStorage.setItem('paxos-panels', 'Events Diagram');
@@ -69,8 +69,8 @@ pub struct Page {
     pub(crate) base: String,
     /// The tabs in the order in which they were opened. Empty until a second tab is opened.
     pub(crate) tabs: Rc<RefCell<Vec<WindowHandle>>>,
-    patience: Duration,
-    deeds: Rc<RefCell<Vec<String>>>,
+    timeout: Duration,
+    actions: Rc<RefCell<Vec<String>>>,
     hosts: Rc<RefCell<Vec<Rc<Host>>>>,
     expected: Rc<RefCell<Vec<String>>>,
 }
@@ -92,15 +92,17 @@ pub struct State {
 
 impl Page {
     pub(crate) async fn new(engine: Rc<Engine>, base: String) -> Self {
-        let witness = engine.before_load(&format!("{RETURNING}{WITNESS}")).await;
-        witness.expect("the browser accepts an init script");
+        let added = engine
+            .add_init_script(&format!("{OPEN_PANELS}{INSTRUMENTATION}"))
+            .await;
+        added.expect("the browser accepts an init script");
         Self {
             session: engine.session().clone(),
             engine,
             base,
             tabs: Rc::default(),
-            patience: Duration::from_secs(10),
-            deeds: Rc::default(),
+            timeout: Duration::from_secs(10),
+            actions: Rc::default(),
             hosts: Rc::default(),
             expected: Rc::default(),
         }
@@ -109,7 +111,7 @@ impl Page {
     /// Returns a handle that opens pages on `host`. The host stays alive until the test ends, so that late requests do
     /// not fail.
     #[must_use]
-    pub fn at(&self, host: &Rc<Host>) -> Self {
+    pub fn on_host(&self, host: &Rc<Host>) -> Self {
         self.hosts.borrow_mut().push(host.clone());
         let mut page = self.clone();
         host.base().clone_into(&mut page.base);
@@ -123,26 +125,31 @@ impl Page {
 
     /// Sets how long this handle waits for a condition. The default is 10 seconds.
     #[must_use]
-    pub fn with_patience(mut self, patience: Duration) -> Self {
-        self.patience = patience;
+    pub fn with_timeout(mut self, timeout: Duration) -> Self {
+        self.timeout = timeout;
         self
     }
 
     /// Opens the playground with a query such as `?scenario=hello`, and waits until it is ready.
     ///
-    /// An empty query opens the sandbox, with the saved session or the default scenario. Use [`Page::arrive`] for the
-    /// front page.
+    /// An empty query opens the sandbox, with the saved session or the default scenario. Use [`Page::open_front_page`]
+    /// for the front page.
     pub async fn open(&self, query: &str) {
-        self.go(if query.is_empty() { TOOLS } else { query }).await;
+        self.navigate(if query.is_empty() {
+            SANDBOX_QUERY
+        } else {
+            query
+        })
+        .await;
     }
 
     /// Opens the site without a query, which shows the front page unless a session is saved.
-    pub async fn arrive(&self) {
-        self.go("").await;
+    pub async fn open_front_page(&self) {
+        self.navigate("").await;
     }
 
-    async fn go(&self, query: &str) {
-        self.did(format!("opens the page with {query:?}"));
+    async fn navigate(&self, query: &str) {
+        self.record_action(format!("opens the page with {query:?}"));
         let url = format!("{}{query}", self.base);
         // Browsers may treat a second visit to the same URL as a reload, which would restore the tab's edits.
         let names_content = ["scenario=", "goal=", "compare=", "present"]
@@ -167,22 +174,22 @@ impl Page {
     }
 
     /// Clears the site's local storage.
-    pub async fn forget(&self) {
+    pub async fn clear_storage(&self) {
         // A page whose URL names a scenario does not save its session when it is left.
         self.open("?scenario=hello").await;
-        self.ask::<()>("localStorage.clear(); return null").await;
+        self.eval::<()>("localStorage.clear(); return null").await;
     }
 
     /// Navigates to another fragment of the same page, as a link would.
-    pub async fn follow(&self, fragment: &str) {
-        self.did(format!("follows {fragment:.60}"));
+    pub async fn set_fragment(&self, fragment: &str) {
+        self.record_action(format!("follows {fragment:.60}"));
         let script = "location.hash = arguments[0]; return null";
-        self.ask_with::<()>(script, vec![fragment.into()]).await;
+        self.eval_with::<()>(script, vec![fragment.into()]).await;
     }
 
     /// Returns the playground's state. During a navigation, all fields are empty or false.
     pub async fn state(&self) -> State {
-        self.ask(
+        self.eval(
             "const d = document.documentElement?.dataset ?? {};
              return { ready: d.ready === 'true', time: Number(d.time ?? 0),
                       chosen: d.chosen ?? null, learned: d.learned ?? null,
@@ -202,12 +209,12 @@ impl Page {
     }
 
     /// Runs a script in the page and returns its result. Effects that Yew has deferred run first.
-    pub async fn ask<T: DeserializeOwned>(&self, script: &str) -> T {
-        self.ask_with(script, vec![]).await
+    pub async fn eval<T: DeserializeOwned>(&self, script: &str) -> T {
+        self.eval_with(script, vec![]).await
     }
 
-    /// Like [`Page::ask`], but passes `arguments` to the script.
-    pub async fn ask_with<T: DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> T {
+    /// Like [`Page::eval`], but passes `arguments` to the script.
+    pub async fn eval_with<T: DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> T {
         let script = format!("window.witness?.flush(); {script}");
         let begin = Instant::now();
         loop {
@@ -219,7 +226,7 @@ impl Page {
             match answer.convert() {
                 Ok(answer) => return answer,
                 // Firefox returns null if the page navigates away during the script. Try again on the next page.
-                Err(_) if answer.json().is_null() && begin.elapsed() < self.patience => {}
+                Err(_) if answer.json().is_null() && begin.elapsed() < self.timeout => {}
                 Err(error) => panic!("unexpected script result {}: {error}", answer.json()),
             }
             sleep(POLL).await;
@@ -227,7 +234,7 @@ impl Page {
     }
 
     /// Runs a script that passes its result to a callback, which is its last argument.
-    pub async fn ask_later<T: DeserializeOwned>(&self, script: &str) -> T {
+    pub async fn eval_with_callback<T: DeserializeOwned>(&self, script: &str) -> T {
         let answer = self.session.execute_async(script, vec![]).await;
         let answer = answer.unwrap_or_else(|error| panic!("the script failed: {error}"));
         answer
@@ -235,60 +242,60 @@ impl Page {
             .unwrap_or_else(|error| panic!("unexpected script result {}: {error}", answer.json()))
     }
 
-    /// Waits until `holds` returns true. `what` describes the condition in the timeout message.
-    pub async fn wait_until(&self, what: &str, mut holds: impl AsyncFnMut(&Page) -> bool) {
-        self.wait_for(what, async |page| Ok(holds(page).await.then_some(())))
+    /// Waits until `condition` returns true. `what` describes the condition in the timeout message.
+    pub async fn wait_until(&self, what: &str, mut condition: impl AsyncFnMut(&Page) -> bool) {
+        self.wait_for(what, async |page| Ok(condition(page).await.then_some(())))
             .await;
     }
 
-    /// Waits until `look` returns a value. Tries again if an element goes stale during the lookup.
+    /// Waits until `probe` returns a value. Tries again if an element goes stale during the lookup.
     pub async fn wait_for<T>(
         &self,
         what: &str,
-        mut look: impl AsyncFnMut(&Page) -> WebDriverResult<Option<T>>,
+        mut probe: impl AsyncFnMut(&Page) -> WebDriverResult<Option<T>>,
     ) -> T {
         let begin = Instant::now();
         loop {
-            match look(self).await {
+            match probe(self).await {
                 Ok(Some(found)) => return found,
                 Ok(None) => {}
-                Err(error) if vanished(&error) => {}
+                Err(error) if is_stale(&error) => {}
                 Err(error) => panic!("while waiting until {what}: {error}"),
             }
             assert!(
-                begin.elapsed() < self.patience,
+                begin.elapsed() < self.timeout,
                 "waited {:?} in vain until {what}",
-                self.patience
+                self.timeout
             );
             sleep(POLL).await;
         }
     }
 
-    /// Asserts that `look` keeps returning the same value for the duration of `window`.
-    pub async fn stays<T: PartialEq + std::fmt::Debug>(
+    /// Asserts that `probe` keeps returning the same value for the duration of `duration`.
+    pub async fn assert_stable<T: PartialEq + std::fmt::Debug>(
         &self,
         what: &str,
-        window: Duration,
-        mut look: impl AsyncFnMut(&Page) -> T,
+        duration: Duration,
+        mut probe: impl AsyncFnMut(&Page) -> T,
     ) {
-        let before = look(self).await;
+        let before = probe(self).await;
         let begin = Instant::now();
-        while begin.elapsed() < window {
+        while begin.elapsed() < duration {
             sleep(POLL).await;
-            let now = look(self).await;
+            let now = probe(self).await;
             assert_eq!(before, now, "{what} must not change");
         }
     }
 
     /// Returns how many animation frames, timers and idle callbacks the page has requested.
-    pub async fn scheduled(&self) -> u64 {
-        self.ask("return witness.scheduled").await
+    pub async fn scheduled_callbacks(&self) -> u64 {
+        self.eval("return witness.scheduled").await
     }
 
     /// Calls `begin` to start playback, and returns its speed in virtual milliseconds per real second. The page takes
     /// the timestamps itself, so a slow driver does not affect the result.
-    pub async fn pace(&self, begin: impl AsyncFnOnce(&Page)) -> f64 {
-        self.ask::<()>(
+    pub async fn measure_speed(&self, begin: impl AsyncFnOnce(&Page)) -> f64 {
+        self.eval::<()>(
             "const now = () => [performance.now(), Number(document.documentElement.dataset.time)];
             window.pace = null;
             new MutationObserver(() => { window.pace ??= { begin: now() }; window.pace.end = now(); })
@@ -301,56 +308,56 @@ impl Page {
             const passed = [0, 1].map(i => window.pace.end[i] - window.pace.begin[i]);
             return passed[0] > 400 ? passed[1] / passed[0] * 1000 : null";
         self.wait_for("playback has run for 400 ms", async |page| {
-            Ok(page.ask::<Option<f64>>(script).await)
+            Ok(page.eval::<Option<f64>>(script).await)
         })
         .await
     }
 
     /// Sets the viewport size. A width below 600 pixels emulates a phone.
-    pub async fn use_screen(&self, width: u32, height: u32) {
-        self.did(format!("uses a screen of {width} by {height}"));
-        let resized = self.engine.screen(width, height).await;
+    pub async fn set_viewport(&self, width: u32, height: u32) {
+        self.record_action(format!("uses a screen of {width} by {height}"));
+        let resized = self.engine.set_viewport(width, height).await;
         resized.expect("the browser emulates screens");
     }
 
     /// Emulates a media feature such as `prefers-reduced-motion`. The special feature `media` sets the media type to
     /// `print` or `screen`, except in WebKit.
-    pub async fn prefer(&self, feature: &str, value: &str) {
-        self.did(format!("sets {feature} to {value}"));
-        let set = self.engine.prefer(feature, value).await;
+    pub async fn emulate_media(&self, feature: &str, value: &str) {
+        self.record_action(format!("sets {feature} to {value}"));
+        let set = self.engine.emulate_media(feature, value).await;
         set.expect("the browser emulates preferences");
     }
 
     /// Runs axe-core and returns one line for each element that violates a rule.
-    pub async fn accessibility_complaints(&self) -> Vec<String> {
+    pub async fn axe_violations(&self) -> Vec<String> {
         self.axe("{ resultTypes: ['violations'] }").await
     }
 
     /// Runs only axe-core's color rules, the only ones whose result depends on the theme.
-    pub async fn colour_complaints(&self) -> Vec<String> {
-        let mutations = "{ type: 'rule', values: ['color-contrast', 'link-in-text-block'] }";
+    pub async fn axe_color_violations(&self) -> Vec<String> {
+        let rules = "{ type: 'rule', values: ['color-contrast', 'link-in-text-block'] }";
         self.axe(&format!(
-            "{{ resultTypes: ['violations'], runOnly: {mutations} }}"
+            "{{ resultTypes: ['violations'], runOnly: {rules} }}"
         ))
         .await
     }
 
     /// Waits for all animations shorter than a second. While an element fades in, its colors are not final and it may
     /// ignore clicks. Longer animations, such as a note's reading timer, affect neither.
-    pub async fn settle(&self) {
+    pub async fn wait_for_animations(&self) {
         let script = "const done = arguments[arguments.length - 1];
             const short = document.getAnimations().filter(a => a.effect.getComputedTiming().endTime < 1000);
             Promise.allSettled(short.map(a => a.finished)).then(() => done(null))";
-        self.ask_later(script).await
+        self.eval_with_callback(script).await
     }
 
     /// Runs axe-core with these options, and returns one line per violation.
     async fn axe(&self, options: &str) -> Vec<String> {
-        if !self.ask::<bool>("return 'axe' in window").await {
+        if !self.eval::<bool>("return 'axe' in window").await {
             let loaded = self.session.execute(driver::axe(), vec![]).await;
             loaded.expect("axe-core loads");
         }
-        self.settle().await;
+        self.wait_for_animations().await;
         let script = format!(
             "const done = arguments[arguments.length - 1];
             axe.run(document, {options}).then(
@@ -358,7 +365,7 @@ impl Page {
                 n => `${{v.id}} (${{v.help}}): ${{n.target.join(' ')}}: ${{n.failureSummary}}`))),
               e => done([`axe-core failed: ${{e}}`]));"
         );
-        self.ask_later(&script).await
+        self.eval_with_callback(&script).await
     }
 
     /// Returns the console messages and uncaught errors since the last call.
@@ -374,8 +381,8 @@ impl Page {
     }
 
     /// Saves a screenshot as a PNG file.
-    pub async fn picture(&self, file: &Path) -> Result<(), String> {
-        self.engine.picture(file).await
+    pub async fn screenshot(&self, file: &Path) -> Result<(), String> {
+        self.engine.screenshot(file).await
     }
 
     /// Returns the page's URL, state, focused element and text, for the failure report.
@@ -390,8 +397,8 @@ impl Page {
     }
 
     /// Records an action for the failure report.
-    pub(crate) fn did(&self, deed: String) {
-        self.deeds.borrow_mut().push(deed);
+    pub(crate) fn record_action(&self, action: String) {
+        self.actions.borrow_mut().push(action);
     }
 
     /// Allows console messages that contain `words`, which would otherwise fail the test.
@@ -404,12 +411,12 @@ impl Page {
         expected.iter().any(|words| line.contains(words))
     }
 
-    pub(crate) fn deeds(&self) -> Vec<String> {
-        self.deeds.borrow().clone()
+    pub(crate) fn actions(&self) -> Vec<String> {
+        self.actions.borrow().clone()
     }
 
     /// Performs a sequence of WebDriver input actions.
-    pub(crate) async fn act(&self, sources: Value) {
+    pub(crate) async fn perform_actions(&self, sources: Value) {
         use thirtyfour::common::command::{Actions, Command};
         let actions = Actions::from(json!(sources));
         let acted = self.session.cmd(Command::PerformActions(actions)).await;
@@ -419,7 +426,7 @@ impl Page {
 
 /// Returns whether the error means that an element or its page went away during a command. A re-render removes
 /// elements, and Firefox returns null if the page navigates away.
-pub(crate) fn vanished(error: &thirtyfour::error::WebDriverError) -> bool {
+pub(crate) fn is_stale(error: &thirtyfour::error::WebDriverError) -> bool {
     match error.as_inner() {
         WebDriverErrorInner::StaleElementReference(_) | WebDriverErrorInner::NoSuchElement(_) => {
             true

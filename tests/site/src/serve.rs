@@ -5,7 +5,7 @@ use std::path::Path;
 
 use tokio::process::Child;
 
-use crate::driver::{Profile, find_program, held, start_telling};
+use crate::driver::{Profile, find_program, spawn_and_parse, supervised};
 
 /// A running `serve`, which ends when it is dropped.
 pub struct Serve {
@@ -20,13 +20,13 @@ impl Serve {
         let program = find_program(&["serve"]).unwrap_or_else(|missing| panic!("{missing}"));
         let folder = Profile::new();
         let command = || {
-            let mut command = held(&program, &folder);
+            let mut command = supervised(&program, &folder);
             command.args(["--no-clipboard", "--listen", "tcp://127.0.0.1:0"]);
             command.arg(root).env("NO_UPDATE_CHECK", "1");
             command
         };
         let origin = |line: &str| Some(line[line.find("http://")?..].trim().to_owned());
-        let (process, origin) = start_telling(command, origin).await;
+        let (process, origin) = spawn_and_parse(command, origin).await;
         Self {
             origin,
             _process: process,

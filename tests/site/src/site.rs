@@ -17,12 +17,12 @@ const SUB_PATH: &str = "/blog/tools/paxos";
 /// Binds a local port that no earlier test has used. Browsers separate storage by origin, so a new port has empty
 /// storage.
 pub async fn listen() -> (TcpListener, u16) {
-    static HAD: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+    static USED: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     loop {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await;
         let listener = listener.expect("this machine has a free port");
         let port = listener.local_addr().expect("it was just bound").port();
-        if HAD.lock().expect("the mutex is not poisoned").insert(port) {
+        if USED.lock().expect("the mutex is not poisoned").insert(port) {
             return (listener, port);
         }
     }
@@ -41,7 +41,7 @@ impl Site {
     }
 
     /// Like [`Site::serve`], but with CORS headers that allow every origin.
-    pub async fn serve_to_all(folder: &Path) -> Self {
+    pub async fn serve_with_cors(folder: &Path) -> Self {
         Self::serve_with(folder, CorsLayer::new().allow_origin(Any)).await
     }
 

@@ -51,14 +51,14 @@ impl Message {
 
 /// The marker that shows a message in flight on the stage.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct Flight {
+pub struct MessageMarker {
     pub id: String,
     pub transform: String,
 }
 
 /// A row of the event list.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-pub struct LogRow {
+pub struct EventRow {
     pub text: String,
     /// The row's `data-fact` attribute, such as `chosen` or `learned`.
     pub fact: Option<String>,
@@ -67,7 +67,7 @@ pub struct LogRow {
 impl Page {
     /// Returns the names of all processes on the stage, sorted.
     pub async fn processes(&self) -> Vec<String> {
-        self.ask("return [...document.querySelectorAll('[data-process]')].map(e => e.dataset.process).sort()")
+        self.eval("return [...document.querySelectorAll('[data-process]')].map(e => e.dataset.process).sort()")
             .await
     }
 
@@ -76,17 +76,17 @@ impl Page {
         let script =
             "return [...document.querySelectorAll(`[data-process][data-roles~=${arguments[0]}]`)]
             .map(e => e.dataset.process).sort()";
-        self.ask_with(script, vec![role.into()]).await
+        self.eval_with(script, vec![role.into()]).await
     }
 
     /// Returns whether a process is shown as running.
     pub async fn is_up(&self, process: &str) -> bool {
-        self.of_process(process, "e.dataset.state").await == json!("up")
+        self.eval_on_process(process, "e.dataset.state").await == json!("up")
     }
 
     /// Scrolls a process into view, waits until it stops moving, and returns the center of its shape, excluding its
     /// labels.
-    pub async fn place_of(&self, process: &str) -> Point {
+    pub async fn position_of(&self, process: &str) -> Point {
         let middle = "(e => {
             const body = e.querySelector('circle, rect, ellipse, path, polygon') ?? e;
             const outside = r => r.top < 0 || r.left < 0 || r.bottom > innerHeight || r.right > innerWidth;
@@ -97,7 +97,7 @@ impl Page {
         // A newly loaded page measures its stage and then moves everything once more.
         let what = format!("{process} has stopped moving");
         let place = self.wait_for(&what, async |page| {
-            let now = page.of_process(process, middle).await;
+            let now = page.eval_on_process(process, middle).await;
             let last = before.replace(now.clone());
             Ok(last.filter(|last| *last == now))
         });
@@ -105,13 +105,13 @@ impl Page {
     }
 
     /// Scrolls a button into view and returns its center.
-    pub async fn place_of_button(&self, name: &str) -> Point {
+    pub async fn position_of_button(&self, name: &str) -> Point {
         let button = self.button(name).await;
         let script = "arguments[0].scrollIntoView({ block: 'nearest' });
             const r = arguments[0].getBoundingClientRect();
             return { x: r.x + r.width / 2, y: r.y + r.height / 2 }";
         let button = button.to_json().expect("an element is JSON");
-        self.ask_with(script, vec![button]).await
+        self.eval_with(script, vec![button]).await
     }
 
     /// Returns the visible point of the stage that is farthest from all processes and from the edge.
@@ -131,20 +131,20 @@ impl Page {
                 if (free > room) { room = free; best = { x, y }; }
             }
             return best;";
-        let spot: Option<Point> = self.ask(script).await;
+        let spot: Option<Point> = self.eval(script).await;
         spot.expect("the stage has a free spot in view")
     }
 
     /// Clicks a process and waits for its card to open.
     pub async fn select_process(&self, process: &str) {
-        self.did(format!("selects {process}"));
+        self.record_action(format!("selects {process}"));
         // Another card may cover the process.
         let close = "document.querySelector('.popover header button')?.click(); return null";
-        self.ask::<()>(close).await;
-        let mut place = self.place_of(process).await;
+        self.eval::<()>(close).await;
+        let mut place = self.position_of(process).await;
         // The center of a proposer is its value field, so click its name.
         let name = "(r => r && { x: r.x + r.width / 2, y: r.y + r.height / 2 })(e.querySelector('.who')?.getBoundingClientRect()) ?? false";
-        place = serde_json::from_value(self.of_process(process, name).await).unwrap_or(place);
+        place = serde_json::from_value(self.eval_on_process(process, name).await).unwrap_or(place);
         self.tap(Pointer::Mouse, place).await;
         let what = format!("the card of {process} is open");
         let remove = format!("Remove {process}");
@@ -157,14 +157,14 @@ impl Page {
         let script = "return [...document.querySelectorAll(
                 'ul[aria-label=\"Messages in flight\"] [data-message]')]
             .map(e => ({ kind: e.dataset.message, from: e.dataset.from, to: e.dataset.to }))";
-        let mut messages: Vec<Message> = self.ask(script).await;
+        let mut messages: Vec<Message> = self.eval(script).await;
         messages.sort();
         messages
     }
 
     /// Returns the message markers on the stage.
-    pub async fn flights(&self) -> Vec<Flight> {
-        self.ask(
+    pub async fn message_markers(&self) -> Vec<MessageMarker> {
+        self.eval(
             "return [...document.querySelectorAll('[data-flight]')]
             .map(e => ({ id: e.dataset.flight, transform: e.getAttribute('transform') ?? '' }))",
         )
@@ -172,8 +172,8 @@ impl Page {
     }
 
     /// Returns the rows of the event list up to the current time, in order.
-    pub async fn log(&self) -> Vec<LogRow> {
-        self.ask(
+    pub async fn events(&self) -> Vec<EventRow> {
+        self.eval(
             "return [...document.querySelectorAll('ol[aria-label=\"Events\"] > li:not(.ahead, .fold)')]
             .map(e => ({ text: e.textContent.replace(/\\s+/g, ' ').trim(), fact: e.dataset.fact ?? null }))",
         )
@@ -183,44 +183,47 @@ impl Page {
     /// Returns the labels of the branch buttons.
     pub async fn branches(&self) -> Vec<String> {
         let buttons = "[role=group][aria-label=Branches] button[aria-pressed]";
-        let texts = self.shown_texts(buttons).await.into_iter();
+        let texts = self.visible_texts(buttons).await.into_iter();
         let words = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
         texts.map(words).collect()
     }
 
     /// Returns the center of the first element that matches `selector`.
-    pub async fn centre_of(&self, selector: &str) -> Point {
+    pub async fn center_of(&self, selector: &str) -> Point {
         // A message that is still gliding to its resting place would be elsewhere by the time it is tapped.
         let glides = "const flight = document.querySelector(arguments[0])?.closest('[data-flight]');
             return !!flight?.getAnimations().some(animation => animation.transitionProperty === 'transform')";
         self.wait_until("the message has stopped gliding", async |page| {
-            !page.ask_with::<bool>(glides, vec![selector.into()]).await
+            !page.eval_with::<bool>(glides, vec![selector.into()]).await
         })
         .await;
         let script = "const box = document.querySelector(arguments[0])?.getBoundingClientRect();
             return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 }";
-        let found: Option<Point> = self.ask_with(script, vec![selector.into()]).await;
+        let found: Option<Point> = self.eval_with(script, vec![selector.into()]).await;
         found.unwrap_or_else(|| panic!("no element matches {selector:?}"))
     }
 
     /// Returns whether a row of the event list contains `text`.
-    pub async fn log_says(&self, text: &str) -> bool {
-        self.log().await.iter().any(|row| row.text.contains(text))
+    pub async fn has_event(&self, text: &str) -> bool {
+        self.events()
+            .await
+            .iter()
+            .any(|row| row.text.contains(text))
     }
 
     /// Returns the texts of all visible alerts, status messages and notices.
     pub async fn notices(&self) -> Vec<String> {
-        self.shown_texts("[role=alert], [role=status], .notice")
+        self.visible_texts("[role=alert], [role=status], .notice")
             .await
     }
 
     /// Returns the texts of all visible alerts.
     pub async fn alerts(&self) -> Vec<String> {
-        self.shown_texts("[role=alert]").await
+        self.visible_texts("[role=alert]").await
     }
 
     /// Waits for an alert that contains `words`.
-    pub async fn is_alerted(&self, words: &str) {
+    pub async fn wait_for_alert(&self, words: &str) {
         self.wait_until(&format!("an alert contains {words:?}"), async |page| {
             let alerts = page.alerts().await;
             alerts.iter().any(|text| text.contains(words))
@@ -228,15 +231,15 @@ impl Page {
         .await;
     }
 
-    async fn shown_texts(&self, selector: &str) -> Vec<String> {
+    async fn visible_texts(&self, selector: &str) -> Vec<String> {
         let script = "return [...document.querySelectorAll(arguments[0])]
             .filter(e => e.checkVisibility()).map(e => e.innerText.trim()).filter(t => t)";
-        self.ask_with(script, vec![selector.into()]).await
+        self.eval_with(script, vec![selector.into()]).await
     }
 
     /// Returns the page's explanation of why no value can be chosen, if it shows one.
     pub async fn obstacle(&self) -> Option<String> {
-        self.ask(
+        self.eval(
             "const e = document.querySelector('[data-obstacle]');
             return e && e.checkVisibility() && e.innerText.trim() || null",
         )
@@ -244,17 +247,17 @@ impl Page {
     }
 
     /// Returns the number of runs in the session.
-    pub async fn runs(&self) -> usize {
+    pub async fn run_count(&self) -> usize {
         self.options("Run").await.len().max(1)
     }
 
     /// Clicks Step, and waits until the event list has grown and playback has stopped.
     pub async fn step(&self) {
-        let before = self.log().await.len();
-        self.press("Step").await;
+        let before = self.events().await.len();
+        self.click_button("Step").await;
         self.wait_until(
             "the step is listed and playback has stopped",
-            async |page| page.log().await.len() > before && !page.state().await.playing,
+            async |page| page.events().await.len() > before && !page.state().await.playing,
         )
         .await;
     }
@@ -262,7 +265,7 @@ impl Page {
     /// Clicks Play, unless playback is already running.
     pub async fn play(&self) {
         if !self.state().await.playing {
-            self.press("Play").await;
+            self.click_button("Play").await;
         }
     }
 
@@ -277,7 +280,7 @@ impl Page {
     }
 
     /// Evaluates `expression` with `e` bound to a process's element, and waits for a result other than null.
-    async fn of_process(&self, process: &str, expression: &str) -> serde_json::Value {
+    async fn eval_on_process(&self, process: &str, expression: &str) -> serde_json::Value {
         let script = format!(
             "const e = [...document.querySelectorAll('[data-process]')]
                 .find(e => e.dataset.process === arguments[0]);
@@ -285,7 +288,7 @@ impl Page {
         );
         let what = format!("process {process} is on the stage");
         self.wait_for(&what, async |page| {
-            let found: serde_json::Value = page.ask_with(&script, vec![process.into()]).await;
+            let found: serde_json::Value = page.eval_with(&script, vec![process.into()]).await;
             Ok((!found.is_null()).then_some(found))
         })
         .await

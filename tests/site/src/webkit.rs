@@ -13,14 +13,14 @@ use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpStream, UnixStream};
 use tokio::time::{Duration, sleep};
 
-use crate::driver::{Profile, connect, find_program, held, start_telling};
-use crate::engine::Outcome;
-use crate::running::Running;
+use crate::driver::{Profile, connect, find_program, spawn_and_parse, supervised};
+use crate::engine::BrowserResult;
+use crate::pool::PooledBrowser;
 use crate::site::repository;
 
 /// The interval between two checks of the driver's port or the window's size, and the maximum number of checks.
 const POLL: Duration = Duration::from_millis(10);
-const LOOKS: u32 = 1_000;
+const MAX_POLLS: u32 = 1_000;
 /// The Python interpreter for which Debian installs the GTK bindings.
 const PYTHON: &str = "/usr/bin/python3";
 
@@ -28,10 +28,10 @@ const PYTHON: &str = "/usr/bin/python3";
 /// file.
 pub struct WebKit {
     pub session: WebDriver,
-    pub running: Cell<Option<Running>>,
+    pub browser_process: Cell<Option<PooledBrowser>>,
     folder: PathBuf,
     /// The number of bytes of the console file that have been returned.
-    read: Cell<usize>,
+    console_offset: Cell<usize>,
 }
 
 impl WebKit {
@@ -39,50 +39,50 @@ impl WebKit {
     ///
     /// # Errors
     /// Fails if the driver or Xvfb is missing. The message says how to install it.
-    pub async fn start() -> Outcome<Self> {
-        let running = Running::take(start).await?;
+    pub async fn start() -> BrowserResult<Self> {
+        let browser_process = PooledBrowser::take(start).await?;
         let webkit = Self {
-            session: running.session.clone(),
-            folder: running.profile.0.clone(),
-            running: Cell::new(Some(running)),
-            read: Cell::new(0),
+            session: browser_process.session.clone(),
+            folder: browser_process.profile.0.clone(),
+            browser_process: Cell::new(Some(browser_process)),
+            console_offset: Cell::new(0),
         };
         // Discard the console messages of earlier tests.
         webkit.console().await?;
         let tab = webkit.new_tab().await?;
-        let turned = webkit.session.switch_to_window(tab).await;
-        turned.map_err(said)?;
-        webkit.screen(1440, 900).await?;
+        let switched = webkit.session.switch_to_window(tab).await;
+        switched.map_err(error_text)?;
+        webkit.set_viewport(1440, 900).await?;
         Ok(webkit)
     }
 
     /// Removes this test's init scripts, preferences and stored data.
-    pub async fn forget(&self) -> Outcome<()> {
-        self.order(json!(["forget"])).await
+    pub async fn reset(&self) -> BrowserResult<()> {
+        self.send_command(json!(["reset"])).await
     }
 
     /// Opens another tab in the foreground. It shares the storage of the other tabs.
-    pub async fn new_tab(&self) -> Outcome<WindowHandle> {
-        self.session.new_tab().await.map_err(said)
+    pub async fn new_tab(&self) -> BrowserResult<WindowHandle> {
+        self.session.new_tab().await.map_err(error_text)
     }
 
-    pub async fn before_load(&self, script: &str) -> Outcome<()> {
-        self.order(json!(["before_load", script])).await
+    pub async fn add_init_script(&self, script: &str) -> BrowserResult<()> {
+        self.send_command(json!(["add_init_script", script])).await
     }
 
-    pub async fn console(&self) -> Outcome<Vec<String>> {
+    pub async fn console(&self) -> BrowserResult<Vec<String>> {
         let console = fs::read_to_string(self.folder.join("console"));
         let console = console.map_err(|error| error.to_string())?;
         let end = console.rfind('\n').map_or(0, |last| last + 1);
-        let news = &console[self.read.replace(end)..end];
+        let news = &console[self.console_offset.replace(end)..end];
         let of_pages = |line: &&str| line.contains("CONSOLE ") || line.starts_with("LOAD ");
         Ok(news.lines().filter(of_pages).map(str::to_owned).collect())
     }
 
-    pub async fn screen(&self, width: u32, height: u32) -> Outcome<()> {
-        self.order(json!(["resize", width, height])).await?;
+    pub async fn set_viewport(&self, width: u32, height: u32) -> BrowserResult<()> {
+        self.send_command(json!(["resize", width, height])).await?;
         let script = "return innerWidth === arguments[0] && innerHeight === arguments[1]";
-        for _ in 0..LOOKS {
+        for _ in 0..MAX_POLLS {
             let arguments = vec![width.into(), height.into()];
             let fits = self.session.execute(script, arguments).await;
             let fits = fits.map_err(|error| error.to_string())?;
@@ -94,51 +94,52 @@ impl WebKit {
         Err(format!("the window does not become {width} by {height}"))
     }
 
-    pub async fn prefer(&self, feature: &str, value: &str) -> Outcome<()> {
-        self.order(json!(["prefer", feature, value])).await
+    pub async fn emulate_media(&self, feature: &str, value: &str) -> BrowserResult<()> {
+        self.send_command(json!(["emulate_media", feature, value]))
+            .await
     }
 
-    pub async fn show_tab(&self, number: usize) -> Outcome<()> {
+    pub async fn show_tab(&self, number: usize) -> BrowserResult<()> {
         // The window's first tab is the empty home tab.
-        self.order(json!(["show", number + 1])).await
+        self.send_command(json!(["show", number + 1])).await
     }
 
     /// Takes the screenshot from the X display. The driver would wait for a new frame, which an idle page never draws.
-    pub async fn picture(&self, file: &Path) -> Outcome<()> {
-        self.order(json!(["picture", file])).await
+    pub async fn screenshot(&self, file: &Path) -> BrowserResult<()> {
+        self.send_command(json!(["screenshot", file])).await
     }
 
     /// Sends a command to `webkit_window.py` and waits for it to finish.
-    async fn order(&self, order: Value) -> Outcome<()> {
+    async fn send_command(&self, command: Value) -> BrowserResult<()> {
         let done = async {
             let mut window = UnixStream::connect(self.folder.join("control")).await?;
-            window.write_all(format!("{order}\n").as_bytes()).await?;
+            window.write_all(format!("{command}\n").as_bytes()).await?;
             let mut answer = String::new();
             BufReader::new(window).read_line(&mut answer).await?;
             Ok::<_, std::io::Error>(answer)
         };
         match done.await {
             Ok(answer) if answer == "done\n" => Ok(()),
-            Ok(answer) => Err(format!("{order}: {answer}")),
-            Err(error) => Err(format!("{order}: {error}")),
+            Ok(answer) => Err(format!("{command}: {answer}")),
+            Err(error) => Err(format!("{command}: {error}")),
         }
     }
 }
 
 /// Starts Xvfb, the driver and a browser window with a new profile folder.
-async fn start() -> Outcome<Running> {
+async fn start() -> BrowserResult<PooledBrowser> {
     let driver = find_program(&["WebKitWebDriver"])?;
     let screen = find_program(&["Xvfb"])?;
     let profile = Profile::new();
     let command = || {
-        let mut command = held(&screen, &profile);
+        let mut command = supervised(&screen, &profile);
         command.args(["-displayfd", "1", "-nolisten", "tcp"]);
         command.args(["-screen", "0", "1600x1200x24"]);
         command
     };
-    let (screen, display) = start_telling(command, |line| line.parse::<u32>().ok()).await;
+    let (screen, display) = spawn_and_parse(command, |line| line.parse::<u32>().ok()).await;
     let port = free_port();
-    let mut command = held(&driver, &profile);
+    let mut command = supervised(&driver, &profile);
     command
         .arg(format!("--port={port}"))
         .env("DISPLAY", format!(":{display}"))
@@ -151,21 +152,21 @@ async fn start() -> Outcome<Running> {
         .env("JSC_useConcurrentJIT", "0")
         .env_remove("WAYLAND_DISPLAY");
     let driver = command.spawn().map_err(|error| error.to_string())?;
-    listens(port).await?;
+    wait_for_port(port).await?;
     let script = repository().join("tests/site/src/webkit_window.py");
     let args = [script.as_path(), &profile.0];
-    let wanted = json!({ "webkitgtk:browserOptions": { "binary": PYTHON, "args": args } });
-    let session = connect(port, wanted).await;
-    Ok(Running {
-        home: session.window().await.map_err(said)?,
-        address: String::new(),
+    let capabilities = json!({ "webkitgtk:browserOptions": { "binary": PYTHON, "args": args } });
+    let session = connect(port, capabilities).await;
+    Ok(PooledBrowser {
+        home: session.window().await.map_err(error_text)?,
+        url: String::new(),
         session,
         processes: vec![driver, screen],
         profile,
     })
 }
 
-fn said(error: WebDriverError) -> String {
+fn error_text(error: WebDriverError) -> String {
     error.to_string()
 }
 
@@ -176,8 +177,8 @@ fn free_port() -> u16 {
 }
 
 /// Waits until the driver accepts connections on `port`.
-async fn listens(port: u16) -> Outcome<()> {
-    for _ in 0..LOOKS {
+async fn wait_for_port(port: u16) -> BrowserResult<()> {
+    for _ in 0..MAX_POLLS {
         if TcpStream::connect(("127.0.0.1", port)).await.is_ok() {
             return Ok(());
         }

@@ -46,7 +46,7 @@ window.add(tabs)
 
 
 # The errors of requests that were canceled because the page was left.
-LEFT = [
+CANCELED = [
     (WebKit2.network_error_quark(), WebKit2.NetworkError.CANCELLED),
     (
         WebKit2.policy_error_quark(),
@@ -64,7 +64,7 @@ def watch(_, resource, request):
             print(f"LOAD {answer.get_status_code()}: {uri}", file=console)
 
     def failed(_, error):
-        if not any(error.matches(*left) for left in LEFT):
+        if not any(error.matches(*canceled) for canceled in CANCELED):
             print(f"LOAD {error.message}: {uri}", file=console)
 
     resource.connect("notify::response", answered)
@@ -110,7 +110,7 @@ def begin(_, session):
 context.connect("automation-started", begin)
 
 
-def before_load(script):
+def add_init_script(script):
     frames = WebKit2.UserContentInjectedFrames.ALL_FRAMES
     start = WebKit2.UserScriptInjectionTime.START
     content.add_script(WebKit2.UserScript.new(script, frames, start))
@@ -127,7 +127,7 @@ def show(number):
     view.grab_focus()
 
 
-def prefer(feature, value):
+def emulate_media(feature, value):
     look = Gtk.Settings.get_default()
     if feature == "prefers-color-scheme":
         look.set_property("gtk-application-prefer-dark-theme", value == "dark")
@@ -137,17 +137,17 @@ def prefer(feature, value):
         raise ValueError(feature)
 
 
-def picture(file):
+def screenshot(file):
     surface = window.get_window()
     seen = Gdk.pixbuf_get_from_window(surface, 0, 0, surface.get_width(), surface.get_height())
     seen.savev(file, "png", [], [])
 
 
-def forget():
+def reset():
     """Removes a test's init scripts, preferences and stored data."""
     content.remove_all_scripts()
-    prefer("prefers-color-scheme", "light")
-    prefer("prefers-reduced-motion", "no-preference")
+    emulate_media("prefers-color-scheme", "light")
+    emulate_media("prefers-reduced-motion", "no-preference")
     # Skip service workers, which take three seconds to clear: each test's server has its own port, so
     # no test sees another's. Skip tracking prevention data too, which pages cannot see and which can
     # take more than twenty seconds.
@@ -159,20 +159,20 @@ def forget():
     waiting.run()
 
 
-ORDERS = {
-    "forget": forget,
-    "before_load": before_load,
+COMMANDS = {
+    "reset": reset,
+    "add_init_script": add_init_script,
     "resize": resize,
-    "prefer": prefer,
+    "emulate_media": emulate_media,
     "show": show,
-    "picture": picture,
+    "screenshot": screenshot,
 }
 
 
-def obey(_, connection, __):
+def handle_command(_, connection, __):
     lines = Gio.DataInputStream.new(connection.get_input_stream())
-    order, *arguments = json.loads(lines.read_line_utf8(None)[0])
-    ORDERS[order](*arguments)
+    command, *arguments = json.loads(lines.read_line_utf8(None)[0])
+    COMMANDS[command](*arguments)
     connection.get_output_stream().write(b"done\n", None)
     connection.close(None)
 
@@ -184,6 +184,6 @@ service.add_address(
     Gio.SocketProtocol.DEFAULT,
     None,
 )
-service.connect("incoming", obey)
+service.connect("incoming", handle_command)
 service.start()
 Gtk.main()

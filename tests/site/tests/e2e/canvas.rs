@@ -1,0 +1,373 @@
+//! Tests the sandbox's canvas: its layout targets, and a reference task by mouse, touch and keyboard.
+
+use std::cell::Cell;
+
+use site_tests::{Page, Point, Pointer, browser_test, key};
+
+use crate::live_cluster::wait_for_js;
+
+/// Opens the sandbox at this window size with a button of the front page.
+pub async fn open_sandbox(page: &Page, (width, height): (u32, u32), button: &str) {
+    page.set_viewport(width, height).await;
+    page.open_front_page().await;
+    page.click_button(button).await;
+    page.button("Partition").await;
+    page.wait_for_animations().await;
+}
+
+#[test]
+fn the_canvas_fills_the_window_and_few_controls_show() {
+    browser_test(async |page| {
+        for size in [(1280, 800), (1366, 650)] {
+            open_sandbox(&page, size, "Let me build").await;
+            let (share, controls): (f64, Vec<String>) = page
+                .eval(
+                    "const stage = document.querySelector('svg.stage').getBoundingClientRect();
+                    const controls = [...document.querySelectorAll('a[href], button, input, select, summary, [role=button], [role=slider]')]
+                        .filter(e => e.checkVisibility({ visibilityProperty: true }) && e.getBoundingClientRect().width > 1);
+                    return [stage.width * stage.height / innerWidth / innerHeight, controls.map(e => e.ariaLabel ?? e.textContent)]",
+                )
+                .await;
+            println!(
+                "{size:?}: {share:.3} of the window, {} controls",
+                controls.len()
+            );
+            assert!(share >= 0.65, "{share} at {size:?}");
+            assert!(controls.len() <= 22, "{controls:?}");
+            wait_for_js(
+                &page,
+                "there is no lesson card",
+                "!document.querySelector('.story, .side')",
+            )
+            .await;
+            page.clear_storage().await;
+        }
+    });
+}
+
+#[test]
+fn dropped_processes_land_at_the_pointer_and_move_no_others() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "a blank canvas").await;
+        let mut placed: Vec<(&str, Point)> = vec![];
+        for (role, name, x, y) in [
+            ("acceptor", "A", 640.0, 160.0),
+            ("proposer", "P", 150.0, 560.0),
+            ("acceptor", "B", 1100.0, 620.0),
+            ("learner", "L", 1180.0, 130.0),
+            ("acceptor", "C", 640.0, 400.0),
+            ("proposer", "Q", 200.0, 130.0),
+        ] {
+            let palette = page.position_of_button(&format!("Add {role}")).await;
+            page.drag(Pointer::Mouse, palette, Point { x, y }).await;
+            placed.push((name, Point { x, y }));
+            for &(name, spot) in &placed {
+                let off = page.position_of(name).await.distance(spot);
+                assert!(off <= 2.0, "{name} is {off} px from {spot:?}");
+            }
+        }
+        let (from, onto) = (page.position_of("P").await, page.position_of("C").await);
+        page.drag(Pointer::Mouse, from, onto).await;
+        let beside = page.position_of("P").await.distance(onto);
+        assert!((80.0..200.0).contains(&beside), "{beside} px from C");
+        page.click_button("Undo").await;
+        assert!(page.position_of("P").await.distance(from) <= 2.0);
+    });
+}
+
+/// Builds a cluster of five acceptors and two proposers, proposes twice, crashes a process, drops a message,
+/// partitions, heals and rewinds. Returns the number of gestures, where typing a value and dragging count as one each.
+async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
+    let gestures = Cell::new(0);
+    let tap = async |at: Point| {
+        gestures.set(gestures.get() + 1);
+        page.tap(pointer, at).await;
+    };
+    let press = async |name: &str| tap(page.position_of_button(name).await).await;
+    let write = async |field: &str, text: &str| {
+        gestures.set(gestures.get() + 1);
+        page.wait_until(&format!("{field} has the focus"), async |page| {
+            page.focused_name().await == field
+        })
+        .await;
+        for letter in text.chars() {
+            page.press_key(&letter.to_string()).await;
+        }
+    };
+    for name in ["Add acceptor", "Add acceptor", "Add proposer"] {
+        press(name).await;
+    }
+    write("Value for Q", "dogs").await;
+    tap(page.center_of("[data-owner=P]").await).await;
+    write("Value for P", "cats").await;
+    let acceptors = [page.position_of("B").await, page.position_of("C").await];
+    // Slow playback down, because the driver's pointer cannot follow a moving message.
+    page.eval::<()>("document.querySelector('svg.stage').focus(); return null")
+        .await;
+    for _ in 0..3 {
+        page.press_key("<").await;
+    }
+    press("Play").await;
+    wait_for_js(
+        page,
+        "both proposers have begun",
+        "document.querySelectorAll('[data-flight]').length === 10",
+    )
+    .await;
+    tap(page.position_of("E").await).await;
+    press("Crash E").await;
+    wait_for_js(
+        page,
+        "playback resumes",
+        "document.documentElement.dataset.playing === 'true'",
+    )
+    .await;
+    tap(page.center_of("[data-flight]:last-child .touch").await).await;
+    press("Drop").await;
+    press("Partition").await;
+    wait_for_js(
+        page,
+        "the line can be drawn",
+        "document.querySelector('.stage.parts')",
+    )
+    .await;
+    let [b, c] = acceptors;
+    let middle = Point {
+        x: (b.x + c.x) / 2.0,
+        y: (b.y + c.y) / 2.0,
+    };
+    let (dx, dy) = if (b.x - c.x).abs() > (b.y - c.y).abs() {
+        (0.0, 120.0)
+    } else {
+        (200.0, 0.0)
+    };
+    page.drag(pointer, middle.offset(-dx, -dy), middle.offset(dx, dy))
+        .await;
+    gestures.set(gestures.get() + 1);
+    wait_for_js(page, "there is a wall", "document.querySelector('.wall')").await;
+    press("Heal").await;
+    for _ in 0..6 {
+        page.press_key(">").await;
+    }
+    page.wait_until("a value is chosen", async |page| {
+        page.state().await.chosen.is_some()
+    })
+    .await;
+    let start = "const r = document.querySelector('.position').getBoundingClientRect(); return { x: r.x + 4, y: r.y + r.height / 2 }";
+    tap(page.eval(start).await).await;
+    page.wait_until("the run is rewound", async |page| {
+        page.state().await.chosen.is_none()
+    })
+    .await;
+    gestures.get()
+}
+
+#[test]
+fn the_reference_task_takes_few_gestures_with_a_mouse() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1366, 650), "Let me build").await;
+        let gestures = reference_task(&page, Pointer::Mouse).await;
+        page.click_button("Share").await;
+        page.field("Link").await;
+        println!("{} gestures", gestures + 1);
+        assert!(gestures < 16, "{gestures} gestures, and Share");
+    });
+}
+
+#[test]
+fn the_reference_task_takes_few_gestures_on_a_phone() {
+    browser_test(async |page| {
+        open_sandbox(&page, (390, 844), "Let me build").await;
+        let gestures = reference_task(&page, Pointer::Touch).await;
+        page.click_button("Share").await;
+        page.field("Link").await;
+        assert!(gestures < 20, "{gestures} gestures, and Share");
+    });
+}
+
+#[test]
+fn the_reference_task_works_in_an_embed() {
+    browser_test(async |page| {
+        page.set_viewport(680, 900).await;
+        page.open("?embed&controls=full&scenario=hello").await;
+        page.click_button("Add learner").await;
+        wait_for_js(
+            &page,
+            "the link carries the edit",
+            "document.querySelector('a.leave').hash",
+        )
+        .await;
+        page.click_button("Undo").await;
+        reference_task(&page, Pointer::Mouse).await;
+        wait_for_js(
+            &page,
+            "the link carries the run",
+            "document.querySelector('a.leave').hash.length > 40",
+        )
+        .await;
+    });
+}
+
+#[test]
+fn keyboard_crashes_an_acceptor_drops_a_message_and_partitions() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        wait_for_js(
+            &page,
+            "the stage has the focus",
+            "document.activeElement.matches('svg.stage')",
+        )
+        .await;
+        for key in [key::TAB, key::TAB, key::ENTER] {
+            page.press_key(key).await;
+        }
+        page.wait_until("the card has the focus", async |page| {
+            page.focused_name().await == "Crash A"
+        })
+        .await;
+        page.press_key(key::ENTER).await;
+        wait_for_js(
+            &page,
+            "A is down and has the focus",
+            "document.activeElement.matches('[data-process=A][data-state=down]')",
+        )
+        .await;
+
+        page.tab_to("Step").await;
+        page.press_key(key::ENTER).await;
+        page.tab_to("Prepare 1.P from P to B").await;
+        page.press_key(key::ENTER).await;
+        page.tab_to("Drop").await;
+        page.press_key(key::ENTER).await;
+        wait_for_js(
+            &page,
+            "two messages are left",
+            "document.querySelectorAll('[data-flight]').length === 2",
+        )
+        .await;
+
+        page.tab_to("Partition").await;
+        page.press_key(key::ENTER).await;
+        wait_for_js(
+            &page,
+            "the sides can be picked",
+            "document.activeElement.matches('.sides button')",
+        )
+        .await;
+        page.press_key(key::ENTER).await;
+        page.tab_to("Split").await;
+        page.press_key(key::ENTER).await;
+        page.wait_until("Heal has the focus", async |page| {
+            page.focused_name().await == "Heal"
+        })
+        .await;
+        page.press_key(key::ENTER).await;
+        page.select_option("Speed", 6).await;
+        page.play_until_learned("Hello").await;
+    });
+}
+
+#[test]
+fn panels_open_on_demand_stay_open_beside_a_card_and_are_remembered() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        for panel in ["Events", "Diagram", "Check every schedule"] {
+            page.click_button(panel).await;
+        }
+        let all = "['.log', 'svg.diagram', '.checker'].every(part => document.querySelector(part)?.checkVisibility())";
+        let node = page.position_of("B").await;
+        page.right_click(node).await;
+        let crash = page.position_of_button("Crash B").await;
+        assert!(crash.distance(node) < 260.0, "the card is at its node");
+        wait_for_js(&page, "all panels are open", all).await;
+        page.open("").await;
+        wait_for_js(&page, "all panels are open again", all).await;
+        page.click_button("Close the details").await;
+        page.click_button("Diagram").await;
+        page.open("?scenario=duel").await;
+        wait_for_js(
+            &page,
+            "the closed panels stay closed",
+            "!document.querySelector('.log, svg.diagram')",
+        )
+        .await;
+    });
+}
+
+#[test]
+fn hovering_a_message_pauses_time_and_labels_do_not_overlap() {
+    browser_test(async |page| {
+        for size in [(1280, 800), (390, 844)] {
+            open_sandbox(&page, size, "Let me build").await;
+            for name in ["Add acceptor", "Add acceptor", "Add proposer"] {
+                page.click_button(name).await;
+            }
+            page.type_into("Value for Q", "dogs").await;
+            page.click_button("Play").await;
+            let (frames, labelled, covered, waited): (u32, u32, u32, bool) = page
+                .eval_async(
+                    "const frame = () => new Promise(requestAnimationFrame), root = document.documentElement;
+                    let frames = 0, labelled = 0, covered = 0;
+                    for (; Number(root.dataset.time) < 200; frames++) {
+                        await frame();
+                        const boxes = [...document.querySelectorAll('[data-labelled] .label > .body')].map(e => e.getBoundingClientRect());
+                        const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2;
+                        labelled += boxes.length > 0;
+                        covered += boxes.some((a, i) => boxes.slice(0, i).some(b => meet(a, b)));
+                    }
+                    document.querySelector('[data-flight] .touch').dispatchEvent(new PointerEvent('pointermove', { bubbles: true }));
+                    const caught = root.dataset.time;
+                    for (let i = 0; i < 8; i++) await frame();
+                    return [frames, labelled, covered, root.dataset.time === caught]",
+                )
+                .await;
+            println!(
+                "{size:?}: {frames} frames, {labelled} with a label, {covered} with a covered one"
+            );
+            assert!(labelled * 2 > frames, "{labelled} of {frames}");
+            assert_eq!((covered, waited), (0, true), "{size:?}");
+            page.clear_storage().await;
+        }
+    });
+}
+
+#[test]
+fn lesson_narrates_a_user_crash_and_share_offers_embedding() {
+    browser_test(async |page| {
+        page.open("?speed=50").await;
+        page.open_lesson("Hello", "hello").await;
+        page.click_button("Next").await;
+        wait_for_js(
+            &page,
+            "the second note is shown",
+            "document.documentElement.dataset.beat === '1'",
+        )
+        .await;
+        page.select_process("A").await;
+        page.click_button("Crash A").await;
+        page.click_button("Play").await;
+        let said = "/You crashed A.*is lost.*is chosen: B and C/.test(document.querySelector('.telling .note')?.textContent)";
+        wait_for_js(&page, "the note describes the crash", said).await;
+        page.click_button("Share").await;
+        page.click_button("Embed in your page").await;
+        page.button("Close embed").await;
+    });
+}
+
+#[test]
+fn a_typed_value_survives_a_reload_and_is_in_the_link() {
+    browser_test(async |page| {
+        open_sandbox(&page, (1280, 800), "Let me build").await;
+        page.click_button("Add proposer").await;
+        page.type_into("Value for Q", "dogs").await;
+        page.reload().await;
+        let typed = "document.querySelector('[aria-label=\"Value for Q\"]')?.value === 'dogs'";
+        wait_for_js(&page, "the value is back", typed).await;
+        page.click_button("Share").await;
+        let link = page.field("Link").await.value().await.unwrap().unwrap();
+        page.clear_storage().await;
+        page.open(&link[link.find('#').unwrap()..]).await;
+        let proposed = "document.querySelector('svg.stage').textContent.includes('dogs')";
+        wait_for_js(&page, "Q proposes the value", proposed).await;
+    });
+}

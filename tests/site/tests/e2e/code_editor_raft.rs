@@ -1,0 +1,61 @@
+//! Tests the code editor with replicated logs: Raft, a well-known bug, and Paxos beside Raft. The logic is tested
+//! natively, in `crates/ui-programs`.
+
+use site_tests::browser_test;
+
+use crate::code_editor::{click, edit, open, seek, text, wait_for_text};
+
+#[test]
+fn raft_plays_with_its_log_and_survives_a_bad_status() {
+    browser_test(async |page| {
+        let page = open(page, "raft&speed=10").await;
+        wait_for_text(&page, "[data-linearizable=true]", "linearizable").await;
+        wait_for_text(&page, ".ledger .leads", " x").await;
+        page.click_button("Pause").await;
+        assert_eq!(text(&page, "[data-role=leader] title").await.len(), 1);
+        assert_eq!(page.axe_violations().await, [""; 0]);
+        edit(&page, Some("log: disk.log"), "log: '<b>7</b>'").await;
+        wait_for_text(&page, ".ledger", "log is \"<b>7</b>\"").await;
+        wait_for_text(&page, ".entry.chosen", " x").await;
+    });
+}
+
+#[test]
+fn a_famous_bug_is_switched_off_without_making_a_copy() {
+    browser_test(async |page| {
+        let page = open(page, "figure-8").await;
+        wait_for_text(&page, ".cm-line.changed", "isMajority(replicas)").await;
+        seek(&page, 1.0).await;
+        wait_for_text(&page, ".ledger thead", "2: conflict").await;
+        assert_eq!(page.axe_violations().await, [""; 0]);
+        page.click_button("Apply the fix").await;
+        wait_for_text(&page, ".story", "no longer violates agreement").await;
+        wait_for_text(&page, ".brief", "Put the bug back").await;
+        assert_eq!(
+            page.eval::<String>("return location.search").await,
+            "?code=figure-8"
+        );
+    });
+}
+
+#[test]
+fn paxos_and_raft_get_the_same_fault() {
+    browser_test(async |page| {
+        let page = open(page, "paxos-and-raft").await;
+        wait_for_text(&page, ".listings", "receiveAppendEntries").await;
+        page.click_button("Who may become leader").await;
+        wait_for_text(&page, ".half:first-child .ending", "Any server may").await;
+        wait_for_text(&page, ".half:last-child .ending", "refuses to vote").await;
+        assert_eq!(page.axe_violations().await, [""; 0]);
+        click(&page, "[aria-label='Crash B']").await;
+        wait_for_text(&page, ".pair-tools", "Undo my faults").await;
+        wait_for_text(
+            &page,
+            ".half [data-process=B][data-state=down] title",
+            "B\nB",
+        )
+        .await;
+        page.click_button("Close").await;
+        wait_for_text(&page, ".cm-content", "currentTerm").await;
+    });
+}

@@ -1,0 +1,130 @@
+//! Tests that the code editor never loses typed code, and that it opens the links and storage of release `03d36b2c`.
+//! `crates/ui-programs` tests the runs and notes of that release.
+
+use serde_json::Value;
+use site_tests::{Page, browser_test, key};
+
+use crate::code_editor::{edit, open, open_from_menu, text, wait_for_text};
+
+const LINKS: &str = include_str!("../../../compat/03d36b2c/page-links.json");
+const STORAGE: &str = include_str!("../../../compat/03d36b2c/page-storage.json");
+
+/// A script that fills local storage completely.
+const FILL_STORAGE: &str = "for (let size = 1 << 20, key = 0; size >= 1;) {
+        try { localStorage.setItem(key++, 'x'.repeat(size)); } catch { size >>= 1; }
+    }
+    return null";
+/// A script that returns whether the page would warn before it is closed.
+const WARNS_BEFORE_LEAVING: &str = "const event = new Event('beforeunload', { cancelable: true });
+    dispatchEvent(event);
+    return event.defaultPrevented";
+
+async fn start_new_program(page: &Page) {
+    page.eval::<()>("document.querySelector('.opens-scenarios').click(); return null")
+        .await;
+    page.click_button("New program").await;
+    wait_for_text(page, ".opens-scenarios", "My program").await;
+}
+
+#[test]
+fn full_storage_loses_no_program_while_the_tab_is_open() {
+    browser_test(async |page| {
+        let page = open(page, "first-vote").await;
+        page.eval::<()>(FILL_STORAGE).await;
+        edit(&page, None, "// first").await;
+        start_new_program(&page).await;
+        edit(&page, None, "// second").await;
+        wait_for_text(&page, ".unsaved", ", edited”, “My program”").await;
+        assert!(page.eval::<bool>(WARNS_BEFORE_LEAVING).await);
+        page.eval::<()>("history.back(); return null").await;
+        wait_for_text(&page, ".cm-content", "// first").await;
+
+        page.eval::<()>("localStorage.clear(); return null").await;
+        edit(&page, None, "// first, again").await;
+        page.wait_until("the banner is gone", async |page| {
+            text(page, ".unsaved").await.is_empty()
+        })
+        .await;
+        assert!(!page.eval::<bool>(WARNS_BEFORE_LEAVING).await);
+        page.open("?code=paxos").await;
+        open_from_menu(&page, "My program").await;
+        wait_for_text(&page, ".cm-content", "// second").await;
+    });
+}
+
+#[test]
+fn title_changed_in_another_tab_survives_an_edit() {
+    browser_test(async |page| {
+        let page = open(page, "first-vote").await;
+        start_new_program(&page).await;
+        let own: String = page.eval("return location.search").await;
+        page.open_tab().await;
+        page.open(&own).await;
+        page.click_button("Programs: My program").await;
+        page.type_into("Title", "Renamed").await;
+        page.press_key(key::TAB).await;
+        page.switch_to_tab(0).await;
+        wait_for_text(&page, ".opens-scenarios", "Renamed").await;
+        edit(&page, Some(""), "// edited\n").await;
+        page.reload().await;
+        wait_for_text(&page, ".opens-scenarios", "Renamed").await;
+        wait_for_text(&page, ".cm-content", "// edited").await;
+    });
+}
+
+/// Asserts that the editor's title, code and verdict match a recorded case.
+async fn assert_editor(page: &Page, expected: &Value) {
+    let shown = "return {
+        title: document.title.replace(' – Paxos Playground', ''),
+        code: String(document.querySelector('.cm-content').cmTile.root.view.state.doc),
+    }";
+    for (field, value) in page.eval::<Value>(shown).await.as_object().unwrap() {
+        assert_eq!(*value, expected[field], "{field}");
+    }
+    page.wait_until("the check gives the recorded verdict", async |page| {
+        let verdict = "return document.querySelector('.result').dataset.verdict";
+        page.eval::<Value>(verdict).await == expected["verdict"]
+    })
+    .await;
+}
+
+#[test]
+fn released_links_restore_title_code_and_verdict() {
+    browser_test(async |page| {
+        let page = open(page, "first-vote").await;
+        let cases: Vec<Value> = serde_json::from_str(LINKS).unwrap();
+        let cases = Vec::from_iter(cases.iter().filter(|case| case["editor"].is_object()));
+        assert_eq!(cases.len(), 4);
+        for case in cases {
+            let [query, fragment] = ["query", "fragment"].map(|key| case[key].as_str().unwrap());
+            page.visit("about:blank").await;
+            page.open(&format!("{query}{fragment}")).await;
+            if query.contains("embed") {
+                page.click_button("Check").await;
+            }
+            assert_editor(&page, &case["editor"]).await;
+        }
+    });
+}
+
+#[test]
+fn released_storage_restores_programs_and_exercises() {
+    browser_test(async |page| {
+        let page = open(page, "first-vote").await;
+        let cases: Vec<Value> = serde_json::from_str(STORAGE).unwrap();
+        let case = &cases[0];
+        let store = "Object.assign(localStorage, arguments[0]); return null";
+        page.eval_with::<()>(store, vec![case["localStorage"].clone()])
+            .await;
+        page.open(case["query"].as_str().unwrap()).await;
+        assert_editor(&page, &case["editor"]).await;
+        page.eval::<()>("document.querySelector('.opens-scenarios').click(); return null")
+            .await;
+        for entry in case["menu"].as_array().unwrap() {
+            let entry = entry.as_str().unwrap().replace(" ✓", "✓");
+            wait_for_text(&page, ".shelf li", &entry).await;
+        }
+        page.open(case["exercise"]["query"].as_str().unwrap()).await;
+        assert_editor(&page, &case["exercise"]).await;
+    });
+}
