@@ -75,6 +75,21 @@ fn dropped_processes_land_at_the_pointer_and_move_no_others() {
     });
 }
 
+/// Drags along a horizontal or vertical line that separates two points.
+async fn drag_between(page: &Page, pointer: Pointer, [b, c]: [Point; 2]) {
+    let middle = Point {
+        x: (b.x + c.x) / 2.0,
+        y: (b.y + c.y) / 2.0,
+    };
+    let (dx, dy) = if (b.x - c.x).abs() > (b.y - c.y).abs() {
+        (0.0, 120.0)
+    } else {
+        (200.0, 0.0)
+    };
+    page.drag(pointer, middle.offset(-dx, -dy), middle.offset(dx, dy))
+        .await;
+}
+
 /// Builds a cluster of five acceptors and two proposers, proposes twice, crashes a process, drops a message,
 /// partitions, heals and rewinds. Returns the number of gestures, where typing a value and dragging count as one each.
 async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
@@ -131,18 +146,7 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
         "document.querySelector('.stage.parts')",
     )
     .await;
-    let [b, c] = acceptors;
-    let middle = Point {
-        x: (b.x + c.x) / 2.0,
-        y: (b.y + c.y) / 2.0,
-    };
-    let (dx, dy) = if (b.x - c.x).abs() > (b.y - c.y).abs() {
-        (0.0, 120.0)
-    } else {
-        (200.0, 0.0)
-    };
-    page.drag(pointer, middle.offset(-dx, -dy), middle.offset(dx, dy))
-        .await;
+    drag_between(page, pointer, acceptors).await;
     gestures.set(gestures.get() + 1);
     wait_for_js(page, "there is a wall", "document.querySelector('.wall')").await;
     press("Heal").await;

@@ -347,47 +347,49 @@ fn panel_checks_an_edited_cluster_and_returns_the_focus() {
     });
 }
 
+/// A script that imports the module, runs several checks and stores their results in `window.checked`.
+const RUN_CHECKS: &str = r#"
+    window.checked = null;
+    (async () => {
+        const { check } = await import(new URL("paxos_playground.js", document.baseURI));
+        const out = {};
+        out.sizes = [];
+        for (const ballots of [1, 2, 3, 4]) {
+            const { verdict, distinct, depth } = await check(null, { ballots });
+            out.sizes.push([verdict, distinct, depth]);
+        }
+        let told = 0;
+        await check(null, { ballots: 5, maxStates: 3000000 }, progress => { told += progress.distinct > 0; });
+        out.told = told > 0;
+        const scenario = { version: 1, processes: [
+            { id: "P", roles: ["proposer"] }, { id: "Q", roles: ["proposer"] },
+            { id: "A", roles: ["acceptor"] }, { id: "B", roles: ["acceptor"] }, { id: "C", roles: ["acceptor"] } ] };
+        const bad = await check(scenario, { break: ["amnesia"] });
+        out.bad = [bad.verdict, bad.steps, bad.trace.length, bad.counterexample.version];
+        const five = { version: 1,
+            processes: [1, 2, 3, 4, 5].map(n => ({ id: `n${n}`, roles: ["proposer", "acceptor", "learner"] })),
+            script: ["a", "b", "c"].map((value, n) => ({ at: n, do: "propose", process: `n${n + 1}`, value })) };
+        const all = await check(five);
+        out.five = [all.verdict, all.distinct, all.about.ballots, all.vacuous, all.bytes < 64 * 2 ** 20];
+        const one = await check(null, { values: 1 });
+        out.one = [one.verdict, one.vacuous];
+        const abort = new AbortController();
+        const stopped = check(null, { ballots: 6, signal: abort.signal });
+        setTimeout(() => abort.abort(), 300);
+        out.stopped = (await stopped).limit;
+        out.errors = [];
+        for (const [scenario, options] of [[null, { acceptors: 0 }], [{ version: 1 }, {}], [null, { speed: 1 }], [null, { symmetry: 'gravity' }]])
+            await check(scenario, options).catch(error => out.errors.push(error.message));
+        return out;
+    })().then(out => { window.checked = out; }, error => { window.checked = { failed: String(error) }; });
+    return null;
+"#;
+
 #[test]
 fn module_check_reports_verdicts_progress_and_errors() {
     browser_test(async |page| {
         page.open("").await;
-        let script = r#"
-            window.checked = null;
-            (async () => {
-                const { check } = await import(new URL("paxos_playground.js", document.baseURI));
-                const out = {};
-                out.sizes = [];
-                for (const ballots of [1, 2, 3, 4]) {
-                    const { verdict, distinct, depth } = await check(null, { ballots });
-                    out.sizes.push([verdict, distinct, depth]);
-                }
-                let told = 0;
-                await check(null, { ballots: 5, maxStates: 3000000 }, progress => { told += progress.distinct > 0; });
-                out.told = told > 0;
-                const scenario = { version: 1, processes: [
-                    { id: "P", roles: ["proposer"] }, { id: "Q", roles: ["proposer"] },
-                    { id: "A", roles: ["acceptor"] }, { id: "B", roles: ["acceptor"] }, { id: "C", roles: ["acceptor"] } ] };
-                const bad = await check(scenario, { break: ["amnesia"] });
-                out.bad = [bad.verdict, bad.steps, bad.trace.length, bad.counterexample.version];
-                const five = { version: 1,
-                    processes: [1, 2, 3, 4, 5].map(n => ({ id: `n${n}`, roles: ["proposer", "acceptor", "learner"] })),
-                    script: ["a", "b", "c"].map((value, n) => ({ at: n, do: "propose", process: `n${n + 1}`, value })) };
-                const all = await check(five);
-                out.five = [all.verdict, all.distinct, all.about.ballots, all.vacuous, all.bytes < 64 * 2 ** 20];
-                const one = await check(null, { values: 1 });
-                out.one = [one.verdict, one.vacuous];
-                const abort = new AbortController();
-                const stopped = check(null, { ballots: 6, signal: abort.signal });
-                setTimeout(() => abort.abort(), 300);
-                out.stopped = (await stopped).limit;
-                out.errors = [];
-                for (const [scenario, options] of [[null, { acceptors: 0 }], [{ version: 1 }, {}], [null, { speed: 1 }], [null, { symmetry: 'gravity' }]])
-                    await check(scenario, options).catch(error => out.errors.push(error.message));
-                return out;
-            })().then(out => { window.checked = out; }, error => { window.checked = { failed: String(error) }; });
-            return null;
-        "#;
-        page.eval::<()>(script).await;
+        page.eval::<()>(RUN_CHECKS).await;
         let patient = page.with_timeout(Duration::from_secs(60));
         patient
             .wait_until("the checks are done", async |page| {

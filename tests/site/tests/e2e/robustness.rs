@@ -88,6 +88,48 @@ fn dice_and_gestures(page: &Page) -> (Dice, u32) {
     }
 }
 
+/// Picks a random control, and then clicks, taps, drags, types or presses a key. Returns the name of the control.
+async fn random_gesture(page: &Page, dice: &mut Dice) -> String {
+    let from = dice.below(1_000_000);
+    let target: Option<(String, f64, f64, f64, f64)> =
+        page.eval_with(PICK_TARGET, vec![from.into()]).await;
+    // Read the viewport size each time, because leaving full screen shrinks the window.
+    let (name, x, y, width, height) = target.expect("the page has not crashed, and has a control");
+    let at = Point { x, y };
+    match dice.below(10) {
+        0..=4 => page.tap(Pointer::Mouse, at).await,
+        5 => page.tap(Pointer::Touch, at).await,
+        6 => {
+            let to = at.offset(
+                dice.below(300) as f64 - 150.0,
+                dice.below(200) as f64 - 100.0,
+            );
+            let to = Point {
+                x: to.x.clamp(1.0, width - 1.0),
+                y: to.y.clamp(1.0, height - 1.0),
+            };
+            page.drag(Pointer::Mouse, at, to).await;
+        }
+        7 => {
+            let text = pick(
+                dice,
+                &["World", "", "0", "🦀 long ".repeat(9).as_str(), "1.P"],
+            )
+            .to_string();
+            page.eval_with::<()>(
+                "const fields = [...document.querySelectorAll('input:not([type=file]), textarea')].filter(e => e.offsetParent);
+                const field = fields[arguments[0] % fields.length];
+                if (field && ['text', 'search', 'textarea'].includes(field.type)) { field.focus(); document.execCommand('selectAll'); document.execCommand('insertText', false, arguments[1]); }
+                return null",
+                vec![dice.below(9).into(), text.into()],
+            )
+            .await;
+        }
+        _ => page.press_key(pick::<&str>(dice, &KEYS)).await,
+    }
+    name
+}
+
 #[test]
 fn random_gestures_leave_the_page_usable() {
     browser_test(async |page| {
@@ -102,44 +144,7 @@ fn random_gestures_leave_the_page_usable() {
         .await;
         let (mut dice, gestures) = dice_and_gestures(&page);
         for round in 0..gestures {
-            let from = dice.below(1_000_000);
-            let target: Option<(String, f64, f64, f64, f64)> =
-                page.eval_with(PICK_TARGET, vec![from.into()]).await;
-            // Read the viewport size each time, because leaving full screen shrinks the window.
-            let (name, x, y, width, height) =
-                target.expect("the page has not crashed, and has a control");
-            let at = Point { x, y };
-            match dice.below(10) {
-                0..=4 => page.tap(Pointer::Mouse, at).await,
-                5 => page.tap(Pointer::Touch, at).await,
-                6 => {
-                    let to = at.offset(
-                        dice.below(300) as f64 - 150.0,
-                        dice.below(200) as f64 - 100.0,
-                    );
-                    let to = Point {
-                        x: to.x.clamp(1.0, width - 1.0),
-                        y: to.y.clamp(1.0, height - 1.0),
-                    };
-                    page.drag(Pointer::Mouse, at, to).await;
-                }
-                7 => {
-                    let text = pick(
-                        &mut dice,
-                        &["World", "", "0", "🦀 long ".repeat(9).as_str(), "1.P"],
-                    )
-                    .to_string();
-                    page.eval_with::<()>(
-                        "const fields = [...document.querySelectorAll('input:not([type=file]), textarea')].filter(e => e.offsetParent);
-                        const field = fields[arguments[0] % fields.length];
-                        if (field && ['text', 'search', 'textarea'].includes(field.type)) { field.focus(); document.execCommand('selectAll'); document.execCommand('insertText', false, arguments[1]); }
-                        return null",
-                        vec![dice.below(9).into(), text.into()],
-                    )
-                    .await;
-                }
-                _ => page.press_key(pick::<&str>(&mut dice, &KEYS)).await,
-            }
+            let name = random_gesture(&page, &mut dice).await;
             if round % 10 == 9 {
                 let wrong: Vec<String> = page.eval(CHECK_INVARIANTS).await;
                 assert_eq!(wrong, [""; 0], "gesture {round}, at “{name}”");
