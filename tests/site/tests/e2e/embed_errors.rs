@@ -230,7 +230,7 @@ fn crash_is_reported_and_reload_restores_the_same_scenario() {
             let words: String = page
                 .eval("return document.querySelector('[role=alertdialog]').innerText")
                 .await;
-            assert!(!words.contains("kept"), "an embed saves nothing: {words}");
+            assert!(!words.contains("saved"), "an embed saves nothing: {words}");
             page.click_button("Reload").await;
             page.wait_until("the frame has reloaded", async |page| {
                 let there =
