@@ -112,7 +112,7 @@ fn at_most_twenty_presentation_files_are_protocol_specific_and_no_scene_file_is(
         "{}: {files:#?}",
         files.len()
     );
-    let all = modules::uses();
+    let all = import_graph::uses();
     for place in SCENE {
         assert!(
             all.keys().any(|file| file.starts_with(place)),

@@ -16,4 +16,5 @@ mod urls;
 #[path = "1fe3534/client.rs"]
 mod client_1fe3534;
 #[path = "3deb79d/client.rs"]
+#[expect(clippy::too_many_lines, reason = "a released client is never edited")]
 mod client_3deb79d;

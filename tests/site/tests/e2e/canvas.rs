@@ -90,6 +90,12 @@ async fn drag_between(page: &Page, pointer: Pointer, [b, c]: [Point; 2]) {
         .await;
 }
 
+async fn press_repeatedly(page: &Page, key: &str, times: usize) {
+    for _ in 0..times {
+        page.press_key(key).await;
+    }
+}
+
 /// Builds a cluster of five acceptors and two proposers, proposes twice, crashes a process, drops a message,
 /// partitions, heals and rewinds. Returns the number of gestures, where typing a value and dragging count as one each.
 async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
@@ -119,9 +125,7 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     // Slow playback down, because the driver's pointer cannot follow a moving message.
     page.eval::<()>("document.querySelector('svg.stage').focus(); return null")
         .await;
-    for _ in 0..3 {
-        page.press_key("<").await;
-    }
+    press_repeatedly(page, "<", 3).await;
     press("Play").await;
     wait_for_js(
         page,
@@ -150,9 +154,7 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     gestures.set(gestures.get() + 1);
     wait_for_js(page, "there is a wall", "document.querySelector('.wall')").await;
     press("Heal").await;
-    for _ in 0..6 {
-        page.press_key(">").await;
-    }
+    press_repeatedly(page, ">", 6).await;
     page.wait_until("a value is chosen", async |page| {
         page.state().await.chosen.is_some()
     })
