@@ -1,4 +1,5 @@
-//! The options of a check or a test (cluster size, proposals, crashes, property), their defaults and their validation.
+//! The options of a *test* (random runs of a user's program) or a *check* (a test, and then an exhaustive search):
+//! cluster size, proposals, crashes and property, with their defaults and their validation.
 
 use paxos_sim::simulation::{Command, ProcessSpec};
 use serde::Deserialize;
@@ -25,12 +26,13 @@ pub struct Bounds {
     pub learners: Option<u32>,
     /// The total number of calls of `propose`. By default, a check tries 2 and then 3, and a test varies the number.
     pub proposals: Option<u32>,
-    /// The total number of crashes, each followed by a restart. By default a check has none, and a test has some if the
-    /// program uses `disk`.
+    /// The total number of crashes, each followed by a restart. By default there is one if the scenario's script has a
+    /// crash, and otherwise none. If the program uses `disk`, a test has several by default.
     pub crashes: Option<u32>,
     /// A property's name, or `all`. By default, every property except `progress`.
     pub property: Option<String>,
-    /// The maximum number of states. Setting it lifts the default budgets that end the check of an unbounded program.
+    /// The maximum number of states. Setting it lifts the default budgets that end the check of a program whose state
+    /// grows without bound.
     pub max_states: Option<u64>,
     /// The memory limit, in MiB.
     pub max_memory: Option<u64>,
@@ -42,7 +44,7 @@ pub struct Bounds {
     pub seed: Option<u64>,
     /// Whether a check looks for the shortest counterexample once a random run has found one. By default it does.
     pub shortest: Option<bool>,
-    /// Whether a test of termination also crashes one of several learners, which the others must not depend on.
+    /// Whether a test of termination also crashes one of several learners. The remaining learners must still learn.
     #[doc(hidden)]
     pub independent_learners: bool,
     /// The runs that must satisfy agreement.
@@ -54,14 +56,14 @@ pub struct Bounds {
     /// Whether the clients of a test send each command only once, until the faults stop.
     #[doc(hidden)]
     pub distinct_commands: bool,
-    /// Whether a test of progress also demands that a log without faults needs only one round trip for a command, once
-    /// it has answered the first.
+    /// Whether a test of progress also demands that, without faults, a replicated log answers every command after the
+    /// first in one round trip.
     #[doc(hidden)]
     pub steady_state: bool,
 }
 
-/// The runs that must satisfy agreement. Early exercises of the course demand it only of easy runs. The exhaustive
-/// search treats every variant except `Never` as `Always`.
+/// The runs that must satisfy agreement. Early exercises of the editor's Paxos course demand it only of easy runs. The
+/// exhaustive search treats every variant except `Never` as `Always`.
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "camelCase")]
 pub enum AgreementIn {
@@ -85,10 +87,12 @@ pub struct Plan {
     pub property: &'static str,
 }
 
+/// Returns an error about an option, which has no file or line.
 fn error(cause: String) -> ProgramError {
     ProgramError::new("", None, cause)
 }
 
+/// Returns the option `name`, or its default. Fails if that is not in `least..=most`.
 fn within(
     name: &str,
     given: Option<u32>,
@@ -113,6 +117,7 @@ impl Bounds {
                 "property linearizability needs a program with `request`".into(),
             ));
         }
+        // Asking for a liveness property that does not apply to the program is an error.
         if let Some(asked) = self
             .property
             .as_deref()
@@ -132,6 +137,7 @@ impl Bounds {
                 )));
             }
         }
+        // Any other property that does not apply is dropped silently.
         properties.retain(|it| match it {
             Property::Agreement => self.agreement != AgreementIn::Never,
             Property::Linearizability => traits.takes_requests,
@@ -174,6 +180,7 @@ impl Bounds {
                     "{name} does not apply to a program that runs on servers: set `servers` instead"
                 )));
             }
+            // Use the scenario's servers, without its clients, unless a number is given or they do not suit a check.
             let mut own = file.scenario.setup.processes.clone();
             own.retain(|it| !it.roles.client);
             return match self.servers.is_none() && are_servers(&own) && own.len() <= PROCESSES {
@@ -186,6 +193,7 @@ impl Bounds {
                 "servers needs a program that uses `servers` or defines `request`".into(),
             ));
         }
+        // Giving the number of any role replaces the scenario's whole cluster.
         if !file.has_scenario
             || self
                 .proposers
@@ -209,6 +217,7 @@ impl Bounds {
         Ok(processes.clone())
     }
 
+    /// Returns the name for [`Plan::property`], and all properties that the `property` option selects.
     fn properties(&self) -> Result<(&'static str, Vec<Property>), ProgramError> {
         use Property::{
             Agreement, Assertion, Exception, Linearizability, Progress, Termination, Validity,

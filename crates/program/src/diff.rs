@@ -5,7 +5,8 @@ use std::ops::Range;
 
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 
-/// Diffing more lines than this would take long, so they count as one change.
+/// If the changed parts of two versions average more lines than this, they count as one change, because diffing them
+/// would take long.
 const LINES: usize = 600;
 
 /// A range of old lines and the new lines that replace it, counted from 0. Either range may be empty.
@@ -53,10 +54,13 @@ pub fn is_rewrite(old: &str, new: &str) -> bool {
 /// Returns the changes from one version to another, ignoring indentation, blank lines and comments.
 pub fn hunks(old: &str, new: &str) -> Vec<Hunk> {
     let [(old_indices, old), (new_indices, new)] = [old, new].map(code_lines);
+    // Trim the lines that both versions begin and end with.
     let start = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
     let ends = old[start..].iter().rev().zip(new[start..].iter().rev());
     let end = ends.take_while(|(a, b)| a == b).count();
     let [old, new] = [&old, &new].map(|it| &it[start..it.len() - end]);
+    // Maps a range of the trimmed code lines back to source lines. An empty range goes just after the preceding code
+    // line.
     let lines = |indices: &[usize], range: Range<usize>| {
         let end = indices[..start + range.end].last().map_or(0, |it| it + 1);
         let first = if range.is_empty() {

@@ -6,16 +6,17 @@
 /// The engine's memory limit, in bytes.
 pub const MEMORY: usize = 32 << 20;
 
-/// How often the engine may poll for an interrupt during one request. It polls once per 10,000 calls and jumps.
+/// How often the engine may poll for an interrupt during one request, before the request is stopped. It polls once per
+/// 10,000 calls and jumps.
 pub const INTERRUPTS: u32 = 500;
 
-/// The prefix of the error message when the host has stopped an engine. The cause follows it.
+/// The prefix of the error message when the code that hosts an engine has stopped it. The cause follows the prefix.
 pub const STOPPED: &str = "stopped: ";
 
 /// An engine that has evaluated [`harness`].
 pub trait Engine {
-    /// Calls the harness's function. If its reply is empty, this runs the engine's pending promise jobs, and returns
-    /// the reply to an empty request.
+    /// Sends a request to the harness, and returns its reply. An empty reply means that promises are pending: this
+    /// method must then run the engine's promise jobs, and return the reply to an empty request.
     ///
     /// # Errors
     /// Returns the exception's message if the engine has stopped the call.
@@ -74,6 +75,7 @@ mod native {
 
     use super::{Engine, INTERRUPTS, MEMORY, harness};
 
+    /// The limit on the engine's stack, in bytes.
     const STACK: usize = 512 << 10;
 
     /// A counter for each engine, incremented when a call starts and when it ends. An odd value means that a call is
@@ -81,13 +83,15 @@ mod native {
     static PULSES: Mutex<Vec<Weak<AtomicU64>>> = Mutex::new(Vec::new());
 
     /// Detects an engine that stays inside one call, which a built-in function can do without polling for interrupts.
+    /// For each busy engine, it holds the counter, that counter's last value, and the number of samples that have had
+    /// this value.
     #[doc(hidden)]
     #[derive(Default)]
     pub struct Watchdog(Vec<(Weak<AtomicU64>, u64, u32)>);
 
     impl Watchdog {
-        /// Samples every engine, and returns the largest number of consecutive samples for which one has been in the
-        /// same call. Unlike elapsed time, that count does not grow while the machine sleeps.
+        /// Samples every engine, and returns the largest number of consecutive samples for which an engine has been in
+        /// the same call. Unlike elapsed time, that count does not grow while the machine sleeps.
         pub fn look(&mut self) -> u32 {
             let pulses = PULSES.lock().unwrap_or_else(PoisonError::into_inner);
             let busy = pulses.iter().filter_map(|pulse| {
@@ -101,12 +105,14 @@ mod native {
         }
     }
 
-    /// The engine that is linked into the command.
+    /// The engine that is linked into the `paxos` command.
     pub struct QuickJs {
-        // The function must be dropped before its context.
+        // The harness's function. It comes first because it must be dropped before its context.
         answer: Persistent<Function<'static>>,
         context: Context,
+        /// The number of polls for an interrupt during the current request.
         polls: Rc<Cell<u32>>,
+        /// This engine's counter in `PULSES`.
         pulse: Arc<AtomicU64>,
     }
 

@@ -22,7 +22,7 @@ pub struct ProgramError {
     pub cause: String,
     /// The variable that has exceeded the size limit, if that is the cause.
     pub(crate) oversized: Option<String>,
-    /// Whether the program is valid, and only its state cannot be stored.
+    /// Whether the program is valid, but the exhaustive search cannot store its state as JSON.
     pub(crate) needs_live_state: bool,
 }
 

@@ -1,5 +1,7 @@
-//! Writes the notes that narrate a counterexample: what is unusual in it, where an edit first matters, and what goes
-//! wrong.
+//! Writes the notes that narrate a counterexample of a user's program: what is unusual in it, where the user's edit
+//! first matters, and what goes wrong.
+//!
+//! Throughout, `passed` is the same schedule run with the code from before the edit.
 
 mod events;
 mod headings;
@@ -24,7 +26,8 @@ use remarks::{decision, log_milestone, remark, second_choice};
 /// The maximum number of notes about late messages, duplicates and crashes.
 const REMARKS: usize = 8;
 
-/// A run with at least this many notes by its author gets only the essential generated notes.
+/// A run that already has this many notes keeps, of the generated notes, only the opening, the first difference and the
+/// violation.
 const NARRATED: usize = 4;
 
 /// Returns a sentence that says what a violation of a property means.
@@ -48,6 +51,7 @@ pub fn headline(property: Property, program: &Program) -> &'static str {
 pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
     let property = violated_by(run.scenario())?;
     let mut narration = run.narration().cloned().unwrap_or_default();
+    // Drop the generated notes of an earlier call, except the two kinds that this function does not write.
     narration
         .notes
         .retain(|it| !is_generated(it) || [RETRIES, SLOW].contains(&&*it.title));
@@ -98,10 +102,11 @@ pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
 fn notes_on_steps(run: &mut Played, passed: Option<&Played>) -> Vec<EventNote> {
     let mut notes = Vec::<EventNote>::new();
     let conflict = run.cluster().observer().conflict.clone().map(|it| it.0);
+    // The first event that differs between the two versions.
     let parting = passed.and_then(|passed| Some((passed, Parting::of(passed, run)?.event)));
     let monitor = run.cluster().observer();
-    // The hue of the second value that is learned, to note where it is proposed. After an edit, the notes about the
-    // edit explain more.
+    // The hue (color index) that identifies the second value that is learned, for a note where that value is proposed.
+    // There is no such note after an edit, because the notes about the edit explain more.
     let second = monitor
         .second
         .as_ref()
@@ -123,7 +128,8 @@ fn notes_on_steps(run: &mut Played, passed: Option<&Played>) -> Vec<EventNote> {
             notes.push(note(here(), SPREAD, text));
         } else if let Some((title, text)) = remark(run, before).filter(|_| remarks < REMARKS) {
             remarks += 1;
-            // After a violation, the event's own sentence would name it, but the violation has a note of its own.
+            // Begin with the event's own sentence, except after a violation: that sentence would name the violation,
+            // which has a note of its own.
             let text = match run.cluster().observer().violations.is_empty() {
                 true => format!("{} {text}", here().text),
                 false => text,
@@ -131,7 +137,7 @@ fn notes_on_steps(run: &mut Played, passed: Option<&Played>) -> Vec<EventNote> {
             notes.push(note(here(), title, text));
         }
         if let Some(text) = second.and_then(|it| second_choice(run, it)) {
-            // An earlier attempt with that value has not led to the violation.
+            // Keep only the latest such note: an earlier attempt with that value has not led to the violation.
             notes.retain(|it| it.title != CHOICE);
             notes.push(note(here(), CHOICE, text));
         }
@@ -221,6 +227,7 @@ fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
         step.handler.as_ref().map_or(0, |it| it.1 as usize),
     );
     let changes = hunks(&old.source, &new.source);
+    // Quote the first change that is not above the handler, or else the last change.
     let change = changes
         .iter()
         .find(|it| it.new.end >= start)
@@ -242,6 +249,7 @@ fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
     let [was, is] = [&passed, run].map(|it| used_variables(it.cluster(), process));
     let differs =
         |name: &str| was.iter().find(|it| it.name == name) != is.iter().find(|it| it.name == name);
+    // Describe each version by the variables that differ, or else by what its step has sent and learned.
     let [was, is] = [&passed, run].map(|it| {
         let outputs = outputs(step_of(it.recorded().get(event)?)?.1);
         Some(state(it.cluster(), process, differs).map_or(outputs, |state| format!("has {state}")))

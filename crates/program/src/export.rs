@@ -30,6 +30,7 @@ impl Playback {
     ) -> Result<ExportFile, ProgramError> {
         find_rows(&self.program);
         let mut run = self.run.clone();
+        // Use the author's notes. A counterexample without any gets generated ones.
         let is_silent = run.scenario().notes.is_empty();
         run.set_narration(
             self.file
@@ -41,8 +42,8 @@ impl Playback {
     }
 }
 
-/// Exports a recorded run. An HTML figure marks the edits since `passed`, the last code that passed its check.
-/// `scenario` returns the scenario file, for that format.
+/// Exports a recorded run. An HTML figure links to `url`, and marks the edits since `passed`, the last code that passed
+/// its check. `scenario` supplies the text if the format is a scenario file.
 pub fn export(
     run: &Run<Programmed>,
     format: &str,

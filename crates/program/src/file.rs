@@ -47,7 +47,7 @@ pub const SERVER: Roles = Roles {
 /// The time limit of the default scenario for a program with timers, in milliseconds.
 const UNTIL: u64 = 10_000;
 
-/// What a scenario expects. `Some(None)` expects no value.
+/// What a scenario expects. For `chosen` and `learned`, `None` accepts anything, and `Some(None)` expects no value.
 #[derive(Clone, Debug, Default)]
 pub struct Expect {
     pub chosen: Option<Option<String>>,
@@ -67,7 +67,7 @@ pub struct ProgramFile {
     pub(crate) narration: Option<Narration>,
     /// The scenario's JSON.
     pub(crate) text: String,
-    /// Whether the user wrote the scenario too.
+    /// Whether the user wrote the scenario, rather than getting the default one.
     pub(crate) has_scenario: bool,
 }
 
@@ -180,7 +180,8 @@ impl ProgramFile {
     /// Loads the program for the scenario's processes.
     ///
     /// # Errors
-    /// Fails if the program breaks the contract, or its top-level code throws.
+    /// Fails if the program breaks the rules in `docs/programs.md`, does not suit the processes, or throws in its
+    /// top-level code.
     pub fn load(&self, engine: Box<dyn Engine>) -> Result<Rc<Program>, ProgramError> {
         self.load_for(None, engine).map(Rc::new)
     }
@@ -223,7 +224,8 @@ impl ProgramFile {
             .map_err(|why| ProgramError::new(name, None, why))?
             .scenario;
         scenario.setup.seed = self.scenario.setup.seed;
-        // A log is drawn as a ring, also without clients.
+        // The drawing code arranges the processes of Multi-Paxos in a ring. A program that takes commands gets that
+        // layout too, even without clients.
         if program.traits.takes_requests {
             scenario.setup.protocol = paxos_sim::protocol::ProtocolName::MultiPaxos;
         }
@@ -243,6 +245,8 @@ impl ProgramFile {
         write(&[], &self.source, &fields)
     }
 
+    /// Parses a scenario file that has a program. Without the loaded `program`, the message kinds in its script are
+    /// placeholders.
     pub(crate) fn read(name: &str, text: String, program: Option<&Program>) -> Read<Self> {
         let tree =
             json::parse(&text).map_err(|_| Scenario::parse(&text).expect_err("it is not JSON"))?;
@@ -254,6 +258,7 @@ impl ProgramFile {
         }
         let expect = root.peek("expect").ok().map(|it| read_expect(&it));
         let expect = expect.transpose()?.unwrap_or_default();
+        // Rewrite a copy of the JSON so that the parser for the built-in protocols accepts it.
         let mut plain = tree.clone();
         if let Json::Object(fields) = &mut plain.json {
             // The scenario parser accepts clients only with Multi-Paxos.
@@ -283,6 +288,7 @@ impl ProgramFile {
     }
 }
 
+/// Returns whether any process in a `processes` list has the role `client`.
 fn mentions_client(node: &Node) -> bool {
     match &node.json {
         Json::List(items) => items.iter().any(mentions_client),
@@ -330,8 +336,8 @@ fn read_expect(field: &Field) -> Read<Expect> {
     })
 }
 
-/// Replaces each message name in a script with the [`Kind`] that stands for its handler. Without a loaded program,
-/// every name is accepted.
+/// Replaces each message name in a script with a built-in protocol's [`Kind`], which stands in for the message's
+/// handler (see [`kind_of`]). Without a loaded program, every name is accepted.
 fn translate_kinds(node: &mut Node, text: &str, program: Option<&Program>) -> Read<()> {
     let fields = match &mut node.json {
         Json::List(items) => {
@@ -403,7 +409,8 @@ pub fn check_supported(scenario: &Scenario) -> Result<(), String> {
     Ok(())
 }
 
-/// Returns whether the cluster has at least one server, and nothing but servers and clients.
+/// Returns whether the cluster has at least one server (a proposer, acceptor and learner in one), and nothing but
+/// servers and clients.
 pub fn are_servers(processes: &[ProcessSpec]) -> bool {
     let mut running = processes.iter().filter(|it| !it.roles.client).peekable();
     running.peek().is_some() && running.all(|it| it.roles == SERVER)

@@ -1,7 +1,9 @@
-//! Makes a live process a value that the simulator can copy, so that a run can seek and branch.
+//! Makes a *live* process, whose state is inside the JavaScript engine, a value that the simulator can copy, so that a
+//! run can seek and branch.
 //!
 //! A process is a function of its inputs since its last start. This module keeps the tree of those inputs, with each
-//! step's effects, and one live instance per process. A known step needs no engine, and a branch replays one history.
+//! step's effects, and one live instance per process. A known step needs no engine. For a new step on another branch,
+//! the instance first replays the inputs that lead there.
 
 use std::rc::Rc;
 
@@ -19,14 +21,16 @@ pub struct Entry(usize);
 /// An edge of the tree: the parent entry, and the request to the engine. A start request has no parent.
 pub type Key = (Option<Entry>, String);
 
+/// The result of a step: the entry that it leads to, and its effects.
 pub type Stepped = Result<(Entry, Rc<Effects>), ProgramError>;
 
 #[derive(Default)]
 pub struct History {
+    /// The edges of the tree, each with its effects. An edge's index is the [`Entry`] that it leads to.
     steps: IndexMap<Key, Rc<Effects>, DefaultHashBuilder>,
     /// The steps that the engine has refused or stopped.
     errors: HashMap<Key, ProgramError>,
-    /// The encoded disk at an entry.
+    /// The process's `disk` at an entry, as JSON, for each entry at which it has been requested.
     pub disks: HashMap<Entry, Result<Rc<str>, ProgramError>>,
     /// The bytes of all messages that the steps have sent, counted for each recipient.
     pub traffic: usize,
@@ -35,7 +39,7 @@ pub struct History {
 }
 
 impl History {
-    /// The result of a step that has been recorded.
+    /// Returns the result of a step, if it has been recorded.
     pub fn get(&self, key: &Key) -> Option<Stepped> {
         match self.steps.get_full(key) {
             Some((index, _, effects)) => Some(Ok((Entry(index), effects.clone()))),

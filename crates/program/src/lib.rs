@@ -1,9 +1,11 @@
-//! Programs: a user's own consensus algorithm, written in JavaScript. `docs/programs.md` states the contract.
+//! Programs: a user's own consensus algorithm, written in JavaScript. `docs/programs.md` states the *contract*: the
+//! functions that a program defines, such as `propose`, and those that it may call, such as `send` and `learn`.
 //!
-//! An [`Engine`] runs the harness in `harness/`, and a [`Program`] sends it requests. A process's state is either live,
-//! which means that it stays in the engine, or stored, which makes each handler a pure function. [`Playback`] runs live
-//! processes in the simulator, and [`Test`] runs them under random schedules. [`Check`] tests first, and then explores
-//! every schedule with stored state, if the program allows that.
+//! An [`Engine`] runs the *harness*, the JavaScript in `harness/` that loads a program and calls its handlers, and a
+//! [`Program`] sends the harness requests. A process's state is either *live*, which means that it stays in the engine,
+//! or *stored* as JSON between calls, which makes each handler a pure function. [`Playback`] runs live processes in the
+//! simulator, and [`Test`] runs them under random schedules. [`Check`] tests first, and then explores every schedule
+//! with stored state, if the program allows that.
 
 mod bounds;
 mod check;

@@ -1,4 +1,5 @@
-//! Builds the requests to the harness for *live* processes, whose state stays in the JavaScript engine.
+//! Builds the JSON requests that start and step *live* processes, whose state stays in the JavaScript engine.
+//! `harness/main.js` answers them inside the engine.
 
 use paxos_sim::base::{ProcessId, Value};
 use paxos_sim::protocol::multi::Request;
@@ -6,7 +7,8 @@ use rand_core::Rng as _;
 use rand_pcg::Pcg32;
 use serde_json::json;
 
-/// In manual delivery, a repeated proposal advances its process's clock by at least this many milliseconds.
+/// In manual delivery, proposing the same value again advances the clock to at least this many milliseconds after the
+/// previous proposal.
 pub const RETRY: u64 = 300;
 
 /// The index under which the engine holds a live process. The simulator uses odd indices and the tests even ones.
@@ -14,7 +16,8 @@ pub const RETRY: u64 = 300;
 pub struct Slot {
     pub process: ProcessId,
     pub index: u16,
-    /// Whether the harness also reports each step's texts, source lines, log output and variables.
+    /// Whether each reply also has what the simulator shows: messages and values as text, their source lines,
+    /// `console.log` output and the variables.
     is_detailed: bool,
 }
 
@@ -48,6 +51,7 @@ impl Slot {
                 restarts,
                 disk,
             } => {
+                // Each process gets different random numbers, and new ones after each restart.
                 let stream = u64::from(restarts) << 16 | u64::from(process.0);
                 let seed = Pcg32::new(seed, stream).next_u32();
                 format!(

@@ -1,4 +1,5 @@
-//! Watches the steps of one run for violations of safety.
+//! Watches the steps of one run of a user's program for violations of safety: agreement, validity, linearizability,
+//! exceptions and failed assertions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,8 +35,9 @@ pub struct Command {
     /// The client that sent the command. Without one, it was given directly to a server, and a call of `reply` answers
     /// it.
     pub client: Option<ProcessId>,
-    /// The logical time (see `Monitor::ticks`) at which the command started. `answered` has that of its answer.
+    /// The logical time (see `Monitor::ticks`) at which the command started.
     asked: u32,
+    /// The logical time of the command's answer, and that answer.
     pub answered: Option<(u32, Answer)>,
 }
 
@@ -81,8 +83,9 @@ pub struct Monitor {
     /// The time of the latest step.
     pub clock: u64,
     pub violations: Vec<Violation>,
-    /// `values` and `support` are recorded only in the simulator, for drawing.
+    /// The colors of the proposed values. Only the simulator records them, for drawing.
     pub values: Values,
+    /// The quorums behind the learned values. Only the simulator records them, for drawing.
     pub support: Support,
 }
 
@@ -176,6 +179,7 @@ impl Monitor {
         operations.collect()
     }
 
+    /// Checks linearizability after the answer to the command with id `latest`.
     fn check_order(&mut self, latest: i64) {
         match check_operations(&self.operations()).0 {
             Linearizability::Violated => {
@@ -196,6 +200,7 @@ impl Monitor {
         }
     }
 
+    /// Checks and records a step's calls of `commit` and `reply`.
     fn see_commits(&mut self, program: &Program, process: ProcessId, outcome: &Effects) {
         for (key, value) in &outcome.commits {
             let Some((earlier, first)) = self.committed.get(key) else {
@@ -220,6 +225,7 @@ impl Monitor {
         for response in &outcome.replies {
             match self.commands.get(&response.id) {
                 Some(command) if command.client.is_none() => self.answer(*response),
+                // A client's command is answered only when the reply reaches the client.
                 Some(_) => {}
                 None => {
                     let text = format!(
@@ -233,6 +239,7 @@ impl Monitor {
         }
     }
 
+    /// Checks and records the effects of one step.
     pub fn see(&mut self, program: &Program, process: ProcessId, outcome: &Effects) {
         self.learns_pairs |= outcome.learns_pairs;
         self.see_commits(program, process, outcome);
@@ -272,6 +279,7 @@ impl Monitor {
         }
     }
 
+    /// Records a violation, unless its property already has one.
     pub fn report(&mut self, property: Property, text: String, line: Option<u32>) {
         if self.violations.iter().all(|it| it.property != property) {
             self.violations.push(Violation {

@@ -1,4 +1,7 @@
 //! Describes a program's processes and messages to the drawing code, by implementing [`Described`].
+//!
+//! A process is drawn as a *card*: a box with a row for each of its main variables. A program that takes clients'
+//! commands, usually a replicated log, has its servers drawn in a ring instead. A *hue* is a color index.
 
 mod clients;
 mod ring;
@@ -37,6 +40,7 @@ use variables::{BRIEF, LONG, value, vote};
 /// The maximum number of variables on a process's card.
 const ROWS: usize = 5;
 
+/// Returns whether the processes are drawn in a ring, as those of a program that takes commands are.
 fn is_log(setup: &Setup) -> bool {
     profile(setup.protocol).arrangement == Arrangement::Ring
 }
@@ -68,9 +72,11 @@ pub fn still_violates(cluster: &Cluster<Programmed>, property: Property) -> bool
     }
 }
 
-/// Returns the liveness property that a counterexample violates, once it has been played to its end without changes.
+/// Returns the liveness property that a counterexample violates, once its script has been played to its end with no
+/// action added.
 fn stall(cluster: &Cluster<Programmed>) -> Option<Property> {
     let (property, length) = cluster.config().counterexample?;
+    // In manual delivery, the time is the number of actions so far.
     let is_over = cluster.now().0 as usize == length && cluster.planned().next().is_none();
     Some(property).filter(|it| it.is_liveness() && is_over && still_violates(cluster, *it))
 }
@@ -92,6 +98,7 @@ pub fn outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
         .values()
         .filter(|it| it.answered.is_some())
         .count();
+    // `first` is the first learned value, and `second` a different value that was learned later.
     Some(match (monitor.violations.first(), first, &monitor.second) {
         (Some(_), Some(first), Some(second)) => (
             format!(
@@ -155,6 +162,7 @@ impl Described for Programmed {
             )
         };
         let mut fields = Vec::from_iter(variables.iter().map(field));
+        // The number of rows for variables. An acceptor's card always has two, and `extra_rows` adds the rest.
         let room = usize::from(moment.extra_rows.of(roles)) + 2 * usize::from(roles.acceptor);
         // An acceptor's accepted value matters most. If its variable does not fit on the card, it replaces the last one
         // that does.
@@ -164,6 +172,7 @@ impl Described for Programmed {
         }
         // A proposer's last row shows the most recently changed variable among those without a row of their own.
         if !roles.acceptor && (1..fields.len()).contains(&room) {
+            // `changed` lists the most recent change last.
             let age = |index: &usize| {
                 node.changed
                     .iter()
@@ -229,6 +238,7 @@ impl Described for Programmed {
                 .max()
                 .unwrap_or(0)
         };
+        // An acceptor's card has two rows already.
         ExtraRows {
             acceptor: most(|it| it.acceptor).saturating_sub(2),
             proposer: most(|it| it.proposer && !it.acceptor),
@@ -259,9 +269,11 @@ impl Described for Programmed {
         }
     }
 
-    /// While a counterexample plays unchanged, only the messages that its script still needs are drawn. If an edit has
-    /// fixed the violation, the other messages appear at the end, where the user can go on. A replicated log has too
-    /// many, so they appear only after the user's next action.
+    /// While a counterexample plays unchanged, only the messages that its script still refers to are drawn.
+    ///
+    /// If an edit of the code has fixed a safety violation, all messages in flight appear when the script ends, so that
+    /// the user can deliver them. A program that takes commands has too many messages for that, so they appear only
+    /// once the user adds an action.
     fn is_drawn(cluster: &Cluster<Self>, envelope: &Envelope<Message>) -> bool {
         let is_about = |command: &Command| {
             [Selector::Id(envelope.id), Selector::Nth(Nth::of(envelope))]
@@ -276,8 +288,8 @@ impl Described for Programmed {
             && !property.is_liveness()
             && cluster.observer().violations.is_empty()
             && !cluster.config().program.traits.takes_requests;
-        // In manual delivery, each action takes one unit of time, so this sum differs only if the user has added an
-        // action.
+        // In manual delivery, each action takes one unit of time. So the time plus the number of script entries left
+        // equals the script's length, unless the user has added an action.
         is_fixed
             || cluster.now().0 as usize + left != length
             || cluster.planned().any(|(.., command)| is_about(command))
@@ -308,6 +320,7 @@ impl Described for Programmed {
         cluster: &Cluster<Self>,
         process: ProcessId,
     ) -> Vec<(String, Command)> {
+        // The user fires a program's timers only in manual delivery (`is_in_hand`). Otherwise they fire by themselves.
         let has_timer = cluster.is_in_hand()
             && cluster
                 .process(process)
@@ -335,7 +348,8 @@ impl Described for Programmed {
         is_log(setup).then(|| Box::new(table::Log) as _)
     }
 
-    /// Not every program with clients has a log: a replicated register has no slots.
+    /// Returns whether the program has a replicated log to show. Not every program with clients does: a replicated
+    /// register has no slots.
     fn has_table(cluster: &Cluster<Self>) -> bool {
         let has_log = |it: &Process<Self>| {
             it.node
@@ -346,8 +360,11 @@ impl Described for Programmed {
         cluster.config().program.traits.uses_commit || cluster.processes().any(|it| has_log(it.1))
     }
 
+    /// Returns what is drawn behind the processes: an outline around the quorum behind each learned value, except in a
+    /// ring.
     fn floor<'a>(moment: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
         let mut floor = Floor::without_quorums(moment.cluster, placement.frame, placement.figures);
+        // Labels and messages avoid the `written` areas, so add each leader's crown to those.
         let leaders = moment
             .cluster
             .processes()
@@ -359,6 +376,7 @@ impl Described for Programmed {
             support, values, ..
         } = moment.cluster.observer();
         let ids = moment.cluster.processes().map(|(id, _)| id);
+        // The processes that are in every quorum. A quorum's label goes beside another member, if there is one.
         let shared = Vec::from_iter(ids.filter(|id| {
             support
                 .decisions
@@ -380,6 +398,7 @@ impl Described for Programmed {
                 need: count,
                 chosen: true,
             };
+            // If two different values are learned, neither quorum is drawn as the one that chose.
             let kind = if support.decisions.len() > 1 {
                 OutlineKind::Forming
             } else {

@@ -52,6 +52,7 @@ pub struct Record {
     invariant: Option<Property>,
 }
 
+/// The message of an event. It is the `nth` of its kind from its sender to its receiver.
 #[derive(Clone, Debug, Serialize)]
 struct Flight {
     id: u64,
@@ -188,9 +189,10 @@ impl Playback {
     /// Runs the next step and returns its events, or `None` once the run has ended or reached its limit.
     ///
     /// # Errors
-    /// Fails if a handler exceeds a budget or breaks the contract.
+    /// Fails if a handler exceeds its limit on time or memory, or breaks the rules in `docs/programs.md`.
     pub fn step(&mut self) -> Result<Option<Vec<Record>>, ProgramError> {
         let mut records = Vec::new();
+        // The first call returns only what the top-level code has logged.
         if !std::mem::replace(&mut self.has_started, true) {
             for id in self.program.ids() {
                 let start = first_start(&self.program, id, self.run.scenario().setup.seed)?;
@@ -209,6 +211,7 @@ impl Playback {
         } else {
             self.has_ended = true;
         }
+        // Report the new safety violations and, at the end of the run, a liveness violation.
         let at = self.run.cluster().now().0;
         let safety = self.run.cluster().observer().violations.iter();
         let safety = safety.map(|it| (it.property, it.text.clone(), it.line));
@@ -247,6 +250,7 @@ impl Playback {
         Ok(self.summary())
     }
 
+    /// Returns whether the run has another step to take.
     fn is_due(&self) -> bool {
         self.run
             .next_due()
@@ -272,6 +276,7 @@ impl Playback {
         }
     }
 
+    /// Describes the limit on events, if it keeps the run from going on.
     fn limit(&self) -> Option<String> {
         let (cluster, limit) = (self.run.cluster(), self.max_events);
         let (at, events) = (cluster.moment(cluster.now()), cluster.recorded());
@@ -307,6 +312,8 @@ impl Playback {
         }
     }
 
+    /// Appends the record of an event, and those of its `console.log` lines. Fails if the engine has refused the
+    /// event's step.
     fn record(
         &self,
         Event { at, fact }: &Event<Programmed>,
@@ -321,7 +328,7 @@ impl Playback {
         };
         let mut logs = Vec::new();
         match fact {
-            // `step` adds its own record for each violation, with the monitor's sentence.
+            // [`Playback::step`] adds its own record for each violation, with the monitor's sentence.
             Fact::Violated { .. } => return Ok(()),
             Fact::Step { process, step } => {
                 step.error.clone().map_or(Ok(()), Err)?;
@@ -412,6 +419,7 @@ impl Playback {
                 shown(chosen)
             ));
         }
+        // `cycle` pairs the one expected value, if there is one, with every learner.
         for (wanted, it) in expect
             .learned
             .iter()

@@ -24,7 +24,8 @@ pub use crate::picture::{Clients, log_table, outcome, reaches_majority, used_var
 pub use crate::protocol::{Cause, Message, Programmed, Step, start_run, violated_by};
 pub use crate::remote::{Batch, Remote, Request};
 
-/// A stub engine that accepts any program. It is never asked for a step.
+/// A stub engine that accepts any program: it gives the same empty reply to every request. It is never asked for a
+/// step.
 struct Idle;
 
 impl Engine for Idle {
@@ -77,6 +78,7 @@ impl ProgramFile {
             file.text = root.to_string();
         }
         let mut scenario = file.resolved(program)?;
+        // The id marks the run as a counterexample; see `violated_by`.
         if let Some(property) = file.expect.violation {
             scenario.id = format!("violates-{}", property.name());
         }
@@ -91,8 +93,8 @@ pub fn cluster_file(source: &str, processes: &[ProcessSpec]) -> String {
     write(processes, source, &[])
 }
 
-/// Rewrites a command for the program `old` so that it names the same message in `new`. Returns `false` if `new` has no
-/// such message.
+/// Rewrites a command for the program `old` so that it names the same message in `new`. A command names a message by a
+/// [`Kind`], which stands for the position of its handler. Returns `false` if `new` has no such message.
 pub fn translate(command: &mut Command, old: &Program, new: &Program) -> bool {
     let Some(Selector::Nth(nth)) = command.message() else {
         return true;
@@ -122,6 +124,8 @@ pub fn command(run: &Run<Programmed>, name: &str, fields: &str) -> Result<Comman
     check_supported(&scenario).map(|()| command)
 }
 
+/// Returns the name of the message that a [`Kind`] stands for. Handler 0 is `propose` or `request`, so the kinds start
+/// at handler 1.
 fn message_name(program: &Program, kind: Kind) -> Option<&str> {
     program.handlers.get(kind as usize + 1)?.message()
 }
@@ -130,6 +134,7 @@ fn message_name(program: &Program, kind: Kind) -> Option<&str> {
 pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
     let mut whole = run.clone();
     let mut scenario = Scenario::clone(run.scenario());
+    // The user's commands, each with its time and the number of events before it.
     let mut asked = Vec::new();
     for (at, command) in run.commands() {
         whole.seek_to(at);
@@ -140,6 +145,7 @@ pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
         });
     }
     whole.seek_to(run.end());
+    // In manual delivery, once the user has acted, the actions that were taken become the script.
     if run.cluster().is_in_hand() && run.is_touched() {
         scenario = whole.actions_as_script();
     } else {
@@ -156,6 +162,7 @@ pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
     fields.retain(|name, _| {
         !BUILT_IN_ONLY.contains(&&**name) && !["version", "$schema", "expect"].contains(&&**name)
     });
+    // Replace the built-in message kinds with the names of the program's messages.
     let entries = fields
         .iter_mut()
         .filter(|(name, _)| ["script", "asked"].contains(&&***name));
@@ -171,6 +178,7 @@ pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
             );
         }
     }
+    // Expect the run's safety violation, or else the liveness violation of an unchanged counterexample.
     let found = whole
         .cluster()
         .observer()

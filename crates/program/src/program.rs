@@ -1,5 +1,8 @@
-//! A loaded program: the Rust side of the harness. It sends requests to the engine, where `harness/main.js` answers
-//! them.
+//! A user's program, loaded into a JavaScript engine. It sends JSON requests to the *harness*, the JavaScript that
+//! calls the program's handlers inside the engine, where `harness/main.js` answers them.
+//!
+//! Several requests pass 1 as the line to blame for an error, because they concern the whole file. The `false` in a
+//! request leaves out the details that only the simulator shows.
 
 use std::cell::{OnceCell, RefCell};
 use std::fmt;
@@ -47,13 +50,16 @@ pub struct Program {
     pub(crate) handlers: Vec<Handler>,
     pub(crate) source: Rc<str>,
     pub(crate) history: RefCell<History>,
-    /// For each set of roles, the variables that its cards show. `find_rows` gets them from a sample run.
+    /// For each set of roles, the variables to draw for a process with those roles. `find_rows` gets them from a sample
+    /// run.
     pub(crate) rows: OnceCell<Vec<(Roles, Vec<String>)>>,
-    /// The roles of the senders and the recipients in that sample run.
+    /// The pairs of roles that exchange messages in the sample run of `find_rows`, sender first.
     pub(crate) links: OnceCell<Vec<[Roles; 2]>>,
     /// Receives the steps that are not in the history yet, if the engine is on another thread.
     pub(crate) outbox: Option<Box<dyn Outbox>>,
+    /// The distinct results of running the top-level code, from which the exhaustive search's states descend.
     pub(crate) boots: RefCell<Boots>,
+    /// The stored initial state of each process, once requested.
     pub(crate) initial: OnceCell<Vec<State>>,
     engine: Box<dyn Engine>,
 }
@@ -93,6 +99,7 @@ impl Program {
             .ask(&json!(["compile", false, source]).to_string(), 1)?
             .traits;
         program.assign(cluster(program.traits)?)?;
+        // Start every process once, because the top-level code may define different handlers on each.
         for id in program.ids().filter(|id| !program.roles(*id).client) {
             let slot = Slot::of_test(id);
             let effects = program.call(slot, 0, Call::first_start(0))?;
@@ -102,6 +109,8 @@ impl Program {
             program.ask(&format!(r#"["findHandlers",false,{}]"#, slot.index), 1)?;
         }
         program.handlers = program.ask(r#"["listHandlers",false]"#, 1)?.handlers;
+        // Add handlers for the messages between clients and servers. Underscores keep their names distinct from the
+        // program's own messages.
         for message in ["Request", "Reply"]
             .iter()
             .filter(|_| program.traits.takes_requests)
@@ -120,6 +129,7 @@ impl Program {
         Ok(program)
     }
 
+    /// Tells the harness the names and roles of the processes.
     fn assign(&mut self, processes: Vec<ProcessSpec>) -> Result<(), ProgramError> {
         let names = |has: fn(Roles) -> bool| {
             let some = processes.iter().filter(|spec| has(spec.roles));
@@ -304,6 +314,7 @@ impl Program {
             self.read(reply, line.unwrap_or(1)),
             self.history.borrow_mut(),
         );
+        // A query with a line is a step, and one without asks for the disk.
         match (line, key.0) {
             (Some(line), _) => {
                 let effects =
@@ -317,7 +328,8 @@ impl Program {
         }
     }
 
-    /// Limits the size of a step's effects on the page, which replays them on its main thread.
+    /// On the page, which replays steps on its main thread, abridges a step's texts, and fails once `traffic`, the
+    /// bytes sent so far, is over the limit.
     fn bounded(
         &self,
         effects: Effects,
@@ -341,6 +353,8 @@ impl Program {
         self.read(self.engine.call(request), line)
     }
 
+    /// Parses the engine's reply. If the engine has stopped the call or the harness has refused it, returns an error
+    /// that says why.
     fn read(&self, reply: Result<String, String>, line: u32) -> Result<Reply, ProgramError> {
         let error = |line, cause: &str| ProgramError::new(&self.file, Some(line), cause);
         let text = reply.map_err(|why| {
@@ -351,6 +365,7 @@ impl Program {
             } else if why.contains("stack") || why.contains("recursion") {
                 error(line, "the recursion is too deep. Give it a base case, or use a loop")
             } else {
+                // Any other error means that memory has run out. Blame the loop that ran last.
                 let last_loop = self.engine.call("last loop").ok().and_then(|it| it.parse().ok());
                 error(last_loop.unwrap_or(line), "the program ran out of memory. Keep only the data that the protocol needs")
             }
@@ -382,6 +397,7 @@ fn suggest_handler(name: &str, declared: &[String]) -> String {
         .iter()
         .min_by_key(distance)
         .filter(|known| distance(known) <= typed.len().div_ceil(3));
+    // Prefer a function such as `onPrepare` or `handlePrepare` to the nearest misspelling.
     let renamed = declared.iter().find(|known| {
         ["on", "handle"]
             .iter()

@@ -30,6 +30,7 @@ pub struct Batch {
 /// Something that a program needs from the engine.
 pub struct Request(Rc<Instance>, Need);
 
+/// A request that loads the program, or a step or disk of a loaded one.
 enum Need {
     Loading(String),
     Step(Query),
@@ -46,10 +47,12 @@ struct Instance {
     /// The requests that load the program, and their replies so far.
     transcript: RefCell<Vec<(String, Result<String, String>)>>,
     program: RefCell<Weak<Program>>,
+    /// The slot in [`Remote`] for the first missing request.
     missing: Weak<RefCell<Option<Request>>>,
 }
 
 impl Instance {
+    /// Records a missing request, unless an earlier one is still waiting.
     fn need(self: &Rc<Self>, need: Need) {
         if let Some(missing) = self.missing.upgrade() {
             missing
@@ -71,13 +74,16 @@ impl Outbox for Rc<Instance> {
     }
 }
 
-/// An [`Engine`] that answers the loading requests from the instance's transcript, in order.
+/// An [`Engine`] that answers the loading requests from the instance's transcript, in order. The number is the index of
+/// the next request. Beyond the transcript, a call fails and its request is recorded as missing, so loading starts over
+/// once per request.
 struct Replay(Rc<Instance>, Cell<usize>);
 
 impl Engine for Replay {
     fn call(&self, request: &str) -> Result<String, String> {
         let (Self(instance, _), index) = (self, self.1.replace(self.1.get() + 1));
         let transcript = instance.transcript.borrow();
+        // Once loading has succeeded or failed, it needs no further request.
         let has_ended = instance.program.borrow().strong_count() > 0
             || transcript.iter().any(|it| it.1.is_err());
         if index == transcript.len() && !has_ended {
@@ -167,6 +173,7 @@ impl Remote {
     /// Returns the batch for a request, or `None` if another batch has no answer yet.
     pub fn send(&self, request: Request) -> Option<Batch> {
         let Request(instance, need) = Some(&request).filter(|_| !self.is_busy())?;
+        // If the engine has another program, a fresh engine must first repeat this one's loading requests.
         let is_first = !self
             .owner
             .replace(Rc::downgrade(instance))

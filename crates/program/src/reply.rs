@@ -1,4 +1,8 @@
-//! The harness's reply to a request. `harness/step.js` writes it.
+//! The reply of the *harness*, the JavaScript that runs a user's program inside the engine, to a request.
+//! `harness/step.js` writes it.
+//!
+//! A step in the simulator is *detailed*: its reply also has values as text, source lines, `console.log` output and the
+//! variables. Steps of random tests and of the exhaustive search are not.
 
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::rc::Rc;
@@ -13,12 +17,14 @@ use crate::status::Status;
 /// The maximum length of an abridged text, in characters.
 const LONGEST: usize = 5_000;
 
-/// The parts of the contract that a program's source defines or mentions.
+/// Which of the names in `docs/programs.md`, such as `request`, `disk` and `learn`, a program's source defines or
+/// mentions.
 #[derive(Clone, Copy, Debug, Default, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Traits {
     /// Whether the program defines `propose` or `request`. Otherwise only its timers make it run.
     pub has_entry: bool,
+    /// Whether the program defines `request`, and so takes clients' commands.
     pub takes_requests: bool,
     pub uses_servers: bool,
     pub uses_disk: bool,
@@ -42,8 +48,10 @@ impl Traits {
 pub struct Handler {
     /// The function's name, or for a `call`'s promise, the name of the message that was called.
     pub name: String,
+    /// The name of the message that the handler receives. `propose` and `request` have none.
     pub message: Option<String>,
     pub line: u32,
+    /// Whether this is the promise of a `call`.
     pub is_result: bool,
     /// The top-level variables that the function's own code assigns.
     pub assigns: Vec<String>,
@@ -69,7 +77,7 @@ pub struct Payload {
 pub struct Sent {
     pub to: ProcessId,
     pub payload: Payload,
-    /// The arguments as text, in a detailed step. Steps are detailed in the simulator, but not in a test or a search.
+    /// The arguments as text, in a detailed step.
     pub text: String,
     /// The arguments as shorter text, for the stage.
     pub brief: String,
@@ -146,7 +154,7 @@ pub struct Effects {
     pub cost: u64,
     /// The name and line of a timer's function, or the line of the `call` that it settles, in a detailed step.
     pub callback: Option<(String, u32)>,
-    /// The variables after a detailed step of a live process.
+    /// The variables after a detailed step of a *live* process, whose state stays in the engine.
     pub variables: Rc<[Rc<Variable>]>,
     /// The result of `status()` after a detailed step of a live process.
     pub status: Option<Rc<Status>>,
@@ -196,15 +204,18 @@ impl Effects {
     }
 }
 
+/// Everything that a reply can have. Each kind of request fills in only some fields.
 #[derive(Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Reply {
-    /// An encoded stored state, or an encoded disk.
+    /// A process's state for the exhaustive search, or its disk, as JSON.
     pub state: Option<String>,
+    /// What the top-level code has created apart from the stored state, such as functions and constants.
     pub shape: String,
-    /// Bit mask of the kinds of container whose iteration order has affected a stored step.
+    /// Bit mask of the kinds of container (`Set`, `Map` or object) whose iteration order has affected a step of the
+    /// exhaustive search.
     pub depends_on_order: u32,
-    /// Whether a stored step has inspected a proposed value.
+    /// Whether a step of the exhaustive search may have inspected a proposed value.
     pub compares_values: bool,
     pub variables: Vec<Variable>,
     pub traits: Traits,
@@ -227,6 +238,7 @@ pub struct Reply {
     status: Option<Status>,
 }
 
+/// One message, and all its recipients.
 #[derive(Deserialize)]
 struct Broadcast<'a> {
     to: Vec<u16>,
@@ -246,6 +258,7 @@ struct RawFailure {
     line: Option<u32>,
 }
 
+/// Why the harness rejects the program. It becomes a `ProgramError`.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Refusal {
@@ -296,6 +309,7 @@ impl Reply {
         let mut effects = Effects {
             logs: self.logs,
             asserts: self.asserts,
+            // The harness reports only the work beyond an ordinary step.
             cost: 1 + self.cost,
             callback: self.callback,
             ..Effects::default()

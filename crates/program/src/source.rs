@@ -9,6 +9,7 @@ pub fn clean(text: &str) -> String {
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let is_fence = |line: &str| ["```", "~~~"].iter().any(|it| line.trim().starts_with(it));
     if is_fence(text.trim_start()) {
+        // Blank the fences, and every line outside them.
         let mut is_code = false;
         let lines = text.split('\n').map(|line| {
             is_code ^= is_fence(line);

@@ -1,4 +1,5 @@
-//! What a server's `status()` has returned, as `harness/status.js` describes it, and which slots the server has committed.
+//! What a server of a user's program has returned from its optional `status()` function, as `harness/status.js` reports
+//! it, and which slots of its replicated log it has committed. Slots count from 1.
 
 use std::collections::BTreeSet;
 
@@ -46,6 +47,7 @@ impl Status {
 
 /// Returns the hue (color index) of a term. Consecutive terms differ, and term 0 has none.
 pub fn hue_of(term: &str) -> Option<usize> {
+    // A term that is not a number, such as `2.P`, counts as the sum of its bytes.
     let number: u64 = term
         .parse()
         .unwrap_or_else(|_| term.bytes().map(u64::from).sum());
@@ -57,6 +59,7 @@ pub fn hue_of(term: &str) -> Option<usize> {
 pub struct Slots {
     /// The set contains every slot up to and including this one.
     pub prefix: u32,
+    /// The members after the first gap.
     later: BTreeSet<u32>,
 }
 

@@ -1,8 +1,16 @@
-//! Handlers as pure functions of a stored state, for the exhaustive search. `harness/stored.js` answers its requests.
+//! A program's handlers as pure functions of a state that is stored as JSON, for the exhaustive search. This module
+//! builds the requests, and `harness/stored.js` answers them inside the JavaScript engine.
 //!
-//! Each call restores a process's variables from JSON with sorted keys, and saves them again, so that states which
-//! differ only in insertion order are equal. A step that iterates over a container is repeated in the other orders. If
-//! its result differs, the search restarts with states that preserve the order of that kind of container.
+//! A *boot* is one run of the program's top-level code, at a process's start or restart. It creates what JSON cannot
+//! hold, such as functions, so each state records its boot. A call restores the state's variables into that boot, runs
+//! the handler, and saves them again.
+//!
+//! The JSON sorts each *container* (`Set`, `Map` or object), so that states which differ only in insertion order are
+//! equal. If a step iterates over a container, `harness/order.js` repeats the step with the entries in every other
+//! order. If a result differs, the outcome says so, and the search restarts with states that keep that kind of
+//! container in insertion order.
+//!
+//! Requests that call no handler pass 1 as the line to blame for an error, because they concern the whole file.
 
 use paxos_sim::base::ProcessId;
 use serde_json::json;
@@ -37,11 +45,14 @@ pub struct Outcome {
     pub logs: Vec<String>,
     /// Why the step failed, if it did.
     pub failure: Option<Failure>,
+    /// Whether the step has reached an `assert`.
     pub(crate) asserts: bool,
+    /// The step's work, in units of an ordinary step.
     pub(crate) cost: u64,
     /// Bit mask of the kinds of container whose iteration order has affected the step, although the state does not
     /// preserve it.
     pub(crate) depends_on_order: u32,
+    /// Whether the step may have inspected a proposed value, so that it can matter which proposer has which.
     pub(crate) compares_values: bool,
 }
 
@@ -81,6 +92,8 @@ impl Program {
                         ..self.start_error(id, reply.effects(1).failure)
                     })
                 });
+            // If the boot has failed, store the error in its place. The first step from this state then returns that
+            // error.
             started.unwrap_or_else(|error| State {
                 boot: self
                     .boots
@@ -93,10 +106,12 @@ impl Program {
         self.ids().map(state).collect()
     }
 
-    /// Runs one step. A detailed step also reports texts, lines and log output.
+    /// Runs one step. With `is_detailed`, the outcome also has the `console.log` output, and a readable text and a
+    /// source line for each message and learned value.
     ///
     /// # Errors
-    /// Fails if the step exceeds a budget or breaks the contract, or if its state cannot be stored.
+    /// Fails if the step exceeds its limit on time or memory, if it breaks the rules in `docs/programs.md`, or if its
+    /// state cannot be stored.
     pub fn step(
         &self,
         state: &State,
@@ -132,6 +147,7 @@ impl Program {
         Ok(self.ask(&request, 1)?.variables)
     }
 
+    /// Crashes and restarts a process: reads its disk, and boots again with it.
     fn restart(&self, state: &State, is_detailed: bool) -> Result<Outcome, ProgramError> {
         let disk = self.ask(
             &format!(r#"["storedDisk",false,{}]"#, self.locate(state)?),
@@ -155,7 +171,7 @@ impl Program {
         ))
     }
 
-    /// Runs the top-level code. Returns no state if that code fails.
+    /// Runs the top-level code with a disk, given as JSON. Returns no state if that code fails.
     fn boot(
         &self,
         id: ProcessId,
@@ -166,6 +182,8 @@ impl Program {
         let arguments = format!("{},{ordered},{disk}", id.0);
         let mut reply = self.ask(&format!(r#"["storedStart",{is_detailed},{arguments}]"#), 1)?;
         let state = reply.state.take().map(|json| {
+            // The shape describes what the boot has created apart from the state. Boots with the same shape are
+            // interchangeable, so they share an entry, which holds the arguments that repeat the first of them.
             let mut boots = self.boots.borrow_mut();
             let entry = boots.entry((id, ordered, std::mem::take(&mut reply.shape)));
             let boot = entry.index() as u32;
@@ -178,7 +196,7 @@ impl Program {
         Ok((state, reply))
     }
 
-    /// Returns the two request arguments that identify a state: its boot, and its JSON.
+    /// Returns the two comma-separated request arguments that identify a state: how to repeat its boot, and its JSON.
     fn locate(&self, state: &State) -> Result<String, ProgramError> {
         match &self.boots.borrow()[state.boot as usize] {
             Ok(boot) => Ok([boot, ",", &state.json].concat()),

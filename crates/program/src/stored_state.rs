@@ -21,6 +21,7 @@ impl State {
     }
 }
 
-/// The distinct boots. Each key is a process, a mask of ordered containers, and the shape of the top-level code's
-/// result. Each value is the request that reproduces that result, or why it cannot be stored.
+/// The distinct boots. Each key has a process, a bit mask of the kinds of container (`Set`, `Map` or object) that stay
+/// in insertion order, and the boot's *shape*: a text that describes what it has created apart from the state, such as
+/// functions. Each value has the request arguments that repeat the boot, or why its state cannot be stored.
 pub type Boots = IndexMap<(ProcessId, u32, String), Result<String, ProgramError>>;

@@ -10,7 +10,8 @@ use crate::reply::Learned;
 /// How many of the latest deliveries are remembered.
 const RECENT: usize = 256;
 
-/// The key by which messages match: their handler, the hue of their value, and their first argument if it is a number.
+/// The key by which messages match: their handler, the hue (color index) of their value, and their first argument if it
+/// is a number, such as a ballot.
 pub type Topic = (usize, Option<usize>, Option<i64>);
 
 /// A learned value, and the processes whose messages led to it.
@@ -20,16 +21,19 @@ pub struct Decision {
     pub supporters: Vec<ProcessId>,
 }
 
+/// The recent deliveries of a run, and the quorums inferred from them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Support {
     /// The receiver, the sender and the topic of each delivery.
     received: VecDeque<(ProcessId, ProcessId, Topic)>,
-    /// The messages that were sent in answer to several matching ones, with the senders of those.
+    /// The sender and topic of each message that was sent after several matching messages arrived, with the senders of
+    /// the matching messages.
     relayed: VecDeque<((ProcessId, Topic), Vec<ProcessId>)>,
     /// The first two different values that a message has made a process learn.
     pub decisions: Vec<Decision>,
 }
 
+/// Appends an item, and drops the oldest if the list is full.
 fn remember<T>(list: &mut VecDeque<T>, item: T) {
     if list.len() == RECENT {
         list.pop_front();
@@ -66,14 +70,16 @@ impl Support {
                 .all(|known| known.value.json != it.json)
         };
         if let Some(value) = learned.filter(is_new).filter(|_| self.decisions.len() < 2) {
-            // A proposer may count the votes itself, and then tell the learners.
+            // If the learner has heard from only one process, that may be a proposer which has counted the votes
+            // itself. The quorum is then the senders of those votes.
             let relayed = self
                 .relayed
                 .iter()
                 .rfind(|it| it.0 == message && senders.len() == 1);
             let supporters = match (relayed, message.1) {
                 (Some((_, voters)), _) => voters.clone(),
-                // A learner that counts by ballot alone also counts the votes for other values.
+                // Otherwise a lone matching message suggests a learner that counts by ballot alone, so include the
+                // votes for other values.
                 (None, (handler, _, number @ Some(_))) if senders.len() == 1 => {
                     self.senders(process, |it| (it.0, it.2) == (handler, number))
                 }

@@ -7,7 +7,8 @@ use paxos_view::view::hues::HUES;
 
 use crate::program::Program;
 
-/// The first proposed values, as JSON, each with a hue of its own.
+/// The first proposed values, as JSON, each with a hue (color index) of its own. Once the hues run out, further values
+/// are not recorded.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Values(Rc<[(String, usize)]>);
 
@@ -19,6 +20,7 @@ impl Values {
             program.having(|it| it.proposer),
         );
         let own = proposers.iter().position(|it| *it == proposer);
+        // Try the proposer's hue, and then all hues, starting after those of the proposers.
         let mut hues = own
             .into_iter()
             .chain(proposers.len()..proposers.len() + HUES)

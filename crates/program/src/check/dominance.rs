@@ -1,7 +1,10 @@
-//! Replaces a process's moves with ones that end in the same state but have sent more.
+//! The *greedy* form of the exhaustive search. It replaces a process's move (a sequence of its steps) with one that
+//! *dominates* it: one that ends in the same state, but has sent more.
 //!
-//! Messages may be lost, so having sent more only adds possibilities. A search over such moves therefore finds a violation
-//! if there is one, and needs far fewer states, but its runs are not the shortest.
+//! Messages may be lost, so having sent more only adds possibilities. A search over such moves therefore finds a
+//! violation if there is one, and needs far fewer states, but its runs are not the shortest.
+//!
+//! States, messages and inputs are the ids that [`Machine`] assigns. An input below [`CRASH`] is a message.
 
 use hashbrown::HashSet;
 
@@ -14,9 +17,11 @@ const OUTCOMES: usize = 200;
 #[derive(Clone)]
 pub struct Outcome {
     pub state: u32,
+    /// The id of the first value that the process has learned, or 0.
     pub learned: u32,
     /// The ids of the messages that the process has sent, sorted.
     pub sent: Vec<u32>,
+    /// The messages that were delivered, in order.
     pub path: Vec<u32>,
 }
 
@@ -75,8 +80,8 @@ impl Outcome {
         Ok(all)
     }
 
-    /// Returns whether this outcome has the state of `row`, a row of `Space::nodes`, and has sent at least its
-    /// messages.
+    /// Returns whether this outcome has the state and learned value of `row`, and has sent at least its messages. The
+    /// row, from `Space::nodes`, lists a state, a learned value and then the sent messages.
     pub fn dominates(&self, row: &[u32]) -> bool {
         [self.state, self.learned] == row[..2]
             && row[2..]

@@ -2,8 +2,11 @@
 //! ever higher ballots.
 //!
 //! A *version* of a message is one combination of its arguments. A breadth-first search never gets deep enough to see
-//! many versions. This search is greedy: whenever a process has sent a record number of versions of one message to one
-//! recipient, it restarts from that state.
+//! many versions. So whenever this search reaches a state with a record number of versions, it restarts from that
+//! state.
+//!
+//! A cluster state is a list of *nodes*, one per process: the ids that [`Space`] gives to a process's variables
+//! together with the messages that it has sent.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -19,8 +22,9 @@ const VERSIONS: usize = 6;
 /// The maximum number of states in the search for the next version.
 const STATES: u64 = 30_000;
 
-/// Scores a state by its number of message versions. Every proposer counts, because proposers take turns in a duel. Of
-/// the other processes only the one with the most versions counts, so that the search does not wait for all replies.
+/// Scores a state by its number of message versions. Every proposer counts, because competing proposers take turns to
+/// outbid each other. Of the other processes only the one with the most versions counts, so that the search does not
+/// wait for all replies.
 fn score(space: &Space, nodes: &[u32]) -> usize {
     let others = space
         .machine
@@ -34,6 +38,7 @@ fn score(space: &Space, nodes: &[u32]) -> usize {
 
 /// Returns the state after each proposer has proposed once, up to `proposals` in total.
 fn start(space: &mut Space, proposals: u32) -> Result<Vec<u32>, Halt> {
+    // A process's initial state has the id of that process. The 0 means that it has learned nothing.
     let mut nodes =
         Vec::from_iter((0..space.processes() as u32).map(|state| space.node((state, 0), &[])));
     for ProcessId(id) in Vec::from_iter(
@@ -53,6 +58,7 @@ fn start(space: &mut Space, proposals: u32) -> Result<Vec<u32>, Halt> {
 
 /// Returns a description of what grows without bound, if the search finds such a run.
 pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
+    // `start` makes the proposals. From there, every process only receives messages.
     let rules = Rules {
         active: u32::MAX,
         proposers: 0,
@@ -76,6 +82,7 @@ pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
             search.expand(&visit, space);
         };
         history.push(nodes.clone());
+        // Find the process that has sent the most versions of one message. The first process wins a tie.
         let all = nodes
             .iter()
             .map(|node| space.versions[*node as usize])
@@ -87,6 +94,7 @@ pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
             let message = space.machine.program.handlers[handler]
                 .message()
                 .unwrap_or_default();
+            // Blame the variable of that process that has varied most over the record states, or else the message.
             let states = history
                 .iter()
                 .map(|nodes: &Vec<u32>| space.nodes.row(nodes[process])[0]);

@@ -1,4 +1,8 @@
-//! A program's handlers as a memoized function on small integers.
+//! A program's handlers as a memoized function on small integers, for the exhaustive search.
+//!
+//! Each distinct process state, message and learned value gets an id. [`Machine::step`] maps the ids of a state and an
+//! input to an [`Effect`], and calls the JavaScript engine only the first time. Those calls are rationed by
+//! [`Machine::fuel`], so that a search can run in short slices.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -16,7 +20,7 @@ use crate::reply::Variable;
 use crate::stored::Input;
 use crate::stored_state::State;
 
-/// A slow handler call costs one extra call for each `SLOW` units of the work that the harness reports.
+/// A slow handler call counts as one extra call for every `SLOW` ordinary steps' worth of work that it has done.
 const SLOW: usize = 4;
 
 /// `PROPOSE` and `CRASH` are the two inputs that are not messages. Any other input is an index into
@@ -31,9 +35,10 @@ pub enum Halt {
     Pause,
     /// The computation has exceeded its own budget.
     Limit,
+    /// The engine has refused a step, because the program has an error or its state cannot be stored.
     Rejected(ProgramError),
-    /// A step depends on the iteration order of these kinds of container (a bit mask), so the stored state must
-    /// preserve that order.
+    /// A step depends on the iteration order of these kinds of container (a bit each for `Set`, `Map` and object).
+    /// Stored states normally sort their containers, so the search must restart with states that preserve that order.
     NeedsOrder(u32),
 }
 
@@ -62,20 +67,26 @@ pub struct Machine {
     pub proposals: Vec<Arc<str>>,
     /// Whether a step has inspected a proposed value, in which case it may matter which proposer has which value.
     pub compares_values: bool,
+    /// Whether any step has reached an `assert`.
     pub has_asserted: bool,
     /// The number of engine calls, with a slow call counting as several.
     pub cost: u64,
     pub messages: IndexSet<Message, DefaultHashBuilder>,
+    /// The process states, each with its process. A state's index is its id.
     states: IndexMap<State, ProcessId, DefaultHashBuilder>,
+    /// The proposed and learned values, as JSON. A value's id is its index plus 1, so that 0 can mean none.
     values: IndexSet<String, DefaultHashBuilder>,
+    /// The result of each step so far, by state and input.
     effects: HashMap<(u32, u32), Rc<Effect>>,
     /// How many more engine calls the current slice may make.
     pub fuel: usize,
+    /// An estimate of the memory in use.
     pub bytes: u64,
 }
 
 impl Machine {
-    /// Creates a machine. `ordered` is a bit mask of the kinds of container whose order the states preserve.
+    /// Creates a machine. `ordered` is a bit mask of the kinds of container (`Set`, `Map` or object) that the states
+    /// keep in insertion order, rather than sorted.
     pub fn new(program: Rc<Program>, proposals: Vec<Arc<str>>, ordered: u32) -> Self {
         let proposers = program.having(|roles| roles.proposer);
         Self {
@@ -119,6 +130,7 @@ impl Machine {
             .unwrap_or_default()
     }
 
+    /// Returns the effect of an input on a process state.
     pub fn step(&mut self, state: u32, input: u32) -> Result<Rc<Effect>, Halt> {
         match self.effects.get(&(state, input)) {
             Some(effect) => Ok(effect.clone()),
@@ -126,6 +138,7 @@ impl Machine {
         }
     }
 
+    /// Runs a new step in the engine, assigns ids to its results, and memoizes it.
     fn call(&mut self, id: u32, input: u32) -> Result<Rc<Effect>, Halt> {
         self.fuel = self.fuel.checked_sub(1).ok_or(Halt::Pause)?;
         let (state, &process) = self.states.get_index(id as usize).expect("it was numbered");
@@ -137,6 +150,7 @@ impl Machine {
                 Input::Deliver(message.from, &message.payload)
             }
         };
+        // `false` leaves out the texts and source lines that only the simulator shows.
         let outcome = self
             .program
             .step(state, cause, false)
@@ -150,6 +164,7 @@ impl Machine {
         self.has_asserted |= outcome.asserts;
         let size = outcome.state.bytes();
         let (after, known) = self.states.insert_full(outcome.state, process);
+        // Count a fixed overhead for the effect, and the state's size if it is new.
         self.bytes += 128 + known.map_or(size as u64 + 64, |_| 0);
         let sends = outcome.sends.into_iter().map(|sent| {
             let size = sent.payload.args.len() as u64 + 64;

@@ -1,5 +1,8 @@
-//! The phases of a check: a short random test, which finds most bugs within a second, and then the exhaustive search.
-//! If that search cannot finish, more random tests follow.
+//! The phases of a check of a user's program: a short random test, which finds most bugs within a second, and then the
+//! exhaustive search. If that search cannot finish, more random tests follow.
+//!
+//! The search stores each process's state as JSON. Tests and replays use *live* state, which stays in the JavaScript
+//! engine.
 
 use std::rc::Rc;
 
@@ -17,7 +20,8 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::test::{Activity, Limits, Test};
 
-/// The step budget of the first test, for up to two proposals and for more.
+/// The step budget of the first test: the first number if the check has at most two proposals, and otherwise the
+/// second.
 const FIRST_STEPS: [u64; 2] = [1_000, 30_000];
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,7 +38,7 @@ pub struct Check {
     pub(super) program: Rc<Program>,
     pub(super) test: Test,
     pub(super) search: Exhaustive,
-    /// The limits of all tests.
+    /// The limits of the random runs as a whole. The first test gets only a part of their steps.
     pub(super) limits: Limits,
     bounds: Bounds,
     phase: Phase,
@@ -53,6 +57,7 @@ impl Check {
         engine: Box<dyn Engine>,
     ) -> Result<Self, ProgramError> {
         let program = Program::load(&file.name, &file.source, engine, |traits| {
+            // A check has one learner by default.
             bounds.processes(&file, traits, 1)
         })?;
         let (traits, program) = (program.traits, Rc::new(program));
@@ -78,8 +83,9 @@ impl Check {
     /// Does about as much work as it takes to visit this many states, and returns whether the check has ended.
     ///
     /// # Errors
-    /// If a handler exceeds a budget or breaks the contract.
+    /// Fails if a handler exceeds its limit on time or memory, or breaks the rules in `docs/programs.md`.
     pub fn advance(&mut self, states: usize) -> Result<bool, ProgramError> {
+        // Convert the number of states to a number of random steps, each of which calls the engine.
         let steps = states as u64 / 8 + 100;
         match self.phase {
             Phase::FirstTests if self.test.advance(steps)? => {
@@ -96,19 +102,23 @@ impl Check {
         Ok(self.phase == Phase::Ended)
     }
 
+    /// Decides what follows the exhaustive search: another search, further tests, or the end.
     fn end_search(&mut self) -> Result<(), ProgramError> {
         self.confirm()?;
+        // Only a safety violation settles the verdict, because it outranks a liveness violation.
         let is_settled = self.found().is_some_and(|it| !it.is_liveness());
         if !is_settled && self.search.limit.is_none() && self.search.has_permutations_left() {
             self.search.try_next_permutation();
             return Ok(());
         }
+        // Reaching a limit that the user has set ends the check without further tests.
         let is_own_limit =
             self.bounds.max_states.is_some() && self.search.limit == Some(Limit::States);
         if is_settled || is_own_limit || self.search.limit.is_none() {
             self.phase = Phase::Ended;
             return Ok(());
         }
+        // The search is incomplete, so go on testing. Skip the liveness properties that it has already decided.
         let mut limits = self.limits.clone();
         let is_decided = |property| self.shortest.is_some() || self.search.has_passed(property);
         limits
@@ -119,14 +129,16 @@ impl Check {
         Ok(())
     }
 
-    /// Replays the search's violation on live state. Stored state is stricter in a few ways (functions are frozen, for
-    /// example), so a violation that does not recur is reported as unsupported.
+    /// Replays the search's violation on live state, and stores the result in `shortest`. Stored state is stricter in a
+    /// few ways (functions are frozen, for example), so if the violation does not recur, the program is reported as
+    /// unsupported by the search.
     pub(super) fn confirm(&mut self) -> Result<(), ProgramError> {
         let search = &mut self.search;
         let (found, stall) = (search.found.take(), search.stall.take());
         let Some(mut violation) = found.or(stall) else {
             return Ok(());
         };
+        // A search that ended early may have found a run with needless steps.
         if search.limit.is_some() {
             replay::prune(&mut search.space.machine, &mut violation);
         }

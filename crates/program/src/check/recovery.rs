@@ -1,8 +1,11 @@
-//! Progress: from every reachable state, with any minority of acceptors down, each proposer can get a value learned by
-//! retrying alone.
+//! The exhaustive check of the property *progress*: from every reachable state, with any minority of acceptors down,
+//! each proposer can get a value learned by retrying alone.
 //!
-//! Any message may have been lost, so an attempt starts with an empty network. It then depends only on the states of the
-//! processes that take part.
+//! Any message may have been lost, so an attempt starts with an empty network. It then depends only on the states of
+//! the processes that take part.
+//!
+//! The search does not visit the states that differ only by *silent* deliveries, which send nothing new. Each process's
+//! *closure* lists them instead, in `waiting` (see [`super::space`]).
 
 use std::collections::VecDeque;
 
@@ -21,14 +24,16 @@ const DELIVERIES: usize = 200;
 /// The maximum number of states in the search for another delivery order, after the in-order attempt has failed.
 const STATES: u64 = 500_000;
 
+/// The search for a state from which a proposer cannot recover.
 pub struct Recovery {
     search: Search,
     /// Every combination of a proposer and a largest minority of acceptors that is down.
     cases: Vec<Stall>,
-    /// Two memo tables: `tried` has the closures already tried with each case, and `recovers` the process states from
-    /// which each case is known to recover.
+    /// The combinations of a case and the active processes' closures that have already been tried.
     tried: Table,
+    /// The rows of process states, each followed by the index of a case that is known to recover from them.
     recovers: Table,
+    /// The shortest violation so far, and the case that fails after it.
     best: Option<(Finding, Stall)>,
 }
 
@@ -68,6 +73,8 @@ impl Stall {
         Ok((trace, false))
     }
 
+    /// Returns whether the proposer's retries get a value learned in any delivery order. The order of sending is tried
+    /// first, because that is cheap.
     fn can_recover(&self, space: &mut Space, states: &[u32]) -> Result<bool, Halt> {
         if self.attempt(&mut space.machine, states)?.1 {
             return Ok(true);
@@ -98,6 +105,7 @@ impl Stall {
 impl Recovery {
     pub fn new(search: Search, space: &Space, retries: u32) -> Self {
         let program = &space.machine.program;
+        // Sets of processes are bit masks.
         let mask = |has: &dyn Fn(ProcessId) -> bool| {
             program
                 .ids()
@@ -108,6 +116,7 @@ impl Recovery {
         let acceptors = mask(&|id| program.roles(id).acceptor);
         let helpers = acceptors | mask(&|id| program.roles(id).learner);
         let minority = (acceptors.count_ones() - 1) / 2;
+        // Every subset of the acceptors that has `minority` members.
         let sets =
             (0..=acceptors).filter(|set| set & !acceptors == 0 && set.count_ones() == minority);
         let cases = sets.flat_map(|down| {
@@ -119,6 +128,7 @@ impl Recovery {
             proposers.map(move |&proposer| Stall {
                 proposer,
                 down: program.ids().filter(|id| down >> id.0 & 1 == 1).collect(),
+                // The acceptors and learners that are up, and this proposer.
                 active: helpers & !down | 1 << proposer.0,
                 retries,
             })
@@ -147,6 +157,8 @@ impl Recovery {
         }
         // An inactive process keeps its initial state, whose id is the process's id.
         let mut row = Vec::from_iter((0..space.processes() as u32).chain([index as u32]));
+        // Try each combination of one waiting state per active process. `choice` is a mixed-radix number with a digit
+        // for each process, and `tails` has the deliveries that lead to the chosen states.
         let mut tails = Vec::new();
         for mut choice in 0..active
             .iter()
@@ -184,6 +196,7 @@ impl Recovery {
 impl Task for Recovery {
     fn step(&mut self, space: &mut Space) -> Result<bool, Halt> {
         let visit = self.search.peek(space)?;
+        // States come in order of distance, so the search ends once none can lead to a shorter violation.
         let Some(visit) = visit.filter(|it| {
             self.best
                 .as_ref()
@@ -191,6 +204,7 @@ impl Task for Recovery {
         }) else {
             return Ok(true);
         };
+        // A process without waiting states has already learned a value, so there is nothing to recover from.
         if visit.closures.iter().all(|(_, it)| !it.waiting.is_empty()) {
             (0..self.cases.len()).try_for_each(|index| self.try_case(index, &visit, space))?;
         }

@@ -1,4 +1,5 @@
-//! Turns a violation that the search has found into a schedule for the simulator.
+//! Turns a violation that the exhaustive search has found into a schedule for the simulator. The violation's *trace*
+//! lists its steps, each as a process and the id of its input.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +10,7 @@ use super::task::Violation;
 use crate::counterexample::{Act, Move, Schedule, describe_stall};
 use crate::property::Property;
 
-/// Converts a trace to moves, and updates `states` along the way. A process that is down takes no step.
+/// Converts a trace to moves, and updates `states` along the way. A message to a process that is down has no effect.
 fn follow(
     machine: &mut Machine,
     states: &mut [u32],
@@ -44,6 +45,7 @@ fn results(
     trace: &[(ProcessId, u32)],
 ) -> Option<(BTreeSet<u32>, Vec<Property>)> {
     let mut states = Vec::from_iter(0..machine.program.processes.len() as u32);
+    // The inputs that a step may have: these two, and the messages sent so far.
     let mut possible = BTreeSet::from([PROPOSE, CRASH]);
     let (mut learned, mut failures) = (BTreeSet::new(), Vec::new());
     for &(process, input) in trace {
@@ -57,10 +59,10 @@ fn results(
     Some((learned, failures))
 }
 
-/// Removes the steps that a violation does not need. The greedy search adds many, because it makes every delivery that
-/// sends a message.
+/// Removes the steps that a violation does not need. The greedy search (see [`super::dominance`]) adds many, because it
+/// makes every delivery that sends a message.
 pub fn prune(machine: &mut Machine, found: &mut Violation) {
-    // The other properties also depend on when a value is learned.
+    // `results` ignores when a value is learned, which matters to all other properties.
     if !matches!(
         found.property,
         Property::Agreement | Property::Exception | Property::Assertion
@@ -77,6 +79,7 @@ pub fn prune(machine: &mut Machine, found: &mut Violation) {
     }
 }
 
+/// Returns the violation's schedule. For `progress`, it goes on with the faults and the retries that fail.
 pub fn schedule(machine: &mut Machine, found: &Violation) -> Result<Schedule, Halt> {
     machine.fuel = usize::MAX;
     let program = machine.program.clone();
@@ -84,6 +87,7 @@ pub fn schedule(machine: &mut Machine, found: &Violation) -> Result<Schedule, Ha
     let mut moves = follow(machine, &mut states, &found.trace, &|_| true)?;
     let mut cause = None;
     if let Some(stall) = &found.stall {
+        // Lose every message in flight, and crash the processes that take no part in the retries.
         let crashes = program
             .ids()
             .filter(|id| !stall.is_active(*id))

@@ -1,4 +1,7 @@
-//! The result of a check, with the fields of the built-in checkers' reports.
+//! The result of a check of a user's program. It has the same JSON fields as the reports on the built-in protocols.
+//!
+//! A check consists of random runs and several exhaustive searches. It is *vacuous* if it passes but could not have
+//! failed.
 
 use serde::Serialize;
 
@@ -43,12 +46,14 @@ pub struct Report {
     pub retries: Vec<TraceStep>,
     /// What goes wrong at the end of the counterexample, as a sentence.
     pub cause: Option<String>,
+    /// Always `None`, like [`About::warning`].
     stuck: Option<()>,
     /// `stopped`, `max-states`, `max-memory`, `max-calls`, `growth`, `recovery`, `unsupported` or `shortening`.
     pub limit: Option<&'static str>,
     /// The reason for `limit`, as a clause.
     #[serde(rename = "limitSays")]
     pub limit_says: Option<String>,
+    /// Always `none`: the search does not merge states that differ only in names.
     symmetry: &'static str,
     /// Why a passing check proves nothing, if it is vacuous.
     pub vacuous: Option<String>,
@@ -142,6 +147,7 @@ impl Check {
         self.confirm()?;
         let (mut report, search) = (self.report_without_violation(seconds), &self.search);
         let limit = report.limit;
+        // Prefer the search's counterexample, unless a random run has violated another property that outranks it.
         let shortest = self
             .shortest
             .clone()
@@ -155,14 +161,16 @@ impl Check {
             report.advice = search.advice(vacuity);
             return Ok(report);
         };
-        // Random runs propose other values, so they can fail within bounds that the search has passed.
+        // If the counterexample is from a random run, claim no passed searches: random runs propose other values, so
+        // they can fail within bounds that the search has passed.
         report.about.covered.retain(|_| is_shortest);
         if !is_shortest && limit.is_none() {
             (report.limit, report.limit_says) =
                 Some(search.describe_limit(Limit::Shortening)).unzip();
         }
         if is_shortest && found.property.is_liveness() {
-            // The searches that followed the liveness violation checked only safety.
+            // The searches that followed the liveness violation checked only safety, so report neither their number of
+            // proposals nor their limit.
             report.about.proposals = search.stall_proposals;
             if search.limit != Some(Limit::Stopped) {
                 (report.limit, report.limit_says) = (None, None);
@@ -180,6 +188,7 @@ impl Check {
         let search = &self.search;
         let progress = search.progress();
         let (limit, limit_says) = search.limit.map(|it| search.describe_limit(it)).unzip();
+        // Only a search that has left nothing out covers every run up to its depth.
         let is_exact = !search.is_greedy && !search.space.is_shallow && !search.space.is_truncated;
         let depth = search.exhausted.unwrap_or(progress).depth;
         let vacuous = self.test.vacuity();
@@ -193,6 +202,7 @@ impl Check {
             distinct: progress.distinct,
             generated: progress.generated,
             depth,
+            // `depth` counts states, not steps, and its last level is unfinished.
             within: limit
                 .filter(|_| {
                     is_exact && search.unsupported.is_none() && !search.has_permutations_left()
@@ -274,6 +284,7 @@ impl Check {
 }
 
 impl Exhaustive {
+    /// Returns the number of proposals of the current stage, or of the first stage while termination is checked.
     pub(super) fn proposals(&self) -> u32 {
         match self.stage {
             Stage::Safety(proposals)
@@ -318,9 +329,11 @@ impl Exhaustive {
                 )
             }
         });
+        // Nothing has passed until it has passed with every assignment of values to proposers that matters.
         covered.filter(|_| !self.has_permutations_left()).collect()
     }
 
+    /// Returns the texts for [`Report::limit`] and [`Report::limit_says`].
     fn describe_limit(&self, limit: Limit) -> (&'static str, String) {
         match limit {
             Limit::Stopped => ("stopped", "the check was interrupted".into()),
@@ -346,6 +359,7 @@ impl Exhaustive {
                 let line = line
                     .map(|line| format!(" (line {line})"))
                     .unwrap_or_default();
+                // Keep only the error's first sentence.
                 let cause = cause.split(". ").next().unwrap_or_default();
                 (
                     "unsupported",
@@ -382,6 +396,7 @@ impl Exhaustive {
         }
     }
 
+    /// Returns what to try next after a check that has found no violation.
     fn advice(&self, vacuity: Option<Vacuity>) -> Vec<String> {
         let machine = &self.space.machine;
         let mut advice = Vec::new();
@@ -412,6 +427,7 @@ impl Exhaustive {
                 ));
             }
             Some(_) => {
+                // Sample the newest process states, to name the variable that multiplies them.
                 let latest = machine.state_count().saturating_sub(64)..machine.state_count();
                 let name = machine.most_varied(latest);
                 advice.extend(name.map(|name| format!("`{name}` has the most values: if its order does not matter, make it a Set or a Map")));

@@ -1,4 +1,7 @@
-//! The search for violations of the safety properties: agreement, validity, exceptions and assertions.
+//! The exhaustive search for violations of the safety properties: agreement, validity, exceptions and assertions.
+//!
+//! In each visited state, every process has a *closure*: what it can learn or violate in its next steps, each with the
+//! path of steps that leads there (see [`super::space`]).
 
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;
@@ -12,8 +15,10 @@ use crate::property::Property;
 pub struct Safety {
     search: Search,
     properties: Vec<Property>,
+    /// The shortest violation so far.
     best: Option<Finding>,
     has_learned: bool,
+    /// Bit set of the processes that could learn either of two values in one state.
     ambiguous_learners: u32,
 }
 
@@ -28,6 +33,8 @@ impl Safety {
         }
     }
 
+    /// Records a violation, if its property is being checked and it is the shortest so far. `tails` are the steps that
+    /// lead to it from the visited state.
     fn offer(&mut self, property: Property, visit: &Visit, tails: &[(ProcessId, &Path)]) {
         let is_shorter = self
             .best
@@ -43,9 +50,12 @@ impl Safety {
             self.ambiguous_learners |= u32::from(closure.learns.len() > 1) << process.0;
             for (value, path) in &closure.learns {
                 self.has_learned = true;
+                // The proposer at index i has the value with id i + 1, and sets bit i when it proposes. No process
+                // proposes a value with a higher id.
                 if visit.proposed.checked_shr(value - 1).unwrap_or(0) & 1 == 0 {
                     self.offer(Property::Validity, visit, &[(*process, path)]);
                 }
+                // Look for another process that can learn a different value from the same state.
                 for (other, its) in &visit.closures[..index] {
                     for (_, earlier) in its.learns.iter().filter(|(learned, _)| learned != value) {
                         self.offer(
@@ -66,6 +76,7 @@ impl Safety {
 impl Task for Safety {
     fn step(&mut self, space: &mut Space) -> Result<bool, Halt> {
         let visit = self.search.peek(space)?;
+        // States come in order of distance, so the search ends once none can lead to a shorter violation.
         let Some(visit) =
             visit.filter(|it| self.best.as_ref().is_none_or(|best| it.cost < best.cost))
         else {

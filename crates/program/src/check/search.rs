@@ -1,4 +1,8 @@
-//! Visits the states of a cluster in the order of their distance in steps.
+//! Visits the states of a cluster in the order of their distance in steps from the start.
+//!
+//! A state has one *node* per process: the id of its variables and the messages that it has sent. An edge is a
+//! [`Move`], which may be several steps of one process. The process's *closure* lists its moves. [`super::space`]
+//! defines all three.
 
 use std::rc::Rc;
 
@@ -31,6 +35,7 @@ pub struct Rules {
 /// A state of the search, and the closure of each active process.
 pub struct Visit {
     pub id: u32,
+    /// The number of steps from the start.
     pub cost: u32,
     /// Bit set of the proposers that have proposed, indexed by `Machine::rank`.
     pub proposed: u32,
@@ -43,8 +48,11 @@ pub struct Search {
     /// One row per cluster state: the node id of each process, and then a word that packs the number of proposals, the
     /// number of crashes and [`Visit::proposed`] into a byte each.
     states: Table,
+    /// For each state, the fewest steps known to reach it.
     costs: Vec<u32>,
+    /// For each state, its predecessor on that shortest path.
     parents: Vec<u32>,
+    /// The states to visit, indexed by distance. The next one is `queues[level][position]`.
     queues: Vec<Vec<u32>>,
     level: usize,
     position: usize,
@@ -72,6 +80,7 @@ impl Search {
 
     /// Starts a search from the cluster's initial state.
     pub fn from_start(space: &mut Space, rules: Rules) -> Self {
+        // A process's initial state has the id of that process. The 0 means that it has learned nothing.
         let nodes =
             Vec::from_iter((0..space.processes() as u32).map(|state| space.node((state, 0), &[])));
         Self::new(&nodes, rules)
@@ -93,6 +102,7 @@ impl Search {
                 }
                 // A shorter path to this state was found after it was queued.
                 Some(_) => self.position += 1,
+                // This distance is finished: free its queue, and go on to the next.
                 None => (*queue, self.level, self.position) = (Vec::new(), self.level + 1, 0),
             }
         }
@@ -141,6 +151,7 @@ impl Search {
         let (before, mut row) = (self.states.row(id), [0; PROCESSES + 1]);
         row[..before.len()].copy_from_slice(before);
         row[usize::from(process.0)] = step.node;
+        // Update the packed word: byte 0 counts proposals, byte 1 counts crashes, and byte 2 marks who has proposed.
         let used = &mut row[before.len() - 1];
         match step.path.last() {
             Some(&PROPOSE) => *used = (*used + 1) | 1 << (16 + space.machine.rank(process)),
@@ -153,6 +164,7 @@ impl Search {
     /// Queues the successors of the state that [`Search::peek`] has returned.
     pub fn expand(&mut self, visit: &Visit, space: &Space) {
         let width = space.processes() + 1;
+        // If any process has an urgent move, expand only the first such process.
         let urgent = visit.closures.iter().position(|(_, it)| it.is_urgent);
         for (process, closure) in
             urgent.map_or(&visit.closures[..], |index| &visit.closures[index..=index])
@@ -192,6 +204,7 @@ impl Search {
         let mut trace = Trace::new();
         while id != 0 {
             let parent = self.parents[id as usize];
+            // Moves are not stored, so find the shortest one from the parent that leads to this state.
             let visit = self.visit(parent, space).expect("its closures are known");
             let moves = visit
                 .closures
@@ -218,6 +231,7 @@ impl Search {
             generated: self.generated,
             depth: (self.level + 1).min(self.queues.len()) as u32,
             frontier: distinct - self.visited,
+            // Each state also has 4 bytes in each of `costs`, `parents` and `queues`.
             bytes: self.states.bytes() + 12 * distinct,
             expected: None,
         }

@@ -18,14 +18,14 @@ use super::table::Table;
 use crate::bounds::PROCESSES;
 use crate::property::Property;
 
-/// A variable counts as unbounded if repeating the same deliveries changes it this often.
+/// A variable counts as unbounded if repeating the same deliveries gives more than this many distinct states.
 const REPEATS: usize = 32;
 /// The maximum number of states in a closure once a variable is unbounded. Further deliveries become moves, which the
 /// search expands only when it reaches them.
 const CLOSURE_WITH_GROWTH: usize = 32;
 
-/// How many states of a closure are expanded once the budget of engine calls runs low. That covers any four of nine
-/// messages.
+/// The maximum number of states of a closure that are expanded once the budget of engine calls runs low. That is enough
+/// to deliver any four of nine messages.
 const SHALLOW_CLOSURE: usize = 600;
 
 /// The inputs of consecutive steps of one process.
@@ -41,13 +41,16 @@ pub struct Move {
     pub path: Path,
 }
 
+/// Everything that one process can do next in one cluster state.
 #[derive(Default)]
 pub struct Closure {
     pub moves: Vec<Move>,
-    /// Whether the closure's only move sends without changing the state. A greedy search then tries no other move.
+    /// Whether the closure's only move sends without changing the state. That can never disable anything, so a greedy
+    /// search (see [`super::dominance`]) tries no other move first.
     pub is_urgent: bool,
     /// Each value that the process has learned or can learn without a proposal or a crash.
     pub learns: Vec<(u32, Path)>,
+    /// Each property that the process can violate by itself, with the shortest path to that.
     pub failures: Vec<(Property, Path)>,
     /// The states that silent deliveries reach without learning. Only the check of progress needs them, so the list is
     /// otherwise empty.
@@ -90,7 +93,9 @@ pub struct Space {
     /// For each node, the largest number of versions (distinct arguments) of one message that it has sent to one
     /// recipient, and that message's handler.
     pub versions: Vec<(usize, usize)>,
+    /// Interned lists: those of `outboxes`, and those that [`Closure::waiting_id`] identifies.
     lists: Table,
+    /// Everything that each closure depends on. A key's id is its closure's index in `closures`.
     keys: Table,
     closures: Vec<Rc<Closure>>,
     /// A description of what grows without bound, such as a variable's name, once growth has been detected.
@@ -99,6 +104,7 @@ pub struct Space {
     pub is_truncated: bool,
     /// Whether closures are cut short to save calls. A search then finds some violations, but proves nothing.
     pub is_shallow: bool,
+    /// Whether closures fill in [`Closure::waiting`].
     keeps_waiting: bool,
     bytes: u64,
 }
@@ -122,6 +128,7 @@ fn ancestry(tree: &[Entry], last: usize) -> Vec<&Entry> {
     entries
 }
 
+/// Returns the inputs that lead from the root to the entry `last`, followed by `then`.
 fn path(tree: &[Entry], last: usize, then: Option<u32>) -> Path {
     ancestry(tree, last)
         .iter()
@@ -163,6 +170,7 @@ impl Space {
         if !is_new {
             return node;
         }
+        // Fill in the new node's `outboxes` and `versions`.
         let mut most = (0, 0);
         for to in self.machine.program.ids() {
             let message = |id: &u32| &self.machine.messages[*id as usize];
@@ -194,6 +202,7 @@ impl Space {
         [may_propose, may_crash, is_greedy]: [bool; 3],
     ) -> Result<Rc<Closure>, Halt> {
         let (count, index) = (nodes.len(), usize::from(process.0));
+        // The key has the process's node, the three flags as bits, and what each process has sent to this one.
         let mut key = [0; PROCESSES + 2];
         (key[0], key[1]) = (
             nodes[index],
@@ -213,6 +222,7 @@ impl Space {
         let others = [may_propose.then_some(PROPOSE), may_crash.then_some(CRASH)];
         let inputs = Vec::from_iter(inbox.chain(others.into_iter().flatten()));
         let mut closure = self.explore(key[0], &inputs)?;
+        // An input below `CRASH` is a message. Only moves that end in a delivery are made greedy.
         if is_greedy
             && closure
                 .moves
@@ -229,6 +239,8 @@ impl Space {
         Ok(closure)
     }
 
+    /// Replaces the closure's moves with one urgent move, if the process can send without changing its state. Otherwise
+    /// replaces each move that ends in a delivery with the one that reaches the same state and has sent the most.
     fn make_greedy(
         &mut self,
         closure: &mut Closure,
@@ -291,6 +303,8 @@ impl Space {
             let (state, learned) = tree[index].local;
             for &input in inputs {
                 let effect = match self.machine.step(state, input) {
+                    // With unbounded growth, some state must become too large. Skip the step, rather than reject the
+                    // program.
                     Err(Halt::Rejected(error))
                         if error.oversized.is_some() && self.growth.is_some() =>
                     {
@@ -326,6 +340,8 @@ impl Space {
                 all.sort_unstable();
                 all.dedup();
                 let node = self.node(local, &all);
+                // Keep only the first, shortest move to each node. `max` maps all deliveries to one number, but keeps a
+                // proposal and a crash distinct, because they count against the bounds.
                 if targets.insert((node, input.max(CRASH - 1))) {
                     closure.moves.push(Move {
                         node,
@@ -365,6 +381,7 @@ impl Space {
     ) -> Result<bool, Halt> {
         let earlier = ancestry(tree, parent);
         let repeated = earlier.iter().rposition(|it| it.input == input);
+        // Unless growth is already known, repeat the steps since that earlier delivery to see whether they cause it.
         if let (Some(first), None) = (repeated, &self.growth) {
             let cycle = earlier[first + 1..]
                 .iter()

@@ -1,4 +1,12 @@
-//! Runs the exhaustive searches of a check one after another, within its limits.
+//! Runs the exhaustive searches of a check one after another, within its limits. Each search is a *stage*.
+//!
+//! - A stage is first searched *greedily*, which decides it with few states (see [`super::dominance`]). Only after a
+//!   violation is it searched again exactly, for the shortest counterexample.
+//! - *Growth* means that a variable or a message can take ever new values, so that no search can finish.
+//! - If the calls of the JavaScript engine run out, the search turns *shallow*: it explores only some of each process's
+//!   deliveries, so it can still find a violation, but proves nothing.
+//! - All stages restart if the iteration order of a `Set`, a `Map` or an object turns out to matter, and for each
+//!   *permutation* of the proposers' values if the program inspects them.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -22,19 +30,21 @@ use crate::test::value_of_rank;
 
 /// A search that has this many states, or has made this many engine calls, is probed for growth.
 const PROBE_AFTER: (u64, u64) = (20_000, 5_000);
-/// The states and engine calls that a check may still use once something grows without bound.
+/// The number of states and the number of engine calls that a check may still use once something grows without bound.
 pub const WITH_GROWTH: (u64, u64) = (400_000, 20_000);
 /// The depth at which a check with unbounded growth ends in any case.
 const DEPTH_WITH_GROWTH: u32 = 100;
-/// The default limits on the states and engine calls of a check.
+/// The default limit on the states of a check.
 const STATES: u64 = 8_000_000;
+/// The default limit on the engine calls of a check.
 pub const CALLS: u64 = 300_000;
 /// The limits on states and engine calls in the search for the shortest counterexample, once a random run has found
 /// one.
 const FOR_SHORTEST: (u64, u64) = (3_000_000, 60_000);
-/// The extra engine calls that a search gets after it switches to shallow closures.
+/// The extra engine calls that a search gets after it turns shallow.
 const SHALLOW_CALLS: u64 = 100_000;
-/// The retries that a proposer gets beyond the number of proposals. Paxos needs one, to outbid them all.
+/// The retries that a proposer gets beyond the number of proposals. Paxos needs one spare retry, to outbid all earlier
+/// proposals.
 pub const SPARE_RETRIES: u32 = 2;
 /// The default limit on memory, in MiB.
 const MEMORY: u64 = if cfg!(target_arch = "wasm32") {
@@ -49,8 +59,8 @@ pub enum Stage {
     Safety(u32),
     Termination,
     Progress(u32),
-    /// A second safety search, after proposers that retry by themselves have exhausted the first one's budget. They now
-    /// get only as many attempts as there are proposals, so the search goes deep but proves nothing.
+    /// A second safety search, after proposers that retry by themselves have exhausted the first search's budget. The
+    /// proposers now get only as many attempts as there are proposals, so the search goes deep but proves nothing.
     FewRetries(u32),
 }
 
@@ -83,6 +93,7 @@ pub struct Exhaustive {
     pending: VecDeque<Stage>,
     /// The stages that have passed, with their statistics.
     pub(super) passed: Vec<(Stage, Progress)>,
+    /// Whether [`growth::find`] has run.
     is_probed: bool,
     /// Whether [`growth::find`] has found a process that keeps sending new messages.
     keeps_sending: bool,
@@ -98,12 +109,14 @@ pub struct Exhaustive {
     pub(super) found: Option<Violation>,
     /// A violation of liveness, which is reported only if safety is not violated.
     pub(super) stall: Option<Violation>,
+    /// The number of proposals of the stage that has found `stall`.
     pub(super) stall_proposals: u32,
     /// Why the program's state cannot be stored, if it cannot.
     pub(super) unsupported: Option<ProgramError>,
     /// Whether a violation is already known, so that the search only looks for a shorter safety violation.
     pub(super) only_shortens: bool,
-    /// Bit mask of the kinds of container whose order the stored state preserves.
+    /// Bit mask of the kinds of container (`Set`, `Map` or object) that the stored state keeps in insertion order,
+    /// rather than sorted.
     ordered: u32,
     /// The index of the permutation that assigns the values to the proposers.
     permutation: usize,
@@ -118,6 +131,7 @@ impl Exhaustive {
         Self::with(program, bounds, plan, 0, 0)
     }
 
+    /// Starts the first stage, with these values of the fields `ordered` and `permutation`.
     fn with(
         program: Rc<Program>,
         bounds: Bounds,
@@ -129,6 +143,7 @@ impl Exhaustive {
         let mut values = Vec::from_iter(
             (0..program.having(|it| it.proposer).len()).map(|rank| value_of_rank(&VALUES, rank)),
         );
+        // Read `permutation` as a factorial-base number: each digit picks one of the remaining values.
         let mut rest = permutation;
         let permuted = (1..=values.len()).rev().map(|left| {
             let index = rest % left;
@@ -137,6 +152,8 @@ impl Exhaustive {
         });
         let machine = Machine::new(program, permuted.collect(), ordered);
         let mut space = Space::new(machine, wants(Property::Progress));
+        // For each number of proposals, check safety and then progress. Termination is checked once, after the first
+        // number.
         let mut pending = VecDeque::new();
         for &proposals in &plan.proposals {
             let is_first = pending.is_empty();
@@ -146,6 +163,7 @@ impl Exhaustive {
                 .extend((is_first && wants(Property::Termination)).then_some(Stage::Termination));
         }
         let stage = pending.pop_front().expect("a plan has proposals");
+        // The first pass is greedy.
         let task = Self::task(stage, true, &plan, &mut space);
         Self {
             is_greedy: true,
@@ -198,6 +216,7 @@ impl Exhaustive {
         };
     }
 
+    /// Creates the search for a stage.
     fn task(stage: Stage, is_greedy: bool, plan: &Plan, space: &mut Space) -> Box<dyn Task> {
         let (Stage::Safety(proposals) | Stage::Progress(proposals) | Stage::FewRetries(proposals)) =
             stage
@@ -221,6 +240,7 @@ impl Exhaustive {
 
     /// Visits up to this many states, and returns whether the search has ended.
     pub fn advance(&mut self, states: usize) -> Result<bool, ProgramError> {
+        // The number of engine calls that this slice of work may make.
         let mut fuel = states / 8 + 100;
         for _ in 0..states {
             if self.has_ended {
@@ -236,6 +256,7 @@ impl Exhaustive {
             fuel -= granted.saturating_sub(self.space.machine.fuel);
             match result {
                 Ok(()) => {}
+                // Only this slice's fuel has run out. In the arms below, `Pause` means that the whole budget has.
                 Err(Halt::Pause) if granted < allowed => break,
                 Err(Halt::Pause) if self.is_shortening() => self.end(Some(Limit::Shortening)),
                 Err(Halt::NeedsOrder(kinds)) => {
@@ -261,10 +282,12 @@ impl Exhaustive {
         Ok(self.has_ended)
     }
 
+    /// Returns whether the smaller budget [`FOR_SHORTEST`] applies.
     fn is_shortening(&self) -> bool {
         self.only_shortens && self.bounds.max_states.is_none() && self.growth_ends.is_none()
     }
 
+    /// Returns the current limit on engine calls. There is none if the user has set a limit on states.
     fn most_calls(&self) -> u64 {
         match self.bounds.max_states {
             Some(_) => u64::MAX,
@@ -276,8 +299,10 @@ impl Exhaustive {
         }
     }
 
+    /// Visits one state, or else switches to the exact search or ends the stage at a limit.
     fn step(&mut self) -> Result<(), Halt> {
         let (progress, calls) = (self.progress(), self.space.machine.cost);
+        // Once a safety search gets large, probe it once for growth.
         let is_large = progress.distinct > PROBE_AFTER.0 || calls > PROBE_AFTER.1;
         if let (Stage::Safety(proposals), None, true) =
             (self.stage, &self.space.growth, is_large && !self.is_probed)
@@ -286,6 +311,8 @@ impl Exhaustive {
             (self.is_probed, self.keeps_sending) = (true, growth.is_some());
             self.space.growth = growth.or(self.space.growth.take());
         }
+        // After a violation or growth, start the stage again as an exact search. The greedy counterexample remains as a
+        // fallback.
         if self.is_greedy && (self.task.has_found() || self.space.growth.is_some()) {
             self.found = self.task.counterexample(&mut self.space);
             self.begin(self.stage, false);
@@ -314,19 +341,21 @@ impl Exhaustive {
         } else if progress.bytes >> 20 >= self.bounds.max_memory.unwrap_or(MEMORY) {
             self.end(Some(Limit::Memory));
         } else if self.task.step(&mut self.space)? {
+            // A search that has left out steps is incomplete, even though it has ended.
             let truncated = self.space.is_truncated.then_some(Limit::Growth);
             self.end(truncated.or(self.space.is_shallow.then_some(Limit::Calls)));
         }
         Ok(())
     }
 
-    /// Ends the current stage, and starts the next one if it has passed.
+    /// Ends the current stage. The next stage starts if this one has passed or has violated only liveness.
     fn end(&mut self, limit: Option<Limit>) {
         self.found = self
             .task
             .counterexample(&mut self.space)
             .or(self.found.take());
         self.has_ended = true;
+        // Endless retries have used up the budget, so search again with few retries and a fresh budget.
         if let (Stage::Safety(proposals), Some(Limit::Growth), None, true) =
             (self.stage, limit, &self.found, self.keeps_sending)
         {
@@ -334,6 +363,7 @@ impl Exhaustive {
             return self.begin(Stage::FewRetries(proposals), false);
         }
         self.limit = limit.or(self.exhausted.map(|_| Limit::Growth));
+        // After a liveness violation, only the safety stages are still worth running.
         if self
             .found
             .as_ref()
@@ -353,6 +383,7 @@ impl Exhaustive {
             self.pending.retain(|it| matches!(it, Stage::Safety(_)));
         }
         if let Some(stage) = self.pending.pop_front() {
+            // The stage starts greedily, unless it checks termination or something grows.
             self.begin(
                 stage,
                 stage != Stage::Termination && self.space.growth.is_none(),
@@ -374,6 +405,7 @@ impl Exhaustive {
         self.restart(self.ordered, self.permutation + 1);
     }
 
+    /// Starts the search of a stage from the initial state.
     fn begin(&mut self, stage: Stage, is_greedy: bool) {
         self.is_greedy = is_greedy;
         (self.stage, self.task) = (
@@ -383,7 +415,7 @@ impl Exhaustive {
         self.has_ended = false;
     }
 
-    /// Returns whether all stages of a liveness property have passed.
+    /// Returns whether the last stage that checks a liveness property has passed.
     pub fn has_passed(&self, property: Property) -> bool {
         let last = self.plan.proposals[self.plan.proposals.len() - 1];
         let stage = if property == Property::Termination {

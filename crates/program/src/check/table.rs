@@ -7,11 +7,13 @@ use hashbrown::HashTable;
 pub struct Table {
     /// All rows, each preceded by its id and its length, so that a lookup reads one contiguous range.
     cells: Vec<u32>,
-    /// The offset of each row in `cells`: `starts` finds it by id, and `index` by hash.
+    /// The offset of each row in `cells`, by id.
     starts: Vec<usize>,
+    /// The same offsets, by the hash of the row.
     index: HashTable<usize>,
 }
 
+/// Returns the row at offset `start`, without the id and the length that precede it.
 #[inline]
 fn row_at(cells: &[u32], start: usize) -> &[u32] {
     &cells[start + 2..][..cells[start + 1] as usize]
@@ -20,6 +22,7 @@ fn row_at(cells: &[u32], start: usize) -> &[u32] {
 /// Hashes a row. For a few small integers, this is several times faster than hashing their bytes.
 #[inline]
 fn hash(row: &[u32]) -> u64 {
+    // The multiplier is 2^64 divided by the golden ratio. Rotating brings its well-mixed high bits down.
     let mix = |hash: u64, cell: &u32| {
         (hash ^ u64::from(*cell))
             .wrapping_mul(0x9e37_79b9_7f4a_7c15)
@@ -64,6 +67,7 @@ impl Table {
 
     /// Returns the memory in use, counted the same way on every platform.
     pub fn bytes(&self) -> u64 {
+        // Allow 20 bytes per row for `starts` and `index`.
         4 * self.cells.len() as u64 + 20 * self.len() as u64
     }
 }

@@ -1,4 +1,5 @@
-//! The interface of one search within a check (safety, termination or progress), and the violations that it reports.
+//! The interface of one exhaustive search within a check of a user's program (safety, termination or progress), and the
+//! violations that it reports.
 
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;
@@ -16,7 +17,8 @@ pub struct Violation {
     pub stall: Option<Stall>,
 }
 
-/// A proposer that cannot get a value learned alone.
+/// A proposer that retries alone while some acceptors are down. It violates `progress` if it cannot get a value
+/// learned.
 #[derive(Clone)]
 pub struct Stall {
     pub proposer: ProcessId,
@@ -24,9 +26,11 @@ pub struct Stall {
     pub down: Vec<ProcessId>,
     /// The processes that take steps, as a bit mask.
     pub active: u32,
+    /// The number of times that the proposer may propose.
     pub retries: u32,
 }
 
+/// A search that advances one state at a time.
 pub trait Task {
     /// Visits one state, and returns whether the task has ended.
     fn step(&mut self, space: &mut Space) -> Result<bool, Halt>;
@@ -51,6 +55,7 @@ pub trait Task {
 /// A violation, as a state of a [`Search`] plus the *tails*: the further steps of individual processes that lead to it.
 pub struct Finding {
     pub property: Property,
+    /// The length of the counterexample, in steps.
     pub cost: u32,
     state: u32,
     tails: Trace,

@@ -1,5 +1,8 @@
-//! Termination: with one proposal, and each message delivered exactly once in any order, every learner learns.
-//! If the learners get no message, or are the servers themselves, any process may learn instead.
+//! The exhaustive check of the property *termination*: with one proposal, and each message delivered exactly once in
+//! any order, every learner learns.
+//!
+//! It suffices that any one process learns if the run ends without a message to a learner, or if the program runs on
+//! *servers*, which each have every role.
 
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;
@@ -13,19 +16,23 @@ use crate::property::Property;
 /// With more messages in flight than this, a run counts as endless.
 const IN_FLIGHT: usize = 1_000;
 
-/// A flag in the bit mask of learners, set once any learner has received a message.
+/// A flag in the first cell of a row of [`Termination::states`], set once any learner has received a message.
 const LEARNER_REACHED: u32 = 1 << 30;
 
 /// A breadth-first search over single steps.
 pub struct Termination {
-    /// One row per state: a bit mask of the processes that have learned, the state of each process, and the sorted ids
-    /// of the messages in flight.
+    /// One row per state: a cell of flags, the state of each process, and the sorted ids of the messages in flight. In
+    /// the first cell, bit i says that process i has learned, bit 30 is [`LEARNER_REACHED`], and bit 31 marks the
+    /// initial state.
     states: Table,
     /// For each state, its predecessor, and the process and input of the step from there.
     parents: Vec<(u32, ProcessId, u32)>,
+    /// The id of the next state to visit. Ids are in breadth-first order.
     next: u32,
     generated: u64,
+    /// Whether any visited state has met the goal.
     has_learned: bool,
+    /// The state that has no message in flight but has not met the goal, once one is found.
     stuck: Option<u32>,
 }
 
@@ -58,6 +65,7 @@ impl Termination {
 }
 
 impl Task for Termination {
+    /// Visits the next state, and returns whether the search has ended.
     fn step(&mut self, space: &mut Space) -> Result<bool, Halt> {
         if self.next as usize == self.states.len() {
             return Ok(true);
@@ -74,6 +82,7 @@ impl Task for Termination {
             (row[0] & !LEARNER_REACHED, row[0] & LEARNER_REACHED != 0);
         let is_anyone_enough =
             program.traits.uses_servers || !is_learner_reached && in_flight.is_empty();
+        // State 0 is the initial state, whose `learned` has only the marker bit.
         let is_done =
             self.next != 0 && learned != 0 && (is_anyone_enough || learned & learners == learners);
         self.has_learned |= is_done;
@@ -102,7 +111,9 @@ impl Task for Termination {
         let effects: Vec<_> = effects.collect::<Result<_, _>>()?;
         for ((process, input), effect) in steps.into_iter().zip(effects) {
             let mut after = row.clone();
+            // Clear the marker of the initial state, and record whether this process learns.
             after[0] = after[0] & !(1 << 31) | u32::from(!effect.learns.is_empty()) << process.0;
+            // Set the flag if this step delivers a message to a learner.
             after[0] |= LEARNER_REACHED * (u32::from(input != PROPOSE) & learners >> process.0);
             after[usize::from(process.0) + 1] = effect.state;
             if let Ok(place) = in_flight.binary_search(&input) {
@@ -126,6 +137,7 @@ impl Task for Termination {
             generated: self.generated,
             depth: self.trace(self.next.min(distinct as u32 - 1)).len() as u32 + 1,
             frontier: distinct - u64::from(self.next),
+            // Each state also has an entry of 12 bytes in `parents`.
             bytes: self.states.bytes() + 12 * distinct,
             expected: None,
         }

@@ -1,5 +1,5 @@
-//! Replays a search's violation in the simulator, on live state. The replay confirms it, and supplies the sentence for
-//! each step.
+//! Replays in the simulator a violation that a random test or the exhaustive search has found in a user's program. The
+//! replay confirms the violation, and supplies the sentence for each step.
 
 mod script;
 
@@ -20,7 +20,7 @@ use crate::protocol::{Cause, Step};
 use crate::words::list;
 pub use script::{Act, Move, Route};
 
-/// The maximum number of steps that are shown of the retries that fail.
+/// The maximum number of steps shown from the failing retries that follow a violation of `progress`.
 const RETRIES: usize = 20;
 
 /// A run that violates a property according to a search, and has not been replayed yet.
@@ -77,6 +77,7 @@ impl Schedule {
         program: &Rc<Program>,
     ) -> Result<Option<Counterexample>, ProgramError> {
         let property = self.property.name();
+        // Write the run as a scenario file, in manual delivery (`hand`), and play that file.
         let mut fields = vec![
             ("id", json!(format!("violates-{property}"))),
             ("title", json!(format!("A run that violates {property}"))),
@@ -97,6 +98,8 @@ impl Schedule {
         let Some(violation) = violations.find(|it| it.invariant == self.property) else {
             return Ok(None);
         };
+        // A step is repeated if its value or command was proposed before, or if the preceding event delivered a
+        // duplicate.
         let (mut is_duplicate, mut commands) = (false, BTreeSet::new());
         let mut steps = playback
             .run
@@ -116,6 +119,7 @@ impl Schedule {
                 }
                 _ => None,
             });
+        // Disagreement after `learn(slot, value)` suggests that the user meant to write a replicated log.
         let is_log =
             self.property == Property::Agreement && playback.run.cluster().observer().learns_pairs;
         let advice = "`learn` ignores its second argument: for the slots of a log, write `commit(slot, value)`";
@@ -141,6 +145,7 @@ pub fn describe_stall(program: &Program, down: &[ProcessId]) -> String {
     format!("Next, any messages in flight are lost{crashes}.")
 }
 
+/// Describes a step. `is_repeated` says that its message is a duplicate, or its command a retry.
 fn trace_step(program: &Program, process: ProcessId, step: &Step, is_repeated: bool) -> TraceStep {
     let (action, from, does) = match step.cause {
         Cause::Delivery(from, _) => {

@@ -1,4 +1,7 @@
-//! Writes a search's run as a script for manual delivery.
+//! Writes a counterexample as a scenario's script for manual delivery, in which each entry proposes, delivers,
+//! duplicates or drops, fires a timer, or crashes or restarts a process.
+//!
+//! A script names a message by a *selector*: its name, sender, receiver and ordinal, or else the simulator's id for it.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -48,7 +51,9 @@ struct Script {
     entries: Vec<Value>,
     /// For each message, the selectors of its copies that are in flight.
     in_flight: BTreeMap<u32, VecDeque<Value>>,
+    /// The number of messages sent so far on each route.
     counts: BTreeMap<Route, u32>,
+    /// The id that the simulator will give to the next message or duplicate.
     next_id: u64,
 }
 
@@ -58,13 +63,14 @@ impl Script {
         self.entries.push(entry);
     }
 
+    /// Delivers the oldest copy of a message. With `needs_copy`, a duplicate stays in flight.
     fn deliver(&mut self, message: u32, needs_copy: bool) {
         let copies = self.in_flight.entry(message).or_default();
         let selector = copies
             .pop_front()
             .expect("a trace delivers only what was sent");
         if needs_copy {
-            // A duplicate has its original's name, but an id of its own.
+            // A duplicate has its original's name and ordinal, but an id of its own, so only a selector by id changes.
             copies.push_back(
                 selector
                     .get("id")
@@ -97,6 +103,7 @@ fn duplicated(moves: &[Move]) -> Vec<usize> {
         if let Act::Deliver(message) = act
             && let Some((count, latest)) = copies.get_mut(message)
         {
+            // No copy is left, so the previous delivery must leave one behind.
             indices.extend((*count == 0).then_some(*latest));
             (*count, *latest) = (count.saturating_sub(1), index);
         }

@@ -11,8 +11,10 @@ use crate::words::{SHOWN, list};
 /// The maximum number of variables in a sentence.
 pub const VARIABLES: usize = 6;
 
+/// A recorded run of a program.
 pub type Played = Run<Programmed>;
 
+/// Lists a process's variables whose names pass `keeps`, as in “a = 1 and b = 2”. Returns `None` if there are none.
 pub fn state(
     cluster: &Cluster<Programmed>,
     id: ProcessId,

@@ -15,9 +15,9 @@ pub const DECISION: &str = "A value is learned";
 pub const LEADER: &str = "A new leader";
 pub const COMMIT: &str = "A value is committed";
 pub const ANSWER: &str = "A client is answered";
-/// Heads a note that the check writes, and that `explain` leaves in place.
+/// Heads a note that the page adds to a check's counterexample, and that `explain` leaves in place.
 pub const RETRIES: &str = "The retries start";
-/// Heads a note that the check writes, like [`RETRIES`].
+/// Heads a note that is added and kept in the same way as [`RETRIES`].
 pub const SLOW: &str = "Too many round trips";
 pub const VIOLATION: &str = "The violation";
 const HEADINGS: [&str; 16] = [

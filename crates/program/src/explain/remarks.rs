@@ -1,4 +1,5 @@
-//! Decides whether the last step of a run deserves a note, and writes its heading and text.
+//! Decides whether the last step of a program's counterexample deserves a note, and writes the note's heading and text.
+//! Throughout, `before` is the cluster before that step.
 
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Fact};
@@ -21,6 +22,7 @@ fn stale_request(run: &Played, process: ProcessId) -> Option<String> {
     };
     let answer = events[run.last_step()..].iter().find_map(delivered)?;
     let before = &events[..sent_at(answer)?];
+    // The request is the last delivery before the reply was sent, provided that this delivery caused the reply.
     let question = before
         .iter()
         .rev()
@@ -42,6 +44,7 @@ fn stale_request(run: &Played, process: ProcessId) -> Option<String> {
 pub fn second_choice(run: &Played, hue: usize) -> Option<String> {
     let (process, step) = last_step(run)?;
     let (program, cluster) = (&run.cluster().config().program, run.cluster());
+    // An acceptor's messages may only report the value, so a process that is also an acceptor does not count.
     let is_informed = matches!(step.cause, Cause::Delivery(..))
         && program.roles(process).proposer
         && !program.roles(process).acceptor;
@@ -76,7 +79,8 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static st
     reused_ballot(run, process, step).or_else(|| unusual_delivery(run, process, step))
 }
 
-/// Returns a note if a proposer's last step has sent a message with the number of an earlier one, but other contents.
+/// Returns a note if, in the last step, a process other than an acceptor has sent a message with the name and ballot
+/// (first argument) of an earlier one, but other contents.
 fn reused_ballot(run: &Played, process: ProcessId, step: &Step) -> Option<(&'static str, String)> {
     let (program, earlier) = (
         &run.cluster().config().program,
@@ -136,7 +140,8 @@ fn unusual_delivery(
             format!("This answers {question}, which {name} sent before its latest attempt."),
         ));
     }
-    // A retry sends the same message again, which does not count as a duplicate.
+    // A retry sends the same message again. So a delivery is a duplicate only if every copy that was sent has already
+    // arrived.
     let is_same =
         |it: &&Envelope<Message>| (it.from, it.to) == (*from, process) && it.message == *message;
     let copies = earlier
@@ -150,6 +155,7 @@ fn unusual_delivery(
             format!("{name} has received this message before."),
         ));
     }
+    // Returns the message with the highest ballot (first argument), if that is above the delivered message's.
     let highest = |all: &mut dyn Iterator<Item = &Envelope<Message>>| {
         let highest = all.map(|it| &it.message).max_by_key(|it| it.number())?;
         (highest.number()? > message.number()?).then(|| highest.label(SHOWN))
@@ -175,6 +181,7 @@ pub fn decision(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static 
         run.cluster().observer(),
         &before.config().program,
     );
+    // If the step has learned a new value, name the processes whose messages led to it.
     let support = is.support.decisions[was.support.decisions.len()..]
         .first()
         .map(|it| {
@@ -210,8 +217,8 @@ pub fn decision(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static 
     ))
 }
 
-/// Returns a note if the last step has elected a leader, has first committed the key `conflict`, or, in a run without a
-/// conflict, has answered a client.
+/// Returns a note if the last step has elected a leader, has first committed the key `conflict` (for which the run
+/// later commits another value), or, in a run without a conflict, has answered a client.
 pub fn log_milestone(
     run: &Played,
     before: &Cluster<Programmed>,

@@ -1,4 +1,5 @@
-//! Collects the clients' operations in a program's run, for the client timeline.
+//! Collects the clients' operations in a program's run into a [`Ledger`], from which the page draws each command's
+//! start and reply on a timeline.
 
 use std::collections::BTreeMap;
 
@@ -33,6 +34,8 @@ impl Clients {
         }
         events.iter().for_each(|event| self.see(event, monitor));
         self.ledger.verdict = monitor.linearizability();
+        // Once a reply violates linearizability, find the operations that it conflicts with. `conflicting` works on
+        // positions in id order, which are then mapped to the ledger's indices.
         if let Some(wrong) = monitor
             .wrong_reply
             .filter(|_| self.ledger.conflict.is_empty())
@@ -77,6 +80,7 @@ impl Clients {
                 }
             }
             Fact::Crashed { process, .. } => {
+                // A client that crashes stops waiting for its latest open command.
                 let is_own = |it: &&mut Operation| {
                     let command = monitor.commands.get(&command_id(it.command));
                     command.is_some_and(|it| it.client == Some(*process))
@@ -95,6 +99,7 @@ impl Clients {
         }
     }
 
+    /// Records that a command has been sent, for the first time or again.
     fn ask(&mut self, client: ProcessId, command: Value, at: Millis) {
         let operations = &mut self.ledger.operations;
         let index = *self.indices.entry(command_id(command)).or_insert_with(|| {

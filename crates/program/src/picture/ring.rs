@@ -1,4 +1,5 @@
-//! Describes the servers and clients of a program with `request`, which the stage arranges in a ring.
+//! Describes the servers and clients of a program that takes commands (it defines `request`), for drawing. They are
+//! drawn as small figures arranged in a ring, with what the program's optional `status()` function returns.
 
 use paxos_sim::base::{Phrase, ProcessId, phrase};
 use paxos_sim::simulation::{Cluster, Process};
@@ -42,6 +43,7 @@ pub fn describe(
     node
 }
 
+/// Returns a node that shows the first two of these lines. Each line is a list of alternative texts, longest first.
 fn with_lines(mut lines: impl Iterator<Item = Vec<Phrase>>) -> Node {
     let field = |texts| Field::new("status", Some((Tint::Nobody, texts)));
     Node {
@@ -64,6 +66,7 @@ fn variables(cluster: &Cluster<Programmed>, id: ProcessId) -> impl Iterator<Item
     })
 }
 
+/// Describes a server by its role and term. A leader gets a crown, and a warning if it cannot reach a majority.
 fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) -> Node {
     let (leads, hue) = (status.is_leader(), hue_of(&status.term));
     let is_stale = leads && !reaches_majority(cluster, id);
@@ -82,6 +85,7 @@ fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) ->
         role: ["leader", "candidate", "follower"]
             .into_iter()
             .find(|it| *it == status.role),
+        // The circle around the name has the term's color. Only a leader's is filled.
         emblem: Some((tint, if leads { tint } else { Tint::Nobody })),
         badges: badges.into_iter().flatten().collect(),
         ..with_lines([title].into_iter().chain(fault))

@@ -1,5 +1,5 @@
-//! The newest slots of a program's log as a table, with a row for each server. If the program has no `status()`, the
-//! table shows only committed entries.
+//! The newest slots of a program's replicated log as a table, with a row for each server. The entries come from the
+//! program's optional `status()` function. Without that, the table shows only committed entries.
 
 use paxos_sim::base::{ProcessId, phrase};
 use paxos_sim::simulation::{Cluster, Process};
@@ -23,6 +23,7 @@ impl Tabulator<Programmed> for Log {
     }
 
     fn columns(&self) -> (f64, usize) {
+        // The minimum width of a column in pixels, and the number of columns in a wide picture.
         (62.0, 6)
     }
 
@@ -38,10 +39,12 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
     let lengths = servers().filter_map(|(_, it)| it.node.status.as_ref()?.length);
     let used = lengths.fold(monitor.slots.last(), u32::max);
     let most = most.clamp(1, 15) as u32;
-    // A wide table has an empty column for the next command.
+    // A table of more than four columns has an empty one for the next command. A short log is padded to four slots, if
+    // they fit.
     let last = (used + u32::from(most > 4)).max(most.min(4));
     let mut slots = Vec::from_iter(last.saturating_sub(most) + 1..=last);
-    // The first column shows a conflict, or else the first gap, because execution waits for that slot.
+    // The first column goes back to a conflict (two values committed for one slot), or else to the first uncommitted
+    // slot, because execution waits for that one.
     let conflict = monitor.conflict.as_ref().and_then(|it| slot_of(&it.0));
     slots[0] = slots[0].min(conflict.unwrap_or(monitor.slots.prefix + 1));
     let column = |&slot: &u32| {
@@ -76,6 +79,8 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
     }
 }
 
+/// Returns the cell for one server and slot: the entry that `status()` reports, or else the value that the server has
+/// committed.
 fn cell(
     cluster: &Cluster<Programmed>,
     id: ProcessId,

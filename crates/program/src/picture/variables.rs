@@ -9,11 +9,13 @@ use crate::program::Program;
 use crate::protocol::Programmed;
 use crate::reply::Variable;
 
-/// `LONG` and `BRIEF` are the maximum lengths of a shown value, in characters.
+/// The maximum length of a shown value, in characters.
 pub const LONG: usize = 40;
+/// The maximum length of a value where space is tight, in characters.
 pub const BRIEF: usize = 10;
 
-/// Returns a vote that is drawn in this hue. A vote without a ballot takes its hue from the number of its value.
+/// Returns a placeholder vote that is drawn in this hue (color index). A vote without a ballot takes its hue from the
+/// number of its value.
 pub fn vote(hue: usize) -> Vote {
     Vote {
         ballot: Ballot::NONE,
@@ -25,6 +27,7 @@ pub fn value(text: &str) -> Phrase {
     phrase![Token::Value(shorten(text, LONG))]
 }
 
+/// Returns the names of the variables that processes with these roles have used in a sample run (see `find_rows`).
 fn rows(program: &Program, roles: Roles) -> &[String] {
     let mut all = program.rows.get().into_iter().flatten();
     all.find(|it| it.0 == roles).map_or(&[], |it| &it.1)

@@ -1,4 +1,5 @@
-//! Checks a finished run for violations of termination and progress.
+//! Checks a finished run of a program for violations of termination (one proposal without faults is learned) and
+//! progress (retries succeed while a majority is up).
 
 use paxos_scenario::history::Run;
 use paxos_sim::base::{ProcessId, Value};
@@ -25,7 +26,7 @@ pub fn violation(
     if !monitor.violations.is_empty() || !(is_expected || is_at_rest && program.traits.decides()) {
         return None;
     }
-    // The proposals since the last fault, and the processes that have received a message.
+    // The proposals since the last fault, whether there was a fault, and the processes that have received a message.
     let (mut proposals, mut has_faults, mut receivers) = (Vec::new(), false, Vec::new());
     let mut latest = None;
     for event in run.events().iter() {
@@ -35,6 +36,7 @@ pub fn violation(
                 Cause::Delivery(..) if !receivers.contains(process) => receivers.push(*process),
                 _ => {}
             },
+            // A message to a process that is down is not a further fault.
             Fact::Lost {
                 why: LossReason::ReceiverDown,
                 ..
@@ -58,7 +60,8 @@ pub fn violation(
     }
     let mut learners = program.having(|roles| roles.learner);
     learners.retain(is_up);
-    // A decision by any process suffices if the learners receive no message, or are the servers themselves.
+    // Every learner must learn if the scenario expects a violation. Otherwise, a decision by any process suffices if
+    // the learners receive no message, or if the program runs on servers, which each have every role.
     let needs_learners = is_expected
         || !program.traits.uses_servers && learners.iter().any(|id| receivers.contains(id));
     let who = match learners.iter().find(|id| !monitor.learned.contains_key(id)) {
@@ -85,6 +88,7 @@ fn describe_retries(
     (last, value): (ProcessId, Value),
     has_decided: bool,
 ) -> (bool, String) {
+    // A command is retried at any server, but a proposal by the same proposer.
     let is_retry = |it: &&(ProcessId, _)| {
         if program.traits.takes_requests {
             it.1 == value

@@ -1,4 +1,4 @@
-//! A program's messages in the simulator, and how scripts name them.
+//! A program's messages in the simulator, and how a scenario's script names them.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -14,16 +14,18 @@ use crate::support::Topic;
 use crate::values::Values;
 use crate::words::{SHOWN, command, without_number};
 
-/// Returns the [`Kind`] that stands for a handler's messages, and whether no other handler shares it. The simulator
-/// counts the messages on a link by kind, and has a fixed number of kinds.
+/// Returns the [`Kind`] that stands for a handler's messages, and whether no other handler shares it.
+///
+/// The simulator counts the messages between two processes by kind, and knows only the built-in protocols' kinds. A
+/// program borrows them in order, from handler 1 on, and any surplus handlers share the last kind.
 pub fn kind_of(program: &Program, handler: usize) -> (Kind, bool) {
     let last = Kind::ALL.len() - 1;
     let is_unique = handler <= last || program.handlers.len() <= last + 2;
     (Kind::ALL[(handler - 1).min(last)], is_unique)
 }
 
-/// Returns a script's selector for the `nth` message from a sender to a receiver's handler. If the handler shares its
-/// kind with another, the selector uses the message's `id`.
+/// Returns the JSON by which a script names the `nth` message from a sender to a receiver's handler. If the handler
+/// shares its kind with another, the JSON has the message's `id` instead.
 pub fn name_message(
     program: &Program,
     (from, to, handler): (ProcessId, ProcessId, usize),
@@ -61,6 +63,7 @@ pub struct Message {
     pub brief: Rc<str>,
     /// The line of the `send`.
     pub line: Option<u32>,
+    /// The request or the reply, if the message is between a client and a server.
     pub exchange: Option<Exchange>,
     /// The hue (color index) of the proposed value that the message carries, or else of its sender's term.
     pub hue: Option<usize>,
@@ -87,6 +90,7 @@ impl Message {
         }
     }
 
+    /// Creates a client's request or a server's reply. Their handlers are the program's last two.
     pub fn of_exchange(program: &Program, exchange: Exchange) -> Self {
         let (handler, text) = match &exchange {
             Exchange::Request(value, text) => (
@@ -96,6 +100,7 @@ impl Message {
             Exchange::Reply(it) => (program.handlers.len() - 1, json!(it.result).to_string()),
         };
         let sent = Sent {
+            // A placeholder: `Self::sent` does not read the recipient.
             to: ProcessId(0),
             payload: Payload {
                 handler,
@@ -133,6 +138,7 @@ impl Message {
         self.args.split(',').next()?.parse().ok()
     }
 
+    /// Returns the key by which messages count toward the same quorum in a drawing.
     pub(crate) fn topic(&self) -> Topic {
         (self.payload.handler, self.hue, self.number())
     }

@@ -1,7 +1,8 @@
 //! Runs a [`Program`] as a protocol of the simulator.
 //!
-//! In manual delivery the program's clock stands still, with two exceptions: firing a timer advances the clock to its
-//! due time, and a repeated proposal advances it by a retry interval. A timer can therefore be late, but never early.
+//! In manual delivery, where the user or a script picks each step, the program's clock stands still, with two
+//! exceptions: firing a timer advances the clock to its due time, and a repeated proposal advances it by a retry
+//! interval. A timer can therefore be late, but never early.
 
 mod message;
 mod node;
@@ -62,7 +63,7 @@ pub fn first_start(
 }
 
 /// Returns the property that a counterexample's scenario violates. The name is stored in the scenario's id, because a
-/// link has no field for it.
+/// share link has no field for it.
 pub fn violated_by(scenario: &Scenario) -> Option<Property> {
     let name = scenario.id.strip_prefix("violates-")?;
     Property::ALL.iter().copied().find(|it| it.name() == name)
@@ -143,11 +144,13 @@ impl Protocol for Programmed {
     }
 
     fn kind_name(config: &Config, kind: Kind) -> &str {
+        // Handler 0 is `propose` or `request`, so the kinds of message start at handler 1.
         let handler = config.program.handlers.get(kind as usize + 1);
         handler.and_then(|it| it.message()).unwrap_or("message")
     }
 
     fn set_time(node: &mut Node, monitor: &Monitor, now: Option<u64>) {
+        // `now` is `None` in manual delivery, where the clock goes on from the latest step of any process.
         (node.clock, node.moves_clock) = (now.unwrap_or(monitor.clock), now.is_none());
         node.values = monitor.values.clone();
     }
@@ -162,6 +165,7 @@ impl Protocol for Programmed {
         value: Value,
         text: &Arc<str>,
     ) -> Tried<Rc<Step>> {
+        // A client sends the command to a server. Any other process calls the program itself.
         let Some((_, texts)) = &mut node.client else {
             return Ok(node.propose(config, value, text.clone()));
         };
@@ -198,6 +202,7 @@ impl Protocol for Programmed {
         name: TimerName,
         _: &mut Context<Message>,
     ) -> Tried<Rc<Step>> {
+        // In manual delivery, any timeout fires the program's earliest timer. A timeout that fires none is a retry.
         let Some(due) = node.due.filter(|_| name == EARLIEST || node.moves_clock) else {
             return Self::retry(config, node);
         };
@@ -212,9 +217,13 @@ impl Protocol for Programmed {
         message: &Message,
         turn: usize,
     ) -> Option<Received<Rc<Step>>> {
+        // The simulator counts `turn` up until this returns `None`. Turn 0 handles the message, and in a later turn a
+        // client sends its next command.
         let step = match (&message.exchange, turn) {
             (&Some(Exchange::Reply(reply)), 0) => {
                 node.as_client(config, Some(reply), |client, servers| {
+                    // Subtracting 1 undoes `command_id`. A program does not report how many commands it has executed,
+                    // hence the 0.
                     Some(client.on_reply(from, Value(reply.id as u32 - 1), 0, servers))
                 })
             }
@@ -379,7 +388,7 @@ impl Protocol for Programmed {
         monitor.committed.len() + monitor.commands.len()
     }
 
-    // The remaining methods concern ballots and votes, which the simulator cannot see in a program.
+    // The remaining methods are stubs. Most concern ballots and votes, which the simulator cannot see in a program.
 
     fn hear(_: &mut Node, _: &Message) -> Option<Self::Step> {
         None

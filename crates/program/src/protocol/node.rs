@@ -1,4 +1,5 @@
-//! A process in the simulator: a server or a role that runs the program, or a client.
+//! One process of a program's run in the simulator. It is either a client, or runs the program: its JavaScript state
+//! then stays in the engine, and the node holds only its position in the program's history, and what is drawn.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -48,13 +49,13 @@ pub struct Node {
     pub learned: Option<String>,
     /// A different value that the process had learned before.
     pub(crate) contradicted: Option<String>,
-    /// The values that have been proposed so far.
+    /// The values that have been proposed so far, with their colors.
     pub(crate) values: Values,
     /// The value that a retry proposes, its text, and the time of its last proposal.
     pub(crate) proposal: Option<(Value, Arc<str>, u64)>,
     /// The time at which the earliest timer is due.
     pub due: Option<u64>,
-    /// The time at which that timer became the earliest.
+    /// The time at which the earliest timer became the earliest, where its countdown starts.
     pub(crate) waits_since: u64,
     pub(super) clock: u64,
     /// Whether the process's own steps advance its clock, as in manual delivery.
@@ -106,6 +107,7 @@ impl Node {
         Some(texts.get(&client.wanted().next()?)?)
     }
 
+    /// Calls the program's `propose` or `request`. In manual delivery, a retry first advances the clock.
     pub(super) fn propose(&mut self, config: &Config, value: Value, text: Arc<str>) -> Rc<Step> {
         if let Some((_, _, before)) = self
             .proposal
@@ -121,6 +123,7 @@ impl Node {
         self.take_step(config, Cause::Proposal(value, text))
     }
 
+    /// Runs the program's code for `cause`, and applies the result unless that code fails or is refused.
     pub(super) fn take_step(&mut self, config: &Config, cause: Cause) -> Rc<Step> {
         let program = &*config.program;
         let result = self.run(config, &cause);
@@ -176,6 +179,7 @@ impl Node {
     /// Returns whether a step that changes nothing sends or answers a heartbeat. A heartbeat is what an idle leader
     /// sends on a timer. Nothing counts as one in manual delivery, where every message matters.
     fn is_heartbeat(&self, cause: &Cause) -> bool {
+        // A leader is idle once it has committed its whole log.
         let is_idle =
             |it: &Rc<Status>| it.is_leader() && it.length.unwrap_or(0) <= self.committed.prefix;
         match cause {
@@ -185,6 +189,7 @@ impl Node {
         }
     }
 
+    /// Returns the step's result, from the history or else from the engine.
     fn run(
         &mut self,
         config: &Config,
@@ -214,6 +219,7 @@ impl Node {
                 args: &payload.args,
             },
             Cause::Timer => Call::Fire,
+            // A client's step never gets here. A restart begins a new history, with the old disk.
             Cause::Restart | Cause::Client(..) => {
                 disk =
                     program.disk_at(self.id, self.entry.expect("only a client has no history"))?;

@@ -1,5 +1,6 @@
-//! Which variables a card shows, and which links the stage draws. Every process has all of the file's code, so a sample
-//! run tells which variables each role uses, and which roles exchange messages.
+//! Finds which variables to draw for each process, as the rows of its box, and which network links to draw. Every
+//! process has all of the file's code, so a sample run tells which variables each role uses, and which roles exchange
+//! messages.
 
 use std::rc::Rc;
 
@@ -15,10 +16,12 @@ use crate::program::Program;
 /// The maximum number of steps in the sample run.
 const STEPS: usize = 80;
 
-/// A message of more bytes ends the sample run, because a remote program replays that run after each new step.
+/// A message of more bytes ends the sample run, because a program whose engine is on another thread replays that run
+/// after each new step.
 const BYTES: usize = 20_000;
 
-/// Plays the sample run, unless that is done. For a remote program, call this again after each reply from its engine.
+/// Plays the sample run, and sets the program's `rows` and `links`, unless they are set. If the engine is on another
+/// thread, call this again after each of its replies.
 pub fn find_rows(program: &Rc<Program>) {
     if program.rows.get().is_some() {
         return;
@@ -76,8 +79,8 @@ fn steps(run: &Run<Programmed>) -> Vec<(ProcessId, Rc<Step>)> {
     run.events().iter().filter_map(step).collect()
 }
 
-/// Returns the roles of each sender and recipient. The list is empty for servers, which are all linked even if the
-/// sample ends before they talk.
+/// Returns the roles of each sender and recipient. The list is empty if the program runs on identical servers, which
+/// are all linked even if the sample ends before they talk.
 fn links(program: &Program, run: &Run<Programmed>) -> Vec<[Roles; 2]> {
     let mut links = Vec::new();
     for (from, step) in steps(run).iter().filter(|_| !program.traits.uses_servers) {

@@ -40,7 +40,7 @@ pub struct Step {
     pub changes: Vec<(String, String)>,
     pub messages: Vec<(ProcessId, Message)>,
     pub outcome: Rc<Effects>,
-    /// Why the program is rejected. The step then has no effect, and playback ends.
+    /// Why the engine has refused the step, if it has. The step then has no effect, and playback ends.
     pub error: Option<ProgramError>,
 }
 

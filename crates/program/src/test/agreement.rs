@@ -1,5 +1,8 @@
-//! Decides whether a run must satisfy agreement, under an exercise's [`AgreementIn`]. The answer depends only on the
-//! run's steps, so it also applies to a shrunk run.
+//! Decides whether a random run must satisfy agreement. Early exercises of the editor's course demand it only of some
+//! runs, as [`AgreementIn`] says. The answer depends only on the run's steps, so it also applies to a shrunk run.
+//!
+//! Each step has a *label*, which increases along the run. A message's `origin` is the label of the step that sent it,
+//! and its `route` is its sender, its receiver and its handler.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,8 +20,8 @@ impl AgreementIn {
     }
 }
 
-/// Returns how many proposals have reached a majority of the acceptors. A message belongs to its sender's latest
-/// proposal.
+/// Returns how many proposals have reached a majority of the acceptors. A message belongs to the last proposal that its
+/// sender made before sending it.
 fn majorities(world: &World) -> usize {
     let acceptors = world.program.having(|roles| roles.acceptor);
     let (mut proposals, mut reached) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());

@@ -16,15 +16,17 @@ use crate::words::without_number;
 
 /// How long a program may take to succeed, in virtual milliseconds.
 const PATIENCE: u64 = 20_000;
-/// A calm is undecided once it has cost more than `COST` steps, or has more than `IN_FLIGHT` messages in flight.
+/// A calm is undecided once it has cost more than this many steps.
 const COST: u64 = 30_000;
+/// A calm is undecided once it has more than this many messages in flight.
 const IN_FLIGHT: usize = 2_000;
 /// After this many deliveries the clock may advance, so that an endless exchange of messages does not starve the
 /// timers.
 const DELIVERIES_PER_INSTANT: u32 = 500;
-/// The message delays that a command may need in the steady state: a round trip, and one to announce the result.
+/// The message delays that a command may need in the *steady state*, when a leader is established: two for a round
+/// trip, and one to announce the result.
 const HOPS: u32 = 3;
-/// The commands of a test of the steady state. The first may take any time.
+/// The commands of a test of the steady state. The first may take any time, because it may need an election.
 const STEADY_COMMANDS: [&str; 4] = ["set x 1", "add x 2", "add x 3", "set x 4"];
 
 /// How the value is proposed during a calm.
@@ -55,6 +57,7 @@ pub struct Calm {
     pub seed: u64,
 }
 
+/// How a calm has ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Ending {
     Succeeds,
@@ -63,14 +66,17 @@ pub enum Ending {
     Undecided,
 }
 
+/// A calm in progress.
 struct Settling<'a, 'w> {
     calm: &'a Calm,
     world: &'a mut World<'w>,
     properties: &'a [Property],
     random: Random,
+    /// The messages in flight, as indices into the world's messages.
     queue: Vec<usize>,
     /// The number of messages that have already been queued, delivered or lost.
     seen: usize,
+    /// The world's cost beyond which the calm is undecided.
     last_cost: u64,
 }
 
@@ -134,6 +140,7 @@ impl Calm {
 }
 
 impl Settling<'_, '_> {
+    /// Proposes the value at each asked process: once for `termination`, and after every retry interval for `progress`.
     fn ask(&mut self) -> Result<Ending, ProgramError> {
         let (calm, start) = (self.calm, self.world.monitor.clock);
         let pause = if calm.property == Property::Progress {
@@ -145,6 +152,7 @@ impl Settling<'_, '_> {
             for (index, &process) in calm.asked.iter().enumerate() {
                 self.world
                     .take(Action::Propose(process, calm.value.clone()))?;
+                // Time advances only after the round's last proposal.
                 let is_last = index + 1 == calm.asked.len();
                 if let Some(ending) =
                     self.settle(if is_last { start + round * pause } else { 0 })?
@@ -177,6 +185,8 @@ impl Settling<'_, '_> {
         Ok(Ending::Stalls)
     }
 
+    /// Sends the [`STEADY_COMMANDS`] to one server in turn. The calm stalls if any but the first needs more than
+    /// [`HOPS`] message delays.
     fn ask_steadily(&mut self) -> Result<Ending, ProgramError> {
         // A server that does not lead may ignore commands.
         if self.ask()? != Ending::Succeeds {
@@ -254,8 +264,8 @@ impl Settling<'_, '_> {
         }
     }
 
-    /// Returns whether the property is satisfied. With `is_end`, a learner that was never sent a message need not have
-    /// learned.
+    /// Returns whether the property is satisfied. At the end of the calm (`is_end`), a learner that was never sent a
+    /// message need not have learned, unless the calm needs all learners.
     fn has_succeeded(&self, is_end: bool) -> bool {
         let (world, traits) = (&*self.world, self.world.program.traits);
         let monitor = &world.monitor;

@@ -1,4 +1,5 @@
-//! The bounds on a test's runs.
+//! The bounds on the random runs of a program, both in a *test* and in the random part of a *check*, which also
+//! searches exhaustively.
 
 use crate::bounds::{AgreementIn, Bounds, Plan};
 use crate::property::Property;
@@ -6,9 +7,11 @@ use crate::reply::Traits;
 
 /// The default budget of steps for all runs together.
 const STEPS: u64 = 500_000;
-/// The defaults for one run: the range of proposals, the maximum number of commands, and the maximum number of crashes.
+/// The default range of the number of proposals in one run.
 const PROPOSALS: (u32, u32) = (2, 6);
+/// The default number of commands in one run.
 const COMMANDS: u32 = 10;
+/// The default maximum number of crashes in one run, if the program uses `disk`.
 const CRASHES: u32 = 4;
 
 /// The limits of a test's runs, with the defaults filled in.
@@ -20,6 +23,7 @@ pub struct Limits {
     /// The minimum and maximum number of proposals or distinct commands in a run.
     pub proposals: (u32, u32),
     pub crashes: u32,
+    // These five come from the fields of `Bounds` with the same names, which describe them.
     pub(super) independent_learners: bool,
     pub(super) agreement: AgreementIn,
     pub(super) proposes_once: bool,
@@ -40,7 +44,8 @@ impl Limits {
         limits
     }
 
-    /// Returns the limits that keep every run within the bounds of a check.
+    /// Returns the limits that keep every run within the bounds of a check. A program that takes commands gets a test's
+    /// wider defaults.
     pub fn of_check(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
         let has_no_bounds = |bound: Option<u32>| traits.takes_requests && bound.is_none();
         let most = if has_no_bounds(bounds.proposals) {

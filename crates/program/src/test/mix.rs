@@ -1,8 +1,8 @@
-//! The fault rates of one run. No single mix finds every bug, so each run draws its own (Groce et al., *Swarm Testing*,
-//! 2012).
+//! The fault rates of one random run. No single mix finds every bug, so each run draws its own (Groce et al., *Swarm
+//! Testing*, 2012).
 //!
 //! The `nemesis` module applies the rates. It lets one process, the *focus*, work with a bare majority, and then
-//! isolates it.
+//! isolates it, so that another process takes over. The focus plays the part of a leader.
 
 use super::random::Random;
 use crate::reply::Traits;
@@ -28,37 +28,42 @@ pub struct Mix {
     pub length: usize,
     /// The chance that the focus can reach only a bare majority.
     pub bare: u8,
-    /// These three are indexed by [`Signal`]: the chances that a command follows, that the majority is drawn again, and
-    /// that the focus is isolated.
+    /// The chance that a command follows a notable step. This array and the next two are indexed by [`Signal`].
     pub command: [u8; 4],
+    /// The chance that the focus's majority is drawn again after a notable step.
     pub redraw: [u8; 4],
+    /// The chance that the focus is isolated after a notable step.
     pub isolate: [u8; 4],
     /// The chance that some of the focus's messages arrive before it is isolated.
     pub partial: u8,
     /// The chance that the next majority leaves out the process with the newest information.
     pub shun: u8,
-    /// When no message is queued, `take_over` is the chance that another process becomes the focus, and `idle_command`
-    /// the chance that a command comes before a timer.
+    /// The chance that another process becomes the focus when no message is queued.
     pub take_over: u8,
+    /// The chance that an idle process gets a command or a proposal, rather than having its timer fire.
     pub idle_command: u8,
     /// The chance that the first message of an attempt crosses the partition, although the reply cannot come back.
     pub leak: u8,
-    /// The chances that a message is held back, and that it arrives twice.
+    /// The chance that a message is held back.
     pub hold: u8,
+    /// The chance that a message arrives twice.
     pub duplicate: u8,
     /// The chances that an old message arrives after a notable step of its recipient, and after any other step.
     pub stale: [u8; 2],
     /// The chance that the messages held back from earlier leaders arrive before another process takes over.
     pub release: u8,
+    /// The chance that a process crashes when the focus is isolated. A sixth of it applies after every step.
     pub crash: u8,
     /// The chance that a random process's timer fires or it gets a command, whatever is in flight.
     pub noise: u8,
+    /// The chance that a random queued message arrives next, rather than the oldest.
     pub reorder: u8,
     /// The chance that a command repeats an earlier one.
     pub retry: u8,
 }
 
-/// Isolates a leader just after it has acted. This leaves different entries on minorities, as in Raft's Figure 8.
+/// Isolates a leader just after it has acted. This leaves different entries on minorities, as in Figure 8 of the Raft
+/// paper.
 const STRIKE: Mix = Mix {
     length: 80,
     bare: 100,
@@ -137,8 +142,10 @@ const UNFINISHED_WRITES: Mix = Mix {
 };
 
 impl Mix {
+    /// Picks one of the fixed mixes, usually with a few rates varied, or else draws every rate at random.
     pub fn draw(random: &mut Random, traits: Traits) -> Self {
         let has_log = traits.takes_requests;
+        // A program that takes commands but commits no slots is probably a replicated register.
         if has_log && !traits.uses_commit && random.percent(50) {
             return UNFINISHED_WRITES;
         }
@@ -157,7 +164,7 @@ impl Mix {
             6 => return RETRYING,
             _ => return Self::at_random(random),
         };
-        // A run of a log gets few duplicates, because it needs its steps for changes of leader.
+        // A replicated log gets no extra duplicates, because its run needs its steps for changes of leader.
         if !has_log && random.percent(25) {
             mix.duplicate = 30;
         }

@@ -1,16 +1,16 @@
-//! Randomized testing: seeded runs of the real code under faults, and shrinking of the first run that fails.
+//! Randomized testing: seeded runs of a user's program under faults, and shrinking of the first run that fails.
 //!
 //! A test covers what the exhaustive search cannot: timers, `await`, randomness and unbounded state. It finds bugs, but
-//! proves nothing. Each `trial` has two parts:
+//! proves nothing. Each run (`trial`) has up to two parts:
 //!
-//! 1. The `nemesis` drops, delays and duplicates messages and crashes processes, at the rates of a random `mix`, while
-//!    a monitor checks safety after every step.
-//! 2. The faults stop (`calm`), and the program must then reach a decision, which checks liveness.
+//! 1. The fault injector (`nemesis`) drops, delays and duplicates messages and crashes processes, at randomly drawn
+//!    rates (`mix`), while a monitor checks safety after every step.
+//! 2. In some runs the faults then stop (`calm`), and the program must reach a decision, which checks liveness.
 //!
 //! After a violation, `shrink` removes the steps that it does not need.
 //!
-//! Each run depends only on the seed and on its number, and results are recorded in that order. Any number of threads
-//! can therefore compute them, with the same result.
+//! Each run depends only on the seed and on its number, and results are recorded in the order of those numbers. Any
+//! number of threads can therefore compute them, with the same result.
 
 mod activity;
 mod agreement;
@@ -70,7 +70,8 @@ impl Test {
         bounds: &Bounds,
         engine: Box<dyn Engine>,
     ) -> Result<Self, ProgramError> {
-        // A lone learner that keeps its first value would hide a disagreement.
+        // A test has two learners by default, because a lone learner that keeps its first value would hide a
+        // disagreement.
         let program = Program::load(&file.name, &file.source, engine, |traits| {
             bounds.processes(&file, traits, 2)
         })?;
@@ -109,7 +110,7 @@ impl Test {
     /// Takes about this many steps, and returns whether the test has ended.
     ///
     /// # Errors
-    /// Fails if a handler exceeds a budget or breaks the contract.
+    /// Fails if a handler exceeds its limit on time or memory, or breaks the rules in `docs/programs.md`.
     pub fn advance(&mut self, steps: u64) -> Result<bool, ProgramError> {
         let end = self.work() + steps;
         while !self.is_stopped && self.work() < end {
@@ -127,6 +128,7 @@ impl Test {
         Ok(self.is_stopped)
     }
 
+    /// Returns the cost of the runs and of shrinking so far, in steps.
     fn work(&self) -> u64 {
         self.cost + self.shrinker.as_ref().map_or(0, |it| it.cost)
     }
@@ -139,8 +141,8 @@ impl Test {
             && self.found().is_none_or(Property::is_liveness)
     }
 
-    /// Computes the run with this number, for [`Test::record`] on another thread. The liveness part can be skipped once
-    /// that test has found a violation.
+    /// Computes the run with this number. Another thread's `Test` may pass it to [`Test::record`]. Once the recording
+    /// test has found a violation, `tests_liveness` can be false, which skips the run's fault-free part.
     ///
     /// # Errors
     /// Fails like [`Test::advance`].
@@ -152,11 +154,13 @@ impl Test {
     /// Records the next run.
     #[doc(hidden)]
     pub fn record(&mut self, Trial { faults, calm }: Trial) {
+        // Ignore the fault-free part after a violation, so that the result is the same whether or not it was skipped.
         let calm = self.found().is_none().then_some(calm);
         for part in [faults].into_iter().chain(calm) {
             self.activity.add(part.activity);
             self.cost += part.cost;
             if let Some(finding) = part.finding {
+                // Cut the remaining budget, which now serves only to look for a safety violation.
                 let steps = self.limits.steps;
                 self.limits.steps = steps.min(self.cost + STEPS_FOR_SAFETY.min(steps / 5));
                 self.shrinker = Some(Shrinker::new(finding));
@@ -179,6 +183,7 @@ impl Test {
         self.is_stopped = true;
     }
 
+    /// Replays the shortest violation so far in the simulator. Fails if it does not recur there.
     pub(crate) fn counterexample(&self) -> Result<Option<Counterexample>, ProgramError> {
         let Some(Shrinker { best, .. }) = &self.shrinker else {
             return Ok(None);

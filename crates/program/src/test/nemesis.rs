@@ -1,12 +1,13 @@
-//! The nemesis: it chooses the steps and faults of a random run.
+//! The *nemesis*, or fault injector: it chooses the steps and faults of a random run of a user's program.
 //!
 //! Independent random faults rarely line up as a consensus bug needs them to. So the nemesis lets one process, the
 //! *focus*, work with a bare majority, and holds all other messages back. After a notable step ([`Signal`]), the focus
 //! may get a command and then be isolated with its messages in flight, and another process takes over. Held messages
-//! and duplicates arrive just after their recipient has moved on.
+//! and duplicates arrive just after their recipient has moved on. The run's [`Mix`] has the chance of each such choice.
 //!
 //! The nemesis does not depend on a program's names. It sees only kinds of message, roles, and calls of `learn`,
-//! `commit` and `reply`.
+//! `commit` and `reply`. A message is an index into the world's messages, and its `route` is its sender, its receiver
+//! and its handler.
 
 use paxos_sim::base::{ProcessId, Roles};
 
@@ -54,7 +55,9 @@ pub struct Nemesis<'a> {
     ignored: u32,
     /// For each process, the handler of the latest message that it sent other than a reply. A change marks a new phase.
     phases: Vec<Option<usize>>,
+    /// The number of crashes that are still allowed.
     crashes: u32,
+    /// How many of the [`LAST_DELIVERIES`] are left.
     last_deliveries: u32,
 }
 
@@ -70,6 +73,7 @@ pub fn disturb(
         Mix::draw(random, world.program.traits),
         world.processes.len(),
     );
+    // The mix's length is for three acceptors, so scale it for more.
     let length =
         longest.min(mix.length * world.program.having(|roles| roles.acceptor).len().max(3) / 3);
     let mut nemesis = Nemesis {
@@ -110,6 +114,8 @@ fn is_only_learner(world: &World, process: ProcessId) -> bool {
 }
 
 impl Nemesis<'_> {
+    /// Picks the next step, or returns `None` if the run is over. In order of priority: an urgent choice, random noise,
+    /// a queued message, a timer or proposal of the focus, and a held message.
     fn choose(&mut self, world: &World) -> Option<Choice> {
         if self
             .countdown
@@ -148,7 +154,8 @@ impl Nemesis<'_> {
             }
             return Some(Choice::Deliver(message));
         }
-        // A process that has ignored a timer or a command gets another one.
+        // Nothing is in flight, so the focus may move. A focus that has just ignored a timer or a command gets another
+        // one first.
         let is_due =
             !(1..=IGNORED).contains(&self.ignored) && self.random.percent(self.mix.take_over);
         let is_attempt_over =
@@ -195,7 +202,8 @@ impl Nemesis<'_> {
         (!held.is_empty()).then(|| Choice::Deliver(self.random.pick(&held)))
     }
 
-    /// Moves the focus to another process that can start something, and draws a new partition.
+    /// Moves the focus to a process that can start something, and draws a new partition. With `is_isolation`, the old
+    /// focus is cut off: it is rarely picked again, and a process may crash.
     fn move_focus(&mut self, world: &World, is_isolation: bool) {
         let isolated = Some(self.focus).filter(|_| is_isolation);
         let left_out = isolated.filter(|_| !self.random.percent(AGAIN));
@@ -212,7 +220,8 @@ impl Nemesis<'_> {
             // No process can start another attempt, so let the last one finish.
             return;
         }
-        // Messages to pure learners are still delivered: they affect no other process, and can reveal a violation.
+        // The queued messages are now held back, except those to pure learners, which affect no other process and can
+        // reveal a violation.
         let mut heard = std::mem::take(&mut self.queue);
         heard.retain(|it| is_only_learner(world, world.messages[*it].name.route.1));
         if self.random.percent(self.mix.release) {
@@ -238,7 +247,8 @@ impl Nemesis<'_> {
         self.urgent.push(Choice::Take(Action::Restart(process)));
     }
 
-    /// Puts the focus, the learners, and a majority of the acceptors and of the other proposers on one side.
+    /// Draws a partition. With the mix's chance `bare`, the focus's side has only the learners and a majority of the
+    /// acceptors and of the other proposers, if possible without `shunned`. Otherwise it has every process.
     fn draw_side(&mut self, world: &World, shunned: Option<ProcessId>) {
         let program = world.program;
         self.side = vec![true; program.processes.len()];
@@ -248,8 +258,10 @@ impl Nemesis<'_> {
                 program.having(|it| it.proposer && !it.acceptor),
             ] {
                 self.random.shuffle(&mut group);
+                // Put the focus first and the shunned process last.
                 group.sort_by_key(|id| (*id != self.focus, Some(*id) == shunned));
-                // The program's own quorum may be larger or smaller than a majority.
+                // Now and then pick a random size, because the program's own quorum may be larger or smaller than a
+                // majority.
                 let size = if self.random.percent(8) {
                     1 + self.random.below(group.len())
                 } else {
@@ -290,6 +302,7 @@ impl Nemesis<'_> {
             _ => None,
         };
         let mut routes = world.messages[sent..].iter().map(|it| it.name.route);
+        // A process's phase is the kind of the last message that it has sent, other than a reply.
         let phase = routes
             .rfind(|route| Some(route.1) != asker)
             .map(|route| route.2);
@@ -302,6 +315,7 @@ impl Nemesis<'_> {
             }
             Action::Propose(..) => Some(Signal::Start),
             Action::Deliver(_) if action.process() != self.focus => None,
+            // Without commands, entering another phase (sending `Accept`) is the counterpart of acting on a command.
             Action::Deliver(_) if !world.program.traits.takes_requests => {
                 is_new.then_some(Signal::Command)
             }
@@ -310,6 +324,8 @@ impl Nemesis<'_> {
         }
     }
 
+    /// Plans the faults that follow the latest step, and queues those of its messages that get through. `sent` is the
+    /// index of the first message that it sent.
     fn react(&mut self, world: &World, sent: usize) {
         let Some(process) = world.steps.last().map(|(_, action)| action.process()) else {
             return;
@@ -352,6 +368,7 @@ impl Nemesis<'_> {
                 && self.countdown.is_none()
                 && self.random.percent(self.mix.isolate[index])
             {
+                // Isolate the focus at once, or after it has reached only a few processes.
                 let is_partial = self.random.percent(self.mix.partial);
                 self.countdown = Some(
                     usize::from(is_partial)
@@ -371,7 +388,8 @@ impl Nemesis<'_> {
         }
     }
 
-    /// Picks an earlier message to a process, to deliver late. Rare kinds are as likely as frequent ones.
+    /// Picks an earlier message to a process, to deliver late. Rare kinds are as likely as frequent ones. `sent` is the
+    /// index of the first message that the latest step sent.
     fn stale_message(&mut self, world: &World, process: ProcessId, sent: usize) -> Option<usize> {
         let messages = &world.messages[..sent];
         let mut old = Vec::from_iter(
@@ -387,6 +405,7 @@ impl Nemesis<'_> {
         if old.iter().any(is_reply) && self.random.percent(75) {
             old.retain(is_reply);
         }
+        // Half of the time, prefer the messages that have never arrived.
         if self.random.percent(50) && old.iter().any(|it| messages[*it].deliveries == 0) {
             old.retain(|it| messages[*it].deliveries == 0);
         }
@@ -402,6 +421,7 @@ impl Nemesis<'_> {
         }
         let kind = *kinds.get(self.random.below(kinds.len()))?;
         old.retain(|it| messages[*it].name.route.2 == kind);
+        // More often than not, pick one of the two latest.
         let recent = if self.random.percent(60) {
             2
         } else {

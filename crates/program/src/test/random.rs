@@ -21,9 +21,11 @@ impl Random {
 
     /// Returns a number below `bound`, or 0 if `bound` is 0.
     pub fn below(&mut self, bound: usize) -> usize {
+        // Treat the 32 random bits as a fraction of `bound`.
         ((u64::from(self.0.next_u32()) * bound as u64) >> 32) as usize
     }
 
+    /// Returns `true` with this chance, in percent.
     pub fn percent(&mut self, chance: u8) -> bool {
         self.below(100) < usize::from(chance)
     }

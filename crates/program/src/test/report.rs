@@ -1,4 +1,5 @@
-//! The report of a random test, as printed by `paxos test` and returned by `testProgram`.
+//! The report of a random test of a user's program, as printed by `paxos test` and returned by the JavaScript module's
+//! `testProgram`. Runs are *vacuous* if they pass without having exercised the program.
 
 use serde::Serialize;
 

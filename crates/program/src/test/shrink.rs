@@ -14,11 +14,12 @@ use crate::program::Program;
 
 /// The budget of steps for all replays during shrinking.
 const BUDGET: u64 = 60_000;
-/// A run longer than this is cut only by removing ranges of consecutive steps.
+/// A run longer than this is cut only by removing aligned ranges of steps whose length is a power of two.
 const LONGEST_FOR_MORE: usize = 80;
 
 /// A set of steps to remove from a run.
 enum Cut {
+    /// Consecutive steps.
     Stretch(Range<usize>),
     /// A step, and the deliveries that it has caused directly or indirectly.
     Consequences(usize),
@@ -48,6 +49,7 @@ impl Shrinker {
     /// Tries one cut, and returns whether shrinking has ended.
     pub fn advance(&mut self, program: &Program) -> Result<bool, ProgramError> {
         let length = self.best.steps.len();
+        // Start another pass only if the previous one has shortened the run.
         if self.cuts.is_empty() && length < std::mem::replace(&mut self.length, length) {
             self.cuts = cuts(length);
         }
@@ -59,7 +61,8 @@ impl Shrinker {
         if steps.len() == length {
             return Ok(false);
         }
-        // If the cut makes the program fail with an error, discard the cut: the violation is still worth reporting.
+        // If the shortened run makes the program fail with an error, discard the cut, because the violation is still
+        // worth reporting. The failed replay is charged a tenth of the budget.
         let Ok((mut world, recurs)) = self.best.retry(program, &steps) else {
             self.cost += BUDGET / 10;
             return Ok(false);
@@ -68,7 +71,7 @@ impl Shrinker {
         if let Some(shorter) = recurs {
             world.steps.truncate(shorter);
             self.best.steps = world.steps;
-            // Start a new pass: one over a long run is costly, and most of its cuts are now out of range.
+            // The run has lost half its length, so start a new pass: most of the remaining cuts are now out of range.
             if 2 * shorter < self.length {
                 self.cuts.clear();
             }
@@ -130,6 +133,7 @@ fn cuts(length: usize) -> Vec<Cut> {
 
 impl Cut {
     fn apply(&self, steps: &[Labeled]) -> Vec<Labeled> {
+        // The labels of the removed steps. A message's `origin` is the label of the step that sent it.
         let mut removed = Vec::new();
         let mut is_removed = |index: usize, (label, action): &Labeled| {
             let is_meant = match *self {

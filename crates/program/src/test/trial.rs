@@ -14,10 +14,12 @@ use crate::error::ProgramError;
 use crate::program::Program;
 use crate::property::Property;
 
-/// One in `TERMINATION_EVERY` runs tests termination, and one in `PROGRESS_EVERY` ends with a test of progress.
+/// One in this many runs tests termination.
 const TERMINATION_EVERY: u64 = 16;
+/// One in this many runs ends with a test of progress.
 const PROGRESS_EVERY: u64 = 4;
-/// One in this many runs tests the steady state, if the limits ask for that.
+/// One in this many runs tests the *steady state*, if the limits ask for that: an established leader must answer each
+/// command in one round trip.
 const STEADY_EVERY: u64 = 64;
 /// The maximum number of steps of a calm in a saved counterexample.
 const SAVED_CALM: usize = 300;
@@ -62,6 +64,7 @@ impl Trial {
         }
         let mut world = World::start(program, seed, limits.agreement)?;
         let mut workload = Workload::draw(&world, limits, &mut random);
+        // A run tests a liveness property if its number has this remainder, so no run tests both.
         let turns = [
             (Property::Termination, TERMINATION_EVERY, 0),
             (Property::Progress, PROGRESS_EVERY, 1),
@@ -69,6 +72,7 @@ impl Trial {
         let liveness = turns
             .iter()
             .find(|(it, every, at)| limits.properties.contains(it) && number % every == *at);
+        // The maximum number of steps with faults. Termination is tested without any.
         let longest = match liveness.map(|it| it.0) {
             Some(Property::Termination) => 0,
             // Sometimes skip the faults, because a program can also be stuck from the start.
@@ -91,6 +95,7 @@ impl Trial {
             });
         };
         let calm = draw_calm(program, limits, property, &mut workload, &mut random);
+        // A proposer that must retry by itself needs a proposal before the calm.
         if calm.proposing == Proposing::Never && !world.is_proposing(calm.asked[0]) {
             world.take(Action::Propose(calm.asked[0], calm.value.clone()))?;
         }
@@ -113,6 +118,7 @@ impl Trial {
                 recoveries: 0,
                 ..part.activity
             });
+            // A finding with a calm means that this server is slow. Any other violates safety.
             match part.finding {
                 Some(slow) if slow.calm.is_some() => calm.finding = calm.finding.or(Some(slow)),
                 finding => faults.finding = finding,
@@ -157,6 +163,7 @@ impl Part {
     }
 }
 
+/// Draws the parameters of a calm: which processes are down, and which propose.
 fn draw_calm(
     program: &Program,
     limits: &Limits,
@@ -164,6 +171,7 @@ fn draw_calm(
     workload: &mut Workload,
     random: &mut Random,
 ) -> Calm {
+    // For progress, a minority of the acceptors is down, usually the largest. For termination, at most one learner is.
     let mut down = program.having(|roles| {
         if property == Property::Progress {
             roles.acceptor
@@ -187,7 +195,7 @@ fn draw_calm(
         .to_owned();
     down.retain(|id| *id != survivor);
     if !program.traits.takes_requests {
-        // The proposer retries alone.
+        // One proposer retries alone. For progress, the other processes that are only proposers are down.
         let others = asked.iter().filter(|id| {
             property == Property::Progress && program.roles(**id).names().count() == 1
         });
@@ -229,7 +237,7 @@ impl Finding {
         steps: &[Labeled],
     ) -> Result<(World<'a>, Option<usize>), ProgramError> {
         let mut world = World::start(program, self.seed, self.agreement)?;
-        // A live process cannot go on after an exception or a failed assertion.
+        // An exception or a failed assertion also ends the replay, because the process cannot go on after it.
         let ends = [self.property, Property::Exception, Property::Assertion];
         for (label, action) in steps {
             world.repeat(*label, action.clone())?;
@@ -252,6 +260,8 @@ impl Finding {
     pub fn schedule(&self, program: &Program) -> Result<Schedule, ProgramError> {
         let mut moves = self.retry(program, &self.steps)?.0.moves();
         let mut length = self.steps.len();
+        // A test of the steady state has no faults, and all its moves are the counterexample. Any other calm begins
+        // with the loss of the messages in flight, and the crashes of the processes that are down.
         if self
             .calm
             .as_ref()

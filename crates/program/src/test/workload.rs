@@ -1,4 +1,4 @@
-//! The proposals or the clients' commands of one run.
+//! The proposals or the clients' commands of one random run of a program.
 
 use std::sync::Arc;
 
@@ -16,13 +16,16 @@ const OTHER_VALUES: [[&str; 4]; 2] = [
     ["Hello", "World", "pizza", "a cup of tea"],
 ];
 
-/// Some runs have only one kind of write, because a program may support no other, or have a bug that the others hide.
+/// The operations of a run that mixes all kinds of write.
 const MIXED: &[&str] = &["add", "add", "add", "add", "set", "cas"];
+/// Each run picks one of these lists. Some have few kinds of write, because a program may support no other, or have a
+/// bug that the others hide.
 const WRITES: [&[&str]; 5] = [MIXED, MIXED, &["add"], &["set"], &["set", "cas"]];
 
 pub struct Workload {
     /// The value that each process proposes. Empty if the program takes commands.
     values: Vec<Arc<str>>,
+    /// The commands so far.
     commands: Vec<Arc<str>>,
     /// The number of proposals or new commands that are still allowed.
     left: u32,
@@ -59,6 +62,7 @@ impl Workload {
                 .map(value)
                 .collect(),
             commands: Vec::new(),
+            // A program without `propose` or `request` gets nothing.
             left: u32::from(traits.has_entry)
                 * (least + random.below((most - least + 1) as usize) as u32),
             resends: !limits.distinct_commands,

@@ -1,6 +1,8 @@
-//! The state of one random run: its live processes, every message that they have sent, and the safety monitor.
+//! The state of one random run of a program: its processes, which run in the JavaScript engine, every message that they
+//! have sent, and the safety monitor.
 //!
-//! It follows the simulator's rules for manual delivery, so a run replays there step for step.
+//! It follows the simulator's rules for manual delivery, in which a script picks each step, so a run replays there step
+//! for step.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -54,6 +56,7 @@ pub type Labeled = (u32, Action);
 pub struct Message {
     pub name: Name,
     args: Rc<str>,
+    /// How often the message has arrived.
     pub deliveries: u32,
 }
 
@@ -76,7 +79,8 @@ pub struct World<'a> {
     /// The proposals and commands, numbered as the simulator numbers them.
     values: Vec<Arc<str>>,
     pub steps: Vec<Labeled>,
-    /// For each step, the index of the message that it delivered, and the total number of messages sent after it.
+    /// For each step, the index of the message that it delivered (or 0), and the total number of messages sent up to
+    /// and including that step.
     traffic: Vec<(usize, usize)>,
     /// The process that was the first to commit the latest new key, or to answer the latest command.
     leader: Option<ProcessId>,
@@ -100,6 +104,7 @@ impl<'a> World<'a> {
             if effects.failure.is_some() {
                 return Err(program.start_error(id, effects.failure));
             }
+            // All starts together count as one step, plus any work beyond an ordinary step.
             cost += effects.cost - 1;
             processes.push(Process {
                 due: effects.due,
@@ -163,8 +168,8 @@ impl<'a> World<'a> {
         self.deliver_as(self.label(), message)
     }
 
-    /// Replays a step of another run, or skips it if it is not possible. If its message has not been sent, the latest
-    /// undelivered one on the same route is delivered instead.
+    /// Takes a step under this label, as when replaying another run, or skips it if it is not possible. If its message
+    /// has not been sent, the latest undelivered one on the same route is delivered instead.
     pub fn repeat(&mut self, label: u32, action: Action) -> Result<(), ProgramError> {
         let (program, id) = (self.program, action.process());
         let process = &mut self.processes[usize::from(id.0)];
@@ -188,6 +193,7 @@ impl<'a> World<'a> {
                 let known = self.values.iter().position(|it| it == text);
                 let value = Value(known.unwrap_or(self.values.len()) as u32);
                 self.values.extend(known.is_none().then(|| text.clone()));
+                // Proposing the same value again is a retry, which advances the clock.
                 if let Some((_, before)) = process.proposal.filter(|it| it.0 == value) {
                     self.monitor.clock = self.monitor.clock.max(before + RETRY);
                 }
@@ -235,11 +241,14 @@ impl<'a> World<'a> {
         self.run((label, Action::Deliver(name)), call, index)
     }
 
+    /// Calls the program, and records the step and its effects. `delivered` is the index of the step's message, if it
+    /// has one.
     fn run(&mut self, step: Labeled, call: Call, delivered: usize) -> Result<(), ProgramError> {
         let (id, first) = (step.1.process(), self.messages.len());
         let effects = self
             .program
             .call(Slot::of_test(id), self.monitor.clock, call)?;
+        // Count the learned values, commits and answers before and after the step, to see which are new.
         let decisions = |monitor: &Monitor| {
             let answered = monitor.commands.values().filter(|it| it.answered.is_some());
             [

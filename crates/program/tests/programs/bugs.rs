@@ -1,4 +1,5 @@
-//! Random runs find the one-line bugs of `tests/programs/bugs.json`, and shrink what they find.
+//! Random runs find the one-line bugs that `tests/programs/bugs.json` plants in sample programs, and shrink what they
+//! find. The last tests check what a report says about retries, duplicates and values.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -17,6 +18,8 @@ struct Bug {
     missed: bool,
 }
 
+/// Asserts that a test finds each bug of this sample file, with a counterexample of at most 40 steps. Setting
+/// `PAXOS_SEEDS` tries more seeds.
 fn find_bugs_of(file: &str) {
     let bugs: Vec<Bug> =
         serde_json::from_str(include_str!("../../../../tests/programs/bugs.json")).unwrap();

@@ -1,4 +1,5 @@
-//! Each broken rule of single-decree Paxos, written as a program, gets the built-in checker's verdict.
+//! Each broken rule of single-decree Paxos, written as an edit of the JavaScript example, gets the same verdict as the
+//! built-in protocol gets from its own model checker.
 
 use paxos_checker::checker::Limits;
 use paxos_scenario::question::Query;
@@ -9,6 +10,8 @@ use super::{check, edited};
 
 const ADOPT: &str = "if (vote && (!highest || vote.n > highest.n)) highest = vote;";
 const LEARN: &str = "if (votes.get(n).size > acceptors.length / 2) learn(value);";
+/// The example keeps nothing across a crash. These edits and the next two each move one variable to `disk`, so a rule
+/// about lost state applies the edits for whatever it does not lose.
 const ROUND_ON_DISK: [(&str, &str); 3] = [
     ("let round = 0;", "disk.r ??= 0;"),
     ("round += 1", "disk.r += 1"),
@@ -99,6 +102,7 @@ fn a_broken_rule_gets_the_built_in_verdict() {
             &json!({"crashes": crashes, "property": "agreement"}),
         )
         .unwrap();
+        // By default, the check of a program goes up to three proposals.
         assert_eq!(report.verdict, built_in_verdict(rule, 3), "{rule}");
     }
 }

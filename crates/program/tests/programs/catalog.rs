@@ -1,4 +1,5 @@
-//! Tests the editor's examples, each of which is a file in `examples/programs`.
+//! Tests the editor's examples, each of which is a file in `examples/programs`. A file ends with a `/* playground … */`
+//! comment, whose JSON has the example's settings.
 
 use std::fs;
 
@@ -11,9 +12,11 @@ pub const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/pr
 pub struct Entry {
     pub id: String,
     pub source: String,
+    /// The JSON of the file's closing comment.
     pub fields: Value,
 }
 
+/// Reads the programs in a subfolder, in the editor's order. Files such as `name.start.js` are skipped.
 pub fn entries(folder: &str) -> Vec<Entry> {
     let files = fs::read_dir(format!("{FOLDER}/{folder}")).unwrap();
     let entry = |name: String| {
@@ -34,7 +37,8 @@ pub fn entries(folder: &str) -> Vec<Entry> {
     entries
 }
 
-/// Runs the checks in order, as the editor does, and returns the first violated property.
+/// Runs the checks in order, as the editor does, and returns the first violated property. Bounds with a `test` field
+/// run a random test instead of an exhaustive check.
 pub fn violated(source: &str, checks: &[Value]) -> Option<&'static str> {
     checks.iter().find_map(|bounds| {
         let mut bounds = bounds.clone();
@@ -89,6 +93,7 @@ fn timed_and_untimed() -> (Vec<Entry>, Vec<Entry>) {
     examples.partition(|it| it.source.contains("setTimeout"))
 }
 
+/// Returns the example with the one-line bug that its `broken` field describes.
 fn broken_twin(Entry { id, source, fields }: &Entry) -> String {
     let [old, new] = [0, 1].map(|index| fields["broken"][index].as_str().unwrap());
     assert!(

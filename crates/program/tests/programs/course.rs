@@ -1,4 +1,5 @@
-//! Tests the course's exercises, each of which is a file in `examples/programs/course`.
+//! Tests the exercises of the editor's Paxos course, each of which is a file in `examples/programs/course`. The file
+//! has the solution, and the `checks` that an answer must pass: exhaustive ones, and random ones, marked `test`.
 
 use std::fs;
 
@@ -35,6 +36,7 @@ fn exercise(id: &str) -> Entry {
         .unwrap()
 }
 
+/// Returns the exercises that choose one value, rather than replicate a log.
 fn single_valued() -> impl Iterator<Item = Entry> {
     let course = entries("course").into_iter();
     course.filter(|it| it.fields["servers"].is_null())
@@ -53,6 +55,7 @@ fn start(id: &str) -> String {
     })
 }
 
+/// Returns an answer to the previous exercise, followed by the code that exercise `id` adds.
 fn carried(answer: &str, id: &str) -> String {
     format!(
         "{answer}\n{}",
@@ -64,14 +67,15 @@ fn checks_of(exercise: &Entry) -> &[Value] {
     exercise.fields["checks"].as_array().unwrap()
 }
 
+/// Returns a list with only the exercise's last random test.
 fn last_test(id: &str) -> Vec<Value> {
     let exercise = exercise(id);
     let last = checks_of(&exercise).iter().rfind(|it| it["test"] == true);
     vec![last.unwrap().clone()]
 }
 
-/// Returns an exercise's checks. Outside the long runs, it skips exhaustive checks of three proposals and shortens the
-/// tests.
+/// Returns an exercise's checks. Unless `PAXOS_SEEDS` asks for a long run, it skips exhaustive checks of three
+/// proposals and shortens the tests.
 fn quick(exercise: &Entry) -> Vec<Value> {
     let mut checks = checks_of(exercise).to_vec();
     if !is_long_run() {
@@ -98,7 +102,7 @@ fn report(source: &str, bounds: &Value) -> Value {
     let is_small = bounds["proposals"] != 3;
     bounds["steps"] = json!(if is_small { 12_000 } else { 60_000 });
     bounds["shortest"] = json!(is_small);
-    // Random runs replace the exhaustive search only where it cannot run.
+    // An incomplete check passes on its random runs alone only if the exhaustive search cannot handle the program.
     let is_live = source.contains("await") || source.contains("setTimeout");
     let mut report = json!(check(source, &bounds).unwrap());
     if is_live && report["verdict"] == "incomplete" && report["tests"]["passed"] == true {
@@ -125,7 +129,8 @@ fn violated(source: &str, checks: &[Value]) -> Option<&'static str> {
     Some(names.find(|it| report["property"] == *it).unwrap())
 }
 
-/// Replaces one text in each solution, and expects a violation.
+/// Takes cases of an exercise, a text in its solution, a replacement and a property. Asserts that each edited solution
+/// violates that property.
 fn assert_rejected(cases: &[(&str, &str, &str, &str)]) {
     for (id, old, new, property) in cases {
         assert!(solution(id).contains(old), "{id}: {old}");
@@ -211,7 +216,7 @@ fn no_exercise_is_passed_by_never_learning_or_by_learning_a_constant() {
             let source = format!(
                 "function propose() {{ send(learners, 'Go'); }} function receiveGo() {{ {cheat} }}"
             );
-            // A check of progress would report its own violation first.
+            // Leave out the exhaustive checks of progress, which would report their own violation first.
             let mut checks = checks_of(&exercise).to_vec();
             checks.retain(|it| it["test"] == true || it["property"].is_null());
             assert_eq!(

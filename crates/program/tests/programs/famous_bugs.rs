@@ -1,4 +1,4 @@
-//! Tests the editor's famous bugs, each of which is a file in `examples/programs/bugs`.
+//! Tests the well-known consensus bugs that the editor offers, each of which is a file in `examples/programs/bugs`.
 
 use std::fs;
 
@@ -12,6 +12,7 @@ use super::{playback, test};
 struct Bug {
     title: String,
     example: String,
+    /// The text in the example, and the replacement that plants the bug.
     broken: [String; 2],
     violates: String,
     scenario: Value,
@@ -62,6 +63,7 @@ fn the_scenario_of_each_bug_ends_in_its_violation() {
             "{}: {end:?}",
             bug.title
         );
+        // In manual delivery, the time is the number of actions, so the violation is at the script's last entry.
         let first = &end.violations[0];
         assert_eq!(
             (first.invariant.name(), first.at),
@@ -80,6 +82,7 @@ fn the_fixed_example_survives_the_same_schedule() {
         bug.scenario["expect"] = json!({"violation": null});
         let mut run = playback(&with_program(&bug.scenario, &bug.fixed_source())).unwrap();
         let end = run.finish().unwrap();
+        // The fixed code sends other messages, but most of the script must still apply.
         assert!(
             end.met && 3 * end.never_sent.len() < bug.steps(),
             "{}: {end:?}",

@@ -1,4 +1,5 @@
-//! Paxos beside Raft: both runs of `examples/programs/pairs/paxos-and-raft.json` do what their notes say.
+//! Tests the editor's comparison of Multi-Paxos and Raft, `examples/programs/pairs/paxos-and-raft.json`, which runs
+//! both examples on one scenario. Each run must do what its notes say.
 
 use serde_json::{Value, json};
 
@@ -6,6 +7,7 @@ use super::catalog::{example, with_program};
 use super::playback;
 
 const PAIR: &str = include_str!("../../../../examples/programs/pairs/paxos-and-raft.json");
+// The titles of the notes, which mark points in both runs.
 const MINORITY: &str = "An entry on a minority";
 const ELECTION: &str = "Who may become leader";
 const MISSING: &str = "Missing entries";
@@ -51,7 +53,7 @@ impl Side {
         steps.map(|it| it["process"].as_str().unwrap()).collect()
     }
 
-    /// Returns the servers whose log has the second command with this term or ballot.
+    /// Returns the servers whose log has the second command with this term or ballot, as of the note with this title.
     fn holders(&self, stamp: &str, title: &str) -> String {
         let entry = format!("set x 1>}}, {{{stamp}, command: <#2 set x 2>}}");
         let holds = |server: &&str| {

@@ -1,4 +1,6 @@
-//! Checks that the reduced search agrees with a plain breadth-first search over single steps.
+//! Checks that the exhaustive search agrees with a plain breadth-first search over single steps. The exhaustive search
+//! is *reduced*: it visits fewer states, because it merges each delivery that sends nothing new with its process's next
+//! step.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
@@ -41,13 +43,16 @@ const MUTATIONS: [(&str, &str); 18] = [
     ),
 ];
 
+/// A state of the plain search. Process states and messages are indices into the lists of `plain_search`.
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct World {
     states: Vec<usize>,
     sent: BTreeSet<usize>,
     learned: Option<String>,
     proposed: BTreeSet<String>,
+    /// The number of proposals that are still allowed.
     proposals: u32,
+    /// The number of crashes that are still allowed.
     crashes: u32,
 }
 
@@ -77,6 +82,7 @@ impl World {
     }
 }
 
+/// Returns the index of an item in a list, and appends the item first if it is new.
 fn number<T: PartialEq>(known: &mut Vec<T>, item: T) -> usize {
     known.iter().position(|it| *it == item).unwrap_or_else(|| {
         known.push(item);
@@ -91,6 +97,7 @@ fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize
         .map(|id| program.initial(id).clone())
         .collect();
     let mut messages: Vec<(ProcessId, ProcessId, Payload)> = Vec::new();
+    // For each process state and input: the outcome, the next state and the messages sent.
     let mut known = HashMap::<(usize, isize), (Outcome, usize, Vec<usize>)>::new();
     let mut level = vec![World {
         states: (0..states.len()).collect(),
@@ -105,6 +112,7 @@ fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize
         for world in std::mem::take(&mut level) {
             for (process, input) in world.steps(program, &messages) {
                 let (mut next, index) = (world.clone(), usize::from(process.0));
+                // The proposers are processes 0 and 1.
                 let value = ["x", "y"][index.min(1)];
                 let (outcome, state, sent) = known
                     .entry((world.states[index], input))
@@ -163,6 +171,7 @@ fn both_searches_find_the_same_shortest_violation() {
     for seed in 0..seeds {
         let mut rng = Pcg32::seed_from_u64(seed);
         let mut pick = |count: usize| rng.next_u32() as usize % count;
+        // Plant up to three random bugs.
         let mut source = PAXOS.to_owned();
         for _ in 0..=pick(3) {
             let (old, new) = MUTATIONS[pick(MUTATIONS.len())];
@@ -192,6 +201,7 @@ fn both_searches_find_the_same_shortest_violation() {
             .load(QuickJs::start())
             .unwrap();
         let report = check(&text, &json!({"proposals": proposals, "crashes": crashes})).unwrap();
+        // The plain search checks only safety, so a violation of termination counts as none.
         let reduced = report.steps.filter(|_| report.property != "termination");
         assert_eq!(
             reduced,
@@ -200,5 +210,6 @@ fn both_searches_find_the_same_shortest_violation() {
         );
         lengths.insert(reduced);
     }
+    // The seeds must cover both safe programs and counterexamples of several lengths.
     assert!(lengths.contains(&None) && lengths.len() > 4, "{lengths:?}");
 }

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::{PAXOS, check, edited, playback, sample};
 
+/// Returns a scenario file with one proposer, three acceptors, one learner and the fields of `more`.
 fn scenario(source: &str, more: Value) -> String {
     let process = |id, role| json!({"id": id, "roles": [role]});
     let mut file = json!({"version": 1, "program": source, "processes": [
@@ -192,6 +193,7 @@ fn changes_to_functions_and_prototypes_are_shown() {
     );
 }
 
+/// Returns a scenario file with three servers, one client and the fields of `more`.
 fn servers(source: &str, more: Value) -> String {
     let server = |id| json!({"id": id, "roles": ["proposer", "acceptor", "learner"]});
     let mut more = more;
