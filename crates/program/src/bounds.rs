@@ -11,7 +11,7 @@ use crate::reply::Traits;
 use crate::words::{count, list};
 
 /// The maximum number of processes in a check or a test.
-pub const PROCESSES: usize = 16;
+pub const MAX_PROCESSES: usize = 16;
 
 /// The bounds of a check or a test, and its property. An omitted bound comes from the scenario, or has a default.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -181,10 +181,13 @@ impl Bounds {
                 )));
             }
             // Use the scenario's servers, without its clients, unless a number is given or they do not suit a check.
-            let mut own = file.scenario.setup.processes.clone();
-            own.retain(|it| !it.roles.client);
-            return match self.servers.is_none() && are_servers(&own) && own.len() <= PROCESSES {
-                true => Ok(own),
+            let mut scenario_servers = file.scenario.setup.processes.clone();
+            scenario_servers.retain(|it| !it.roles.client);
+            return match self.servers.is_none()
+                && are_servers(&scenario_servers)
+                && scenario_servers.len() <= MAX_PROCESSES
+            {
+                true => Ok(scenario_servers),
                 false => Ok(servers(within("servers", self.servers, 3, 1, 9)?)),
             };
         }
@@ -209,9 +212,10 @@ impl Bounds {
         }
         let processes = &file.scenario.setup.processes;
         let proposers = processes.iter().filter(|it| it.roles.proposer).count();
-        if processes.len() > PROCESSES || !(1..=most).contains(&proposers) {
-            let cause =
-                format!("a check needs 1 to {most} proposers and at most {PROCESSES} processes");
+        if processes.len() > MAX_PROCESSES || !(1..=most).contains(&proposers) {
+            let cause = format!(
+                "a check needs 1 to {most} proposers and at most {MAX_PROCESSES} processes"
+            );
             return Err(ProgramError::new(&file.name, None, cause));
         }
         Ok(processes.clone())

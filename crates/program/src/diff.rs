@@ -7,7 +7,7 @@ use similar::{Algorithm, DiffTag, capture_diff_slices};
 
 /// If the changed parts of two versions average more lines than this, they count as one change, because diffing them
 /// would take long.
-const LINES: usize = 600;
+const MAX_LINES: usize = 600;
 
 /// A range of old lines and the new lines that replace it, counted from 0. Either range may be empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,7 +74,7 @@ pub fn hunks(old: &str, new: &str) -> Vec<Hunk> {
         old: lines(&old_indices, old),
         new: lines(&new_indices, new),
     };
-    if old.len() + new.len() > 2 * LINES {
+    if old.len() + new.len() > 2 * MAX_LINES {
         return vec![hunk(0..old.len(), 0..new.len())];
     }
     let changes = capture_diff_slices(Algorithm::Myers, old, new).into_iter();

@@ -17,14 +17,14 @@ use crate::picture::{still_violates, used_variables};
 use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::{Message, Step, violated_by};
-use crate::words::{SHOWN, list};
-use events::{Played, VARIABLES, delivered, state, step_of};
+use crate::words::{MAX_SHOWN, list};
+use events::{MAX_VARIABLES, Played, delivered, describe_variables, step_of};
 use headings::{CHOICE, DIFFERENCE, FIXED, OPENING, SPREAD, VIOLATION};
 pub use headings::{RETRIES, SLOW, is_generated};
 use remarks::{decision, log_milestone, remark, second_choice};
 
 /// The maximum number of notes about late messages, duplicates and crashes.
-const REMARKS: usize = 8;
+const MAX_REMARKS: usize = 8;
 
 /// A run that already has this many notes keeps, of the generated notes, only the opening, the first difference and the
 /// violation.
@@ -103,7 +103,7 @@ fn notes_on_steps(run: &mut Played, passed: Option<&Played>) -> Vec<EventNote> {
     let mut notes = Vec::<EventNote>::new();
     let conflict = run.cluster().observer().conflict.clone().map(|it| it.0);
     // The first event that differs between the two versions.
-    let parting = passed.and_then(|passed| Some((passed, Parting::of(passed, run)?.event)));
+    let divergence = passed.and_then(|passed| Some((passed, Parting::of(passed, run)?.event)));
     let monitor = run.cluster().observer();
     // The hue (color index) that identifies the second value that is learned, for a note where that value is proposed.
     // There is no such note after an edit, because the notes about the edit explain more.
@@ -119,14 +119,14 @@ fn notes_on_steps(run: &mut Played, passed: Option<&Played>) -> Vec<EventNote> {
         run.step();
         let here = || run.note_here();
         let events = run.last_step()..run.events().len();
-        if let Some((passed, event)) = parting.filter(|(_, event)| events.contains(event)) {
+        if let Some((passed, event)) = divergence.filter(|(_, event)| events.contains(event)) {
             notes.extend(difference(passed, run, event).map(|text| note(here(), DIFFERENCE, text)));
         } else if let Some(text) = passed
             .filter(|_| notes.iter().all(|it| it.title != SPREAD))
             .and_then(|it| changed_message(it, run))
         {
             notes.push(note(here(), SPREAD, text));
-        } else if let Some((title, text)) = remark(run, before).filter(|_| remarks < REMARKS) {
+        } else if let Some((title, text)) = remark(run, before).filter(|_| remarks < MAX_REMARKS) {
             remarks += 1;
             // Begin with the event's own sentence, except after a violation: that sentence would name the violation,
             // which has a note of its own.
@@ -158,7 +158,7 @@ pub fn first_change(runs: [&Played; 2]) -> Option<Millis> {
     let [old, new] = runs.map(|run| {
         let steps = run.recorded().iter().filter_map(|event| {
             let (process, step) = step_of(event)?;
-            let sent = step.messages.iter().map(|(_, it)| it.label(SHOWN));
+            let sent = step.messages.iter().map(|(_, it)| it.label(MAX_SHOWN));
             let learned = step.outcome.learns.iter().map(|it| it.text.clone());
             Some((event.at, process, Vec::from_iter(sent.chain(learned))))
         });
@@ -187,7 +187,7 @@ fn changed_message(passed: &Played, run: &Played) -> Option<String> {
         .filter_map(delivered)
         .find(|it| trip(it) == trip(new))?;
     let [from, to] = [new.from, new.to].map(|it| run.cluster().config().program.name(it));
-    let [old, new] = [old, new].map(|it| it.message.label(SHOWN));
+    let [old, new] = [old, new].map(|it| it.message.label(MAX_SHOWN));
     (old != new)
         .then(|| format!("{to} receives {new} from {from}. Without the edit, it receives {old}."))
 }
@@ -197,12 +197,12 @@ fn outputs(step: &Step) -> String {
     let sent = step
         .messages
         .iter()
-        .map(|(_, it)| format!("sends {}", it.label(SHOWN)));
+        .map(|(_, it)| format!("sends {}", it.label(MAX_SHOWN)));
     let learned = step
         .outcome
         .learns
         .iter()
-        .map(|it| format!("learns {}", shorten(&it.text, SHOWN)));
+        .map(|it| format!("learns {}", shorten(&it.text, MAX_SHOWN)));
     let failure = step
         .outcome
         .failure
@@ -210,7 +210,7 @@ fn outputs(step: &Step) -> String {
         .map(|it| format!("fails in line {}", it.line));
     let mut all = Vec::from_iter(sent.chain(learned).chain(step.decisions()).chain(failure));
     all.dedup();
-    all.truncate(VARIABLES);
+    all.truncate(MAX_VARIABLES);
     Some(list(&all))
         .filter(|it| !it.is_empty())
         .unwrap_or("sends and learns nothing".into())
@@ -235,7 +235,7 @@ fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
     let quote = |source: &str, lines: &std::ops::Range<usize>| {
         let lines = source.lines().skip(lines.start).take(lines.len());
         let text = Vec::from_iter(lines.map(code_of)).join(" ");
-        (!text.is_empty()).then(|| format!("“{}”", shorten(&text, 2 * SHOWN)))
+        (!text.is_empty()).then(|| format!("“{}”", shorten(&text, 2 * MAX_SHOWN)))
     };
     let line = change.new.start + 1;
     let edit = match (
@@ -252,7 +252,10 @@ fn difference(passed: &Played, run: &Played, event: usize) -> Option<String> {
     // Describe each version by the variables that differ, or else by what its step has sent and learned.
     let [was, is] = [&passed, run].map(|it| {
         let outputs = outputs(step_of(it.recorded().get(event)?)?.1);
-        Some(state(it.cluster(), process, differs).map_or(outputs, |state| format!("has {state}")))
+        Some(
+            describe_variables(it.cluster(), process, differs)
+                .map_or(outputs, |state| format!("has {state}")),
+        )
     });
     Some(format!(
         "{name} {}. Without the edit, {name} {}; with it, {name} {}. The edit {edit}.",

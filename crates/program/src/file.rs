@@ -20,7 +20,7 @@ use crate::reply::Traits;
 use crate::source;
 
 /// The maximum number of processes that run a program.
-const PROCESSES: usize = 64;
+const MAX_PROCESSES: usize = 64;
 
 /// The scenario fields that configure the built-in protocols, and are errors in a program's scenario.
 pub const BUILT_IN_ONLY: [&str; 7] = [
@@ -206,8 +206,8 @@ impl ProgramFile {
                     takes_requests: false,
                     ..
                 } if has_clients => NEEDS_REQUEST,
-                _ if processes.len() > PROCESSES => {
-                    &format!("a program can have at most {PROCESSES} processes")
+                _ if processes.len() > MAX_PROCESSES => {
+                    &format!("a program can have at most {MAX_PROCESSES} processes")
                 }
                 _ => return Ok(processes),
             };
@@ -377,8 +377,10 @@ fn translate_kinds(node: &mut Node, text: &str, program: Option<&Program>) -> Re
 pub fn check_supported(scenario: &Scenario) -> Result<(), String> {
     use paxos_sim::simulation::Command;
     let setup = &scenario.setup;
-    if setup.processes.len() > PROCESSES {
-        return Err(format!("a program can have at most {PROCESSES} processes"));
+    if setup.processes.len() > MAX_PROCESSES {
+        return Err(format!(
+            "a program can have at most {MAX_PROCESSES} processes"
+        ));
     }
     if !setup.late.is_empty() {
         return Err("a process that joins late is only for the built-in protocols".into());

@@ -9,7 +9,7 @@ use serde_json::json;
 
 /// In manual delivery, proposing the same value again advances the clock to at least this many milliseconds after the
 /// previous proposal.
-pub const RETRY: u64 = 300;
+pub const RETRY_INTERVAL: u64 = 300;
 
 /// The index under which the engine holds a live process. The simulator uses odd indices and the tests even ones.
 #[derive(Clone, Copy)]

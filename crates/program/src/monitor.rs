@@ -136,7 +136,7 @@ impl Monitor {
             .iter()
             .all(|it| it.property != Property::Linearizability)
         {
-            self.check_order(id);
+            self.check_linearizability(id);
         }
     }
 
@@ -180,7 +180,7 @@ impl Monitor {
     }
 
     /// Checks linearizability after the answer to the command with id `latest`.
-    fn check_order(&mut self, latest: i64) {
+    fn check_linearizability(&mut self, latest: i64) {
         match check_operations(&self.operations()).0 {
             Linearizability::Violated => {
                 self.wrong_reply = Some(latest);

@@ -38,10 +38,10 @@ pub use variables::used_variables;
 use variables::{BRIEF, LONG, value, vote};
 
 /// The maximum number of variables on a process's card.
-const ROWS: usize = 5;
+const MAX_ROWS: usize = 5;
 
 /// Returns whether the processes are drawn in a ring, as those of a program that takes commands are.
-fn is_log(setup: &Setup) -> bool {
+fn is_ring(setup: &Setup) -> bool {
     profile(setup.protocol).arrangement == Arrangement::Ring
 }
 
@@ -74,7 +74,7 @@ pub fn still_violates(cluster: &Cluster<Programmed>, property: Property) -> bool
 
 /// Returns the liveness property that a counterexample violates, once its script has been played to its end with no
 /// action added.
-fn stall(cluster: &Cluster<Programmed>) -> Option<Property> {
+fn violated_liveness(cluster: &Cluster<Programmed>) -> Option<Property> {
     let (property, length) = cluster.config().counterexample?;
     // In manual delivery, the time is the number of actions so far.
     let is_over = cluster.now().0 as usize == length && cluster.planned().next().is_none();
@@ -84,7 +84,7 @@ fn stall(cluster: &Cluster<Programmed>) -> Option<Property> {
 /// Returns the cluster's status line and its tone, or `None` if nothing is decided or violated.
 pub fn outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
     let monitor = cluster.observer();
-    if let Some(property) = stall(cluster).filter(|_| monitor.violations.is_empty()) {
+    if let Some(property) = violated_liveness(cluster).filter(|_| monitor.violations.is_empty()) {
         let text = match property {
             Property::Termination => "✗ Termination is violated: a learner never learns",
             _ if monitor.commands.is_empty() => "✗ Progress is violated: nothing is learned",
@@ -144,7 +144,7 @@ impl Described for Programmed {
     /// variables.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node {
         let (Moment { cluster, .. }, node) = (moment, &process.node);
-        if is_log(moment.setup) {
+        if is_ring(moment.setup) {
             return ring::describe(cluster, id, process);
         }
         let (roles, values) = (cluster.roles(id), &cluster.observer().values);
@@ -173,12 +173,12 @@ impl Described for Programmed {
         // A proposer's last row shows the most recently changed variable among those without a row of their own.
         if !roles.acceptor && (1..fields.len()).contains(&room) {
             // `changed` lists the most recent change last.
-            let age = |index: &usize| {
+            let recency = |index: &usize| {
                 node.changed
                     .iter()
                     .position(|it| *it == variables[*index].name)
             };
-            let latest = (room - 1..fields.len()).rev().max_by_key(age);
+            let latest = (room - 1..fields.len()).rev().max_by_key(recency);
             fields.swap(room - 1, latest.unwrap_or(room - 1));
         }
         let hidden = fields.split_off(room.min(fields.len()));
@@ -221,7 +221,7 @@ impl Described for Programmed {
         let line = |name: &str, text| phrase![shorten(name, LONG), " "].and(value(text));
         let variables = used_variables(moment.cluster, id)
             .into_iter()
-            .take(4 * ROWS);
+            .take(4 * MAX_ROWS);
         let down = (!process.up).then(|| phrase!["down"]);
         let learned = process.node.learned.iter().map(|it| line("learned", it));
         down.into_iter()
@@ -234,7 +234,7 @@ impl Described for Programmed {
         let most = |has: fn(Roles) -> bool| {
             let all = cluster.config().program.rows.get().into_iter().flatten();
             all.filter(|it| has(it.0))
-                .map(|it| it.1.len().min(ROWS) as u8)
+                .map(|it| it.1.len().min(MAX_ROWS) as u8)
                 .max()
                 .unwrap_or(0)
         };
@@ -345,7 +345,7 @@ impl Described for Programmed {
     }
 
     fn tabulator(setup: &Setup) -> Option<Box<dyn Tabulator<Self>>> {
-        is_log(setup).then(|| Box::new(table::Log) as _)
+        is_ring(setup).then(|| Box::new(table::Log) as _)
     }
 
     /// Returns whether the program has a replicated log to show. Not every program with clients does: a replicated

@@ -20,7 +20,7 @@ use crate::reply::{Effects, Failure, Handler, Reply, Traits};
 use crate::stored_state::{Boots, State};
 
 /// The limit on the total size of the messages in a program's runs on the page, in MiB.
-const TRAFFIC: usize = 64;
+const MAX_TRAFFIC_MIB: usize = 64;
 
 /// A request to the engine whose reply is recorded in the [`History`].
 #[derive(Clone)]
@@ -339,9 +339,9 @@ impl Program {
         if self.outbox.is_none() {
             return Ok(effects);
         }
-        if traffic > TRAFFIC << 20 {
+        if traffic > MAX_TRAFFIC_MIB << 20 {
             let cause = format!(
-                "the messages add up to more than {TRAFFIC} MiB, which is the limit on this page. Send less data"
+                "the messages add up to more than {MAX_TRAFFIC_MIB} MiB, which is the limit on this page. Send less data"
             );
             return Err(ProgramError::new(&self.file, Some(line), cause));
         }

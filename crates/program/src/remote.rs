@@ -17,7 +17,7 @@ use crate::program::{Outbox, Program, Query};
 use crate::protocol::find_rows;
 
 /// How many recent programs stay loaded, besides those that runs refer to.
-const RECENT: usize = 4;
+const MAX_RECENT: usize = 4;
 
 /// Requests for an engine. The reply to the last one, or else the first error, answers the batch.
 pub struct Batch {
@@ -137,7 +137,7 @@ impl Remote {
             (instance.into(), None)
         });
         let program = program.map_or_else(|| Self::load_instance(&instance), Ok);
-        if recent.len() == RECENT {
+        if recent.len() == MAX_RECENT {
             recent.remove(0);
         }
         recent.push((instance, program.clone().ok()));

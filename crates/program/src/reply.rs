@@ -15,7 +15,7 @@ use crate::property::Property;
 use crate::status::Status;
 
 /// The maximum length of an abridged text, in characters.
-const LONGEST: usize = 5_000;
+const MAX_LENGTH: usize = 5_000;
 
 /// Which of the names in `docs/programs.md`, such as `request`, `disk` and `learn`, a program's source defines or
 /// mentions.
@@ -184,7 +184,7 @@ impl Effects {
     pub fn abridged(mut self) -> Self {
         let variables = Rc::make_mut(&mut self.variables).iter_mut();
         let mut variables = Vec::from_iter(variables.map(Rc::make_mut));
-        for variable in variables.iter_mut().filter(|it| it.text.len() > LONGEST) {
+        for variable in variables.iter_mut().filter(|it| it.text.len() > MAX_LENGTH) {
             variable.hash =
                 Some(BuildHasherDefault::<DefaultHasher>::new().hash_one(&variable.text));
         }
@@ -197,8 +197,11 @@ impl Effects {
                 .iter_mut()
                 .flat_map(|it| [&mut it.text, &mut it.brief]),
         );
-        for text in texts.chain(&mut self.logs).filter(|it| it.len() > LONGEST) {
-            *text = shorten_name(text, LONGEST);
+        for text in texts
+            .chain(&mut self.logs)
+            .filter(|it| it.len() > MAX_LENGTH)
+        {
+            *text = shorten_name(text, MAX_LENGTH);
         }
         self
     }

@@ -123,12 +123,13 @@ impl Program {
             Input::Deliver(from, it) => (it.handler, Some(self.name(from)), it.args.clone()),
             Input::Restart => return self.restart(state, is_detailed),
         };
-        let (of, sender, line) = (
-            self.locate(state)?,
+        let (state_args, sender, line) = (
+            self.state_arguments(state)?,
             json!(sender),
             self.handlers[handler].line,
         );
-        let request = format!(r#"["storedCall",{is_detailed},{of},{handler},{sender},{args}]"#);
+        let request =
+            format!(r#"["storedCall",{is_detailed},{state_args},{handler},{sender},{args}]"#);
         let mut reply = self.ask(&request, line)?;
         let after = reply.state.take().map(|json| State {
             boot: state.boot,
@@ -143,14 +144,17 @@ impl Program {
 
     /// Returns the name and text of each variable.
     pub(crate) fn variables(&self, state: &State) -> Result<Vec<Variable>, ProgramError> {
-        let request = format!(r#"["storedVariables",false,{}]"#, self.locate(state)?);
+        let request = format!(
+            r#"["storedVariables",false,{}]"#,
+            self.state_arguments(state)?
+        );
         Ok(self.ask(&request, 1)?.variables)
     }
 
     /// Crashes and restarts a process: reads its disk, and boots again with it.
     fn restart(&self, state: &State, is_detailed: bool) -> Result<Outcome, ProgramError> {
         let disk = self.ask(
-            &format!(r#"["storedDisk",false,{}]"#, self.locate(state)?),
+            &format!(r#"["storedDisk",false,{}]"#, self.state_arguments(state)?),
             1,
         )?;
         let boots = self.boots.borrow();
@@ -197,7 +201,7 @@ impl Program {
     }
 
     /// Returns the two comma-separated request arguments that identify a state: how to repeat its boot, and its JSON.
-    fn locate(&self, state: &State) -> Result<String, ProgramError> {
+    fn state_arguments(&self, state: &State) -> Result<String, ProgramError> {
         match &self.boots.borrow()[state.boot as usize] {
             Ok(boot) => Ok([boot, ",", &state.json].concat()),
             Err(error) => Err(error.clone()),

@@ -8,7 +8,7 @@ use paxos_sim::base::ProcessId;
 use crate::reply::Learned;
 
 /// How many of the latest deliveries are remembered.
-const RECENT: usize = 256;
+const MAX_RECENT: usize = 256;
 
 /// The key by which messages match: their handler, the hue (color index) of their value, and their first argument if it
 /// is a number, such as a ballot.
@@ -35,7 +35,7 @@ pub struct Support {
 
 /// Appends an item, and drops the oldest if the list is full.
 fn remember<T>(list: &mut VecDeque<T>, item: T) {
-    if list.len() == RECENT {
+    if list.len() == MAX_RECENT {
         list.pop_front();
     }
     list.push_back(item);

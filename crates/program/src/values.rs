@@ -19,9 +19,9 @@ impl Values {
             serde_json::Value::from(value).to_string(),
             program.having(|it| it.proposer),
         );
-        let own = proposers.iter().position(|it| *it == proposer);
+        let own_hue = proposers.iter().position(|it| *it == proposer);
         // Try the proposer's hue, and then all hues, starting after those of the proposers.
-        let mut hues = own
+        let mut hues = own_hue
             .into_iter()
             .chain(proposers.len()..proposers.len() + HUES)
             .map(|it| it % HUES);

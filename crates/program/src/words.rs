@@ -26,4 +26,4 @@ pub fn without_number(text: &str) -> &str {
 }
 
 /// The maximum length of a value in a sentence, in characters.
-pub const SHOWN: usize = 120;
+pub const MAX_SHOWN: usize = 120;

@@ -11,7 +11,7 @@ use hashbrown::HashSet;
 use super::machine::{CRASH, Halt, Machine};
 
 /// The maximum number of outcomes that are compared. Any limit is sound.
-const OUTCOMES: usize = 200;
+const MAX_OUTCOMES: usize = 200;
 
 /// A process after a sequence of deliveries.
 #[derive(Clone)]
@@ -65,7 +65,7 @@ impl Outcome {
     /// Returns this outcome and those that further deliveries reach, in breadth-first order.
     pub fn reachable(self, machine: &mut Machine, inputs: &[u32]) -> Result<Vec<Self>, Halt> {
         let (mut all, mut seen, mut index) = (vec![self], HashSet::new(), 0);
-        while index < all.len() && all.len() < OUTCOMES {
+        while index < all.len() && all.len() < MAX_OUTCOMES {
             for &input in inputs.iter().filter(|input| **input < CRASH) {
                 let Some(next) = all[index].after(machine, input)? else {
                     continue;

@@ -18,22 +18,22 @@ use super::search::{Rules, Search};
 use super::space::Space;
 
 /// More versions than this, beyond those that the proposals explain, count as unbounded growth.
-const VERSIONS: usize = 6;
+const MAX_VERSIONS: usize = 6;
 /// The maximum number of states in the search for the next version.
-const STATES: u64 = 30_000;
+const MAX_STATES: u64 = 30_000;
 
 /// Scores a state by its number of message versions. Every proposer counts, because competing proposers take turns to
 /// outbid each other. Of the other processes only the one with the most versions counts, so that the search does not
 /// wait for all replies.
 fn score(space: &Space, nodes: &[u32]) -> usize {
-    let others = space
+    let non_proposers = space
         .machine
         .program
         .ids()
         .zip(nodes)
         .filter(|(id, _)| !space.machine.proposers.contains(id));
-    let others = others.map(|(_, node)| space.versions[*node as usize].0);
-    space.attempts(nodes) + others.max().unwrap_or(0)
+    let non_proposers = non_proposers.map(|(_, node)| space.versions[*node as usize].0);
+    space.attempts(nodes) + non_proposers.max().unwrap_or(0)
 }
 
 /// Returns the state after each proposer has proposed once, up to `proposals` in total.
@@ -73,7 +73,7 @@ pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
         let (mut search, record) = (Search::new(&nodes, rules), score(space, &nodes));
         nodes = loop {
             let visit = search.peek(space)?;
-            let Some(visit) = visit.filter(|_| search.progress().distinct < STATES) else {
+            let Some(visit) = visit.filter(|_| search.progress().distinct < MAX_STATES) else {
                 return Ok(None);
             };
             if score(space, search.nodes(visit.id)) > record {
@@ -90,7 +90,7 @@ pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
         let ((count, handler), process) = all
             .max_by_key(|((count, _), process)| (*count, Reverse(*process)))
             .unwrap_or_default();
-        if count > VERSIONS + (proposals * proposals) as usize {
+        if count > MAX_VERSIONS + (proposals * proposals) as usize {
             let message = space.machine.program.handlers[handler]
                 .message()
                 .unwrap_or_default();

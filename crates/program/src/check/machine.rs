@@ -20,8 +20,8 @@ use crate::reply::Variable;
 use crate::stored::Input;
 use crate::stored_state::State;
 
-/// A slow handler call counts as one extra call for every `SLOW` ordinary steps' worth of work that it has done.
-const SLOW: usize = 4;
+/// A slow handler call counts as one extra call for every `WORK_PER_CALL` ordinary steps' worth of its work.
+const WORK_PER_CALL: usize = 4;
 
 /// `PROPOSE` and `CRASH` are the two inputs that are not messages. Any other input is an index into
 /// [`Machine::messages`].
@@ -158,8 +158,10 @@ impl Machine {
         if outcome.depends_on_order != 0 {
             return Err(Halt::NeedsOrder(outcome.depends_on_order));
         }
-        self.fuel = self.fuel.saturating_sub(outcome.cost as usize / SLOW);
-        self.cost += 1 + outcome.cost / SLOW as u64;
+        self.fuel = self
+            .fuel
+            .saturating_sub(outcome.cost as usize / WORK_PER_CALL);
+        self.cost += 1 + outcome.cost / WORK_PER_CALL as u64;
         self.compares_values |= outcome.compares_values;
         self.has_asserted |= outcome.asserts;
         let size = outcome.state.bytes();

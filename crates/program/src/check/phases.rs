@@ -112,9 +112,9 @@ impl Check {
             return Ok(());
         }
         // Reaching a limit that the user has set ends the check without further tests.
-        let is_own_limit =
+        let is_user_limit =
             self.bounds.max_states.is_some() && self.search.limit == Some(Limit::States);
-        if is_settled || is_own_limit || self.search.limit.is_none() {
+        if is_settled || is_user_limit || self.search.limit.is_none() {
             self.phase = Phase::Ended;
             return Ok(());
         }

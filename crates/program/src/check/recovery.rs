@@ -20,9 +20,9 @@ use super::task::{Finding, Stall, Task, Violation};
 use crate::property::Property;
 
 /// The maximum number of deliveries after each retry in [`Stall::attempt`].
-const DELIVERIES: usize = 200;
+const MAX_DELIVERIES: usize = 200;
 /// The maximum number of states in the search for another delivery order, after the in-order attempt has failed.
-const STATES: u64 = 500_000;
+const MAX_STATES: u64 = 500_000;
 
 /// The search for a state from which a proposer cannot recover.
 pub struct Recovery {
@@ -49,7 +49,7 @@ impl Stall {
         for _ in 0..self.retries {
             let (mut queue, end) = (
                 VecDeque::from([(self.proposer, PROPOSE)]),
-                trace.len() + DELIVERIES,
+                trace.len() + MAX_DELIVERIES,
             );
             while let Some((process, input)) = queue.pop_front().filter(|_| trace.len() < end) {
                 trace.push((process, input));
@@ -93,7 +93,7 @@ impl Stall {
             if visit.closures.iter().any(|(_, it)| !it.learns.is_empty()) {
                 return Ok(true);
             }
-            if search.progress().distinct > STATES {
+            if search.progress().distinct > MAX_STATES {
                 return Err(Halt::Limit);
             }
             search.expand(&visit, space);

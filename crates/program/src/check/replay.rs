@@ -70,10 +70,10 @@ pub fn prune(machine: &mut Machine, found: &mut Violation) {
         return;
     }
     machine.fuel = usize::MAX;
-    let wanted = results(machine, &found.trace);
+    let expected = results(machine, &found.trace);
     for index in (0..found.trace.len()).rev() {
         let step = found.trace.remove(index);
-        if wanted.is_none() || results(machine, &found.trace) != wanted {
+        if expected.is_none() || results(machine, &found.trace) != expected {
             found.trace.insert(index, step);
         }
     }

@@ -6,7 +6,7 @@
 use serde::Serialize;
 
 use super::phases::Check;
-use super::stages::{CALLS, Exhaustive, Limit, SPARE_RETRIES, Stage, WITH_GROWTH};
+use super::stages::{BUDGET_WITH_GROWTH, Exhaustive, Limit, MAX_CALLS, SPARE_RETRIES, Stage};
 use crate::bounds::{role_counts, scope};
 use crate::counterexample::TraceStep;
 use crate::error::ProgramError;
@@ -341,7 +341,7 @@ impl Exhaustive {
             Limit::Memory => ("max-memory", "max-memory was reached".into()),
             Limit::Calls => (
                 "max-calls",
-                format!("the processes have too many states for {CALLS} handler calls"),
+                format!("the processes have too many states for {MAX_CALLS} handler calls"),
             ),
             Limit::Growth => (
                 "growth",
@@ -423,7 +423,7 @@ impl Exhaustive {
                 );
                 advice.push(format!(
                     "to search further, give max-states a number above {}",
-                    WITH_GROWTH.0
+                    BUDGET_WITH_GROWTH.0
                 ));
             }
             Some(_) => {

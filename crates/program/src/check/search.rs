@@ -12,7 +12,7 @@ use paxos_sim::base::ProcessId;
 use super::machine::{CRASH, Halt, PROPOSE};
 use super::space::{Closure, Move, Space};
 use super::table::Table;
-use crate::bounds::PROCESSES;
+use crate::bounds::MAX_PROCESSES;
 
 /// The steps of a run, each as a process and its input.
 pub type Trace = Vec<(ProcessId, u32)>;
@@ -147,8 +147,8 @@ impl Search {
         process: ProcessId,
         step: &Move,
         space: &Space,
-    ) -> [u32; PROCESSES + 1] {
-        let (before, mut row) = (self.states.row(id), [0; PROCESSES + 1]);
+    ) -> [u32; MAX_PROCESSES + 1] {
+        let (before, mut row) = (self.states.row(id), [0; MAX_PROCESSES + 1]);
         row[..before.len()].copy_from_slice(before);
         row[usize::from(process.0)] = step.node;
         // Update the packed word: byte 0 counts proposals, byte 1 counts crashes, and byte 2 marks who has proposed.

@@ -15,11 +15,11 @@ use paxos_sim::base::ProcessId;
 use super::dominance::Outcome;
 use super::machine::{CRASH, Effect, Halt, Machine, PROPOSE};
 use super::table::Table;
-use crate::bounds::PROCESSES;
+use crate::bounds::MAX_PROCESSES;
 use crate::property::Property;
 
 /// A variable counts as unbounded if repeating the same deliveries gives more than this many distinct states.
-const REPEATS: usize = 32;
+const MAX_REPEATS: usize = 32;
 /// The maximum number of states in a closure once a variable is unbounded. Further deliveries become moves, which the
 /// search expands only when it reaches them.
 const CLOSURE_WITH_GROWTH: usize = 32;
@@ -203,7 +203,7 @@ impl Space {
     ) -> Result<Rc<Closure>, Halt> {
         let (count, index) = (nodes.len(), usize::from(process.0));
         // The key has the process's node, the three flags as bits, and what each process has sent to this one.
-        let mut key = [0; PROCESSES + 2];
+        let mut key = [0; MAX_PROCESSES + 2];
         (key[0], key[1]) = (
             nodes[index],
             u32::from(may_propose) + 2 * u32::from(may_crash) + 4 * u32::from(is_greedy),
@@ -219,8 +219,8 @@ impl Space {
             .iter()
             .flat_map(|list| self.lists.row(*list))
             .copied();
-        let others = [may_propose.then_some(PROPOSE), may_crash.then_some(CRASH)];
-        let inputs = Vec::from_iter(inbox.chain(others.into_iter().flatten()));
+        let other_inputs = [may_propose.then_some(PROPOSE), may_crash.then_some(CRASH)];
+        let inputs = Vec::from_iter(inbox.chain(other_inputs.into_iter().flatten()));
         let mut closure = self.explore(key[0], &inputs)?;
         // An input below `CRASH` is a message. Only moves that end in a delivery are made greedy.
         if is_greedy
@@ -397,7 +397,7 @@ impl Space {
         let mut states = Vec::new();
         while !states.contains(&state) {
             states.push(state);
-            if states.len() > REPEATS {
+            if states.len() > MAX_REPEATS {
                 let name = self.machine.most_varied(states);
                 return Ok(Some(
                     name.map_or("the state".into(), |name| format!("`{name}`")),

@@ -31,23 +31,23 @@ use crate::test::value_of_rank;
 /// A search that has this many states, or has made this many engine calls, is probed for growth.
 const PROBE_AFTER: (u64, u64) = (20_000, 5_000);
 /// The number of states and the number of engine calls that a check may still use once something grows without bound.
-pub const WITH_GROWTH: (u64, u64) = (400_000, 20_000);
+pub const BUDGET_WITH_GROWTH: (u64, u64) = (400_000, 20_000);
 /// The depth at which a check with unbounded growth ends in any case.
 const DEPTH_WITH_GROWTH: u32 = 100;
 /// The default limit on the states of a check.
-const STATES: u64 = 8_000_000;
+const MAX_STATES: u64 = 8_000_000;
 /// The default limit on the engine calls of a check.
-pub const CALLS: u64 = 300_000;
+pub const MAX_CALLS: u64 = 300_000;
 /// The limits on states and engine calls in the search for the shortest counterexample, once a random run has found
 /// one.
-const FOR_SHORTEST: (u64, u64) = (3_000_000, 60_000);
+const BUDGET_FOR_SHORTEST: (u64, u64) = (3_000_000, 60_000);
 /// The extra engine calls that a search gets after it turns shallow.
 const SHALLOW_CALLS: u64 = 100_000;
 /// The retries that a proposer gets beyond the number of proposals. Paxos needs one spare retry, to outbid all earlier
 /// proposals.
 pub const SPARE_RETRIES: u32 = 2;
 /// The default limit on memory, in MiB.
-const MEMORY: u64 = if cfg!(target_arch = "wasm32") {
+const MAX_MEMORY_MIB: u64 = if cfg!(target_arch = "wasm32") {
     1_024
 } else {
     4_096
@@ -99,7 +99,7 @@ pub struct Exhaustive {
     keeps_sending: bool,
     /// The statistics of the safety search that ran out of budget before [`Stage::FewRetries`].
     pub(super) exhausted: Option<Progress>,
-    /// The numbers of states and engine calls at which the budget [`WITH_GROWTH`] ends.
+    /// The numbers of states and engine calls at which the budget [`BUDGET_WITH_GROWTH`] ends.
     growth_ends: Option<(u64, u64)>,
     /// Whether a stage that has passed never saw the program learn.
     pub(super) never_learns: bool,
@@ -282,7 +282,7 @@ impl Exhaustive {
         Ok(self.has_ended)
     }
 
-    /// Returns whether the smaller budget [`FOR_SHORTEST`] applies.
+    /// Returns whether the smaller budget [`BUDGET_FOR_SHORTEST`] applies.
     fn is_shortening(&self) -> bool {
         self.only_shortens && self.bounds.max_states.is_none() && self.growth_ends.is_none()
     }
@@ -291,9 +291,9 @@ impl Exhaustive {
     fn most_calls(&self) -> u64 {
         match self.bounds.max_states {
             Some(_) => u64::MAX,
-            None if self.is_shortening() => FOR_SHORTEST.1,
+            None if self.is_shortening() => BUDGET_FOR_SHORTEST.1,
             None => self.growth_ends.map_or(
-                CALLS + u64::from(self.space.is_shallow) * SHALLOW_CALLS,
+                MAX_CALLS + u64::from(self.space.is_shallow) * SHALLOW_CALLS,
                 |(_, calls)| calls,
             ),
         }
@@ -319,14 +319,20 @@ impl Exhaustive {
             return Ok(());
         }
         if self.space.growth.is_some() {
-            self.growth_ends
-                .get_or_insert((progress.distinct + WITH_GROWTH.0, calls + WITH_GROWTH.1));
+            self.growth_ends.get_or_insert((
+                progress.distinct + BUDGET_WITH_GROWTH.0,
+                calls + BUDGET_WITH_GROWTH.1,
+            ));
         }
         let most_states = self
             .bounds
             .max_states
             .or(self.growth_ends.map(|(states, _)| states));
-        if progress.distinct > most_states.unwrap_or(STATES).min(u64::from(u32::MAX / 2)) {
+        if progress.distinct
+            > most_states
+                .unwrap_or(MAX_STATES)
+                .min(u64::from(u32::MAX / 2))
+        {
             self.end(Some(
                 if self.bounds.max_states.is_some() || self.space.growth.is_none() {
                     Limit::States
@@ -334,11 +340,11 @@ impl Exhaustive {
                     Limit::Growth
                 },
             ));
-        } else if self.is_shortening() && progress.distinct > FOR_SHORTEST.0 {
+        } else if self.is_shortening() && progress.distinct > BUDGET_FOR_SHORTEST.0 {
             self.end(Some(Limit::Shortening));
         } else if self.space.growth.is_some() && progress.depth > DEPTH_WITH_GROWTH {
             self.end(Some(Limit::Growth));
-        } else if progress.bytes >> 20 >= self.bounds.max_memory.unwrap_or(MEMORY) {
+        } else if progress.bytes >> 20 >= self.bounds.max_memory.unwrap_or(MAX_MEMORY_MIB) {
             self.end(Some(Limit::Memory));
         } else if self.task.step(&mut self.space)? {
             // A search that has left out steps is incomplete, even though it has ended.
@@ -437,7 +443,10 @@ impl Exhaustive {
     pub fn progress(&self) -> Progress {
         let mut all = self.task.progress();
         let earlier = self.passed.iter().filter(|(stage, _)| *stage != self.stage);
-        for passed in earlier.map(|(_, figures)| figures).chain(&self.exhausted) {
+        for passed in earlier
+            .map(|(_, progress_so_far)| progress_so_far)
+            .chain(&self.exhausted)
+        {
             all.distinct += passed.distinct;
             all.generated += passed.generated;
             all.bytes = all.bytes.max(passed.bytes);

@@ -14,7 +14,7 @@ use super::task::{Task, Violation};
 use crate::property::Property;
 
 /// With more messages in flight than this, a run counts as endless.
-const IN_FLIGHT: usize = 1_000;
+const MAX_IN_FLIGHT: usize = 1_000;
 
 /// A flag in the first cell of a row of [`Termination::states`], set once any learner has received a message.
 const LEARNER_REACHED: u32 = 1 << 30;
@@ -99,7 +99,7 @@ impl Task for Termination {
         } else if steps.is_empty() {
             self.stuck = Some(self.next);
             return Ok(true);
-        } else if in_flight.len() > IN_FLIGHT {
+        } else if in_flight.len() > MAX_IN_FLIGHT {
             space
                 .growth
                 .get_or_insert_with(|| "the number of messages in flight".into());

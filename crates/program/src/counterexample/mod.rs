@@ -21,7 +21,7 @@ use crate::words::list;
 pub use script::{Act, Move, Route};
 
 /// The maximum number of steps shown from the failing retries that follow a violation of `progress`.
-const RETRIES: usize = 20;
+const MAX_RETRY_STEPS: usize = 20;
 
 /// A run that violates a property according to a search, and has not been replayed yet.
 pub struct Schedule {
@@ -120,15 +120,15 @@ impl Schedule {
                 _ => None,
             });
         // Disagreement after `learn(slot, value)` suggests that the user meant to write a replicated log.
-        let is_log =
+        let uses_learn_as_log =
             self.property == Property::Agreement && playback.run.cluster().observer().learns_pairs;
         let advice = "`learn` ignores its second argument: for the slots of a log, write `commit(slot, value)`";
         Ok(Some(Counterexample {
             property: self.property,
             trace: steps.by_ref().take(self.length).collect(),
-            retries: steps.take(RETRIES).collect(),
+            retries: steps.take(MAX_RETRY_STEPS).collect(),
             cause: self.cause.clone().unwrap_or(violation.text),
-            advice: Vec::from_iter(is_log.then(|| advice.into())),
+            advice: Vec::from_iter(uses_learn_as_log.then(|| advice.into())),
             scenario,
         }))
     }

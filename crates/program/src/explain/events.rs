@@ -6,16 +6,16 @@ use paxos_sim::simulation::{Cluster, Envelope, Event, Fact};
 
 use crate::picture::used_variables;
 use crate::protocol::{Message, Programmed, Step};
-use crate::words::{SHOWN, list};
+use crate::words::{MAX_SHOWN, list};
 
 /// The maximum number of variables in a sentence.
-pub const VARIABLES: usize = 6;
+pub const MAX_VARIABLES: usize = 6;
 
 /// A recorded run of a program.
 pub type Played = Run<Programmed>;
 
 /// Lists a process's variables whose names pass `keeps`, as in “a = 1 and b = 2”. Returns `None` if there are none.
-pub fn state(
+pub fn describe_variables(
     cluster: &Cluster<Programmed>,
     id: ProcessId,
     keeps: impl Fn(&str) -> bool,
@@ -23,12 +23,12 @@ pub fn state(
     let variables = used_variables(cluster, id)
         .into_iter()
         .filter(|it| keeps(&it.name))
-        .take(VARIABLES);
+        .take(MAX_VARIABLES);
     let texts = variables.map(|it| {
         format!(
             "{} = {}",
-            shorten(&it.name, SHOWN),
-            shorten(&it.text, SHOWN)
+            shorten(&it.name, MAX_SHOWN),
+            shorten(&it.text, MAX_SHOWN)
         )
     });
     Some(list(&Vec::from_iter(texts))).filter(|it| !it.is_empty())
@@ -46,7 +46,7 @@ pub fn last_step(run: &Played) -> Option<(ProcessId, &Step)> {
     run.events().iter().skip(run.last_step()).find_map(step_of)
 }
 
-pub fn sent_by_anyone(event: &Event<Programmed>) -> Option<&Envelope<Message>> {
+pub fn sent_envelope(event: &Event<Programmed>) -> Option<&Envelope<Message>> {
     match &event.fact {
         Fact::Sent(envelope) => Some(envelope),
         _ => None,

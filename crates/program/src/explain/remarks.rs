@@ -4,12 +4,12 @@
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Fact};
 
-use super::events::{Played, delivered, last_step, sent_by_anyone, state, step_of};
+use super::events::{Played, delivered, describe_variables, last_step, sent_envelope, step_of};
 use super::headings::{ANSWER, COMMIT, CRASH, DECISION, DUPLICATE, LATE, LEADER, REUSE, VIOLATION};
 use crate::monitor::describe_key;
 use crate::property::Property;
 use crate::protocol::{Cause, Message, Programmed, Step};
-use crate::words::{SHOWN, list};
+use crate::words::{MAX_SHOWN, list};
 
 /// If the last step has delivered a stale reply, returns the request that it answers. A reply is stale if `process` has
 /// proposed again since it sent the request.
@@ -18,12 +18,12 @@ fn stale_request(run: &Played, process: ProcessId) -> Option<String> {
     let sent_at = |envelope: &Envelope<Message>| {
         events
             .iter()
-            .position(|it| sent_by_anyone(it).is_some_and(|it| it.id == envelope.id))
+            .position(|it| sent_envelope(it).is_some_and(|it| it.id == envelope.id))
     };
     let answer = events[run.last_step()..].iter().find_map(delivered)?;
     let before = &events[..sent_at(answer)?];
     // The request is the last delivery before the reply was sent, provided that this delivery caused the reply.
-    let question = before
+    let request = before
         .iter()
         .rev()
         .find_map(delivered)
@@ -32,11 +32,11 @@ fn stale_request(run: &Played, process: ProcessId) -> Option<String> {
         before.iter().rev().find_map(step_of)?.1.cause,
         Cause::Delivery(..)
     );
-    let mut later = events[sent_at(question)?..].iter().filter_map(step_of);
+    let mut later = events[sent_at(request)?..].iter().filter_map(step_of);
     let has_moved_on =
         later.any(|(id, step)| id == process && matches!(step.cause, Cause::Proposal(..)));
     let takes_requests = run.cluster().config().program.traits.takes_requests;
-    (is_answer && has_moved_on && !takes_requests).then(|| question.message.label(SHOWN))
+    (is_answer && has_moved_on && !takes_requests).then(|| request.message.label(MAX_SHOWN))
 }
 
 /// Describes the last step if, in it, a proposer receives a message and then sends the value with this hue (color
@@ -52,11 +52,11 @@ pub fn second_choice(run: &Played, hue: usize) -> Option<String> {
         .messages
         .iter()
         .find(|it| is_informed && it.1.hue == Some(hue))?;
-    let state = state(cluster, process, |_| true).map(|it| format!(" It has {it}."));
+    let state = describe_variables(cluster, process, |_| true).map(|it| format!(" It has {it}."));
     Some(format!(
         "{} sends {}.{}",
         program.name(process),
-        message.label(SHOWN),
+        message.label(MAX_SHOWN),
         state.unwrap_or_default()
     ))
 }
@@ -72,7 +72,10 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static st
             |name: &str| !name.starts_with("disk.") && changed.iter().any(|it| it == name);
         return Some((
             CRASH,
-            format!("It loses {}.", state(before, *process, is_lost)?),
+            format!(
+                "It loses {}.",
+                describe_variables(before, *process, is_lost)?
+            ),
         ));
     }
     let (process, step) = last_step(run)?;
@@ -89,7 +92,7 @@ fn reused_ballot(run: &Played, process: ProcessId, step: &Step) -> Option<(&'sta
     let (name, roles) = (program.name(process), program.roles(process));
     let mut sent = earlier
         .iter()
-        .filter_map(sent_by_anyone)
+        .filter_map(sent_envelope)
         .filter(|it| it.from == process);
     if let Some((_, new)) = step.messages.first().filter(|_| !roles.acceptor)
         && let Some(old) =
@@ -101,8 +104,8 @@ fn reused_ballot(run: &Played, process: ProcessId, step: &Step) -> Option<(&'sta
             REUSE,
             format!(
                 "{name} sends {}, after {}.",
-                new.label(SHOWN),
-                old.message.label(SHOWN)
+                new.label(MAX_SHOWN),
+                old.message.label(MAX_SHOWN)
             ),
         ));
     }
@@ -122,7 +125,7 @@ fn unusual_delivery(
     let (name, roles) = (program.name(process), program.roles(process));
     let sent = earlier
         .iter()
-        .filter_map(sent_by_anyone)
+        .filter_map(sent_envelope)
         .filter(|it| it.from == process);
     let received = earlier
         .iter()
@@ -134,10 +137,10 @@ fn unusual_delivery(
     if step.changes.is_empty() && step.messages.is_empty() && step.outcome.learns.is_empty() {
         return None;
     }
-    if let Some(question) = stale_request(run, process) {
+    if let Some(request) = stale_request(run, process) {
         return Some((
             LATE,
-            format!("This answers {question}, which {name} sent before its latest attempt."),
+            format!("This answers {request}, which {name} sent before its latest attempt."),
         ));
     }
     // A retry sends the same message again. So a delivery is a duplicate only if every copy that was sent has already
@@ -146,7 +149,7 @@ fn unusual_delivery(
         |it: &&Envelope<Message>| (it.from, it.to) == (*from, process) && it.message == *message;
     let copies = earlier
         .iter()
-        .filter_map(sent_by_anyone)
+        .filter_map(sent_envelope)
         .filter(is_same)
         .count();
     if received.clone().filter(is_same).count() >= copies.max(1) {
@@ -158,7 +161,7 @@ fn unusual_delivery(
     // Returns the message with the highest ballot (first argument), if that is above the delivered message's.
     let highest = |all: &mut dyn Iterator<Item = &Envelope<Message>>| {
         let highest = all.map(|it| &it.message).max_by_key(|it| it.number())?;
-        (highest.number()? > message.number()?).then(|| highest.label(SHOWN))
+        (highest.number()? > message.number()?).then(|| highest.label(MAX_SHOWN))
     };
     let text = match (roles.acceptor, roles.proposer) {
         (true, _) => format!(
@@ -188,7 +191,7 @@ pub fn decision(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static 
             let names = Vec::from_iter(it.supporters.iter().map(|id| program.name(*id)));
             format!(
                 " {} rests on messages from {}.",
-                shorten(&it.value.text, SHOWN),
+                shorten(&it.value.text, MAX_SHOWN),
                 list(&names)
             )
         });
@@ -212,7 +215,7 @@ pub fn decision(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static 
         format!(
             "{} learns {}.{support}",
             program.name(*learner),
-            shorten(&value.text, SHOWN)
+            shorten(&value.text, MAX_SHOWN)
         ),
     ))
 }
@@ -231,7 +234,7 @@ pub fn log_milestone(
         .filter(is_first)
         .and_then(|key| step.outcome.commits.iter().find(|it| it.0 == key));
     if let Some((key, value)) = commit {
-        let (key, value) = (describe_key(key), shorten(&value.text, SHOWN));
+        let (key, value) = (describe_key(key), shorten(&value.text, MAX_SHOWN));
         return Some((
             COMMIT,
             format!(

@@ -12,7 +12,7 @@ use crate::program::Program;
 use crate::reply::{Payload, Response, Sent};
 use crate::support::Topic;
 use crate::values::Values;
-use crate::words::{SHOWN, command, without_number};
+use crate::words::{MAX_SHOWN, command, without_number};
 
 /// Returns the [`Kind`] that stands for a handler's messages, and whether no other handler shares it.
 ///
@@ -147,7 +147,7 @@ impl Message {
     pub fn label(&self, length: usize) -> String {
         format!(
             "{}({})",
-            shorten(&self.name, SHOWN),
+            shorten(&self.name, MAX_SHOWN),
             shorten(&self.args, length)
         )
     }

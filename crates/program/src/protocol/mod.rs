@@ -33,7 +33,7 @@ use crate::monitor::Monitor;
 use crate::program::Program;
 use crate::property::Property;
 use crate::reply::Effects;
-use crate::words::SHOWN;
+use crate::words::MAX_SHOWN;
 pub use message::{Exchange, Message, kind_of, name_message};
 pub use node::{Config, Node, entry_args};
 pub use rows::find_rows;
@@ -124,7 +124,7 @@ impl Protocol for Programmed {
             Cause::Delivery(from, _) => Some(from),
             _ => None,
         };
-        let sends = step.messages.iter().map(|(_, it)| it.label(SHOWN));
+        let sends = step.messages.iter().map(|(_, it)| it.label(MAX_SHOWN));
         let mut effects = step.effects();
         effects.extend(sends);
         effects.dedup();
@@ -381,7 +381,7 @@ impl Protocol for Programmed {
     }
 
     fn describe_message(_: &dyn Vocabulary, message: &Message) -> Token {
-        Token::Message(None, message.label(SHOWN))
+        Token::Message(None, message.label(MAX_SHOWN))
     }
 
     fn remembered(monitor: &Monitor) -> usize {

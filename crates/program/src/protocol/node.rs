@@ -13,7 +13,7 @@ use super::message::{Exchange, Message};
 use super::step::{Cause, Step};
 use crate::error::ProgramError;
 use crate::history::Entry;
-use crate::live::{Call, RETRY, command_args, command_id};
+use crate::live::{Call, RETRY_INTERVAL, command_args, command_id};
 use crate::program::Program;
 use crate::property::Property;
 use crate::reply::{Effects, Response, Variable};
@@ -114,7 +114,7 @@ impl Node {
             .as_ref()
             .filter(|it| self.moves_clock && it.0 == value)
         {
-            self.clock = self.clock.max(before + RETRY);
+            self.clock = self.clock.max(before + RETRY_INTERVAL);
         }
         self.proposal = Some((value, text.clone(), self.clock));
         if !config.program.traits.takes_requests {

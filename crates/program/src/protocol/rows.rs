@@ -14,11 +14,11 @@ use crate::file::VALUES;
 use crate::program::Program;
 
 /// The maximum number of steps in the sample run.
-const STEPS: usize = 80;
+const MAX_STEPS: usize = 80;
 
 /// A message of more bytes ends the sample run, because a program whose engine is on another thread replays that run
 /// after each new step.
-const BYTES: usize = 20_000;
+const MAX_MESSAGE_BYTES: usize = 20_000;
 
 /// Plays the sample run, and sets the program's `rows` and `links`, unless they are set. If the engine is on another
 /// thread, call this again after each of its replies.
@@ -56,9 +56,9 @@ pub fn find_rows(program: &Rc<Program>) {
     let is_light = |run: &Run<Programmed>| {
         run.cluster()
             .under_way()
-            .all(|it| it.message.payload.args.len() <= BYTES)
+            .all(|it| it.message.payload.args.len() <= MAX_MESSAGE_BYTES)
     };
-    (0..STEPS)
+    (0..MAX_STEPS)
         .take_while(|_| run.step() && is_light(&run))
         .count();
     if run.is_waiting() {
@@ -102,10 +102,10 @@ fn variables(program: &Program, run: &Run<Programmed>, roles: Roles) -> Vec<Stri
         .processes()
         .filter(|(id, _)| program.roles(*id) == roles);
     let peers = Vec::from_iter(peers.map(|(_, it)| &it.node));
-    let own = steps(run)
+    let steps_of_role = steps(run)
         .into_iter()
         .filter(|(id, _)| program.roles(*id) == roles);
-    let handlers = own.filter_map(|(_, step)| match &step.cause {
+    let handlers = steps_of_role.filter_map(|(_, step)| match &step.cause {
         Cause::Proposal(..) => Some(0),
         Cause::Delivery(_, message) => Some(message.payload.handler),
         _ => None,

@@ -14,7 +14,7 @@ use crate::monitor::describe_key;
 use crate::program::Program;
 use crate::property::Property;
 use crate::reply::{Effects, Response};
-use crate::words::{SHOWN, command};
+use crate::words::{MAX_SHOWN, command};
 
 /// The cause of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,19 +54,19 @@ impl Step {
             }
             Cause::Proposal(_, value) => format!(
                 "runs {name}({})",
-                shorten(&json!(&**value).to_string(), SHOWN)
+                shorten(&json!(&**value).to_string(), MAX_SHOWN)
             ),
             Cause::Delivery(_, message) if program.handlers[message.payload.handler].is_result => {
                 format!(
                     "gets {} for its call of {name}",
-                    shorten(&message.args, SHOWN)
+                    shorten(&message.args, MAX_SHOWN)
                 )
             }
             Cause::Delivery(_, message) => {
-                format!("runs {name}({})", shorten(&message.args, SHOWN))
+                format!("runs {name}({})", shorten(&message.args, MAX_SHOWN))
             }
             Cause::Timer if name.is_empty() => "runs a timer".into(),
-            Cause::Timer => format!("runs {}() on a timer", shorten(name, SHOWN)),
+            Cause::Timer => format!("runs {}() on a timer", shorten(name, MAX_SHOWN)),
             Cause::Restart => "runs the file again".into(),
             Cause::Client(step, command, reply) => match step {
                 ClientStep::Asked { of, again, .. } => {
@@ -89,11 +89,15 @@ impl Step {
     pub fn effects(&self) -> Vec<String> {
         let changes = self.changes.iter();
         let changes = changes.map(|(name, text)| {
-            format!("{} = {}", shorten(name, SHOWN), shorten_name(text, SHOWN))
+            format!(
+                "{} = {}",
+                shorten(name, MAX_SHOWN),
+                shorten_name(text, MAX_SHOWN)
+            )
         });
         let changes = Some(Vec::from_iter(changes).join(", ")).filter(|it| !it.is_empty());
         let learns = self.outcome.learns.iter();
-        let learns = learns.map(|it| format!("learns {}", shorten(&it.text, SHOWN)));
+        let learns = learns.map(|it| format!("learns {}", shorten(&it.text, MAX_SHOWN)));
         let failure = self.outcome.failure.iter().map(|it| match it.property {
             Property::Assertion => format!("the assertion in line {} fails", it.line),
             _ => format!("line {} throws", it.line),
@@ -112,7 +116,7 @@ impl Step {
         let commits = commits.map(|(key, it)| {
             format!(
                 "commits {} for {}",
-                shorten(&it.text, SHOWN),
+                shorten(&it.text, MAX_SHOWN),
                 describe_key(key)
             )
         });

@@ -51,7 +51,7 @@ impl Activity {
     }
 
     /// Formats the totals, as in “3 commits, 1 leader change and 0 crashes”.
-    pub(super) fn words(&self, traits: Traits) -> String {
+    pub(super) fn describe(&self, traits: Traits) -> String {
         let counts = [
             (
                 traits.uses_learn,

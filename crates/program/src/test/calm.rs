@@ -9,7 +9,7 @@ use super::random::Random;
 use super::world::{Action, World};
 use crate::counterexample::describe_stall;
 use crate::error::ProgramError;
-use crate::live::RETRY;
+use crate::live::RETRY_INTERVAL;
 use crate::program::Program;
 use crate::property::Property;
 use crate::words::without_number;
@@ -17,15 +17,15 @@ use crate::words::without_number;
 /// How long a program may take to succeed, in virtual milliseconds.
 const PATIENCE: u64 = 20_000;
 /// A calm is undecided once it has cost more than this many steps.
-const COST: u64 = 30_000;
+const MAX_COST: u64 = 30_000;
 /// A calm is undecided once it has more than this many messages in flight.
-const IN_FLIGHT: usize = 2_000;
+const MAX_IN_FLIGHT: usize = 2_000;
 /// After this many deliveries the clock may advance, so that an endless exchange of messages does not starve the
 /// timers.
 const DELIVERIES_PER_INSTANT: u32 = 500;
 /// The message delays that a command may need in the *steady state*, when a leader is established: two for a round
 /// trip, and one to announce the result.
-const HOPS: u32 = 3;
+const MAX_HOPS: u32 = 3;
 /// The commands of a test of the steady state. The first may take any time, because it may need an election.
 const STEADY_COMMANDS: [&str; 4] = ["set x 1", "add x 2", "add x 3", "set x 4"];
 
@@ -36,7 +36,7 @@ pub enum Proposing {
     Usual,
     /// Not at all: the proposer received the value before the calm, and must retry by itself.
     Never,
-    /// Repeatedly until it is answered. Further commands follow, each of which must be answered within [`HOPS`].
+    /// Repeatedly until it is answered. Further commands follow, each of which must be answered within [`MAX_HOPS`].
     Steady,
 }
 
@@ -77,7 +77,7 @@ struct Settling<'a, 'w> {
     /// The number of messages that have already been queued, delivered or lost.
     seen: usize,
     /// The world's cost beyond which the calm is undecided.
-    last_cost: u64,
+    cost_limit: u64,
 }
 
 impl Calm {
@@ -96,7 +96,7 @@ impl Calm {
 
     /// Continues a run without faults. Its messages in flight are lost.
     pub fn play(&self, world: &mut World, properties: &[Property]) -> Result<Ending, ProgramError> {
-        let (seen, last_cost) = (world.messages.len(), world.cost + COST);
+        let (seen, cost_limit) = (world.messages.len(), world.cost + MAX_COST);
         let random = Random::new(self.seed, 0);
         let mut settling = Settling {
             calm: self,
@@ -105,7 +105,7 @@ impl Calm {
             random,
             queue: Vec::new(),
             seen,
-            last_cost,
+            cost_limit,
         };
         match self.proposing {
             Proposing::Usual => settling.ask(),
@@ -144,7 +144,7 @@ impl Settling<'_, '_> {
     fn ask(&mut self) -> Result<Ending, ProgramError> {
         let (calm, start) = (self.calm, self.world.monitor.clock);
         let pause = if calm.property == Property::Progress {
-            RETRY
+            RETRY_INTERVAL
         } else {
             PATIENCE
         };
@@ -176,8 +176,8 @@ impl Settling<'_, '_> {
             return Ok(Ending::Undecided);
         }
         let mut until = self.world.monitor.clock;
-        for _ in 0..PATIENCE.div_ceil(RETRY) {
-            until = (until + RETRY).max(self.world.due(proposer).unwrap_or(0));
+        for _ in 0..PATIENCE.div_ceil(RETRY_INTERVAL) {
+            until = (until + RETRY_INTERVAL).max(self.world.due(proposer).unwrap_or(0));
             if let Some(ending) = self.settle(until)? {
                 return Ok(ending);
             }
@@ -186,7 +186,7 @@ impl Settling<'_, '_> {
     }
 
     /// Sends the [`STEADY_COMMANDS`] to one server in turn. The calm stalls if any but the first needs more than
-    /// [`HOPS`] message delays.
+    /// [`MAX_HOPS`] message delays.
     fn ask_steadily(&mut self) -> Result<Ending, ProgramError> {
         // A server that does not lead may ignore commands.
         if self.ask()? != Ending::Succeeds {
@@ -195,7 +195,7 @@ impl Settling<'_, '_> {
         let server = self.calm.asked[0];
         for &command in &STEADY_COMMANDS[1..] {
             self.world.take(Action::Propose(server, command.into()))?;
-            for _ in 0..HOPS {
+            for _ in 0..MAX_HOPS {
                 // A server may collect commands until its next timer.
                 let is_idle = self.seen == self.world.messages.len();
                 if is_idle && !self.world.is_answered(command) && self.can_go_on() {
@@ -223,7 +223,7 @@ impl Settling<'_, '_> {
     }
 
     fn can_go_on(&self) -> bool {
-        self.world.violation(self.properties).is_none() && self.world.cost <= self.last_cost
+        self.world.violation(self.properties).is_none() && self.world.cost <= self.cost_limit
     }
 
     /// Delivers messages, and fires the timers that are due by `until`. Returns `None` if nothing is left to do and the
@@ -241,7 +241,7 @@ impl Settling<'_, '_> {
                 return Ok(Some(Ending::Undecided));
             } else if may_end && self.has_succeeded(false) {
                 return Ok(Some(Ending::Succeeds));
-            } else if world.cost > self.last_cost || self.queue.len() > IN_FLIGHT {
+            } else if world.cost > self.cost_limit || self.queue.len() > MAX_IN_FLIGHT {
                 return Ok(Some(Ending::Undecided));
             }
             let up = world.program.ids().filter(|id| !down.contains(id));

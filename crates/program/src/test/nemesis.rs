@@ -21,11 +21,11 @@ use crate::error::ProgramError;
 /// How many held messages may still arrive once no process can start anything.
 const LAST_DELIVERIES: u32 = 6;
 /// How many timers or commands in a row a process may ignore and still keep the focus.
-const IGNORED: u32 = 3;
+const MAX_IGNORED: u32 = 3;
 /// The chance that an isolated process may also be the next to take over, in percent.
-const AGAIN: u8 = 15;
+const SAME_FOCUS_CHANCE: u8 = 15;
 /// A run ends once it has cost this much work, in units of an ordinary step.
-const COST: u64 = 20_000;
+const MAX_COST: u64 = 20_000;
 
 enum Choice {
     Deliver(usize),
@@ -95,7 +95,7 @@ pub fn disturb(
     };
     nemesis.move_focus(world, false);
     while world.steps.len() < length
-        && world.cost < COST
+        && world.cost < MAX_COST
         && world.violation(&limits.properties).is_none()
     {
         let sent = world.messages.len();
@@ -157,7 +157,7 @@ impl Nemesis<'_> {
         // Nothing is in flight, so the focus may move. A focus that has just ignored a timer or a command gets another
         // one first.
         let is_due =
-            !(1..=IGNORED).contains(&self.ignored) && self.random.percent(self.mix.take_over);
+            !(1..=MAX_IGNORED).contains(&self.ignored) && self.random.percent(self.mix.take_over);
         let is_attempt_over =
             world.due(self.focus).is_none() && !world.program.traits.takes_requests;
         if self.has_started && (is_due || is_attempt_over) || !self.can_start(world, self.focus) {
@@ -206,28 +206,29 @@ impl Nemesis<'_> {
     /// focus is cut off: it is rarely picked again, and a process may crash.
     fn move_focus(&mut self, world: &World, is_isolation: bool) {
         let isolated = Some(self.focus).filter(|_| is_isolation);
-        let left_out = isolated.filter(|_| !self.random.percent(AGAIN));
-        let others = world
+        let left_out = isolated.filter(|_| !self.random.percent(SAME_FOCUS_CHANCE));
+        let candidates = world
             .program
             .ids()
             .filter(|id| Some(*id) != left_out && self.can_start(world, *id));
-        let others = Vec::from_iter(others);
-        if !others.is_empty() {
-            self.focus = self.random.pick(&others);
+        let candidates = Vec::from_iter(candidates);
+        if !candidates.is_empty() {
+            self.focus = self.random.pick(&candidates);
         }
         self.countdown = None;
-        if others.is_empty() && !self.can_start(world, self.focus) {
+        if candidates.is_empty() && !self.can_start(world, self.focus) {
             // No process can start another attempt, so let the last one finish.
             return;
         }
         // The queued messages are now held back, except those to pure learners, which affect no other process and can
         // reveal a violation.
-        let mut heard = std::mem::take(&mut self.queue);
-        heard.retain(|it| is_only_learner(world, world.messages[*it].name.route.1));
+        let mut to_learners = std::mem::take(&mut self.queue);
+        to_learners.retain(|it| is_only_learner(world, world.messages[*it].name.route.1));
         if self.random.percent(self.mix.release) {
             self.release(world);
         }
-        self.urgent.extend(heard.into_iter().map(Choice::Deliver));
+        self.urgent
+            .extend(to_learners.into_iter().map(Choice::Deliver));
         (self.first_of_focus, self.has_started) = (world.messages.len(), false);
         let shunned = self
             .informed

@@ -150,7 +150,10 @@ impl Test {
             count(activity.runs, "run", "runs"),
             count(activity.steps, "step", "steps"),
         );
-        format!("{runs} of {steps} in all, with {}", activity.words(traits))
+        format!(
+            "{runs} of {steps} in all, with {}",
+            activity.describe(traits)
+        )
     }
 
     /// Returns why the runs prove nothing, if they are vacuous.

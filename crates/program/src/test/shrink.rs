@@ -15,7 +15,7 @@ use crate::program::Program;
 /// The budget of steps for all replays during shrinking.
 const BUDGET: u64 = 60_000;
 /// A run longer than this is cut only by removing aligned ranges of steps whose length is a power of two.
-const LONGEST_FOR_MORE: usize = 80;
+const MAX_LENGTH_FOR_FINE_CUTS: usize = 80;
 
 /// A set of steps to remove from a run.
 enum Cut {
@@ -109,7 +109,7 @@ impl Shrinker {
 /// successful cut leaves the positions of the remaining cuts valid.
 fn cuts(length: usize) -> Vec<Cut> {
     let mut cuts = Vec::new();
-    if length <= LONGEST_FOR_MORE {
+    if length <= MAX_LENGTH_FOR_FINE_CUTS {
         cuts.extend((0..length).flat_map(|first| [2, 3].map(|count| Cut::OfProcess(first, count))));
         cuts.extend(
             (0..length).flat_map(|first| [2, 3, 4].map(|size| Cut::Stretch(first..first + size))),
@@ -117,7 +117,11 @@ fn cuts(length: usize) -> Vec<Cut> {
         cuts.extend((0..length).map(|first| Cut::Stretch(first..first + 1)));
         cuts.extend((0..length).map(Cut::Consequences));
     }
-    let least = if length <= LONGEST_FOR_MORE { 8 } else { 1 };
+    let least = if length <= MAX_LENGTH_FOR_FINE_CUTS {
+        8
+    } else {
+        1
+    };
     for size in
         std::iter::successors(Some(least), |size| Some(2 * size)).take_while(|size| *size <= length)
     {

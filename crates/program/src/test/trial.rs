@@ -22,7 +22,7 @@ const PROGRESS_EVERY: u64 = 4;
 /// command in one round trip.
 const STEADY_EVERY: u64 = 64;
 /// The maximum number of steps of a calm in a saved counterexample.
-const SAVED_CALM: usize = 300;
+const MAX_SAVED_CALM: usize = 300;
 
 /// A run that violates a property.
 #[derive(Clone)]
@@ -269,7 +269,7 @@ impl Finding {
         {
             length = moves.len();
         } else if let Some(calm) = &self.calm {
-            moves.truncate(length + SAVED_CALM);
+            moves.truncate(length + MAX_SAVED_CALM);
             let faults = [Act::DropAll]
                 .into_iter()
                 .chain(calm.down.iter().map(|id| Act::Crash(*id)));

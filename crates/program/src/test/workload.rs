@@ -45,13 +45,14 @@ impl Workload {
             false => VALUES,
         };
         let proposers = world.program.having(|roles| roles.proposer);
-        let mut own = Vec::from_iter((0..proposers.len()).map(|rank| value_of_rank(&pool, rank)));
-        random.shuffle(&mut own);
+        let mut shuffled =
+            Vec::from_iter((0..proposers.len()).map(|rank| value_of_rank(&pool, rank)));
+        random.shuffle(&mut shuffled);
         let value = |id| {
             proposers
                 .iter()
                 .position(|it| *it == id)
-                .map_or_else(Arc::default, |rank| own[rank].clone())
+                .map_or_else(Arc::default, |rank| shuffled[rank].clone())
         };
         let (least, most) = limits.proposals;
         Self {

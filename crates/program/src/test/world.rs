@@ -14,7 +14,7 @@ use super::activity::Activity;
 use crate::bounds::AgreementIn;
 use crate::counterexample::{Act, Move, Route};
 use crate::error::ProgramError;
-use crate::live::{Call, RETRY, Slot, command_id};
+use crate::live::{Call, RETRY_INTERVAL, Slot, command_id};
 use crate::monitor::Monitor;
 use crate::program::Program;
 use crate::property::Property;
@@ -195,7 +195,7 @@ impl<'a> World<'a> {
                 self.values.extend(known.is_none().then(|| text.clone()));
                 // Proposing the same value again is a retry, which advances the clock.
                 if let Some((_, before)) = process.proposal.filter(|it| it.0 == value) {
-                    self.monitor.clock = self.monitor.clock.max(before + RETRY);
+                    self.monitor.clock = self.monitor.clock.max(before + RETRY_INTERVAL);
                 }
                 process.proposal = Some((value, self.monitor.clock));
                 match Request::parse(text)

@@ -82,7 +82,7 @@ fn each_program_gets_its_verdict_and_length() {
 }
 
 #[test]
-fn state_is_stored_or_stays_live() {
+fn each_kind_of_state_gets_its_verdict() {
     run_all(include_str!("../../../../tests/programs/state.json"));
 }
 

@@ -173,13 +173,14 @@ fn answers_in_another_style_pass_until_the_next_exercise() {
     );
     for file in fs::read_dir(folder).unwrap() {
         let path = file.unwrap().path();
-        let own = exercise(path.file_stem().unwrap().to_str().unwrap());
-        if !is_long_run() && !["majorities", "retry", "exactly-once"].contains(&&*own.id) {
+        let answered = exercise(path.file_stem().unwrap().to_str().unwrap());
+        if !is_long_run() && !["majorities", "retry", "exactly-once"].contains(&&*answered.id) {
             continue;
         }
         let answer = fs::read_to_string(&path).unwrap();
-        assert_eq!(failure(&answer, &quick(&own)), None, "{}", own.id);
-        if let Some((next, property, _)) = STARTS.iter().find(|it| own.fields["next"] == it.0) {
+        assert_eq!(failure(&answer, &quick(&answered)), None, "{}", answered.id);
+        if let Some((next, property, _)) = STARTS.iter().find(|it| answered.fields["next"] == it.0)
+        {
             let found = violated(&carried(&answer, next), checks_of(&exercise(next)));
             assert_eq!(found, Some(*property), "{next}");
         }

@@ -83,7 +83,7 @@ impl World {
 }
 
 /// Returns the index of an item in a list, and appends the item first if it is new.
-fn number<T: PartialEq>(known: &mut Vec<T>, item: T) -> usize {
+fn intern<T: PartialEq>(known: &mut Vec<T>, item: T) -> usize {
     known.iter().position(|it| *it == item).unwrap_or_else(|| {
         known.push(item);
         known.len() - 1
@@ -98,7 +98,7 @@ fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize
         .collect();
     let mut messages: Vec<(ProcessId, ProcessId, Payload)> = Vec::new();
     // For each process state and input: the outcome, the next state and the messages sent.
-    let mut known = HashMap::<(usize, isize), (Outcome, usize, Vec<usize>)>::new();
+    let mut step_cache = HashMap::<(usize, isize), (Outcome, usize, Vec<usize>)>::new();
     let mut level = vec![World {
         states: (0..states.len()).collect(),
         sent: BTreeSet::new(),
@@ -114,7 +114,7 @@ fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize
                 let (mut next, index) = (world.clone(), usize::from(process.0));
                 // The proposers are processes 0 and 1.
                 let value = ["x", "y"][index.min(1)];
-                let (outcome, state, sent) = known
+                let (outcome, state, sent) = step_cache
                     .entry((world.states[index], input))
                     .or_insert_with(|| {
                         let cause = match input {
@@ -131,10 +131,10 @@ fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize
                         let sent = outcome
                             .sends
                             .iter()
-                            .map(|it| number(&mut messages, (process, it.to, it.payload.clone())));
+                            .map(|it| intern(&mut messages, (process, it.to, it.payload.clone())));
                         (
                             outcome.clone(),
-                            number(&mut states, outcome.state.clone()),
+                            intern(&mut states, outcome.state.clone()),
                             sent.collect(),
                         )
                     });
