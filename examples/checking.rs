@@ -21,7 +21,8 @@ fn main() {
         "acceptors values ballots property threads |    states depth | seconds  million/s  bytes/state"
     );
     let sizes = [
-        // The sizes that have also been measured with TLC.
+        // Each size is (acceptors, values, ballots). These two have also been measured with TLC, the TLA+ model
+        // checker.
         (3, 2, 3),
         (3, 2, 4),
         // More values, more acceptors, more ballots.
@@ -43,7 +44,9 @@ fn main() {
     symmetric.symmetry.values = true;
     measure(&symmetric, 1);
     println!("extensions, one thread:");
+    // Five acceptors, a lease of three ticks, and a clock error of one.
     measure_extension("lease", &LeaseModel::new(5, 3, 1));
+    // The old and the new acceptors, as bit sets.
     measure_extension("reconfiguration", &ReconfigurationModel::new(0b011, 0b110));
     println!("others, one thread:");
     for ballots in [3, 4] {
@@ -65,6 +68,7 @@ fn main() {
         agreement: true,
     };
     time("Multi-Paxos", || {
+        // Three acceptors, three commands, two slots and two ballots.
         let outcome = check(&LogModel::new(3, 3, 2, 2), Limits::default());
         outcome.expect("a sound model").progress.distinct as usize
     });

@@ -110,6 +110,7 @@ fn accept(
         let (length, from) = socket.recv_from(&mut buffer)?;
         let text = String::from_utf8_lossy(&buffer[..length]).into_owned();
         let words: Vec<&str> = text.split(' ').collect();
+        // A request is `prepare KEY ROUND PROPOSER` or `accept KEY ROUND PROPOSER VALUE`.
         let [kind, key, round, proposer, ref value @ ..] = words[..] else {
             return Ok(());
         };
@@ -208,7 +209,8 @@ impl<'a> Proposer<'a> {
     /// Phase 1. Returns the value to propose, if a majority promises.
     fn prepare(&mut self, key: u32, round: u32, bug: Option<Bug>) -> io::Result<Option<String>> {
         let promises = self.ask(&format!("prepare k{key} {round} {}", self.name))?;
-        // Adopt the value of the highest reported vote, if there is one.
+        // Adopt the value of the highest reported vote, if there is one. A reported vote has three words: its round,
+        // its proposer and its value.
         let votes = promises
             .iter()
             .filter(|vote| vote.len() == 3 && bug != Some(Bug::Insists));

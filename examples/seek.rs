@@ -20,6 +20,7 @@ fn time(what: impl FnOnce()) -> Duration {
     start.elapsed()
 }
 
+/// Prints the median, the 95th percentile and the maximum of these times.
 fn line(name: &str, mut times: Vec<Duration>) {
     times.sort_unstable();
     let at = |percent: usize| times[(times.len() - 1) * percent / 100].as_secs_f64() * 1e3;
@@ -39,6 +40,7 @@ fn resident() -> Option<f64> {
     Some(kib / 1024.0)
 }
 
+/// Measures a run of this many events. `sizes` has the numbers of proposers, acceptors and learners.
 fn measure(name: &str, sizes: (usize, usize, usize), events: usize) {
     let (proposers, acceptors, learners) = sizes;
     let before = resident();
@@ -50,7 +52,7 @@ fn measure(name: &str, sizes: (usize, usize, usize), events: usize) {
     let mut run = run.expect("it was just made");
     println!("{name}: {proposers}+{acceptors}+{learners} processes");
     report(&mut run, took, before);
-    // The worst case for switching: two branches that have only the start in common.
+    // Measure the worst case for switching branches: two that have only the start in common.
     let first = run.branch().id();
     run.seek(Millis(0));
     let process = ProcessId(0);
@@ -63,6 +65,7 @@ fn measure(name: &str, sizes: (usize, usize, usize), events: usize) {
         let to = if turn % 2 == 0 { first } else { second };
         time(|| run.switch(to).expect("both are there"))
     });
+    // Keep only the switches to the long branch.
     let switch: Vec<_> = switch.step_by(2).collect();
     line("switch, all played", switch);
 }

@@ -16,6 +16,7 @@ fn main() {
         "{:>12}  {:>9}  {:>14}  {:>10}",
         "events", "monitor", "events/s", "chosen"
     );
+    // The number of events in each run, and whether the safety monitor is on.
     for (length, watched) in [
         (events / 100, true),
         (events / 10, true),

@@ -1,4 +1,4 @@
-//! The entry point of the embed build, which leaves out the page's editing tools.
+//! The entry point of the build for embedding in other sites, which leaves out the page's editing tools.
 
 fn main() {
     #[cfg(target_arch = "wasm32")]

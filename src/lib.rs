@@ -59,14 +59,14 @@ pub mod protocol {
     pub use paxos_sim::protocol::*;
 }
 
-/// Scenario files and the built-in library.
+/// Scenario files and the built-in scenarios.
 pub mod scenario {
     #[doc(hidden)]
     pub use crate::compat::paths::scenario::*;
     pub use paxos_scenario::scenario::*;
 }
 
-/// The page. It exists only in wasm.
+/// The browser application. It exists only in WebAssembly.
 pub mod app {
     #[doc(hidden)]
     pub use crate::compat::paths::app::*;

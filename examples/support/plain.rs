@@ -1,5 +1,8 @@
 //! The baseline for the checker's benchmark: a plain breadth-first search of Paxos, with 128-bit states, the standard
 //! hash map and a queue.
+//!
+//! Throughout, `a` is an acceptor, `b` a ballot and `v` a value, each counted from 0. A state has 7 bits for each
+//! acceptor, and from bit 21 on the messages that have been sent.
 
 use std::collections::{HashMap, VecDeque};
 
@@ -38,24 +41,28 @@ impl Plain {
         state & !(127 << (7 * a)) | u128::from(bal | vbal << 3 | val << 6) << (7 * a)
     }
 
-    /// This and the next three methods return the bit offset of a message: 1a, 2a with its value, 1b with its reported
-    /// vote, and 2b.
+    /// Returns the offset of the bit for a `Prepare` (1a).
     fn prepare(&self, b: u32) -> u32 {
         21 + b
     }
 
+    /// Returns the offset of the 2 bits for an `Accept` (2a): its value + 1, or 0 if it has not been sent.
     fn accept(&self, b: u32) -> u32 {
         25 + 2 * b
     }
 
+    /// Returns the offset of the 5 bits for a promise (1b): whether it was sent, then the reported vote's ballot + 1 in
+    /// 3 bits, and its value.
     fn promise(&self, a: u32, b: u32) -> u32 {
         33 + 5 * (3 * b + a)
     }
 
+    /// Returns the offset of the bit for a vote (2b).
     fn vote(&self, a: u32, b: u32) -> u32 {
         93 + 3 * b + a
     }
 
+    /// Appends the successors of a state to `out`.
     fn steps(&self, state: u128, out: &mut Vec<u128>) {
         let has = |at: u32| state >> at & 1 != 0;
         let value = |b: u32| (state >> self.accept(b)) as u32 & 3;
@@ -82,6 +89,7 @@ impl Plain {
         }
     }
 
+    /// Returns whether some majority has promised ballot `b`, and either reports no vote or has `v` as its highest.
     fn may_propose(&self, state: u128, b: u32, v: u32) -> bool {
         let sets = 1_u32..1 << self.acceptors;
         let majority = self.acceptors / 2 + 1;

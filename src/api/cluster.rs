@@ -30,9 +30,9 @@ pub struct Cluster {
     events: Vec<Event>,
     /// The number of events that `forget` has dropped.
     forgotten: usize,
-    /// The event that first chose a value. `forget` does not drop it.
+    /// The first event in which a value was chosen. `forget` does not drop it.
     chosen: Option<Event>,
-    /// The commands that were applied, with their times: up to one more than a scenario can hold.
+    /// The commands that were applied, with their times. Recording stops at one more than a scenario can hold.
     asked: Vec<Asked>,
 }
 
@@ -231,6 +231,8 @@ fn play_on(
     Ok(())
 }
 
+/// Fails if the run has reached a limit on its work, or on the items that the cluster stores (`kept`). `forget` lifts
+/// only the former.
 fn within(meter: &mut Meter, world: &world::Cluster, until: Millis) -> Result<(), JsError> {
     match meter.reached(world, until) {
         None => Ok(()),
@@ -264,7 +266,8 @@ fn millis(name: &str, value: &JsValue) -> Result<Millis, JsError> {
         .ok_or_else(|| JsError::new(&format!("{name} must be a whole number from 0 to {limit}")))
 }
 
-/// Reads an index into a list, clamped to its length.
+/// Reads an index into a list that has dropped its first `forgotten` items and has `count` left. Returns the position
+/// among those left, clamped to `0..=count`.
 fn place(name: &str, value: &JsValue, forgotten: usize, count: usize) -> Result<usize, JsError> {
     let number = whole(value);
     let number = number
@@ -274,7 +277,7 @@ fn place(name: &str, value: &JsValue, forgotten: usize, count: usize) -> Result<
     Ok(number.saturating_sub(forgotten).min(count))
 }
 
-/// Reads the range `from..to` of a list.
+/// Reads the range `from..to` of a list, as `place` reads each end. Without `to`, it extends to the end.
 fn part(
     from: &JsValue,
     to: &JsValue,
@@ -290,6 +293,7 @@ fn part(
     Ok(from..to.max(from))
 }
 
+/// Reads a non-negative whole number.
 fn whole(value: &JsValue) -> Option<u64> {
     let number = value.as_f64()?;
     (number.fract() == 0.0 && number >= 0.0).then_some(number as u64)

@@ -1,4 +1,5 @@
-//! The bindings of trace validation. JavaScript feeds the trace in chunks.
+//! The JavaScript bindings of trace validation, which checks the logged steps of a user's own Paxos implementation.
+//! JavaScript feeds the trace in chunks. Released names call a trace a log.
 
 use paxos_playground::conform::{Answer, Judging, Reader};
 use serde::Serialize;
@@ -10,7 +11,7 @@ use super::to_js;
 #[wasm_bindgen]
 pub struct LogReader(Reader);
 
-/// The result, with the scenario that plays the trace as JSON.
+/// The result, with the trace converted to a scenario in JSON, if the simulator can play it.
 #[derive(Serialize)]
 struct Validation {
     #[serde(flatten)]
@@ -22,7 +23,8 @@ struct Validation {
 
 #[wasm_bindgen]
 impl LogReader {
-    /// Creates a reader. `words` maps this project's terms to the trace's own, as pairs such as `promise=Promised`.
+    /// Creates a reader. `words` maps the standard names of steps and fields to the trace's own, as pairs such as
+    /// `promise=Promised`.
     #[wasm_bindgen(constructor)]
     pub fn new(words: Vec<String>) -> Result<LogReader, JsError> {
         Reader::new(&words)
@@ -55,9 +57,11 @@ impl LogReader {
             &trace,
             Judging {
                 is_partial: partial,
+                // Also convert the trace to a scenario.
                 is_played: true,
             },
         );
+        // Search for the shortest counterexample of the likely cause.
         answer.find_harm(trace.protocol());
         to_js(&Validation {
             explained: answer.explained.clone(),

@@ -1,4 +1,4 @@
-//! The bindings for exports and videos of a saved session.
+//! The JavaScript bindings for exports and videos of a *session*: a run with its branches, as the page saves it.
 
 use paxos_playground::export::{self, ExportFile, Format};
 use paxos_playground::history::Session;
@@ -16,9 +16,8 @@ struct File {
     note: Option<String>,
 }
 
-/// Exports the current branch of a session's run, up to its end, as a list of `{name, mediaType, text, note}`.
-/// `session` is the text that `Session::save` writes. An HTML figure links to the run at the URL `playground`, if that
-/// is given.
+/// Exports the current branch of a session's run, as a list of `{name, mediaType, text, note}`. `session` is the text
+/// that `Session::save` writes. An HTML figure links to the run at the URL `playground`, if that is given.
 #[wasm_bindgen]
 pub fn export_session(
     session: &str,
@@ -26,6 +25,7 @@ pub fn export_session(
     playground: Option<String>,
 ) -> Result<JsValue, JsError> {
     let session = Session::restore(session)?;
+    // A figure or an animation also plays what the user has not played yet.
     let played = match format {
         "html" | "svg-animated" => session.run().completed().played()?,
         _ => session.run().played()?,

@@ -1,4 +1,5 @@
-//! The bindings for static pictures of a scenario, which previews and loading embeds show.
+//! The JavaScript bindings for static pictures of a scenario. Previews show them, and so does an embedded playground
+//! while it loads.
 
 use paxos_playground::export::{Film, Format, export};
 use paxos_playground::scenario::Played;

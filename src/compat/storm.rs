@@ -11,12 +11,12 @@ const VALUES: [&str; 4] = ["red", "green", "blue", "grey"];
 pub struct Storm(Nemesis);
 
 impl Storm {
-    /// Creates a storm with a random subset of the faults.
+    /// Creates a fault injector that uses a random subset of the faults.
     pub fn new(seed: u64) -> Self {
         Self(Nemesis::new(seed).proposing(VALUES))
     }
 
-    /// Creates a storm with every fault.
+    /// Creates a fault injector that uses every fault.
     pub fn full(seed: u64) -> Self {
         Self(Nemesis::with_every_fault(seed).proposing(VALUES))
     }
@@ -26,7 +26,7 @@ impl Storm {
         self.0.between(low, high)
     }
 
-    /// Returns a setup with lossy links and random backoff.
+    /// Returns a setup with lossy network links and random backoff.
     pub fn setup(seed: u64, proposers: u16, acceptors: u16, learners: u16) -> Setup {
         Nemesis::setup(seed, proposers, acceptors, learners)
     }
@@ -51,7 +51,8 @@ impl Storm {
         Nemesis::heal(cluster, events)
     }
 
-    /// Simulates `at_least` events. Returns the number of events and of ballots that chose a value.
+    /// Simulates `at_least` events, with the safety monitor on if `watched`. Returns the number of events and of
+    /// ballots that chose a value.
     pub fn sail(seed: u64, at_least: u64, watched: bool) -> (u64, u64) {
         Nemesis::run(seed, at_least, watched)
     }

@@ -73,7 +73,8 @@ impl Checker {
         self.check.advance(states as usize)
     }
 
-    /// Hands the search to this many workers, which start from the initial state. Drive them with `lead`.
+    /// Splits the search among this many workers, each a `CheckPart`, which start from the initial state. Drive them
+    /// with `lead`.
     pub fn divide(&mut self, parts: u32) -> Result<(), JsError> {
         self.check.divide(parts as usize).map_err(options::of_model)
     }
@@ -83,7 +84,8 @@ impl Checker {
         self.check.unite();
     }
 
-    /// Takes the workers' answers, and returns their next order, or `undefined` once the check has ended.
+    /// Coordinates one round of a parallel search: takes the workers' answers, and returns their next instruction, or
+    /// `undefined` once the check has ended.
     pub fn lead(&mut self, answers: Vec<Uint8Array>, states: u32) -> Option<Vec<u8>> {
         let answers: Vec<Vec<u8>> = answers.iter().map(Uint8Array::to_vec).collect();
         self.check.lead(&answers, states)
@@ -113,7 +115,7 @@ impl Checker {
     }
 }
 
-/// One worker's share of a parallel check.
+/// One worker of a parallel check, which owns a share of the states.
 #[wasm_bindgen]
 pub struct CheckPart {
     part: Box<dyn Part>,
@@ -121,7 +123,8 @@ pub struct CheckPart {
 
 #[wasm_bindgen]
 impl CheckPart {
-    /// Creates share number `me`, counted from 0, of a check with the same scenario and options.
+    /// Creates worker number `me` of `parts`, counted from 0. The scenario and the options must be those of the
+    /// `Checker`.
     #[wasm_bindgen(constructor)]
     pub fn new(
         scenario: Option<String>,
@@ -137,8 +140,8 @@ impl CheckPart {
         })
     }
 
-    /// Carries out an order from `Checker.lead`, given the states that each worker found for this one. The first answer
-    /// goes back to `lead`, and the others go to the workers.
+    /// Carries out an instruction from `Checker.lead`, given the states that each worker found for this one. The first
+    /// result is the answer for `lead`, and the others go to the workers.
     pub fn round(&mut self, order: &[u8], received: Vec<Uint8Array>) -> Vec<Uint8Array> {
         let received: Vec<Vec<u8>> = received.iter().map(Uint8Array::to_vec).collect();
         let answers = self.part.round(order, &received).into_iter();

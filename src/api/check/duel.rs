@@ -1,4 +1,4 @@
-//! The binding of the livelock check: whether two competing proposers always get a value chosen.
+//! The JavaScript binding of the livelock check, or *duel*: whether two competing proposers always get a value chosen.
 
 use paxos_playground::checker::{DUEL_ACCEPTORS, Patience, duel};
 use paxos_playground::question::{DuelReport, play_duel};
@@ -13,7 +13,7 @@ struct Answer {
     result: DuelReport,
     /// The livelock as a scenario in JSON.
     counterexample: Option<String>,
-    /// The start and end of the last repetition of its cycle, in milliseconds.
+    /// The start and end of the last repetition of the livelock's cycle in that scenario, in milliseconds.
     round: Option<[u64; 2]>,
 }
 

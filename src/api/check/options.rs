@@ -17,8 +17,8 @@ fn wrong(error: impl std::fmt::Display) -> JsError {
     JsError::new(&format!("options.{error}"))
 }
 
-/// Converts a model's error. An error about one of the model's fields names the option of the same name; one about the
-/// scenario does not.
+/// Converts a model's error. If it is about one of the model's fields, the message names the option for that field. An
+/// error about the scenario is passed on unchanged.
 pub(super) fn of_model(error: ModelError) -> JsError {
     match error.names_an_option() {
         true => wrong(error.to_string().replacen("clock-error:", "clockError:", 1)),
@@ -74,8 +74,9 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
             "alpha" => query.alpha = Some(number(name, value)?),
             "maxStates" => limits.states = number(name, value)?.into(),
             "maxMemory" => limits.bytes = u64::from(number(name, value)?) << 20,
-            // The JavaScript side handles it.
+            // The JavaScript wrapper handles this `AbortSignal`.
             "signal" => {}
+            // The wrapper starts the workers, so the number is only validated here.
             "threads" => {
                 let threads = number(name, value)?;
                 if !(1..=THREADS).contains(&threads) {

@@ -1,4 +1,5 @@
-//! Users' programs as a WebAssembly module of its own, so that nothing else downloads it. `www/program-jobs.js` drives it.
+//! Running, testing and checking users' own JavaScript algorithms (*programs*), as a separate WebAssembly module, so
+//! that nothing else downloads it. `www/program-jobs.js` drives it.
 
 #[cfg(target_arch = "wasm32")]
 mod runs;

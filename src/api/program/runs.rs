@@ -1,4 +1,4 @@
-//! Runs of programs for JavaScript. Results are JSON, as on the command line.
+//! The JavaScript bindings that run a user's program in the simulator. Results are JSON, as on the command line.
 
 use js_sys::Function;
 use paxos_program::{Playback, ProgramFile};
@@ -13,7 +13,7 @@ pub struct ProgramRun(Playback);
 
 #[wasm_bindgen]
 impl ProgramRun {
-    /// Loads a program for a run.
+    /// Loads a program for a run. `engine` passes a request to the JavaScript engine that runs the program.
     #[wasm_bindgen(constructor)]
     pub fn new(
         name: &str,

@@ -1,4 +1,5 @@
-//! Tests and checks of programs for JavaScript. Options and results are JSON, as on the command line.
+//! The JavaScript bindings for *tests* (random runs) and *checks* (exhaustive searches) of a user's program. Options
+//! and results are JSON, as on the command line.
 
 use js_sys::{Error, Function, Reflect};
 use paxos_program::{Bounds, Check, Engine, ProgramError, ProgramFile, Property, Test};
@@ -6,7 +7,7 @@ use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
-/// The harness's function, in the engine that `www/program-engine.js` has started.
+/// The engine that `www/program-engine.js` has started for a program, as a function from a request to its reply.
 pub struct Hosted(pub Function);
 
 impl Engine for Hosted {
@@ -33,7 +34,8 @@ pub fn to_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("strings and numbers are always JSON")
 }
 
-/// Returns the harness's source, and the engine's limits on memory and interrupts.
+/// Returns what an engine needs: the source of the *harness*, the script that loads and steps a program, and the limits
+/// on memory and interrupts.
 #[wasm_bindgen(js_name = engineSetup)]
 pub fn engine_setup() -> String {
     let (memory, interrupts) = (paxos_program::MEMORY, paxos_program::INTERRUPTS);
@@ -92,7 +94,7 @@ impl ProgramTest {
         )
     }
 
-    /// Returns the report and the counterexample's scenario, as a pair.
+    /// Returns the report and the counterexample's scenario, as a JSON array of two.
     pub fn result(&mut self, seconds: f64) -> Result<String, JsValue> {
         let report = self.0.report(seconds).map_err(thrown)?;
         Ok(with_scenario(&report, report.scenario.as_deref()))
@@ -134,7 +136,7 @@ impl ProgramCheck {
         )
     }
 
-    /// Returns the report and the counterexample's scenario, as a pair.
+    /// Returns the report and the counterexample's scenario, as a JSON array of two.
     pub fn result(&mut self, seconds: f64) -> Result<String, JsValue> {
         let report = self.0.report(seconds).map_err(thrown)?;
         Ok(with_scenario(&report, report.scenario.as_deref()))

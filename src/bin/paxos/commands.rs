@@ -114,7 +114,7 @@ pub fn run(args: impl Iterator<Item = OsString>) -> Result<Status, String> {
     }
 }
 
-/// Applies and removes `--color` before clap parses the rest, so that it also affects usage errors.
+/// Applies `--color` and removes it from the arguments before clap parses them, so that it also affects usage errors.
 fn apply_color(args: impl Iterator<Item = OsString>) -> Result<Vec<OsString>, String> {
     let (mut rest, mut args) = (Vec::new(), args.peekable());
     while let Some(arg) = args.next_if(|arg| arg != "--") {

@@ -63,7 +63,7 @@ pub fn script(Request { shell }: Request, paxos: Command) -> String {
     let (mut text, ids) = (String::from_utf8_lossy(&bytes).into_owned(), ids.join(" "));
     match shell {
         Shell::Zsh => {
-            // The space keeps zsh from adding arguments of its own.
+            // The leading space keeps zsh from adding arguments of its own to `_alternative`.
             let both = format!(
                 " _alternative \"ids\\:built-in scenario\\:({ids})\" \"files\\:file\\:_files\""
             );

@@ -30,6 +30,7 @@ Exit status:
 Formats:
 ";
 
+/// The heading of `--from` and `--to` in the help.
 const MERMAID: &str = "Options for mermaid, which rejects long diagrams by default";
 
 /// The value of `--as`: a [`Format`], or an HTML figure.
@@ -222,7 +223,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
 /// Writes or prints the files.
 fn deliver(request: &Request, files: &[ExportFile]) -> Result<Status, String> {
     for note in files.iter().filter_map(|file| file.note.as_ref()) {
-        // Notes go to standard error, because the export may be piped to a file or another program.
+        // A file's remarks go to standard error, because the export may be piped to a file or another program.
         errors().line(format_args!("paxos: {note}"))?;
     }
     match &request.out {

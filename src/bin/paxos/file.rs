@@ -66,6 +66,7 @@ pub fn open(source: &Path) -> io::Result<Box<dyn Read>> {
         true => Box::new(io::stdin()),
         false => Box::new(File::open(source)?),
     };
+    // A gzip file begins with these two bytes.
     let (start, input) = match peek(raw)? {
         (start, raw) if start == [0x1f, 0x8b] => peek(Box::new(MultiGzDecoder::new(raw)))?,
         plain => plain,

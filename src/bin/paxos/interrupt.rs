@@ -11,7 +11,7 @@ pub fn listen() -> Result<Arc<AtomicBool>, String> {
     let interrupted = Arc::new(AtomicBool::new(false));
     let heard = interrupted.clone();
     let handler = move || {
-        // The flag is read only between slices of work, so a second press does not wait for that.
+        // The flag is read only between slices of work. A second press exits without waiting for the slice to end.
         if heard.swap(true, Ordering::Relaxed) {
             std::process::exit(INTERRUPTED);
         }

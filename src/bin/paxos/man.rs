@@ -48,6 +48,7 @@ pub fn page(paxos: &Command) -> String {
             &[Man::render_synopsis_section, Man::render_options_section],
         );
         page += &section(&title, &text(command.get_before_help()));
+        // Demote the command's own sections to subsections.
         page += &usage.replace("\n.SH ", "\n.SS ");
         page += &prose(&text(command.get_after_help()));
     }
@@ -78,6 +79,8 @@ fn prose(text: &str) -> String {
     let mut roff = Roff::new();
     roff.control("PP", []);
     for line in text.lines() {
+        // A list's row is indented by exactly two spaces, and becomes a tagged paragraph (`TP`). A line that ends with
+        // a colon becomes a subheading (`SS`).
         let row = line.strip_prefix("  ").filter(|row| !row.starts_with(' '));
         match (row, line.strip_suffix(':')) {
             (Some(row), _) => {

@@ -1,4 +1,5 @@
-//! The options that describe a model, which `check` explores and `export --as tla` writes for TLC.
+//! The options that describe a model, which `check` explores and `export --as tla` writes for TLC, the TLA+ model
+//! checker.
 
 use paxos_playground::checker::FORGET_LIMIT;
 use paxos_playground::protocol::{AnyMutation, ProtocolName, multi};
@@ -139,7 +140,8 @@ fn quorum(option: &str, text: Option<&str>) -> Result<(Option<u32>, Option<Strin
     }
 }
 
-/// Returns a protocol's safe variants, or with `variants` false, its broken rules.
+/// Returns a protocol's safe variants, or with `variants` false, its broken rules. Both are *mutations*: switches that
+/// change one rule of the protocol.
 pub fn rules(protocol: ProtocolName, variants: bool) -> impl Iterator<Item = AnyMutation> {
     protocol
         .mutations()
@@ -165,7 +167,8 @@ fn of_programs() -> Vec<&'static str> {
     names.filter(|name| !shared.contains(name)).collect()
 }
 
-/// Returns the names of the extensions' rules or properties, except those that are also a protocol's property.
+/// Returns the names of the rules or properties of the extensions (leases and reconfiguration), except those that are
+/// also a protocol's property.
 fn of_extensions(
     described: fn(Extension) -> Vec<(&'static str, &'static str)>,
 ) -> Vec<&'static str> {

@@ -31,7 +31,7 @@ impl<T> Parser<T> {
         }
     }
 
-    /// Sets the values that shells offer.
+    /// Adds values that shells offer as completions.
     pub fn offering(mut self, names: impl IntoIterator<Item = &'static str>) -> Self {
         self.offered.extend(names);
         self
@@ -142,8 +142,8 @@ pub fn unknown(option: &str, text: &str, known: &[&str]) -> String {
     format!("--{option} is {text:?}, but must be one of {names}{hint}")
 }
 
-/// Formats a model's error. An error about one of the model's fields names the option of the same name; one about the
-/// scenario does not.
+/// Formats a model's error. If it is about one of the model's fields, the message names the option for that field. An
+/// error about the scenario is passed on unchanged.
 pub fn option(error: ModelError) -> String {
     let flag = |field| {
         if field == "variants" {

@@ -132,7 +132,8 @@ impl End {
     }
 }
 
-/// Accepts a limit on the number of events. The memory that a run retains has a separate limit.
+/// Accepts a limit on the number of events. The memory that a run retains has a separate limit, which this does not
+/// change.
 pub fn max_events() -> impl TypedValueParser<Value = Limit> {
     number(1_000_000_000_000).map(Limit::of_events)
 }
@@ -140,7 +141,7 @@ pub fn max_events() -> impl TypedValueParser<Value = Limit> {
 /// Reports that a limit ended the run early.
 pub fn limited(reached: &Reached) -> Result<Status, String> {
     let sets = match reached.kept {
-        // No option raises the limit on retained memory.
+        // `kept` means that the limit on retained memory was reached, which no option raises.
         Some(_) => "",
         None => " (raise the limit with --max-events)",
     };
@@ -173,7 +174,7 @@ fn play(
     written?;
     let (cluster, reached) = end.map_err(|error| error.to_string())?;
     let mut summary = Summary::of(scenario, &cluster, reached);
-    // A run that was cut short cannot tell which notes would never have appeared.
+    // A run that was cut short cannot tell which notes would never have appeared. `true` says that this one was not.
     if reached.is_none() {
         let left_out = notes.end(true).left_out;
         summary.notes_left_out = left_out.iter().map(LeftOut::to_string).collect();

@@ -46,8 +46,8 @@ fn is_control_character(c: char) -> bool {
         || matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// Escapes every such character as `\u009b`. That is also JSON's syntax, so a line of JSON keeps its meaning. Balanced
-/// bidirectional isolates are left in place, because sentences put them around names and values.
+/// Escapes every control character in the form `\u009b`. That is also JSON's syntax, so a line of JSON keeps its
+/// meaning. Balanced bidirectional isolates are left in place, because sentences put them around names and values.
 pub fn escaped(line: &str) -> String {
     // An unbalanced isolate would affect the text after this line.
     let apart = is_closed(line);
@@ -167,6 +167,7 @@ impl<W: Write> Output<W> {
         self.unless_closed(arrived)
     }
 
+    /// Converts the result of a write to an error message, unless the reader has only closed the pipe.
     fn unless_closed(&mut self, done: io::Result<()>) -> Result<(), String> {
         match done {
             // A reader such as `head` has closed the pipe. That is not an error, and the exit status is still computed.

@@ -8,7 +8,7 @@ pub enum Status {
 }
 
 impl Status {
-    /// Returns the status for a check's verdict.
+    /// Returns the status for a check's verdict. A vacuous check, which could not have failed, is inconclusive.
     pub fn of_verdict(verdict: &str, is_vacuous: bool) -> Self {
         match verdict {
             _ if is_vacuous => Self::Incomplete,

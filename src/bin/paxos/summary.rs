@@ -53,6 +53,7 @@ struct Learned {
     value: Option<String>,
 }
 
+/// Describes the answer that a command has received.
 fn reply(asked: &ClientCommand) -> String {
     match asked.told {
         Some(Number(number)) => number.to_string(),
@@ -98,6 +99,7 @@ pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
         let (client, command) = (shorten(&asked.client, usize::MAX), &asked.command);
         format!("{client} requested “{command}”: {}", reply(asked))
     }));
+    // The commands that were given directly to a server, without a client.
     let direct = log
         .direct
         .iter()
@@ -222,6 +224,7 @@ pub fn wanted(expect: &Expect) -> Map<String, Value> {
         .collect()
 }
 
+/// Converts one expectation to JSON, or returns `None` if it accepts anything.
 fn said<T>(expected: &Expected<T>, text: impl Fn(&T) -> &str) -> Option<Value> {
     match expected {
         Expected::Anything => None,

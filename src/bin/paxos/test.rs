@@ -119,6 +119,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
         .threads
         .unwrap_or_else(|| available_parallelism().map_or(1, usize::from));
     search(&mut test, (&file, &bounds), threads, update).map_err(error_message)?;
+    // The runs are over, so this only shrinks the counterexample, if there is one.
     while !test.advance(500).map_err(error_message)? {
         update(&mut test);
     }
@@ -160,7 +161,7 @@ fn search(
                     .as_ref()
                     .map_err(Clone::clone)
                     .and_then(|it| it.trial(number, tests_liveness.load(Relaxed)));
-                // After an error, an engine may be in any state.
+                // After an error, an engine may be in any state, so this thread stops.
                 let has_failed = trial.is_err();
                 if sender.send((number, trial)).is_err() || has_failed {
                     break;
@@ -168,6 +169,7 @@ fn search(
             }
         });
     }
+    // The results that have arrived before their turn, by run number.
     let mut early = BTreeMap::new();
     while test.is_searching() {
         match early.remove(&test.activity().runs) {

@@ -36,6 +36,7 @@ pub fn check(
     };
     print(&text)?;
     saved?;
+    // A lasso is a livelock: a path that leads to a cycle.
     Ok(match found.lasso {
         Some(_) => Status::NotAsExpected,
         None => Status::AsExpected,
@@ -65,6 +66,7 @@ fn words(report: &DuelReport) -> String {
         text,
         "{distinct} distinct states, depth {depth}\n{seconds:.3} s"
     );
+    // Mark the steps of the cycle, which begins at this index.
     let loops = report.steps.unwrap_or(0);
     for (place, says) in report.trace.iter().enumerate() {
         let sign = if place < loops { ' ' } else { '↻' };

@@ -86,9 +86,12 @@ pub fn explore(check: &mut dyn Check, search: &SearchOptions) -> Result<(), Stri
 /// Prints the progress of the search: on a terminal as one updating line, and otherwise line by line with `--progress`.
 struct ProgressLine {
     begun: Instant,
+    /// When the progress was last printed.
     shown: Instant,
     terminal: bool,
+    /// The interval between updates, or `None` to print nothing.
     every: Option<Duration>,
+    /// The memory limit, in bytes.
     limit: u64,
 }
 

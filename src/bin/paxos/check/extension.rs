@@ -8,7 +8,7 @@ use crate::options::{Parser, one_of, small, text};
 /// A model that replaces the protocol's own.
 #[derive(Clone, Copy)]
 pub enum NamedModel {
-    /// Two competing proposers with unbounded ballots.
+    /// The livelock check of two competing proposers with unbounded ballots. The [`Patience`] says when they retry.
     Duel(Patience),
     /// An extension of Multi-Paxos.
     Extension(Extension),

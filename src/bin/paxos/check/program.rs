@@ -14,6 +14,7 @@ use crate::status::Status;
 /// The number of states between two checks for Ctrl-C.
 const SLICE: usize = 2_000;
 
+/// Returns the bounds that the options give. Fails on an option that only the built-in protocols have.
 fn bounds(request: &Request) -> Result<Bounds, String> {
     let others = [
         ("protocol", request.protocol.is_some()),

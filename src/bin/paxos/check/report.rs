@@ -103,6 +103,7 @@ fn describe_model(about: &About) -> String {
 fn verdict(report: &Report) -> String {
     let (about, property) = (report.about, report.property);
     let scope = about.scope();
+    // What is missing when the liveness property `decides` is violated.
     let lack = match about.slots {
         Some(_) => "the log is empty or has a gap",
         None => "nothing is chosen",

@@ -1,4 +1,4 @@
-//! Reads a trace's files.
+//! Reads the files of a trace for `paxos conform`. A [`Log`] is the parsed trace.
 
 use std::io::{self, ErrorKind, IsTerminal as _, Read as _, Write as _};
 use std::path::{Path, PathBuf};

@@ -111,11 +111,13 @@ impl Request {
 pub fn command(request: &Request) -> Result<Status, String> {
     let options = Judging {
         is_partial: request.partial,
+        // Whether to convert the trace to a scenario.
         is_played: request.save.is_some(),
     };
     let trace = input::read(request.reader()?, &request.sources)?;
     let (mut answer, protocol) = (Answer::of(&trace, options), trace.protocol());
     drop(trace);
+    // Search for the shortest counterexample of the likely cause.
     answer.find_harm(protocol);
     match request.json {
         true => output().json(&answer)?,

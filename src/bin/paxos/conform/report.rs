@@ -19,7 +19,7 @@ const QUOTED: usize = 200;
 /// A file name, the unit in which the file is counted (such as “line”), and a position in that unit.
 type Location<'a> = (&'a str, &'a str, u32);
 
-/// Returns the text to print.
+/// Returns the text to print. With `with_link`, it includes the URL that plays the counterexample.
 pub fn text(answer: &Answer, with_link: bool) -> String {
     let verdict = match answer.verdict {
         Verdict::Conforms => "conforms",
@@ -52,6 +52,7 @@ pub fn text(answer: &Answer, with_link: bool) -> String {
             Some(format!("{line:>6} | {}", quotes.get(&(file, line))?))
         }));
     }
+    // The likely cause, and its shortest counterexample (`harm`).
     if let Some(cause) = &answer.explained {
         let steps = answer
             .harm

@@ -1,4 +1,5 @@
-//! Watches a program from another thread, because a built-in function can keep the engine busy for minutes.
+//! Watches the test or check of a user's program from another thread, because a built-in JavaScript function can keep
+//! the engine busy for minutes.
 
 use std::io::{self, IsTerminal as _, Write as _};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -11,9 +12,9 @@ use crate::interrupt::{INTERRUPTED, listen};
 
 /// The interval at which the watchdog samples the engines.
 const LOOK: Duration = Duration::from_millis(100);
-/// Both are numbers of samples: after `STUCK` one handler call counts as hung, and after `IMPATIENT` Ctrl-C no longer
-/// waits for the search to stop.
+/// After this many samples in one handler call, the engine counts as hung.
 const STUCK: u32 = 50;
+/// This many samples after Ctrl-C, the process exits without waiting for the search to stop.
 const IMPATIENT: u32 = 7;
 
 /// The search's latest status, shared with the watchdog thread.

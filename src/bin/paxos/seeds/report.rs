@@ -52,6 +52,7 @@ pub struct Report<'a> {
     stopped_seeds: &'a [u64],
     /// Whether every expectation was met by every run.
     met: bool,
+    /// The expectations in words, for the text output.
     #[serde(skip)]
     expected: Option<String>,
 }
@@ -285,6 +286,7 @@ impl<'a> Report<'a> {
         }
     }
 
+    /// Prints how often each value was chosen and each invariant violated, and how many runs failed an expectation.
     fn outcomes(&self, screen: &mut Output<impl Write>) -> Result<(), String> {
         for Chosen { value, runs } in self.values.iter().take(NAMED) {
             screen.line(format_args!(
@@ -326,7 +328,7 @@ impl Replay {
     fn of(source: &Path, scenario: &Scenario, seed: u64) -> Result<Self, SetupError> {
         let mut scenario = scenario.clone();
         scenario.setup.seed = seed;
-        // The run has ended before, so it needs no limit now.
+        // This seed's run has already ended within the limit, so the replay needs none.
         let cluster = scenario.play(|_, _| {})?;
         Ok(Self {
             seed,

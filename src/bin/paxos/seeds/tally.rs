@@ -28,7 +28,7 @@ pub struct Tally {
     pub stopped: Vec<u64>,
     /// For a replicated log, the number of slots that each run chose.
     pub slots: Vec<u64>,
-    /// The seeds that left client commands unanswered, each with their number.
+    /// The seeds that left client commands unanswered, each with the number of those commands.
     pub unanswered: Vec<(u64, usize)>,
     /// The number of runs with each linearizability verdict.
     pub verdicts: BTreeMap<&'static str, u64>,
@@ -42,7 +42,7 @@ impl Tally {
         let (cluster, reached) = scenario.play_within(limit, |_, events| {
             for Event { at, fact } in events {
                 match fact {
-                    // Duplicates made by the network are not counted.
+                    // A duplicate made by the network is another kind of event, so it is not counted.
                     Fact::Sent(_) => messages += 1,
                     Fact::Chosen { .. } if chosen.is_none() => chosen = Some((at.0, messages)),
                     _ => {}
