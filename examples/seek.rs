@@ -21,7 +21,7 @@ fn time(what: impl FnOnce()) -> Duration {
 }
 
 /// Prints the median, the 95th percentile and the maximum of these times.
-fn line(name: &str, mut times: Vec<Duration>) {
+fn print_percentiles(name: &str, mut times: Vec<Duration>) {
     times.sort_unstable();
     let at = |percent: usize| times[(times.len() - 1) * percent / 100].as_secs_f64() * 1e3;
     println!(
@@ -67,7 +67,7 @@ fn measure(name: &str, sizes: (usize, usize, usize), events: usize) {
     });
     // Keep only the switches to the long branch.
     let switch: Vec<_> = switch.step_by(2).collect();
-    line("switch, all played", switch);
+    print_percentiles("switch, all played", switch);
 }
 
 /// Measures a replicated log of this many slots, with one leader and three servers.
@@ -114,19 +114,19 @@ fn report(run: &mut Run, took: Duration, before: Option<f64>) {
         let to = Millis(dice.below(end.time.0));
         time(|| run.seek(to))
     });
-    line("seek to a time", random.collect());
+    print_percentiles("seek to a time", random.collect());
     let random = (0..count).map(|_| {
         let to = dice.below(events as u64) as usize;
         time(|| run.seek_event(to))
     });
-    line("seek to an event", random.collect());
+    print_percentiles("seek to an event", random.collect());
     run.seek(end.time);
     let back = (0..count).map(|_| time(|| _ = run.step_back()));
-    line("step back", back.collect());
+    print_percentiles("step back", back.collect());
     let forth = (0..count).map(|_| time(|| _ = run.step()));
-    line("step again", forth.collect());
+    print_percentiles("step again", forth.collect());
     let copy = (0..count).map(|_| time(|| _ = black_box(run.clone())));
-    line("copy the run", copy.collect());
+    print_percentiles("copy the run", copy.collect());
 }
 
 fn main() {

@@ -25,7 +25,7 @@ fn main() {
     ] {
         let mut best: Option<(f64, u64)> = None;
         for seed in 0..3 {
-            let (happened, seconds, chosen) = several(seed, length, events, watched);
+            let (happened, seconds, chosen) = measure_runs(seed, length, events, watched);
             let rate = happened as f64 / seconds;
             if best.is_none_or(|(known, _)| rate > known) {
                 best = Some((rate, chosen));
@@ -39,7 +39,7 @@ fn main() {
 
 /// Simulates runs of `length` events until there are `events` in total. Returns the number of events, the seconds, and
 /// the number of ballots that chose a value.
-fn several(seed: u64, length: u64, events: u64, watched: bool) -> (u64, f64, u64) {
+fn measure_runs(seed: u64, length: u64, events: u64, watched: bool) -> (u64, f64, u64) {
     let begin = Instant::now();
     let (mut happened, mut chosen) = (0, 0);
     let mut run = seed * 1_000;

@@ -59,7 +59,7 @@ impl Cluster {
     pub fn apply(&mut self, name: &str, needs: &str) -> Result<JsValue, JsError> {
         let command = self.scenario.command(name, needs)?;
         // Check the limit first, so that a refused command is not recorded.
-        self.room()?;
+        self.check_room()?;
         // Recording one more than a scenario can hold lets an export detect that the run is too long.
         if self.asked.len() <= limits::SCRIPT {
             self.asked.push(Asked {
@@ -76,10 +76,10 @@ impl Cluster {
 
     /// Runs the next step. Returns its events, or null if nothing is left.
     pub fn step(&mut self) -> Result<JsValue, JsError> {
-        self.room()?;
+        self.check_room()?;
         let mut happened = false;
         let records = self.act(|world, meter, events| {
-            within(meter, world, Millis(u64::MAX))?;
+            check_limits(meter, world, Millis(u64::MAX))?;
             happened = world.step(events);
             Ok(())
         })?;
@@ -113,7 +113,7 @@ impl Cluster {
     /// Returns the events in the range `from..to`, counted from the start of the run, without those that were
     /// forgotten.
     pub fn events(&self, from: &JsValue, to: &JsValue) -> Result<JsValue, JsError> {
-        self.records(part(from, to, self.forgotten, self.events.len())?)
+        self.records(read_range(from, to, self.forgotten, self.events.len())?)
     }
 
     /// Returns a learner's vote counts per ballot, in the range `from..to` of its list.
@@ -125,8 +125,8 @@ impl Cluster {
             JsError::new(&format!("process is {process:?}, but must be a learner"))
         })?;
         let all = learner.tallies();
-        let part = part(from, to, 0, all.len())?;
-        to_js(&counts(setup, &self.world, &all[part]))
+        let range = read_range(from, to, 0, all.len())?;
+        to_js(&counts(setup, &self.world, &all[range]))
     }
 
     /// Exports the run so far, as a list of `{name, mediaType, text, note}`.
@@ -171,13 +171,13 @@ impl Cluster {
     }
 
     /// Fails if this cluster, or all clusters together, retain too many events.
-    fn room(&self) -> Result<(), JsError> {
+    fn check_room(&self) -> Result<(), JsError> {
         let own = self.events.len();
         if own as u64 >= limits::EVENTS {
             let why = format!("this cluster holds {own} events, which is the limit");
-            return Err(full(&why));
+            return Err(full_error(&why));
         }
-        room_for_all(RETAINED_EVENTS.get())
+        check_room_for_all(RETAINED_EVENTS.get())
     }
 
     /// Runs an action on the cluster, and returns the events that it caused.
@@ -224,8 +224,8 @@ fn play_on(
     // This cluster's new events are counted here, because `RETAINED_EVENTS` is updated only after the call.
     let others = RETAINED_EVENTS.get() - events.len();
     while world.next_due().is_some_and(|due| due <= until) {
-        within(meter, world, until)?;
-        room_for_all(others + events.len())?;
+        check_limits(meter, world, until)?;
+        check_room_for_all(others + events.len())?;
         world.step(events);
     }
     Ok(())
@@ -233,25 +233,25 @@ fn play_on(
 
 /// Fails if the run has reached a limit on its work, or on the items that the cluster stores (`kept`). `forget` lifts
 /// only the former.
-fn within(meter: &mut Meter, world: &world::Cluster, until: Millis) -> Result<(), JsError> {
+fn check_limits(meter: &mut Meter, world: &world::Cluster, until: Millis) -> Result<(), JsError> {
     match meter.reached(world, until) {
         None => Ok(()),
         Some(reached) if reached.kept.is_some() => Err(JsError::new(&reached.to_string())),
-        Some(reached) => Err(full(&reached.to_string())),
+        Some(reached) => Err(full_error(&reached.to_string())),
     }
 }
 
-fn room_for_all(retained: usize) -> Result<(), JsError> {
+fn check_room_for_all(retained: usize) -> Result<(), JsError> {
     match retained < limits::ALL_EVENTS {
         true => Ok(()),
-        false => Err(full(&format!(
+        false => Err(full_error(&format!(
             "the clusters on this page hold {retained} events in total, which is the limit"
         ))),
     }
 }
 
 /// Returns the error for a limit that `forget` can lift.
-fn full(why: &str) -> JsError {
+fn full_error(why: &str) -> JsError {
     JsError::new(&format!(
         "{why}. Read them with events(from, to), then call forget() to continue"
     ))
@@ -268,7 +268,12 @@ fn millis(name: &str, value: &JsValue) -> Result<Millis, JsError> {
 
 /// Reads an index into a list that has dropped its first `forgotten` items and has `count` left. Returns the position
 /// among those left, clamped to `0..=count`.
-fn place(name: &str, value: &JsValue, forgotten: usize, count: usize) -> Result<usize, JsError> {
+fn read_index(
+    name: &str,
+    value: &JsValue,
+    forgotten: usize,
+    count: usize,
+) -> Result<usize, JsError> {
     let number = whole(value);
     let number = number
         .ok_or_else(|| JsError::new(&format!("{name} must be a non-negative whole number")))?;
@@ -277,17 +282,17 @@ fn place(name: &str, value: &JsValue, forgotten: usize, count: usize) -> Result<
     Ok(number.saturating_sub(forgotten).min(count))
 }
 
-/// Reads the range `from..to` of a list, as `place` reads each end. Without `to`, it extends to the end.
-fn part(
+/// Reads the range `from..to` of a list, as `read_index` reads each end. Without `to`, it extends to the end.
+fn read_range(
     from: &JsValue,
     to: &JsValue,
     forgotten: usize,
     count: usize,
 ) -> Result<Range<usize>, JsError> {
-    let from = place("from", from, forgotten, count)?;
+    let from = read_index("from", from, forgotten, count)?;
     let to = match to.is_undefined() {
         true => count,
-        false => place("to", to, forgotten, count)?,
+        false => read_index("to", to, forgotten, count)?,
     };
     // As with JavaScript's `slice`, an end before the start gives an empty range.
     Ok(from..to.max(from))

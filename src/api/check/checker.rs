@@ -59,7 +59,7 @@ impl Checker {
         let (query, limits) = options::read(options)?;
         let check = query
             .start(scenario, limits, 1)
-            .map_err(options::of_model)?;
+            .map_err(options::model_error)?;
         Ok(Self { check })
     }
 
@@ -76,7 +76,9 @@ impl Checker {
     /// Splits the search among this many workers, each a `CheckPart`, which start from the initial state. Drive them
     /// with `lead`.
     pub fn divide(&mut self, parts: u32) -> Result<(), JsError> {
-        self.check.divide(parts as usize).map_err(options::of_model)
+        self.check
+            .divide(parts as usize)
+            .map_err(options::model_error)
     }
 
     /// Resumes the single-threaded search from where `divide` left it.
@@ -136,7 +138,7 @@ impl CheckPart {
         let (query, limits) = options::read(options)?;
         let part = query.part(scenario.as_ref(), limits, me as usize, parts as usize);
         Ok(Self {
-            part: part.map_err(options::of_model)?,
+            part: part.map_err(options::model_error)?,
         })
     }
 

@@ -7,21 +7,21 @@ use paxos_playground::question::{Extension, Query};
 use wasm_bindgen::prelude::*;
 
 /// The default memory limit of a check, in MiB. A browser gives a module at most 4 GiB, and a phone less.
-const MEMORY: u64 = 1_024;
+const MAX_MEMORY_MIB: u64 = 1_024;
 
 /// The maximum number of workers.
-const THREADS: u32 = 32;
+const MAX_THREADS: u32 = 32;
 
 /// Returns an error about an option. `error` starts with the option's name.
-fn wrong(error: impl std::fmt::Display) -> JsError {
+fn option_error(error: impl std::fmt::Display) -> JsError {
     JsError::new(&format!("options.{error}"))
 }
 
 /// Converts a model's error. If it is about one of the model's fields, the message names the option for that field. An
 /// error about the scenario is passed on unchanged.
-pub(super) fn of_model(error: ModelError) -> JsError {
+pub(super) fn model_error(error: ModelError) -> JsError {
     match error.names_an_option() {
-        true => wrong(error.to_string().replacen("clock-error:", "clockError:", 1)),
+        true => option_error(error.to_string().replacen("clock-error:", "clockError:", 1)),
         false => JsError::new(&error.to_string()),
     }
 }
@@ -30,7 +30,7 @@ pub(super) fn of_model(error: ModelError) -> JsError {
 pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
     let mut query = Query::default();
     let mut limits = Limits {
-        bytes: MEMORY << 20,
+        bytes: MAX_MEMORY_MIB << 20,
         ..Limits::default()
     };
     if options.is_undefined() || options.is_null() {
@@ -47,26 +47,26 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
         }
         let name = name.as_str();
         match name {
-            "protocol" => query.protocol = Some(one(name, value, ProtocolName::named)?),
+            "protocol" => query.protocol = Some(named_value(name, value, ProtocolName::named)?),
             "acceptors" => query.acceptors = Some(number(name, value)?),
             "values" => query.values = Some(number(name, value)?),
             "ballots" => query.ballots = Some(number(name, value)?),
             "slots" => query.slots = Some(number(name, value)?),
-            "style" => query.style = Some(one(name, value, multi::Style::named)?),
+            "style" => query.style = Some(named_value(name, value, multi::Style::named)?),
             "phase1" if value.is_string() => query.quorums.phase1 = value.as_string(),
             "phase2" if value.is_string() => query.quorums.phase2 = value.as_string(),
             "phase1" => query.phase1 = Some(number(name, value)?),
             "phase2" => query.phase2 = Some(number(name, value)?),
             "quorums" => query.quorums.shape = Some(text(name, value, "a shape")?),
-            "weights" => query.quorums.weights = budgets(name, &value)?,
+            "weights" => query.quorums.weights = numbers_by_name(name, &value)?,
             "reach" => query.reach = Some(text(name, value, "a state")?),
             "fair" => query.fair = names(name, &value)?,
             "break" => query.broken = names(name, &value)?,
             "variants" => query.variants = names(name, &value)?,
             "property" => query.property = Some(text(name, value, "a name")?),
-            "symmetry" => query.symmetry = Some(one(name, value, Symmetry::named)?),
-            "forgets" => query.forgets = budgets(name, &value)?,
-            "model" => query.extension = Some(one(name, value, Extension::named)?),
+            "symmetry" => query.symmetry = Some(named_value(name, value, Symmetry::named)?),
+            "forgets" => query.forgets = numbers_by_name(name, &value)?,
+            "model" => query.extension = Some(named_value(name, value, Extension::named)?),
             "lease" => query.lease = Some(number(name, value)?),
             "clockError" => query.clock_error = Some(number(name, value)?),
             "old" => query.old = Some(names(name, &value)?),
@@ -79,33 +79,34 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
             // The wrapper starts the workers, so the number is only validated here.
             "threads" => {
                 let threads = number(name, value)?;
-                if !(1..=THREADS).contains(&threads) {
-                    let why = format_args!("{name} is {threads}, but must be from 1 to {THREADS}");
-                    return Err(wrong(why));
+                if !(1..=MAX_THREADS).contains(&threads) {
+                    let why =
+                        format_args!("{name} is {threads}, but must be from 1 to {MAX_THREADS}");
+                    return Err(option_error(why));
                 }
             }
             // If a misspelled option were ignored, the check would silently cover another model.
-            _ => return Err(wrong(format_args!("{name} is not a known option"))),
+            _ => return Err(option_error(format_args!("{name} is not a known option"))),
         }
     }
     Ok((query, limits))
 }
 
 /// Reads an object that maps process names to numbers.
-fn budgets(name: &str, value: &JsValue) -> Result<Vec<(String, u32)>, JsError> {
+fn numbers_by_name(name: &str, value: &JsValue) -> Result<Vec<(String, u32)>, JsError> {
     let object = value.dyn_ref::<Object>();
     let object = object.ok_or_else(|| {
-        wrong(format_args!(
+        option_error(format_args!(
             "{name} must be an object that maps names to numbers"
         ))
     })?;
-    let mut budgets = Vec::new();
+    let mut pairs = Vec::new();
     for key in Object::keys(object).iter() {
         let who = String::from(key.unchecked_ref::<JsString>());
         let times = Reflect::get(object, &key).unwrap_or_default();
-        budgets.push((who, number(name, times)?));
+        pairs.push((who, number(name, times)?));
     }
-    Ok(budgets)
+    Ok(pairs)
 }
 
 /// Reads a whole number. The model checks its range.
@@ -116,7 +117,7 @@ fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
     if number.fract() != 0.0 || !(0.0..=f64::from(u32::MAX)).contains(&number) {
         // JavaScript formats the number, which keeps Rust's float formatting out of the download.
         let number = String::from(js_sys::JsString::from("").concat(&number.into()));
-        return Err(wrong(format_args!(
+        return Err(option_error(format_args!(
             "{name} is {number}, but must be a whole number"
         )));
     }
@@ -124,17 +125,17 @@ fn number(name: &str, value: JsValue) -> Result<u32, JsError> {
 }
 
 /// Reads a name, and looks it up with `find`.
-fn one<T>(name: &str, value: JsValue, find: fn(&str) -> Option<T>) -> Result<T, JsError> {
+fn named_value<T>(name: &str, value: JsValue, find: fn(&str) -> Option<T>) -> Result<T, JsError> {
     let text = text(name, value, "a name")?;
     find(&text).ok_or_else(|| {
-        wrong(format_args!(
+        option_error(format_args!(
             "{name} is {text:?}, which is not a known value"
         ))
     })
 }
 
 fn must_be(name: &str, what: &str) -> JsError {
-    wrong(format_args!("{name} must be {what}"))
+    option_error(format_args!("{name} must be {what}"))
 }
 
 fn text(name: &str, value: JsValue, what: &str) -> Result<String, JsError> {

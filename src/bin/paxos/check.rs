@@ -18,7 +18,7 @@ use super::screen::print;
 use super::status::Status;
 use explore::explore;
 use extension::{ExtensionOptions, NamedModel};
-use report::words;
+use report::format_report;
 
 pub use request::Request;
 
@@ -79,7 +79,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
     });
     let text = match request.json {
         true => serde_json::to_string(&report).expect("strings and numbers are always JSON") + "\n",
-        false => words(&report, saved.clone().and_then(Result::ok)),
+        false => format_report(&report, saved.clone().and_then(Result::ok)),
     };
     // The result of a long search is printed even if it could not be saved.
     print(&text)?;

@@ -31,7 +31,7 @@ Formats:
 ";
 
 /// The heading of `--from` and `--to` in the help.
-const MERMAID: &str = "Options for mermaid, which rejects long diagrams by default";
+const MERMAID_HEADING: &str = "Options for mermaid, which rejects long diagrams by default";
 
 /// The value of `--as`: a [`Format`], or an HTML figure.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -71,7 +71,7 @@ impl Target {
 #[derive(clap::Args)]
 #[command(before_help = "Run a scenario to its end and export it for another tool.")]
 #[command(override_usage = "paxos export <file or id> --as <format> [options]")]
-#[command(after_help = notes(), mut_args = describe_for_tla)]
+#[command(after_help = after_help(), mut_args = describe_for_tla)]
 pub struct Request {
     /// a scenario file, a program (.js), `-` for standard input, or a built-in id
     #[arg(id = "scenario", value_name = "file or id", value_parser = path())]
@@ -94,10 +94,10 @@ pub struct Request {
     #[arg(long, value_name = "url", value_parser = Parser::new(url), help_heading = "Options for html")]
     playground: Option<String>,
     /// omit events before this time
-    #[arg(long, value_name = "ms", value_parser = Parser::new(time), help_heading = MERMAID)]
+    #[arg(long, value_name = "ms", value_parser = Parser::new(time), help_heading = MERMAID_HEADING)]
     from: Option<u64>,
     /// omit events after this time
-    #[arg(long, value_name = "ms", value_parser = Parser::new(time), help_heading = MERMAID)]
+    #[arg(long, value_name = "ms", value_parser = Parser::new(time), help_heading = MERMAID_HEADING)]
     to: Option<u64>,
     #[command(flatten, next_help_heading = "Options for tla")]
     model: ModelOptions,
@@ -131,7 +131,7 @@ fn describe_for_tla(arg: clap::Arg) -> clap::Arg {
 
 impl Request {
     /// Returns the time range that `--from` and `--to` select, if either is given.
-    fn part(&self, format: Target) -> Result<Option<RangeInclusive<Millis>>, String> {
+    fn time_range(&self, format: Target) -> Result<Option<RangeInclusive<Millis>>, String> {
         let (from, to) = (self.from.unwrap_or(0), self.to.unwrap_or(u64::MAX));
         let option = match (self.from, self.to) {
             (None, None) => return Ok(None),
@@ -179,10 +179,10 @@ pub fn command(request: &Request) -> Result<Status, String> {
             "--playground requires --as html, but the format is {name}"
         ));
     }
-    let part = request.part(format)?;
+    let time_range = request.time_range(format)?;
     let (mut scenario, narration) = match read(&request.source)? {
         Source::Scenario(file) => *file,
-        Source::Program(_) if part.is_some() || request.playground.is_some() => {
+        Source::Program(_) if time_range.is_some() || request.playground.is_some() => {
             return Err("--from, --to and --playground do not support programs".into());
         }
         Source::Program(file) => {
@@ -206,8 +206,8 @@ pub fn command(request: &Request) -> Result<Status, String> {
         Err(PlayError::Limit(reached)) => return limited(&reached),
         played => played.map_err(|why| why.to_string())?.narrated(narration),
     };
-    if let Some(part) = part {
-        played = played.part(part);
+    if let Some(range) = time_range {
+        played = played.part(range);
     }
     let files = match format {
         Target::Format(Format::Tla) => tla_files(&request.model, &played)?,
@@ -234,9 +234,10 @@ fn deliver(request: &Request, files: &[ExportFile]) -> Result<Status, String> {
 
 /// Writes one file to `path`, or into it if it is a directory. Several files always go into a directory.
 fn write(path: &Path, files: &[ExportFile]) -> Result<Status, String> {
-    let said = |path: &Path, why: std::io::Error| format!("--out: {}: {why}", path.display());
+    let error_message =
+        |path: &Path, why: std::io::Error| format!("--out: {}: {why}", path.display());
     if files.len() > 1 {
-        std::fs::create_dir_all(path).map_err(|why| said(path, why))?;
+        std::fs::create_dir_all(path).map_err(|why| error_message(path, why))?;
     }
     let folder = path.is_dir();
     for file in files {
@@ -244,13 +245,13 @@ fn write(path: &Path, files: &[ExportFile]) -> Result<Status, String> {
             true => path.join(&file.name),
             false => path.to_owned(),
         };
-        std::fs::write(&path, &file.text).map_err(|why| said(&path, why))?;
+        std::fs::write(&path, &file.text).map_err(|why| error_message(&path, why))?;
     }
     Ok(Status::AsExpected)
 }
 
 /// Returns the help that follows the options.
-fn notes() -> String {
+fn after_help() -> String {
     let formats = Target::all();
     let formats = formats.map(|known| format!("  {:<14}{}\n", known.name(), known.meaning()));
     NOTES.to_owned() + &formats.collect::<String>()

@@ -23,7 +23,7 @@ pub enum Source {
 /// Reads the file with this name, or else the built-in scenario with this id.
 pub fn read(source: &Path) -> Result<Source, String> {
     let name = source.display().to_string();
-    let said = |why: &dyn std::fmt::Display| format!("{name}: {why}");
+    let error_message = |why: &dyn std::fmt::Display| format!("{name}: {why}");
     let known = source.to_str().and_then(built_in);
     // Reading one byte beyond the limit is enough to detect an oversized file.
     let limit = limits::FILE as u64 + 1;
@@ -36,11 +36,11 @@ pub fn read(source: &Path) -> Result<Source, String> {
                 .ok_or_else(|| {
                     let ids = BUILT_IN.iter().map(|(id, _)| *id);
                     let hint = hint(&source.to_string_lossy(), ids);
-                    said(&format_args!("no such file or built-in scenario{hint}"))
+                    error_message(&format_args!("no such file or built-in scenario{hint}"))
                 });
         }
         // An unreadable file still takes precedence over the built-in scenario.
-        Err(error) => return Err(said(&read_error(&error))),
+        Err(error) => return Err(error_message(&read_error(&error))),
     }
     let text = String::from_utf8_lossy(&bytes);
     if is_program(&name, &text) {
@@ -51,12 +51,12 @@ pub fn read(source: &Path) -> Result<Source, String> {
     }
     if bytes.len() > limits::FILE {
         let limit = limits::FILE;
-        return Err(said(&format_args!(
+        return Err(error_message(&format_args!(
             "the scenario exceeds the limit of {limit} bytes"
         )));
     }
-    let scenario = Scenario::from_bytes(&bytes).map_err(|why| said(&why))?;
-    let narration = Narration::parse(&text).map_err(|why| said(&why))?;
+    let scenario = Scenario::from_bytes(&bytes).map_err(|why| error_message(&why))?;
+    let narration = Narration::parse(&text).map_err(|why| error_message(&why))?;
     Ok(Source::Scenario(Box::new((scenario, narration))))
 }
 

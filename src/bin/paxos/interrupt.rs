@@ -9,10 +9,10 @@ pub const INTERRUPTED: i32 = 130;
 /// Installs the handler. The first Ctrl-C sets the returned flag, and the second exits at once.
 pub fn listen() -> Result<Arc<AtomicBool>, String> {
     let interrupted = Arc::new(AtomicBool::new(false));
-    let heard = interrupted.clone();
+    let flag = interrupted.clone();
     let handler = move || {
         // The flag is read only between slices of work. A second press exits without waiting for the slice to end.
-        if heard.swap(true, Ordering::Relaxed) {
+        if flag.swap(true, Ordering::Relaxed) {
             std::process::exit(INTERRUPTED);
         }
     };

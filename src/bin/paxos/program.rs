@@ -13,7 +13,7 @@ use super::screen::{ASIDE, BAD, GOOD, PLAIN, WARNING, errors, output};
 use super::status::Status;
 
 /// The maximum number of commits, and of commands, in the summary.
-const LISTED: usize = 10;
+const MAX_LISTED: usize = 10;
 
 /// Loads a program for a run.
 pub fn start(
@@ -98,7 +98,7 @@ fn closing_lines(summary: &Summary) -> Vec<String> {
         ));
     }
     let committed = summary.committed.iter();
-    lines.extend(committed.take(LISTED).map(|(key, value)| {
+    lines.extend(committed.take(MAX_LISTED).map(|(key, value)| {
         format!(
             "committed: {} = {}",
             shorten_value(key),
@@ -109,11 +109,11 @@ fn closing_lines(summary: &Summary) -> Vec<String> {
         summary
             .commands
             .iter()
-            .take(LISTED)
+            .take(MAX_LISTED)
             .map(|it| format!("command: {}", it.text)),
     );
-    let more = summary.committed.len().saturating_sub(LISTED)
-        + summary.commands.len().saturating_sub(LISTED);
+    let more = summary.committed.len().saturating_sub(MAX_LISTED)
+        + summary.commands.len().saturating_sub(MAX_LISTED);
     lines.extend((more > 0).then(|| format!("and {more} more commits and commands (see --json)")));
     lines.extend(
         summary

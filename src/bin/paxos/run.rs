@@ -140,12 +140,12 @@ pub fn max_events() -> impl TypedValueParser<Value = Limit> {
 
 /// Reports that a limit ended the run early.
 pub fn limited(reached: &Reached) -> Result<Status, String> {
-    let sets = match reached.kept {
+    let hint = match reached.kept {
         // `kept` means that the limit on retained memory was reached, which no option raises.
         Some(_) => "",
         None => " (raise the limit with --max-events)",
     };
-    errors().line(format_args!("paxos: {reached}{sets}"))?;
+    errors().line(format_args!("paxos: {reached}{hint}"))?;
     Ok(Status::Incomplete)
 }
 

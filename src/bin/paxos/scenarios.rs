@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 
 use super::screen::{ASIDE, PLAIN, output};
 use super::status::Status;
-use super::summary::{in_words, wanted};
+use super::summary::{expect_json, in_words};
 
 const NOTES: &str =
     "Run one with `paxos run <id>`, or print its file with `paxos export <id> --as scenario`.";
@@ -51,7 +51,7 @@ pub fn command(Request { json }: Request) -> Result<Status, String> {
                 ..
             } = &scenario;
             if json {
-                let expect = wanted(expect);
+                let expect = expect_json(expect);
                 screen.json(&Entry {
                     id,
                     title,

@@ -50,10 +50,10 @@ fn is_control_character(c: char) -> bool {
 /// meaning. Balanced bidirectional isolates are left in place, because sentences put them around names and values.
 pub fn escaped(line: &str) -> String {
     // An unbalanced isolate would affect the text after this line.
-    let apart = is_closed(line);
+    let is_balanced = has_balanced_isolates(line);
     let mut shown = String::with_capacity(line.len());
     for c in line.chars() {
-        if is_control_character(c) && !(apart && matches!(c, '\u{2068}' | '\u{2069}')) {
+        if is_control_character(c) && !(is_balanced && matches!(c, '\u{2068}' | '\u{2069}')) {
             // All these characters are below U+10000, and writing to a `String` cannot fail.
             let _ = write!(shown, "\\u{:04x}", u32::from(c));
         } else {
@@ -64,7 +64,7 @@ pub fn escaped(line: &str) -> String {
 }
 
 /// Returns whether the isolates U+2068 and U+2069 are balanced.
-fn is_closed(line: &str) -> bool {
+fn has_balanced_isolates(line: &str) -> bool {
     let mut open = 0_usize;
     for c in line.chars() {
         match c {

@@ -15,7 +15,7 @@ use report::Report;
 use tally::play;
 
 /// The maximum number of seeds. It bounds the memory, because a few numbers are stored for each run.
-const MOST: u64 = 1_000_000;
+const MAX_SEEDS: u64 = 1_000_000;
 
 /// Parses a range such as `1..1000`, with both ends included.
 pub fn range(text: &str) -> Result<RangeInclusive<u64>, String> {
@@ -37,9 +37,9 @@ pub fn range(text: &str) -> Result<RangeInclusive<u64>, String> {
         ));
     }
     // Both ends are included, so there is one more seed than the difference.
-    if last - first >= MOST {
+    if last - first >= MAX_SEEDS {
         return Err(format!(
-            "--seeds is {text:?}, but the limit is {MOST} seeds"
+            "--seeds is {text:?}, but the limit is {MAX_SEEDS} seeds"
         ));
     }
     Ok(first..=last)

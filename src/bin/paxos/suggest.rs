@@ -1,13 +1,13 @@
 //! Suggests a correction for a mistyped command, option or name.
 
 /// The maximum length of a word that is treated as a typo.
-const LONGEST: usize = 60;
+const MAX_LENGTH: usize = 60;
 
 /// Returns the known word that is within a small edit distance of `word`, or the only one that starts with it.
 pub fn closest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let length = word.chars().count();
     // The edit distance takes quadratic time.
-    if length > LONGEST {
+    if length > MAX_LENGTH {
         return None;
     }
     let known: Vec<&str> = known.into_iter().collect();
@@ -15,7 +15,7 @@ pub fn closest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Opti
         .iter()
         .map(|known| (strsim::damerau_levenshtein(word, known), *known));
     // Allow one edit per three letters; otherwise every short word would match.
-    let near = near.filter(|(slips, _)| *slips <= length / 3);
+    let near = near.filter(|(edits, _)| *edits <= length / 3);
     let mut begun = known
         .iter()
         .filter(|known| length >= 3 && known.starts_with(word));

@@ -65,10 +65,10 @@ fn reply(asked: &ClientCommand) -> String {
 
 /// Formats a replicated log as lines of text. Of each long list, only the end is shown.
 pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
-    const MOST: usize = 20;
+    const MAX_LISTED: usize = 20;
     let slots = (1..)
         .zip(&log.slots)
-        .skip(log.slots.len().saturating_sub(MOST));
+        .skip(log.slots.len().saturating_sub(MAX_LISTED));
     let mut lines: Vec<String> = slots
         .map(|(slot, value)| match value {
             Some(value) => format!("slot {slot}: “{}”", shorten_value(value)),
@@ -94,7 +94,7 @@ pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
         )
     }));
     let clients = log.clients.iter();
-    let clients = clients.skip(log.clients.len().saturating_sub(MOST));
+    let clients = clients.skip(log.clients.len().saturating_sub(MAX_LISTED));
     lines.extend(clients.map(|asked| {
         let (client, command) = (shorten(&asked.client, usize::MAX), &asked.command);
         format!("{client} requested “{command}”: {}", reply(asked))
@@ -103,7 +103,7 @@ pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
     let direct = log
         .direct
         .iter()
-        .skip(log.direct.len().saturating_sub(MOST));
+        .skip(log.direct.len().saturating_sub(MAX_LISTED));
     lines.extend(direct.map(|asked| {
         let told = reply(asked);
         format!(
@@ -115,7 +115,7 @@ pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
     let overflows = log
         .overflows
         .iter()
-        .skip(log.overflows.len().saturating_sub(MOST));
+        .skip(log.overflows.len().saturating_sub(MAX_LISTED));
     lines.extend(overflows.map(|command| {
         format!("overflow: “{command}” had no effect: the sum does not fit in 64 bits")
     }));
@@ -184,7 +184,7 @@ impl Summary {
                 .collect(),
             // The caller fills this in, because it needs the run's events.
             notes_left_out: Vec::new(),
-            expect: wanted(&scenario.expect),
+            expect: expect_json(&scenario.expect),
             met: missed.is_empty(),
             missed: missed.into_iter().map(|missed| missed.0).collect(),
         }
@@ -202,9 +202,10 @@ pub fn expects_violation(expect: &Expect) -> bool {
 }
 
 /// Converts the expectations to the JSON of a scenario file.
-pub fn wanted(expect: &Expect) -> Map<String, Value> {
-    let value = |expected: &Expected<_>| said(expected, |value: &std::sync::Arc<str>| value);
-    let violation = said(&expect.violation, |named| named.name());
+pub fn expect_json(expect: &Expect) -> Map<String, Value> {
+    let value =
+        |expected: &Expected<_>| expectation_json(expected, |value: &std::sync::Arc<str>| value);
+    let violation = expectation_json(&expect.violation, |named| named.name());
     let fields = [
         ("chosen", value(&expect.chosen)),
         ("learned", value(&expect.learned)),
@@ -225,7 +226,7 @@ pub fn wanted(expect: &Expect) -> Map<String, Value> {
 }
 
 /// Converts one expectation to JSON, or returns `None` if it accepts anything.
-fn said<T>(expected: &Expected<T>, text: impl Fn(&T) -> &str) -> Option<Value> {
+fn expectation_json<T>(expected: &Expected<T>, text: impl Fn(&T) -> &str) -> Option<Value> {
     match expected {
         Expected::Anything => None,
         Expected::Nothing => Some(Value::Null),
@@ -245,7 +246,7 @@ pub fn in_words(expect: &Expect) -> Option<String> {
         Expected::Nothing => Some("no invariant violated".to_owned()),
         Expected::Just(named) => Some(format!("{} violated", Invariant::name(named))),
     };
-    let said = [
+    let clauses = [
         value(&expect.chosen, "chosen"),
         value(&expect.learned, "learned"),
         expect
@@ -262,6 +263,6 @@ pub fn in_words(expect: &Expect) -> Option<String> {
         }),
         violation,
     ];
-    let said: Vec<String> = said.into_iter().flatten().collect();
-    (!said.is_empty()).then(|| said.join(", "))
+    let clauses: Vec<String> = clauses.into_iter().flatten().collect();
+    (!clauses.is_empty()).then(|| clauses.join(", "))
 }

@@ -127,10 +127,10 @@ pub fn command(request: &Request) -> Result<Status, String> {
         .report(begun.elapsed().as_secs_f64())
         .map_err(error_message)?;
     drop(watch);
-    let words = (!request.json).then(|| words(&report));
+    let text = (!request.json).then(|| format_report(&report));
     conclude(
         &report,
-        words,
+        text,
         request.save.as_deref(),
         report.scenario.as_deref(),
     )?;
@@ -154,10 +154,10 @@ fn search(
         let (sender, next, tests_liveness) = (sender.clone(), next.clone(), tests_liveness.clone());
         let (file, bounds) = (file.clone(), bounds.clone());
         thread::spawn(move || {
-            let own = Test::start(file, &bounds, QuickJs::start());
+            let worker_test = Test::start(file, &bounds, QuickJs::start());
             loop {
                 let number = next.fetch_add(1, Relaxed);
-                let trial = own
+                let trial = worker_test
                     .as_ref()
                     .map_err(Clone::clone)
                     .and_then(|it| it.trial(number, tests_liveness.load(Relaxed)));
@@ -182,7 +182,7 @@ fn search(
     Ok(())
 }
 
-fn words(report: &TestReport) -> String {
+fn format_report(report: &TestReport) -> String {
     let about = &report.about;
     let mut text = format!("{}: {}\n", about.program, about.scope);
     let _ = match (report.steps, &report.vacuous) {

@@ -32,7 +32,7 @@ pub fn check(
     });
     let text = match json {
         true => serde_json::to_string(&report).expect("strings and numbers are always JSON") + "\n",
-        false => words(&report),
+        false => format_report(&report),
     };
     print(&text)?;
     saved?;
@@ -43,7 +43,7 @@ pub fn check(
     })
 }
 
-fn words(report: &DuelReport) -> String {
+fn format_report(report: &DuelReport) -> String {
     let DuelReport {
         acceptors,
         distinct,
@@ -67,9 +67,9 @@ fn words(report: &DuelReport) -> String {
         "{distinct} distinct states, depth {depth}\n{seconds:.3} s"
     );
     // Mark the steps of the cycle, which begins at this index.
-    let loops = report.steps.unwrap_or(0);
+    let cycle_start = report.steps.unwrap_or(0);
     for (place, says) in report.trace.iter().enumerate() {
-        let sign = if place < loops { ' ' } else { '↻' };
+        let sign = if place < cycle_start { ' ' } else { '↻' };
         let begin = if place == 0 { "\n" } else { "" };
         let _ = writeln!(text, "{begin}{sign}{:>3}  {says}", place + 1);
     }

@@ -54,13 +54,13 @@ impl SearchOptions {
 const SLICE: Duration = Duration::from_millis(50);
 /// The minimum number of states per thread in a slice. With fewer, starting the threads dominates, and each slow slice
 /// would shrink the next one further.
-const LEAST: usize = 2_048;
+const MIN_STATES_PER_THREAD: usize = 2_048;
 
 /// Runs a check to its end, or until Ctrl-C.
 pub fn explore(check: &mut dyn Check, search: &SearchOptions) -> Result<(), String> {
     let interrupted = listen()?;
     let mut progress_line = ProgressLine::new(search);
-    let least = LEAST * search.threads();
+    let least = MIN_STATES_PER_THREAD * search.threads();
     let mut states = least.max(10_000);
     loop {
         let begun = Instant::now();
@@ -175,9 +175,9 @@ mod tests {
             bytes: 5 << 20,
             expected: Some(12_345_678),
         };
-        let said = line(&progress, Duration::from_millis(1_500), 4 << 30);
+        let text = line(&progress, Duration::from_millis(1_500), 4 << 30);
         assert_eq!(
-            said,
+            text,
             "2 s: 3000000 states of about 12000000 (2.0 million/s), depth 12, 5 of 4096 MiB"
         );
     }

@@ -65,17 +65,17 @@ pub fn check(file: ProgramFile, request: &Request) -> Result<Status, String> {
         .report(begun.elapsed().as_secs_f64())
         .map_err(error_message)?;
     drop(watch);
-    let words = (!request.json).then(|| words(&report));
+    let text = (!request.json).then(|| format_report(&report));
     conclude(
         &report,
-        words,
+        text,
         request.save.as_deref(),
         report.scenario.as_deref(),
     )?;
     Ok(Status::of_verdict(report.verdict, report.vacuous.is_some()))
 }
 
-fn words(report: &Report) -> String {
+fn format_report(report: &Report) -> String {
     let about = &report.about;
     let mut text = format!("{}: {}\n", about.program, about.scope);
     for covered in about.covered.iter().filter(|_| report.vacuous.is_none()) {

@@ -6,8 +6,8 @@ use paxos_playground::protocol::ProtocolName;
 use paxos_playground::question::{About, AboutModel, Report, Step, violation};
 
 /// Describes the model, the verdict and the counterexample, and where the counterexample was `saved`.
-pub fn words(report: &Report, saved: Option<&Path>) -> String {
-    let mut text = describe_model(report.about) + &verdict(report) + &figures(report);
+pub fn format_report(report: &Report, saved: Option<&Path>) -> String {
+    let mut text = describe_model(report.about) + &verdict(report) + &statistics(report);
     if report.steps.is_some() {
         text += &format!("\n{}", numbered(&report.trace));
     }
@@ -143,7 +143,7 @@ fn verdict(report: &Report) -> String {
     }
 }
 
-fn figures(report: &Report) -> String {
+fn statistics(report: &Report) -> String {
     let Report {
         distinct,
         generated,

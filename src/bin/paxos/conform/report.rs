@@ -14,7 +14,7 @@ use crate::file::open;
 /// The URL at which `script/server` serves the page.
 const PAGE: &str = "http://127.0.0.1:8080/#";
 /// The maximum length of a quoted line, in characters.
-const QUOTED: usize = 200;
+const MAX_QUOTED: usize = 200;
 
 /// A file name, the unit in which the file is counted (such as “line”), and a position in that unit.
 type Location<'a> = (&'a str, &'a str, u32);
@@ -100,7 +100,7 @@ fn quotes<'a>(locations: impl Iterator<Item = Location<'a>>) -> BTreeMap<(&'a st
                     let text = String::from_utf8_lossy(line);
                     // Skip a lone brace, which is the first line of a pretty-printed object.
                     let text = Some(text.trim()).filter(|text| text.len() > 2);
-                    quotes.extend(text.map(|text| ((file, number), shorten(text, QUOTED))));
+                    quotes.extend(text.map(|text| ((file, number), shorten(text, MAX_QUOTED))));
                 }
             }
             bytes.clear();

@@ -119,11 +119,11 @@ pub fn explanation(
     text
 }
 
-/// Saves the counterexample if `--save` is given, and prints the result even if saving fails. `words` is the result as
-/// text, or `None` for JSON.
+/// Saves the counterexample if `--save` is given, and prints the result even if saving fails. `as_text` is the result
+/// as text, or `None` for JSON.
 pub fn conclude(
     report: &impl serde::Serialize,
-    words: Option<String>,
+    as_text: Option<String>,
     target: Option<&Path>,
     scenario: Option<&str>,
 ) -> Result<(), String> {
@@ -134,8 +134,8 @@ pub fn conclude(
         .iter()
         .flatten()
         .map(|path| format!("\nsaved: {path}; replay it with `paxos run {path}`\n"));
-    print(&match words {
-        Some(words) => words + &String::from_iter(hint),
+    print(&match as_text {
+        Some(as_text) => as_text + &String::from_iter(hint),
         None => serde_json::to_string(report).expect("strings and numbers are always JSON") + "\n",
     })?;
     saved.transpose().map(drop)

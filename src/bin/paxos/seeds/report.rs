@@ -11,11 +11,11 @@ use serde::Serialize;
 use serde_json::{Map, Value};
 
 use super::super::screen::{ASIDE, Output, PLAIN};
-use super::super::summary::{Summary, in_words, is_expected, wanted};
+use super::super::summary::{Summary, expect_json, in_words, is_expected};
 use super::tally::Tally;
 
 /// The maximum number of seeds or values in each list.
-const NAMED: usize = 5;
+const MAX_LISTED: usize = 5;
 
 /// The summary of all runs. Scripts rely on the field names.
 #[derive(Serialize)]
@@ -95,7 +95,7 @@ impl<'a> Logs<'a> {
             unanswered_seeds: tally
                 .unanswered
                 .iter()
-                .take(NAMED)
+                .take(MAX_LISTED)
                 .map(|(seed, _)| *seed)
                 .collect(),
             linearizability: &tally.verdicts,
@@ -105,7 +105,7 @@ impl<'a> Logs<'a> {
     fn print(&self, runs: u64, screen: &mut Output<impl Write>) -> Result<(), String> {
         screen.line(format_args!(
             "slots chosen: {}",
-            self.slots_chosen.words("")
+            self.slots_chosen.describe("")
         ))?;
         if self.unanswered_runs > 0 {
             let seeds: Vec<String> = self.unanswered_seeds.iter().map(u64::to_string).collect();
@@ -114,7 +114,7 @@ impl<'a> Logs<'a> {
                 self.unanswered_commands,
                 self.unanswered_runs,
                 seeds.join(", "),
-                if self.unanswered_runs > NAMED {
+                if self.unanswered_runs > MAX_LISTED {
                     ", …"
                 } else {
                     ""
@@ -166,7 +166,7 @@ impl Spread {
         })
     }
 
-    fn words(&self, unit: &str) -> String {
+    fn describe(&self, unit: &str) -> String {
         let Self {
             min,
             median,
@@ -201,7 +201,7 @@ impl<'a> Report<'a> {
                 seed,
                 expected: is_expected(&scenario.expect, invariant.name()),
             });
-        let replay = tally.missed.iter().take(NAMED);
+        let replay = tally.missed.iter().take(MAX_LISTED);
         let replay = replay.map(|&seed| Replay::of(source, scenario, seed));
         Ok(Self {
             event: "seeds",
@@ -216,12 +216,12 @@ impl<'a> Report<'a> {
             messages_to_choose: Spread::of(&tally.messages),
             log: Logs::of(tally),
             violations: violations.collect(),
-            expect: wanted(&scenario.expect),
+            expect: expect_json(&scenario.expect),
             missed: tally.missed.len(),
             replay: replay.collect::<Result<_, _>>()?,
             stopped: tally.stopped.len(),
             stopped_after: limit.events,
-            stopped_seeds: &tally.stopped[..tally.stopped.len().min(NAMED)],
+            stopped_seeds: &tally.stopped[..tally.stopped.len().min(MAX_LISTED)],
             met: tally.missed.is_empty() && tally.stopped.is_empty() && left == 0,
             expected: in_words(&scenario.expect),
         })
@@ -239,12 +239,12 @@ impl<'a> Report<'a> {
             "seeds {first} to {last}: {chose} of {runs} runs chose a value"
         ))?;
         if let Some(time) = &self.time_to_choose {
-            screen.line(format_args!("time to choose: {}", time.words(" ms")))?;
+            screen.line(format_args!("time to choose: {}", time.describe(" ms")))?;
         }
         if let Some(messages) = &self.messages_to_choose {
             screen.line(format_args!(
                 "messages sent by then: {}",
-                messages.words("")
+                messages.describe("")
             ))?;
         }
         if let Some(log) = &self.log {
@@ -269,7 +269,7 @@ impl<'a> Report<'a> {
             let events = self.stopped_after;
             screen.line(format_args!(
                 "incomplete: {stopped} of {runs} runs had not ended after {events} events: seed {seeds}{}",
-                if stopped > NAMED { ", …" } else { "" }
+                if stopped > MAX_LISTED { ", …" } else { "" }
             ))?;
         }
         if self.left > 0 {
@@ -288,15 +288,15 @@ impl<'a> Report<'a> {
 
     /// Prints how often each value was chosen and each invariant violated, and how many runs failed an expectation.
     fn outcomes(&self, screen: &mut Output<impl Write>) -> Result<(), String> {
-        for Chosen { value, runs } in self.values.iter().take(NAMED) {
+        for Chosen { value, runs } in self.values.iter().take(MAX_LISTED) {
             screen.line(format_args!(
                 "chosen: “{}” in {runs} of {} runs",
                 shorten_value(value),
                 self.runs
             ))?;
         }
-        if self.values.len() > NAMED {
-            let more = self.values.len() - NAMED;
+        if self.values.len() > MAX_LISTED {
+            let more = self.values.len() - MAX_LISTED;
             screen.line(format_args!(
                 "{more} other values were chosen, none more often than these"
             ))?;
