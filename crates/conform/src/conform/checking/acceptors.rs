@@ -4,7 +4,10 @@
 //! vote, and never votes between *c* and *p*. Safety rests on that claim alone, so only the claim is checked. Any
 //! variant of Paxos that keeps the claim is safe, in any combination with others.
 //!
-//! Entries of the trace are passed by their index, usually called `at`.
+//! An *entry* is one step of the trace. It is passed by its index, usually called `at`, which is also the last column
+//! (`row[3]`) of the [`Index`]'s tables of steps. A *decision* is one slot of one independent run (*instance*) of the
+//! protocol. A *finding* is a step that the trace does not justify, and it is *certain* if no missing line could
+//! explain it. The last argument of `findings.add` says whether it is.
 
 use std::ops::Range;
 
@@ -42,6 +45,7 @@ pub fn check(index: &Index, findings: &mut Findings) {
         for &at in index.entries_of(participant) {
             let entry = index.trace.entry(at);
             match entry.step {
+                // A promise without a group is a retransmission.
                 Step::Promise { ballot, .. } if index.group[at as usize] != NONE => {
                     acceptor.promise(at, entry, ballot)
                 }
@@ -74,10 +78,12 @@ impl Acceptor<'_, '_> {
         self.raising.last().map(|(ballot, _)| *ballot)
     }
 
+    /// Checks a promise: it must report the acceptor's highest vote below its ballot, and no vote that was never cast.
     fn promise(&mut self, at: u32, entry: &Entry, ballot: Ballot) {
         let (trace, promised) = (self.index.trace, self.promised());
         if Some(ballot) <= promised.max(self.voted) {
-            // If votes do not raise the promise, only earlier promises count.
+            // Promising a ballot that is not the highest so far is a safe variant. Under `KeepsHighestVote`, a vote
+            // does not raise the promise, so only earlier promises count.
             let keeps = trace.header.allowed.contains(&Variant::KeepsHighestVote);
             let floor = if keeps {
                 promised
@@ -92,6 +98,7 @@ impl Acceptor<'_, '_> {
             self.findings.variant(variant, at);
         }
         if Some(ballot) >= promised {
+            // A promise covers its slot and all later ones, so it replaces the promises that begin there or later.
             while self
                 .covering
                 .pop_if(|(_, other)| trace.entry(*other).slot >= entry.slot)
@@ -105,6 +112,7 @@ impl Acceptor<'_, '_> {
             if let Some(vote) = hidden {
                 self.blame_hidden(at, reports, vote);
             }
+            // Of the reported votes that were not cast, blame the first certain one, or else the first.
             let mut unseen = (0..)
                 .zip(reports)
                 .filter_map(|(place, report)| Some((place, self.uncast(at, entry, *report)?)));
@@ -128,12 +136,15 @@ impl Acceptor<'_, '_> {
                 .votes
                 .start(&[by, index.trace.decision(instance, slot)])
         };
+        // Given the rows of slots with no reported vote, returns a vote among them that is below the promised ballot.
         let unreported = |rows: Range<usize>| {
             let [_, decision, lowest, _] = index.votes.get(self.lowest.within(index, rows)?);
             index
                 .vote_below(self.by, decision, rank(ballot), NONE)
                 .filter(|_| lowest < rank(ballot))
         };
+        // For each reported slot, check the unreported slots before it, and then whether its report is the highest
+        // vote. `next` is the first slot that is not checked yet. A limit of `NONE` admits votes on any line.
         let mut next = entry.slot;
         for same in reports
             .chunk_by(|one, other| one.slot == other.slot)
@@ -156,6 +167,7 @@ impl Acceptor<'_, '_> {
             }
             next = slot + 1;
         }
+        // Check the slots after the last reported one.
         let end = index.trace.decisions_of(instance).len() as u32 + 1;
         (next < end)
             .then(|| unreported(row_of(next)..row_of(end)))
@@ -167,6 +179,7 @@ impl Acceptor<'_, '_> {
         let (index, trace) = (self.index, self.index.trace);
         let (vote, promise) = (trace.entry(hidden), trace.entry(at));
         let reported = highest(reports, vote.slot).map(|vote| vote.ballot);
+        // If no unreported vote precedes the promise, the vote came later and is at fault.
         let earlier = index.vote_below(
             self.by,
             trace.decision_of(vote),
@@ -213,6 +226,7 @@ impl Acceptor<'_, '_> {
         if cast.is_some_and(|cast| cast < at || may_follow(cast)) {
             return None;
         }
+        // Reporting a value that the acceptor has already learned is a safe variant.
         if index
             .learns
             .with(&[decision, participant.node, vote.value.0])
@@ -222,6 +236,8 @@ impl Acceptor<'_, '_> {
             self.findings.variant(Variant::ReportsLearned, at);
             return None;
         }
+        // No missing line could hold the vote if its ballot carries another value, or if another value was chosen by
+        // then, unless the reported value is chosen too.
         let is_choice = index
             .choices
             .with(&[decision, vote.value.0, rank(vote.ballot)])
@@ -246,6 +262,7 @@ impl Acceptor<'_, '_> {
         Some(is_impossible || trace.header.is_complete() && !may_be_learned)
     }
 
+    /// Checks a vote. One below the acceptor's highest ballot is a retransmission, a safe variant or a broken promise.
     fn vote(&mut self, at: u32, entry: &Entry, vote: Vote) {
         let (index, trace) = (self.index, self.index.trace);
         let highest = self.promised().max(self.voted);
@@ -254,6 +271,7 @@ impl Acceptor<'_, '_> {
         if Some(vote.ballot) >= highest {
             return;
         }
+        // A vote that the acceptor has logged before is a retransmission.
         let mut same = index.votes.with(&[
             self.by.0.into(),
             trace.decision_of(entry),
@@ -262,6 +280,7 @@ impl Acceptor<'_, '_> {
         if same.next().is_some_and(|row| row[3] < at) {
             return;
         }
+        // The last of these is the highest promise that covers the vote's slot.
         let covering = &self.covering[..self
             .covering
             .partition_point(|(_, promise)| trace.entry(*promise).slot <= entry.slot)];
@@ -278,9 +297,10 @@ impl Acceptor<'_, '_> {
     }
 
     /// Checks a vote in a ballot below an earlier promise. That is allowed if the vote was cast before the promise and
-    /// only logged after it.
+    /// only logged after it, or is a retransmission.
     fn below_promise(&mut self, at: u32, entry: &Entry, vote: Vote, promise: u32) {
         let (index, trace) = (self.index, self.index.trace);
+        // Returns `None` if a promise's line says nothing about this slot, and `Some(None)` if it reports no vote.
         let reported = |promise: u32| {
             let promise = trace.entry(promise);
             trace
@@ -291,6 +311,8 @@ impl Acceptor<'_, '_> {
         if reported(promise) == Some(Some(vote)) {
             return;
         }
+        // The acceptor's first promise above the vote's ballot. If it or `promise` reports no vote or a lower one, this
+        // vote cannot have come before.
         let first = self.raising[self
             .raising
             .partition_point(|(ballot, _)| *ballot <= vote.ballot)]
@@ -301,8 +323,8 @@ impl Acceptor<'_, '_> {
         if let Some(promise) = [first, promise].into_iter().find(denies) {
             return self.findings.add(at, Reason::BelowPromise(promise), true);
         }
-        // The promise happened after the vote that it reports. If that vote is logged here or later, this one preceded
-        // the promise too.
+        // A promise happens after the vote that it reports. If that reported vote is logged here or later, the lines
+        // are out of order, so the vote being checked may have preceded the promise too.
         if [first, promise]
             .into_iter()
             .any(|its| index.late_vote(its, entry.slot) >= Some(at))
@@ -318,6 +340,7 @@ impl Acceptor<'_, '_> {
             .is_some();
         let is_first =
             reported(promise).is_none() && has_phase_1 && trace.header.complete.is_none();
+        // The order of two lines is certain only within one file.
         let is_ordered =
             trace.source.file_of(entry.line) == trace.source.file_of(trace.entry(promise).line);
         self.findings.add(
@@ -339,6 +362,8 @@ impl Lowest {
         } else {
             0
         };
+        // The second half has a leaf for each row. Node i holds the row with the lower ballot (column 2) of nodes 2i
+        // and 2i + 1.
         let mut tree: Vec<u32> = (0..count).map(|_| 0).chain(0..count as u32).collect();
         for node in (1..count).rev() {
             tree[node] = std::cmp::min_by_key(tree[2 * node], tree[2 * node + 1], |&row| {
@@ -348,10 +373,12 @@ impl Lowest {
         Self(tree)
     }
 
+    /// Returns the row with the lowest ballot in a range, unless the range is empty.
     fn within(&self, index: &Index, rows: Range<usize>) -> Option<usize> {
         // Single-decree traces have no tree: their range is one decision, whose first row has the lowest ballot.
         let mut lowest = rows.clone().next()?;
         let count = self.0.len() / 2;
+        // Climb from the leaves, and take each node at an edge whose parent would reach outside the range.
         let (mut left, mut right) = (rows.start + count, rows.end + count);
         while count > 0 && left < right {
             for node in [

@@ -1,11 +1,13 @@
 //! Finds a causal order of a trace's steps: one in which every step follows the steps that justify it.
 //!
 //! A proposal or vote needs a quorum of promises that allows its value, and a `learn` step needs a quorum of votes.
-//! Each *participant* (one process in one instance of the protocol) takes its own steps in their logged order.
+//! Each *participant* (one process in one independent run of the protocol) takes its own steps in their logged order.
 //!
 //! A message stays sent, so a justified step stays justified. No search is needed: each participant takes its next step
 //! as soon as it can, and otherwise waits until another promise is given or a value is chosen. If all participants are
 //! stuck, no other order would have helped.
+//!
+//! An *entry* is one step, passed by its index `at`. A *decision* is one slot of one run of the protocol.
 
 use std::collections::HashMap;
 
@@ -65,6 +67,7 @@ impl Order {
         for [.., proposal] in index.choices.iter(0..index.choices.len()) {
             walk.awaits_votes[proposal as usize] = true;
         }
+        // Go through the file. A participant that is already stuck at an earlier entry goes on only when it is woken.
         for (at, entry) in (0..).zip(&trace.entries) {
             if walk.order.head(index, entry.participant) == Some(at) {
                 walk.advance(entry.participant, at);
@@ -82,20 +85,24 @@ impl Order {
     }
 }
 
+/// The state of building an [`Order`].
 struct Walk<'a, 'b> {
     index: &'a Index<'a>,
     proposers: &'b mut Proposers,
     findings: &'b mut Findings,
     order: Order,
+    /// For each entry, whether it is a violation whatever the quorums are and whichever lines are missing.
     is_wrong: Vec<bool>,
-    /// The heads of the linked lists of waiting participants: one list for each ballot's promises, and then one for
-    /// each decision. `next_waiting` has the links.
+    /// The heads of the linked lists of waiting participants. A ballot's list, for those that need its promises, is at
+    /// the ballot's first row in [`Index::promises`]. After those comes a list for each decision, for the learners.
     waiting: Vec<u32>,
+    /// For each waiting participant, the next one in its list.
     next_waiting: Vec<u32>,
-    /// For each ballot, the lowest slot that a quorum of its promises is known to cover.
+    /// For each ballot, indexed as in `waiting`, the lowest slot that a quorum of its promises is known to cover.
     covered: Vec<u32>,
-    /// For each proposal, whether it will be chosen but is not yet. `voters` has its votes so far.
+    /// For each proposal, whether it will be chosen but is not yet.
     awaits_votes: Vec<bool>,
+    /// The votes so far for the proposals that await votes.
     voters: HashMap<Proposal, ProcessSet>,
     /// The participants that were woken and can try their next step again.
     woken: Vec<u32>,
@@ -129,6 +136,7 @@ impl Walk<'_, '_> {
         }
     }
 
+    /// Empties a waiting list, so that its participants try again.
     fn wake(&mut self, list: usize) {
         let mut participant = std::mem::replace(&mut self.waiting[list], NONE);
         while participant != NONE {
@@ -137,7 +145,9 @@ impl Walk<'_, '_> {
         }
     }
 
+    /// Takes an entry's step, if the steps that are ordered so far justify it.
     fn step(&mut self, at: u32, entry: &Entry) -> Result<(), Stuck> {
+        // `group` is a promise's waiting list, or the proposal of a `propose` or `accept` step.
         let (index, group) = (self.index, self.index.group[at as usize]);
         let decision = index.trace.decision_of(entry);
         let decision_list = index.promises.len() + decision as usize;
@@ -159,6 +169,7 @@ impl Walk<'_, '_> {
             }
             Step::Learn { value } => {
                 let first = self.order.chosen[decision as usize];
+                // In a faulty run, a later proposal may have chosen another value than the first.
                 let is_chosen = first != NONE
                     && (index.proposal(first).1.value == value
                         || index
@@ -174,6 +185,7 @@ impl Walk<'_, '_> {
         Ok(())
     }
 
+    /// Counts a vote, and returns whether it is the one that gets the proposal chosen.
     fn completes_quorum(&mut self, proposal: Proposal, by: ProcessId) -> bool {
         let quorums = self.index.trace.quorums(self.index.proposal(proposal).0);
         if !self.awaits_votes[proposal as usize] || !quorums.is_acceptor(by) {
@@ -198,6 +210,8 @@ impl Walk<'_, '_> {
         ) {
             let instance = index.trace.participant(entry).instance;
             let list = index.promises.range(&[instance, rank(vote.ballot)]).next();
+            // A shortcut: if the slot has no rival value, any quorum of promises will do, and an earlier slot has shown
+            // that the ballot has one.
             let is_covered = list.is_some_and(|list| self.covered[list] <= entry.slot)
                 && self.proposers.is_unopposed[at]
                 && index.trace.header.changes.is_empty();

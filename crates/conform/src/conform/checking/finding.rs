@@ -1,4 +1,5 @@
-//! Findings: the steps that a trace does not justify, each with the reason and whether it is certainly a violation.
+//! Findings: the steps that a trace does not justify, each with the reason and whether it is certainly a violation. An
+//! *entry* is one step of the trace, and a *proposal* is a value that a ballot carries in one slot.
 
 use super::index::Proposal;
 use crate::conform::reading::variant::Variant;
@@ -23,7 +24,7 @@ pub enum Reason {
     Circular,
     /// The step learns a value that is not chosen.
     NotChosen,
-    /// The step learns a value other than the one that this entry learns, or that its proposal has chosen.
+    /// The step learns a value that conflicts with this entry: another `learn`, or a step of a proposal that is chosen.
     Disagrees(u32),
     /// By the timestamps, the step learns a value before this vote completes the quorum.
     LearnedEarly(u32),
@@ -37,7 +38,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Returns whether the finding holds whatever the quorums are.
+    /// Returns whether the finding holds whatever the quorums are, because it needs no counting of promises or votes.
     pub fn is_local(self) -> bool {
         matches!(
             self,
@@ -65,7 +66,7 @@ pub struct Findings {
     pub all: Vec<Finding>,
     /// Each variant that the trace shows, with the first entry that shows it.
     pub variants: Vec<(Variant, u32)>,
-    /// How many promises were assumed, with `--partial`.
+    /// How many missing promises were assumed to have been given, as `--partial` allows.
     pub assumed: usize,
 }
 

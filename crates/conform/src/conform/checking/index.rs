@@ -1,8 +1,8 @@
 //! Sorted tables of a trace's steps, which answer the validator's queries in logarithmic time.
 //!
-//! An *entry* is one step of the trace, passed by its index. An *instance* is one independent run of the protocol, and
-//! a *participant* is one process in one instance. A *decision* is one slot of one instance. A *proposal* is a value
-//! that a ballot carries for a decision.
+//! An *entry* is one step of the trace ([`Log`]), passed by its index. An *instance* is one independent run of the
+//! protocol, and a *participant* is one process in one instance. A *decision* is one slot of one instance. A *proposal*
+//! is a value that a ballot carries for a decision. In the tables, a ballot is its [`rank`] among the trace's ballots.
 
 use std::ops::Range;
 
@@ -22,8 +22,9 @@ pub type Proposal = u32;
 #[derive(Debug)]
 pub struct Index<'a> {
     pub trace: &'a Log,
-    /// The entries grouped by participant. `begins` has the start of each group.
+    /// The entries, grouped by participant.
     order: Vec<u32>,
+    /// Where each participant's entries begin in `order`, and where the last one's end.
     begins: Vec<u32>,
     /// Acceptor, decision, ballot and entry of each vote, without retransmissions.
     pub votes: Rows,
@@ -97,6 +98,7 @@ impl<'a> Index<'a> {
         ] {
             rows.sort();
         }
+        // Drop retransmitted votes: rows that differ from the previous one only in their entry.
         let mut last = [NONE; 4];
         index
             .votes
@@ -106,9 +108,12 @@ impl<'a> Index<'a> {
         index
     }
 
+    /// Drops the retransmitted promises, and fills in `group` for all promises.
     fn group_promises(&mut self) {
         let (trace, group) = (self.trace, &mut self.group);
         let (mut last, mut first, mut retained) = ([NONE; 4], 0, 0);
+        // `first` is the current ballot's first retained row, and `answers` has the current acceptor's distinct
+        // promises for that ballot.
         let mut answers: Vec<&Entry> = Vec::new();
         self.promises.retain(|row| {
             let entry = trace.entry(row[3]);
@@ -131,6 +136,7 @@ impl<'a> Index<'a> {
         });
     }
 
+    /// Numbers the proposals, fills in `group` for their entries, and collects the chosen ones in `choices`.
     fn group_proposals(&mut self) {
         let mut last = [NONE; 4];
         for (at, row) in (0..).zip(self.proposal_rows.iter(0..self.proposal_rows.len())) {
@@ -207,7 +213,8 @@ impl<'a> Index<'a> {
         own.or_else(|| entries.next()).unwrap_or(0)
     }
 
-    /// Returns the votes for a proposal, as acceptors and entries.
+    /// Returns the votes for a proposal, as acceptors and entries. Only the acceptors of its slot's configuration
+    /// count.
     pub fn votes_for(&self, proposal: Proposal) -> impl Iterator<Item = (ProcessId, u32)> + '_ {
         self.entries(proposal).filter_map(|at| {
             let entry = self.trace.entry(at);
@@ -224,7 +231,7 @@ impl<'a> Index<'a> {
         self.votes_for(proposal).map(|(by, _)| by).collect()
     }
 
-    /// Returns whether a quorum of the previous configuration has promised an entry's ballot.
+    /// Returns whether a quorum of the acceptors from before the last membership change has promised an entry's ballot.
     pub fn has_old_promises(&self, at: u32) -> bool {
         let trace = self.trace;
         trace.quorums_before(at).is_some_and(|old| {
@@ -265,7 +272,7 @@ impl<'a> Index<'a> {
     }
 
     /// Returns the entry of an acceptor's highest vote below a ballot, among the votes that it logged before entry
-    /// `before`.
+    /// `before`. Passing [`NONE`] lifts either limit.
     pub fn vote_below(
         &self,
         by: ProcessId,
@@ -275,6 +282,8 @@ impl<'a> Index<'a> {
     ) -> Option<u32> {
         let rows = self.votes.range(&[by.0.into(), decision]);
         let mut end = self.votes.partition(rows.clone(), |row| row[2] < ballot);
+        // If that vote is logged too late, search by entry. This assumes that the acceptor's ballots rise with its
+        // lines, so the result is checked again below.
         if end > rows.start && self.votes.get(end - 1)[3] > before {
             end = self.votes.partition(rows.start..end, |row| row[3] < before);
         }
@@ -309,6 +318,7 @@ impl<'a> Index<'a> {
                 });
                 continue;
             }
+            // The acceptor may have reported its highest vote below this ballot, or its highest vote of all. List both.
             let [below, any] = [rank(ballot), NONE]
                 .map(|ballot| self.vote_below(by, self.trace.decision(instance, slot), ballot, at));
             for vote in [Some(below), (any != below).then_some(any)]
@@ -346,6 +356,7 @@ impl<'a> Index<'a> {
 
     /// Returns a proposal that has chosen any other value.
     pub fn other_choice(&self, decision: u32, value: Value) -> Option<Proposal> {
+        // The rows are sorted by value, so if any has another value, the first or the last does.
         let mut choices = self.choices.with(&[decision]);
         let other = [choices.next(), choices.next_back()]
             .into_iter()
@@ -366,6 +377,7 @@ pub fn last_vote(index: &Index, before: u32, slot: u32) -> Option<u32> {
         .find(|&at| at < before && is_vote(index.trace.entry(at)))
 }
 
+/// Returns [`Index::order`] and [`Index::begins`], by a counting sort.
 fn group_by_participant(trace: &Log) -> (Vec<u32>, Vec<u32>) {
     let mut begins = vec![0; trace.participants.len() + 1];
     for entry in &trace.entries {

@@ -7,6 +7,7 @@ use crate::base::{Ballot, ProcessId, ProcessSet, Quorum, Value, Vote};
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Promise {
     pub by: ProcessId,
+    /// The index of the promise's step in the trace.
     pub entry: u32,
     /// The vote that the promise reports.
     pub vote: Option<Vote>,
@@ -15,6 +16,7 @@ pub struct Promise {
 /// The reason why a set of promises does not allow a value.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Obstacle {
+    /// The promises are not a quorum.
     TooFew {
         have: u16,
         need: u16,
@@ -32,6 +34,7 @@ fn ceiling(promises: &[Promise], value: Value) -> Option<Ballot> {
         .max()
 }
 
+/// Returns the promises that report no vote, or one up to this ballot.
 fn up_to(promises: &[Promise], ballot: Option<Ballot>) -> impl Iterator<Item = &Promise> {
     promises
         .iter()
@@ -40,6 +43,7 @@ fn up_to(promises: &[Promise], ballot: Option<Ballot>) -> impl Iterator<Item = &
 
 /// Checks that some quorum of these promises reports no vote, or its highest vote for this value.
 pub fn allows(promises: &[Promise], value: Value, quorum: &Quorum) -> Result<(), Obstacle> {
+    // Leave out the promises that report a vote above the value's highest. The rest must still be a quorum.
     if quorum.is_filled_by(
         &up_to(promises, ceiling(promises, value))
             .map(|promise| promise.by)
@@ -66,6 +70,7 @@ pub fn leading_to(promises: &[Promise], value: Value, quorum: &Quorum) -> Vec<Pr
         .iter()
         .filter(is_binding)
         .find(|promise| promise.vote.map(|vote| vote.ballot) == ceiling);
+    // Prefer a quorum that reports no vote, and then one whose highest vote is for the value.
     let free = until_filled(&mut up_to(promises, None), quorum);
     let bound = || {
         until_filled(
@@ -73,7 +78,8 @@ pub fn leading_to(promises: &[Promise], value: Value, quorum: &Quorum) -> Vec<Pr
             quorum,
         )
     };
-    // A proposer that breaks the rule sends as soon as it has a quorum.
+    // If no quorum allows the value, the proposer has broken the rule. It then hears from every acceptor that has
+    // promised.
     let broken = || {
         until_filled(&mut promises.iter(), quorum)
             .map(|_| promises.iter().map(|promise| promise.by).collect())
@@ -81,6 +87,7 @@ pub fn leading_to(promises: &[Promise], value: Value, quorum: &Quorum) -> Vec<Pr
     free.or_else(bound).or_else(broken).unwrap_or_default()
 }
 
+/// Returns the acceptors of the first promises that form a quorum, or `None` if there are too few.
 fn until_filled(
     promises: &mut dyn Iterator<Item = &Promise>,
     quorum: &Quorum,

@@ -1,8 +1,10 @@
 //! Checks the proposer's rules in a trace: one value per ballot, a quorum of promises, and the value of the highest
 //! reported vote.
 //!
-//! A *proposal* is a value that a ballot carries in one slot, as seen in `propose` and `accept` lines. A *finding* is a
-//! step that the trace does not justify.
+//! A *proposal* is a value that a ballot carries in one *decision* (one slot of one independent run, or *instance*, of
+//! the protocol), as seen in `propose` and `accept` lines. Its *author* is the step (*entry*) to blame for it. A
+//! *finding* is a step that the trace does not justify. It is *certain* if no missing line could explain it, which the
+//! last argument of `findings.add` says.
 
 use std::collections::HashSet;
 
@@ -61,6 +63,7 @@ impl Proposers {
             let lowest = &mut this.lowest[trace.participant(entry).instance as usize];
             *lowest = entry.step.ballot().map_or(NONE, rank).min(*lowest);
         }
+        // If a promise reports a vote that is not in the trace, there may be values that no proposal shows.
         let reports_others = findings
             .all
             .iter()
@@ -80,6 +83,8 @@ impl Proposers {
         this
     }
 
+    /// Reports those of one decision's proposals that share a ballot, or that overwrite a value which phase 1 must have
+    /// found.
     fn compare(
         &mut self,
         index: &Index,
@@ -88,7 +93,7 @@ impl Proposers {
     ) {
         let quorums = index.trace.quorums(index.proposal(proposals.start).0);
         // `holder` is the first proposal of the current ballot. `binding` is the lowest proposal that every phase 1
-        // quorum has to report.
+        // quorum has to report, because the acceptors that did not vote for it are not a quorum.
         let (mut holder, mut binding) = (proposals.start, None::<Proposal>);
         for proposal in proposals {
             let vote = index.proposal(proposal).1;
@@ -140,6 +145,8 @@ impl Proposers {
             return;
         };
         let instance = index.trace.participant(index.trace.entry(author)).instance;
+        // The lowest ballot may skip phase 1, as a safe variant. That it is the lowest possible one, and not just the
+        // lowest in the trace, is known only if its round is 0 or the variant is declared.
         let is_first = promises.is_empty()
             && self.lowest[instance as usize] == rank(vote.ballot)
             && !index.has_old_promises(author);
@@ -166,8 +173,8 @@ impl Proposers {
                             || has_every_answer(index, findings, &promises, author)
                     }
                 };
-                // In a trace without promises, every ballot has too few. Only the earliest can be reported, so skip the
-                // rest.
+                // In a trace without promises, every ballot has too few. Only the earliest such finding will be
+                // reported, so skip the later ones.
                 let is_routine = !is_certain && matches!(obstacle, Obstacle::TooFew { .. });
                 if !is_routine || author < self.first_with_too_few_promises {
                     findings.add(author, Reason::Unjustified, is_certain);
@@ -181,7 +188,8 @@ impl Proposers {
             };
     }
 
-    /// With `--partial`, assumes that the other acceptors promised and reported their last votes, if that is enough.
+    /// With `--partial`, assumes that the other acceptors promised and reported their last votes. Returns whether that
+    /// allows the proposal.
     fn assume(
         &mut self,
         index: &Index,
@@ -210,6 +218,7 @@ impl Proposers {
             .chain(missing(quorums, promises).iter().map(promise))
             .collect();
         let is_enough = allows(&all, vote.value, quorum).is_ok();
+        // Count each ballot's assumed promises once, however many slots need them.
         if is_enough && assumed.insert((index.trace.participant(entry).instance, rank(vote.ballot)))
         {
             let (have, need) = quorum.count(&promises.iter().map(|promise| promise.by).collect());
@@ -255,8 +264,9 @@ pub fn promises_in_time(index: &Index, at: u32, why: Reason) -> Vec<Promise> {
     promises
 }
 
-/// Returns whether the trace has every acceptor's report for a ballot. A late promise may be a repetition of a missing
-/// one, and acceptors that answer lower ballots may have promised again with a newer vote.
+/// Returns whether the trace has every acceptor's report for a ballot, so that no missing promise could allow another
+/// value. A promise that reports a vote in this ballot or later does not count, because it may repeat a missing one.
+/// Nothing counts if acceptors answer lower ballots, because they may have promised again with a newer vote.
 fn has_every_answer(index: &Index, findings: &Findings, promises: &[Promise], author: u32) -> bool {
     let ballot = index.vote(author).ballot;
     let mut first = promises.to_vec();

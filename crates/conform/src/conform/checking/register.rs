@@ -6,7 +6,8 @@ use crate::base::Value;
 use super::index::Index;
 use crate::conform::reading::tables::NONE;
 
-/// A proposal with the value `new`, where Paxos requires it to adopt `old`.
+/// A proposal with the value `new`, where Paxos requires it to adopt `old`. `entry` is the index of its step in the
+/// trace.
 #[derive(Clone, Copy, Debug)]
 pub struct Overwrite {
     pub entry: u32,
@@ -21,6 +22,8 @@ pub fn is_register(index: &Index, Overwrite { entry, old, new }: Overwrite) -> b
     let entry = trace.entry(entry);
     let has_key = trace.instances[trace.participant(entry).instance as usize].key != NONE;
     let (old, new) = (trace.value(old), trace.value(new));
+    // The new value looks derived if it is a larger number, replaces `null`, is an object or a list, or extends the old
+    // text.
     let is_successor = match (old.parse::<i128>(), new.parse::<i128>()) {
         (Ok(old), Ok(new)) => new > old,
         _ => {
@@ -29,6 +32,7 @@ pub fn is_register(index: &Index, Overwrite { entry, old, new }: Overwrite) -> b
                 || new.starts_with(old.trim_end_matches('"'))
         }
     };
+    // The distinct chosen values. The rows are sorted by value, which is column 1.
     let mut last = NONE;
     let values = index
         .choices

@@ -1,7 +1,8 @@
-//! Runs all checks on a parsed trace, and picks the finding that the verdict is about.
+//! Runs all checks on a parsed trace ([`Log`]), and picks the finding that the verdict is about.
 //!
 //! A *finding* is a step that the trace does not justify. It is *certain* if no missing line could explain it. One bug
-//! often causes many findings, so the validator prefers a certain one, and a cause to its effects.
+//! often causes many findings, so the validator prefers a certain one, and a cause to its effects. A step is an *entry*
+//! of the trace, and is passed by its index `at`.
 
 use crate::base::Value;
 
@@ -22,7 +23,7 @@ pub enum Conclusion {
     Conforms,
     /// This step is a violation, or may be one.
     Step(Finding),
-    /// This step is the likely cause of a violation that the second finding proves.
+    /// The first finding is the likely cause of a violation that the second finding proves.
     Cause(Finding, Finding),
     /// Every step follows the rules, but the quorums do not intersect and two values are chosen.
     Split,
@@ -30,7 +31,9 @@ pub enum Conclusion {
     Register(Finding),
     /// This line suggests a membership change.
     Membership(u32),
+    /// The trace does not say who the acceptors are.
     NoAcceptors,
+    /// The trace has no promise and no vote.
     NoSteps,
 }
 
@@ -56,11 +59,13 @@ pub struct Validator<'a> {
 }
 
 impl<'a> Validator<'a> {
+    /// Runs all checks. With `is_partial`, promises that are missing from the trace may be assumed.
     pub fn new(trace: &'a Log, is_partial: bool) -> Self {
         let (index, mut findings) = (Index::of(trace), Findings::default());
         acceptors::check(&index, &mut findings);
         let mut proposers = Proposers::new(&index, &mut findings, is_partial);
         let order = Order::of(&index, &mut proposers, &mut findings);
+        // Also examine the proposals that the causal order has not reached.
         for proposal in 0..index.proposals() {
             proposers.examine(&index, &mut findings, proposal);
         }
@@ -80,6 +85,8 @@ impl<'a> Validator<'a> {
     fn add_remaining(&mut self, is_partial: bool) {
         let (trace, header) = (self.trace, &self.trace.header);
         if self.findings.all.is_empty() {
+            // Every step is justified by itself, so one that cannot be ordered depends on later steps. Blame a `learn`
+            // only if nothing else is stuck.
             let stuck = (0..trace.participants.len() as u32)
                 .filter_map(|participant| self.order.head(&self.index, participant));
             let is_learn = |&at: &u32| matches!(trace.entry(at).step, Step::Learn { .. });
@@ -147,6 +154,8 @@ impl<'a> Validator<'a> {
                 } => trace.value(value).trim_matches('"'),
                 _ => "",
             };
+            // Two conflicting values may be the same if one is a prefix of the other, on a last line that may be cut
+            // off.
             let is_start_of =
                 |one: u32, other: u32| is_cut(one) && value(other).starts_with(value(one));
             let may_be_cut = rival.is_some_and(|rival| {
@@ -169,6 +178,8 @@ impl<'a> Validator<'a> {
                 Reason::Variant(_) => 3,
                 _ => 0,
             };
+            // Among certain findings, prefer one at which the causal order has stopped: its process's earlier steps are
+            // all justified.
             let is_reached = self
                 .order
                 .head(&self.index, self.trace.entry(finding.entry).participant)
@@ -188,12 +199,14 @@ impl<'a> Validator<'a> {
             .min_by_key(rank)
     }
 
+    /// Returns what the verdict is about.
     pub fn conclusion(&self) -> Conclusion {
         let (trace, best) = (self.trace, self.best(|_| true));
         if let Some(finding) = best.filter(|&finding| {
             self.overwrite(finding)
                 .is_some_and(|it| is_register(&self.index, it))
         }) {
+            // A register replaces values on purpose, but its acceptors must still follow the rules.
             let other = self.best(|other| other.is_certain && other.why.is_local());
             return other.map_or(Conclusion::Register(finding), Conclusion::Step);
         }
@@ -230,8 +243,9 @@ impl<'a> Validator<'a> {
         }
     }
 
-    /// Returns a vote that seems to have overwritten a higher one. A promise without a `vote` field is assumed to
-    /// report the acceptor's highest vote, so this applies if only the acceptors' latest votes justify the proposal.
+    /// Returns a vote that seems to have overwritten a higher one in its acceptor's state. A promise without a `vote`
+    /// field is assumed to report the acceptor's highest vote. If the proposal of entry `at` is justified only when
+    /// promises report the latest vote instead, that latest vote is the culprit.
     fn overwritten_vote(&self, at: u32) -> Option<Finding> {
         let (trace, index, mut cause) = (self.trace, &self.index, None);
         let mut promises = index.promises_for(at);
@@ -262,7 +276,8 @@ impl<'a> Validator<'a> {
         })
     }
 
-    /// Returns why the promises that a finding rests on do not allow its entry's proposal.
+    /// Returns why the promises do not allow the proposal of entry `at`. For a finding about order or timing (`why`),
+    /// only the promises that came in time count.
     pub fn obstacle(&self, at: u32, why: Reason) -> Option<Obstacle> {
         let mut promises = promises_in_time(&self.index, at, why);
         promises.retain(|promise| {
@@ -293,7 +308,7 @@ impl<'a> Validator<'a> {
         })
     }
 
-    /// Returns the first two proposals that choose different values for one decision.
+    /// Returns the first two proposals that choose different values for one slot.
     pub fn disagreement(&self) -> Option<[Proposal; 2]> {
         let choices = &self.index.choices;
         if !self.trace.knows_quorums() {
@@ -302,6 +317,7 @@ impl<'a> Validator<'a> {
         let mut pairs = choices
             .iter(0..choices.len())
             .zip(choices.iter(0..choices.len()).skip(1));
+        // The columns are the slot's decision, the value, the ballot and the proposal.
         let (one, other) = pairs.find(|(one, other)| one[0] == other[0] && one[1] != other[1])?;
         let one = self.index.choice_of(one[0], Value(one[1]))?;
         Some([one.min(other[3]), one.max(other[3])])

@@ -25,7 +25,8 @@ pub struct Label {
     pub kind: Kind,
     /// The high and low 64 bits of the round, or of the UUID with its timestamp first.
     pub major: [u64; 2],
-    /// For a tuple, the index in the table of tails of its remaining parts, joined by dots.
+    /// For a tuple, its *tail*: the parts after the round, such as the proposer, joined by dots. This is an index into
+    /// the trace's table of tails.
     pub tail: u32,
 }
 
@@ -52,6 +53,7 @@ pub fn read(node: &Node, tails: &mut Texts) -> Result<Option<Label>, &'static st
         _ => flatten(node, &mut parts)?,
     }
     let (first, rest) = parts.split_first().ok_or(SHAPES)?;
+    // An empty or negative round means "no ballot".
     if first.is_empty()
         || first
             .strip_prefix('-')
@@ -90,6 +92,7 @@ fn split<'a>(text: &'a str, parts: &mut Vec<Cow<'a, str>>) {
     }
 }
 
+/// Appends the numbers and strings of a nested value to `parts`, most significant first.
 fn flatten<'a>(node: &'a Node, parts: &mut Vec<Cow<'a, str>>) -> Result<(), &'static str> {
     match &node.json {
         Json::Number(digits) => parts.push(number(digits).ok_or(SHAPES)?),
@@ -113,6 +116,7 @@ fn by_significance(fields: &Object) -> Result<Vec<u32>, &'static str> {
         "node", "proposer", "leader", "server", "replica", "owner", "host", "peer", "uid", "pid",
         "proc", "name",
     ];
+    // An epoch comes first, then the round, then an id, and the proposer's name last.
     let rank = |(name, value): &(Cow<str>, Node)| {
         let name = name.to_ascii_lowercase();
         let is_text = word(value).is_some_and(|text| text.parse::<i128>().is_err());
@@ -131,6 +135,7 @@ fn by_significance(fields: &Object) -> Result<Vec<u32>, &'static str> {
     if is_tied { Err(UNORDERED) } else { Ok(order) }
 }
 
+/// Reads a UUID. Returns `None` if the text is not one, and an error if it has no timestamp.
 fn uuid(text: &str) -> Option<Result<Label, &'static str>> {
     if text.len() != 36 || text.split('-').map(str::len).ne([8, 4, 4, 4, 12]) {
         return None;
@@ -175,6 +180,7 @@ impl Label {
         let bits = match self.kind {
             Kind::Number => return (high << 64 | low).to_string(),
             Kind::Tuple => return format!("{}.{}", high << 64 | low, tails.get(self.tail)),
+            // Undo the reordering in `uuid`, and put the version back.
             Kind::Uuid(1) => {
                 (high & 0xffff_ffff) << 96
                     | (high >> 32 & 0xffff) << 80

@@ -1,7 +1,10 @@
-//! Collects the steps that the readers of all formats find, and builds the parsed trace from them.
+//! Collects the steps that the readers of all formats find, and builds the parsed trace ([`Log`]) from them.
 //!
 //! Names, values and ballots get provisional numbers as they appear. The protocol, the acceptors and the order of
 //! ballots and slots can be determined only once all lines are read.
+//!
+//! An *entry* is one step. A *place* is the `key` and `slot` of a line. An *instance* is one independent run of the
+//! protocol, and a *participant* is one process (*node*) in one instance.
 
 use std::sync::Arc;
 
@@ -38,6 +41,7 @@ pub struct Builder {
     /// The first timestamp's whole part, which is subtracted from all timestamps.
     pub origin: Option<i64>,
     nodes: Texts,
+    /// The parts of ballots that follow the round, such as a proposer's name.
     tails: Texts,
     ballots: Numbered<Label>,
     places: Numbered<Place>,
@@ -125,6 +129,8 @@ impl Builder {
         }
     }
 
+    /// Builds the header and checks the steps against it. Also returns each node's id among the acceptors, if it is
+    /// one.
     fn settle_header(&mut self) -> Result<(Header, Vec<Option<ProcessId>>), LineError> {
         let mut header = self
             .declarations
@@ -161,7 +167,8 @@ impl Builder {
         Ok((header, acceptors))
     }
 
-    /// Checks that each node that promises or votes is an acceptor or plausibly a standby.
+    /// Checks that each node that promises or votes is an acceptor or plausibly a *standby*: a server that answers, but
+    /// is not counted in quorums.
     fn check_node_names(
         &self,
         header: &Header,
@@ -212,6 +219,7 @@ impl Builder {
         Ok(())
     }
 
+    /// Returns the names of the nodes that promise or vote.
     fn seen_acceptors(&self) -> Vec<Arc<str>> {
         let mut seen = Numbered::default();
         for entry in self
@@ -238,7 +246,8 @@ impl Builder {
     /// Infers an undeclared protocol, and checks that either all lines or none have a `key`, and likewise a `slot`.
     /// Otherwise one misspelled field would move a step to another instance or slot.
     fn settle_protocol(&self, header: &mut Header) -> Result<(), LineError> {
-        // The first line without and with each of: a key, a slot in phase 1, a slot after phase 1, a slot in a report.
+        // For each of four cases, the first line without the field (index 0) and with it (index 1). The cases are: 0 a
+        // key, 1 a slot in phase 1, 2 a slot after phase 1, 3 a slot in a reported vote.
         let mut first = [[None; 2]; 4];
         let place = |number: u32| self.places.items()[number as usize];
         let has_slot = |place: Place| matches!(place.slot, Slot::Number | Slot::Text);
@@ -270,6 +279,7 @@ impl Builder {
             named_slot = named_slot.or((own.slot == Slot::Text).then_some(entry.line));
         }
         let [key, early, late, reported] = first;
+        // Slots after phase 1 but never in it mean that one promise covers many slots, as in Multi-Paxos.
         let promises_span_slots = late[1].is_some() && early[0].is_some() && early[1].is_none();
         if !header.is_protocol_declared && (promises_span_slots || self.reports_slots) {
             header.protocol = ProtocolName::MultiPaxos;
@@ -278,6 +288,8 @@ impl Builder {
         if let Some(line) = named_slot.filter(|_| is_multi) {
             return Err((line, "slot must be a whole number in Multi-Paxos".into()));
         }
+        // The lines after phase 1 must agree with the reported votes in Multi-Paxos, and with the lines of phase 1
+        // otherwise.
         let other = if is_multi { reported } else { early };
         let slot = [0, 1].map(|has| late[has].into_iter().chain(other[has]).min());
         for (name, lines) in [("key", key), ("slot", slot)] {
@@ -318,6 +330,7 @@ impl Builder {
     }
 }
 
+/// Removes from all promises the reports that only mean "no vote": those of `zeros` that no acceptor has cast.
 fn drop_zero_votes(trace: &mut Log, mut zeros: Vec<Vote>) {
     zeros.retain(|&vote| {
         !trace
@@ -344,6 +357,7 @@ fn number_places(trace: &mut Log, mut places: Numbered<Place>) {
     // The instance and the slot of each place.
     let mut located = vec![(0, 1); places.items().len()];
     if trace.is_multi() {
+        // Each key is an instance. Its slots are renumbered from 1, in order and without gaps.
         let all = places.into_items();
         let key = |place: &Place| (place.key, place.slot != Slot::None, place.number);
         let mut last: Option<Place> = None;
@@ -381,6 +395,7 @@ fn number_places(trace: &mut Log, mut places: Numbered<Place>) {
             trace.slots.clear();
         }
     } else {
+        // Each place is an instance with one slot. Only Multi-Paxos reads a promise's `from`, so it is ignored here.
         for (number, (instance, _)) in located.iter_mut().enumerate() {
             let place = places.items()[number];
             *instance = if place.slot == Slot::From {
@@ -408,7 +423,8 @@ fn number_places(trace: &mut Log, mut places: Numbered<Place>) {
     }
 }
 
-/// Renumbers the ballots in ascending order. Ties are broken the way the acceptors break them.
+/// Renumbers the ballots in ascending order. A *tie*, between ballots of the same round, is broken the way the
+/// acceptors seem to break it.
 fn order_ballots(trace: &mut Log) {
     let order = |ties| Order {
         ties,
@@ -416,6 +432,7 @@ fn order_ballots(trace: &mut Log) {
         proposers: &trace.header.proposers,
     };
     let mut last = vec![NONE; trace.participants.len()];
+    // Collect the pairs of tied ballots that an acceptor has taken part in one after the other.
     let mut tied = Vec::new();
     for entry in trace
         .entries
@@ -434,6 +451,8 @@ fn order_ballots(trace: &mut Log) {
             tied.push([before, now].map(|number| &trace.ballots[number as usize]));
         }
     }
+    // An acceptor's ballots should rise, so pick the tie-break under which they fall least often, unless the header
+    // declares the order of the proposers.
     let descents = |ties: &Ties| {
         tied.iter()
             .filter(|[one, other]| order(*ties).compare(one, other).is_gt())
@@ -472,6 +491,7 @@ fn order_ballots(trace: &mut Log) {
         .for_each(|report| renumber(&mut report.vote.ballot));
 }
 
+/// Sorts each promise's reported votes by slot and ballot.
 fn sort_reports(trace: &mut Log) {
     for entry in &trace.entries {
         let Step::Promise {

@@ -1,5 +1,5 @@
 //! Distinguishes a trace from a scenario or a saved session by the start of its text. This is the only part of trace
-//! validation that the page itself links.
+//! validation that is compiled into the page itself.
 
 use super::shorthand::is_shorthand;
 
@@ -8,12 +8,14 @@ use super::shorthand::is_shorthand;
 pub fn is_log(begin: &str) -> bool {
     let text = begin.replace('\0', "");
     let has = |marks: &[&str]| marks.iter().any(|mark| text.contains(mark));
+    // A scenario has a version and processes, and a session a version and runs.
     if has(&["\"version\""])
         && has(&["\"processes\"", "\"runs\""])
         && !has(&["\"node\"", "\"acceptors\""])
     {
         return false;
     }
+    // Fragments of JSON and logfmt steps, simulator events, ITF, one JSON object per line, ShiViz, and TLC's output.
     let marks = [
         "\"paxos\":",
         "\"step\"",
@@ -35,5 +37,6 @@ pub fn is_log(begin: &str) -> bool {
     let mut lines = text
         .split(['\n', '\r'])
         .filter(|line| !line.trim().is_empty() && !line.starts_with('`'));
+    // A gzip file begins with the byte 0x1f.
     text.starts_with('\u{1f}') || has(&marks) || lines.next().is_some_and(is_shorthand)
 }

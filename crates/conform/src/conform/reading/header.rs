@@ -16,6 +16,7 @@ use super::variant::Variant;
 
 /// The fields that define quorums, as in scenario files.
 const QUORUM: [&str; 4] = ["phase1", "phase2", "weights", "shape"];
+/// The header's fields that do not define quorums.
 const OTHERS: [&str; 7] = [
     "acceptors",
     "proposers",
@@ -29,6 +30,7 @@ const OTHERS: [&str; 7] = [
 /// The source of the knowledge about the quorums.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Basis {
+    /// An option or a header line declares the acceptors or the quorums.
     Declared,
     /// The format names the acceptors but cannot declare quorums, so majorities are assumed.
     Majorities,
@@ -43,19 +45,20 @@ pub struct Header {
     pub is_protocol_declared: bool,
     /// Quorums refer to acceptors by their positions in this list.
     pub acceptors: Vec<Arc<str>>,
-    /// The quorums of the first configuration.
+    /// The quorums of the first *configuration*: the acceptors before any membership change.
     pub quorums: Quorums,
     /// The later configurations, each with its first slot, in slot order.
     pub changes: Vec<(u64, Quorums)>,
     pub basis: Basis,
     /// The proposers in tie-breaking order: within a round, a later one has the higher ballot.
     pub proposers: Vec<Arc<str>>,
-    /// The declared variants that the simulator has.
+    /// The declared safe variants of Paxos that the simulator can play.
     pub variants: Mutations,
-    /// The declared variants that a trace can show.
+    /// The declared safe variants that the validator can recognize in a trace.
     pub allowed: Vec<Variant>,
     /// Whether every promise and vote is in the trace, or `None` if that is not declared.
     pub complete: Option<bool>,
+    /// Whether all timestamps come from one clock.
     pub has_shared_clock: bool,
     /// Whether an undeclared variant is a violation.
     pub is_strict: bool,
@@ -128,6 +131,7 @@ impl Declarations {
                 one_of(known.into_iter())
             ));
         };
+        // Weights are written as in `A:2,B:1`.
         let json = match name {
             "weights" => {
                 let pairs = text
@@ -217,6 +221,7 @@ impl Declarations {
             match self.lines.iter_mut().find(|(known, _)| *known == name) {
                 None => self.lines.push((name, json)),
                 Some((_, known)) if *known == json => {}
+                // If two headers disagree on whether the trace is complete, it is not.
                 Some((_, known)) if name == "complete" => *known = "false".into(),
                 Some((_, known)) if name == "acceptors" => {
                     let known = parse_start(known).map_err(|problem| problem.why)?.0;
@@ -274,6 +279,7 @@ impl Declarations {
                 .map(|node| Field::alone(node).called(name).bool().map_err(|why| why.0))
                 .transpose()
         };
+        // If only the format's defaults name the acceptors, and no quorum is declared, majorities are merely assumed.
         let (mut acceptors, basis) = match get("acceptors") {
             None if self.line.is_some() => {
                 return Err(
@@ -338,6 +344,7 @@ fn scalar(text: &str) -> String {
     }
 }
 
+/// Resolves names to [`Header::variants`] and [`Header::allowed`].
 fn variants(names: &[Arc<str>]) -> Result<(Mutations, Vec<Variant>), String> {
     let shown = |name: &str| {
         Variant::ALL

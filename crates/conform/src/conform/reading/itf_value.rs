@@ -55,6 +55,7 @@ pub fn plain<'a>(value: &'a Node<'a>) -> Node<'a> {
                     .map(|(name, inner)| (Cow::Borrowed(&**name), plain(inner)))
                     .collect(),
             ));
+            // `Some(x)` becomes x. A tag without content becomes null if it means "nothing", and otherwise its name.
             match variant(&record) {
                 Some(("Some" | "Just", content)) => content.json.clone(),
                 Some((tag, content)) if is_unit(content) => {
@@ -106,7 +107,7 @@ pub fn variant<'n, 'a>(value: &'n Node<'a>) -> Option<(&'n str, &'n Node<'a>)> {
     }
 }
 
-/// Returns a name or number as it is, and anything else as JSON.
+/// Returns a string's or a number's text without quotes, and anything else as JSON.
 pub fn text(value: &Node) -> String {
     word(value).map_or_else(|| canonical(value), str::to_owned)
 }

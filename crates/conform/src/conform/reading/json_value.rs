@@ -10,6 +10,7 @@ use super::tables::sorted;
 /// The fields of an object.
 pub type Object<'a> = [(Cow<'a, str>, Node<'a>)];
 
+/// Wraps a value that has no position in any text.
 pub fn node(json: Json) -> Node {
     Node { at: 0, json }
 }
@@ -117,6 +118,7 @@ pub fn number(text: &str) -> Option<Cow<'_, str>> {
     let unsigned = mantissa.trim_start_matches('-');
     let (whole, fraction) = unsigned.split_once('.').unwrap_or((unsigned, ""));
     let shift = isize::from(exponent.parse::<i8>().ok()?);
+    // Pad both ends with zeros, so that the decimal point can move by the exponent in either direction.
     let zeros = "0".repeat(shift.unsigned_abs());
     let digits = [&zeros, whole, fraction, &zeros].concat();
     let (whole, fraction) =

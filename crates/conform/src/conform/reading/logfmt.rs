@@ -49,8 +49,10 @@ pub fn parse(mut rest: &str) -> Result<Pairs<'_>, &'static str> {
 /// The largest number of characters in an unquoted tuple.
 const TUPLE: usize = 200;
 
+/// Parses an unquoted value, and returns it with its length in bytes.
 fn bare(text: &str) -> (Node<'_>, usize) {
-    // Languages print tuples with spaces, as in `(1, P)` or `{1 P}`.
+    // Languages print tuples with spaces, as in `(1, P)` or `{1 P}`, so look for the value's end only after the closing
+    // bracket.
     let close = [('(', ')'), ('[', ']'), ('{', '}')]
         .into_iter()
         .find(|(open, _)| text.starts_with(*open));

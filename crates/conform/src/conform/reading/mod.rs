@@ -1,8 +1,8 @@
 //! The first stage of trace validation: parses a trace, in any supported format, into one list of steps.
 //!
-//! `reader` splits the input into lines and detects the format. `records` handles JSON and logfmt, and `tlc`, `states`,
-//! `shiviz` and `shorthand` the formats that hold a whole run. All of them add steps to a `builder`, which produces the
-//! parsed `trace`.
+//! `reader` splits the input into lines and detects the format. `records` handles JSON and logfmt, with one step per
+//! line. `tlc`, `states`, `shiviz` and `shorthand` handle the formats in which one text holds a whole run. All of them
+//! add steps to a `builder`, which produces the parsed `trace`.
 
 mod ballots;
 mod builder;

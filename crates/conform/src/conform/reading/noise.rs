@@ -1,5 +1,8 @@
 //! Heuristics that distinguish unrelated output in a trace, which is skipped, from a damaged or misspelled protocol
 //! line, which is an error.
+//!
+//! The [`Vocabulary`] has the trace's names for steps and fields. The first five [`STEPS`] are prepare, promise,
+//! propose, accept and learn.
 
 use strsim::osa_distance;
 
@@ -34,6 +37,7 @@ const SYNONYMS: [&str; 12] = [
     "promis", "accept", "learn", "vote", "commit", "decid", "decision", "chose", "1a", "1b", "2a",
     "2b",
 ];
+/// Parts of the names of steps that change the set of acceptors.
 const MEMBERSHIP: [&str; 7] = [
     "reconf",
     "member",
@@ -82,6 +86,8 @@ pub fn unknown_step(vocabulary: &Vocabulary, object: &Object, step: &str) -> Unk
             .take(5)
             .any(|known| is_near(known, step, 2));
     let is_about_it = has(Name::Ballot) || has(Name::Value);
+    // A step is suspect if its name resembles a protocol step's and it has a protocol field, or if it has a ballot and
+    // is not known to be harmless.
     match is_like && (is_about_it || has(Name::Node))
         || has(Name::Ballot) && !has_any(step, &HARMLESS)
     {
@@ -137,6 +143,7 @@ pub fn is_debug_output(vocabulary: &Vocabulary, text: &str) -> bool {
 
 /// Returns the name of a field of `object` that is one typo away from `name`, and is not read as another field.
 pub fn misspelled<'o>(vocabulary: &Vocabulary, object: &'o Object, name: Name) -> Option<&'o str> {
+    // These are one typo away from `node`, `vote` or `step`, but are words of their own.
     let is_word = |other: &str| ["note", "voter", "stop", "steps"].contains(&other);
     let mut names = object.iter().map(|(other, _)| &**other);
     names.find(|other| {
@@ -164,6 +171,7 @@ pub fn lacks_step(vocabulary: &Vocabulary, object: &Object) -> bool {
     let has = |name| vocabulary.get(object, name).is_some();
     let has_payload = has(Name::Value) || has(Name::Vote) || has(Name::Votes);
     if !has(Name::Node) || !(has(Name::Ballot) || has_payload) {
+        // Without the fields of a step, it is a protocol line only if it wraps a whole one.
         let is_whole = |inner: &Object| {
             ["step", "node"]
                 .iter()
@@ -182,6 +190,7 @@ pub fn lacks_step(vocabulary: &Vocabulary, object: &Object) -> bool {
 
 /// Returns whether text that could not be parsed contains a fragment of a protocol line.
 pub fn is_suspect(vocabulary: &Vocabulary, text: &str) -> bool {
+    // Looks for the name in quotes, followed by a colon or by the end of the text.
     let is_key = |name: &str, quotes: &[char]| {
         text.match_indices(name).any(|(at, _)| {
             let after = text[at + name.len()..]

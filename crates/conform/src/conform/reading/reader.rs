@@ -1,4 +1,8 @@
 //! Reads a trace from one or more files: splits the input into lines, enforces the size limits, and detects the format.
+//!
+//! A trace has the logged steps of a user's Paxos implementation, usually one JSON or logfmt object per line. It may
+//! also be the output of the model checker TLC, an ITF (Informal Trace Format) file, a ShiViz export, or the shorthand
+//! that the docs call lecture notation.
 
 use std::fmt;
 
@@ -98,6 +102,7 @@ pub struct Reader {
     records: Records,
     /// The number of lines read so far, in all files.
     line: u32,
+    /// The number of bytes read so far.
     size: u64,
     /// The start of a line whose end has not arrived.
     rest: Vec<u8>,
@@ -143,6 +148,7 @@ impl Reader {
     pub fn file(&mut self, name: &str) -> Result<(), FileError> {
         self.end_file().map_err(|wrong| self.locate(wrong))?;
         let files = &mut self.records.builder.source.files;
+        // Drop the unnamed default file, unless it has had lines.
         files.retain(|file| file.name.is_some() || self.line > 0);
         files.push(File {
             name: Some(name.into()),
@@ -243,6 +249,8 @@ impl Reader {
         Ok(())
     }
 
+    /// Returns the size limit for a line, which is higher for a file's first line if that begins a JSON array or an ITF
+    /// trace.
     fn limit(&self, line: &[u8]) -> usize {
         let start = line
             .strip_prefix("\u{feff}".as_bytes())
@@ -258,6 +266,7 @@ impl Reader {
         }
     }
 
+    /// Checks one line against the limits, decodes it, and reads it.
     fn take(&mut self, bytes: &[u8]) -> Result<(), LineError> {
         self.line += 1;
         self.size += bytes.len() as u64;
@@ -293,7 +302,8 @@ impl Reader {
                 &lossy
             }
         };
-        // Look for the `":` of a JSON field in the wrong encoding: UTF-16 read as UTF-8, or UTF-8 read as UTF-16.
+        // Look for the `":` of a JSON field in the wrong encoding. UTF-16 read as UTF-8 has a NUL between the two, and
+        // UTF-8 read as UTF-16 merges them into U+3A22 or U+223A.
         let is_wide = bytes.contains(&0) && text.contains("\"\0:");
         if is_wide
             || !text.is_ascii() && !text.contains('"') && text.contains(['\u{3a22}', '\u{223a}'])
@@ -328,6 +338,7 @@ impl Reader {
         }
     }
 
+    /// Reads a decoded line: skips comments, and either adds the line to a [`Block`] or parses it by itself.
     fn text(&mut self, mut text: &str) -> Result<(), LineError> {
         while let Some((_, rest)) = text
             .strip_prefix("/*")
@@ -351,6 +362,7 @@ impl Reader {
             {
                 return Ok(());
             }
+            // Another line follows the one that was cut off, so that one is an error after all.
             if let Some(wrong) = self.cut.take() {
                 return Err(wrong);
             }
@@ -361,6 +373,7 @@ impl Reader {
             });
         }
         let Some(block) = &mut self.block else {
+            // If the whole trace is a JSON array on one line, positions count its items instead of lines.
             let is_array = !self.has_begun
                 && text.starts_with('[')
                 && text[1..].trim_start().starts_with('{')
@@ -387,6 +400,8 @@ impl Reader {
         }
     }
 
+    /// Returns the kind of block that a line begins, if any. TLC's output, ShiViz and the shorthand are recognized only
+    /// before any step or header.
     fn block_kind(&self, text: &str) -> Option<Kind> {
         let json = text.trim_start_matches(['[', ',', ' ']);
         if json.starts_with('{') {
@@ -426,6 +441,7 @@ impl Reader {
         read(&mut self.records.builder, *line, text)
     }
 
+    /// Parses the JSON or logfmt in a text that begins at `line`. With `numbers_items`, each object counts as a line.
     fn record(&mut self, line: u32, text: &str, numbers_items: bool) -> Result<(), LineError> {
         let is_first = !std::mem::replace(&mut self.has_begun, true);
         self.records.line = line;
@@ -458,6 +474,7 @@ fn braces(line: &str) -> i32 {
         match byte {
             b'\\' => _ = bytes.next(),
             b'"' => in_string = !in_string,
+            // A comment begins.
             b'/' if !in_string => break,
             b'{' if !in_string => open += 1,
             b'}' if !in_string => open -= 1,

@@ -1,5 +1,5 @@
-//! Finds the JSON or logfmt objects in a line of a trace, and dispatches each: a step, a header, an ITF trace, a
-//! simulator event or unrelated output.
+//! Finds the JSON or logfmt objects in a line of a trace, and dispatches each: a step, a header, a whole trace in ITF
+//! (the Informal Trace Format of Quint and Apalache), a simulator event or unrelated output.
 
 use crate::scenario::json::{Json, Node, Problem, parse_start};
 
@@ -44,7 +44,7 @@ pub struct Records {
     simulator_events: SimulatorEvents,
 }
 
-/// Returns where the next JSON object begins.
+/// Returns where the next JSON object begins: at a brace that is followed by a quoted name or a comment.
 fn object_start(text: &str) -> Option<usize> {
     let opens = |at: &usize| text[at + 1..].trim_start().starts_with(['"', '/']);
     text.match_indices('{').map(|(at, _)| at).find(opens)
@@ -110,6 +110,7 @@ impl Records {
         Ok(())
     }
 
+    /// Fails if the text around a line's objects looks like a damaged step. `found` is the number of objects before it.
     fn check_gap(&self, gap: &str, found: usize) -> Result<(), RecordError> {
         if found == 0 && noise::is_debug_output(&self.vocabulary, gap) {
             return Err(RecordError::Invalid(
@@ -131,13 +132,17 @@ impl Records {
         }
     }
 
+    /// Handles the part `json` of the line `text`, which cannot be parsed. That is an error if it looks like a step or
+    /// an ITF trace, and is otherwise skipped.
     fn invalid(&mut self, text: &str, json: &str, problem: &Problem) -> Result<(), RecordError> {
         let rest = &json[problem.at.min(json.len())..];
+        // The line is cut off if the parser has reached its end, or only the start of a keyword is left.
         let is_cut = ["null", "true", "false"]
             .iter()
             .any(|word| word.starts_with(rest));
         if !noise::is_suspect(&self.vocabulary, json) && !json.contains("\"states\"") {
-            // The text does not look like a step, but if it is cut off, the missing part might have.
+            // The text does not look like a step. But if it is cut off, the whole line might have been one, so record
+            // that.
             match is_cut && json.len() == text.len() {
                 true => self.builder.source.cut.push(self.line),
                 false => self.builder.source.unrelated += 1,
@@ -155,6 +160,8 @@ impl Records {
         })
     }
 
+    /// Returns whether a line has a `key=value` pair for a step, a ballot or a header, and its first JSON object, if
+    /// any, is part of a value.
     fn is_logfmt(&self, text: &str) -> bool {
         let head = &text[..object_start(text).unwrap_or(text.len())];
         let keys = [
@@ -183,6 +190,7 @@ impl Records {
         }
     }
 
+    /// Reads a logfmt line. Fails if it is a step whose value or key has no clear end.
     fn pairs(&mut self, pairs: &logfmt::Pairs) -> Result<(), RecordError> {
         let steps = self.builder.len();
         self.is_untyped = true;
@@ -298,7 +306,8 @@ impl Records {
         Ok(())
     }
 
-    /// Refuses to combine a format that holds a whole run with any other input.
+    /// Refuses to combine a format that holds a whole run in one text with any other input. `is_whole` says whether the
+    /// input at hand has such a format.
     pub fn check_alone(&mut self, is_whole: bool) -> Result<(), String> {
         if self.builder.source.is_whole_run
             || is_whole && (self.builder.len() > 0 || self.builder.source.files.len() > 1)

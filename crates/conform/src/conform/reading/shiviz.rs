@@ -1,5 +1,5 @@
-//! Reads this project's own ShiViz export as a trace. Its events are sentences, of which those about sent messages,
-//! learned values and crashes become steps.
+//! Reads this project's own export for ShiViz, a visualizer of distributed logs, as a trace. Its events are sentences,
+//! of which those about sent messages, learned values and crashes become steps.
 
 use crate::base::Vote;
 use crate::record::CONFIGURATION_MARK;
@@ -13,7 +13,7 @@ use super::trace::{Place, Step, Votes};
 /// Reads the events. `first` is the line at which the text begins.
 pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), LineError> {
     let mut acceptors = Texts::default();
-    // The text of a Multi-Paxos promise does not have its votes.
+    // An export of Multi-Paxos says so in its header. One that has slots but no header is too old.
     let has_slots = text.contains("\"protocol\":\"multi-paxos\"");
     if !has_slots
         && let Some(at) = text
@@ -30,6 +30,7 @@ pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), LineErr
         let Some((time, mut says)) = text.split_once(": ") else {
             continue;
         };
+        // A sentence may end with the cluster's configuration, as a header in JSON.
         if let Some((event, json)) = says
             .rsplit_once(CONFIGURATION_MARK)
             .filter(|_| builder.declarations.line.is_none() || has_slots)
@@ -79,6 +80,8 @@ pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), LineErr
     Ok(())
 }
 
+/// Converts a sentence to a process's name, a slot and a step, if it describes one. Adds the recipients of `Prepare`
+/// and `Accept` to `acceptors`.
 fn event<'t>(
     builder: &mut Builder,
     acceptors: &mut Texts,
@@ -128,6 +131,7 @@ fn event<'t>(
         .map(|(who, _)| (who, Place::NOWHERE, Step::Crash)))
 }
 
+/// Converts a sent message, written as `kind(content)`, to a step and its slot.
 fn message_step(
     builder: &mut Builder,
     kind: &str,
@@ -154,6 +158,7 @@ fn message_step(
     let own = vote(builder, ballot, slot.map_or(rest, |(_, value)| value))?;
     Ok(Some(match kind {
         "Prepare" => (Place::NOWHERE, Step::Prepare { ballot: own.ballot }),
+        // The text of a Multi-Paxos promise does not have its votes.
         "Promise" if has_slots => (
             Place::NOWHERE,
             Step::Promise {

@@ -23,14 +23,15 @@ fn tokens(steps: &str) -> impl Iterator<Item = Option<(&str, &str)>> {
     steps.split_whitespace().map(token)
 }
 
-/// Returns a step's ballot, and its value if it is a vote.
+/// Splits a step into its ballot and its value, which is empty for a promise. Returns `None` if it is malformed.
 ///
-/// A ballot is a round with an optional proposer: `2`, `2.1`, `2.P` or `2.S1`. Any other proposer name, and a value
-/// that begins with a digit, need a separator: `a2.alice=5`.
+/// A ballot is a round with an optional proposer: `2`, `2.1`, `2.P` or `2.S1`. In a vote, any other proposer name, and
+/// a value that begins with a digit, need a separator: `a2.alice=5`.
 fn token(step: &str) -> Option<(&str, &str)> {
     let rest = step.strip_prefix(['p', 'a', 'P', 'A'])?;
     let rest = rest.strip_suffix([',', ';']).unwrap_or(rest);
     let bytes = rest.as_bytes();
+    // Returns the end of the digits that begin at `from`.
     let digits = |from: usize| {
         from + bytes[from..]
             .iter()
@@ -38,6 +39,7 @@ fn token(step: &str) -> Option<(&str, &str)> {
             .count()
     };
     let (round, is_vote) = (digits(0), step.starts_with(['a', 'A']));
+    // The end of the ballot. Without a separator, a vote's proposer is one character and any digits after it.
     let end = match bytes[round..] {
         [b'.', first, ..] if first.is_ascii_alphanumeric() => {
             let separator = bytes.iter().position(|byte| *byte == b'=');

@@ -1,4 +1,5 @@
-//! Records the files of a trace and what the reader skipped in them, and maps line numbers back to their files.
+//! Records the files of a trace and what the reader skipped in them. Lines are numbered across all files, and this
+//! module maps those numbers back to a file and a position.
 
 use crate::base::shorten;
 
@@ -40,7 +41,8 @@ pub struct Source {
     pub unterminated: Vec<u32>,
     /// The first line that suggests a membership change.
     pub membership: Option<u32>,
-    /// Whether the format holds a whole run: TLC, ITF, ShiViz or lecture notation.
+    /// Whether the trace is one text that holds a whole run, rather than one logged step per line: TLC's output, an ITF
+    /// or ShiViz file, or lecture notation.
     pub is_whole_run: bool,
 }
 

@@ -1,8 +1,9 @@
-//! Reads traces from TLC or Quint, for a specification like Lamport's `Paxos`. Such a trace is a sequence of states,
-//! and the steps are the differences between them.
+//! Reads traces from the model checkers TLC and Quint, for a specification like Lamport's `Paxos`. Such a trace is a
+//! sequence of states, and the steps are the differences between them.
 //!
 //! The steps come from the new messages in each state or, if the specification has no messages, from changes to
-//! `maxBal`, `maxVBal` and `maxVal`.
+//! `maxBal`, `maxVBal` and `maxVal`: each acceptor's promise, and the ballot and value of its last vote. Lamport calls
+//! the messages 1a (`Prepare`), 1b (promise), 2a (`Accept`) and 2b (vote).
 
 use std::sync::Arc;
 
@@ -18,6 +19,7 @@ use super::noise::is_refusal;
 use super::tables::Texts;
 use super::trace::{Place, Step, Votes};
 
+// The names that specifications commonly give to the variable with the messages, and to a message's fields.
 const MESSAGES: [&str; 4] = ["msgs", "messages", "sent", "network"];
 const BALLOT: [&str; 4] = ["bal", "ballot", "b", "round"];
 const VALUE: [&str; 3] = ["val", "value", "v"];
@@ -25,7 +27,7 @@ const ACCEPTOR: [&str; 6] = ["acc", "acceptor", "from", "src", "sender", "a"];
 const VOTE_BALLOT: [&str; 5] = ["mbal", "maxVBal", "vbal", "voteBal", "lastBal"];
 const VOTE_VALUE: [&str; 5] = ["mval", "maxVal", "vval", "voteVal", "lastVal"];
 
-/// Returns a variable's name without its modules, as in `main::paxos::msgs`.
+/// Returns a variable's name without its modules: `msgs` for `main::paxos::msgs`.
 fn local(name: &str) -> &str {
     name.rsplit("::").next().unwrap_or(name)
 }
@@ -43,6 +45,7 @@ pub fn is_read(name: &str) -> bool {
 /// Returns Lamport's name for a type of message.
 fn kind(name: &str) -> Option<&'static str> {
     let name = name.to_ascii_lowercase();
+    // The first match wins, so `prepared` must precede `prepare`, and `accepted` must precede `accept`.
     let names = [
         ("1a", "1a"),
         ("1b", "1b"),
@@ -72,7 +75,7 @@ fn need<'o, 'a>(fields: &'o Object<'a>, names: &[&str]) -> Result<&'o Node<'a>, 
     find(fields, names).ok_or_else(|| format!("without {}", names[0]))
 }
 
-/// Reads an ITF trace. Its states are numbered from 0.
+/// Reads a trace in the Informal Trace Format (ITF), which Quint writes. Its states are numbered from 0.
 pub fn itf(builder: &mut Builder, root: &Object, states: &[Node]) -> Result<(), String> {
     if let Some(Json::Object(meta)) = field(root, "#meta").map(|meta| &meta.json)
         && let Some(Json::Object(header)) = field(meta, "paxos").map(|header| &header.json)
@@ -109,12 +112,16 @@ pub struct States<'b> {
     /// The key of a list's first item: 1 in TLA+, and 0 in Quint.
     first: usize,
     acceptors: Texts,
+    /// Each acceptor's variables in the previous state, for a specification without messages.
     stored: Vec<Option<Stored>>,
     /// The number of acceptors, if `maxBal` is a list rather than a function with named keys.
     listed: usize,
+    /// The messages seen so far.
     messages: Texts,
+    /// Whether any state has had a variable from which steps are derived.
     has_variables: bool,
     has_slots: bool,
+    /// The number of the current state.
     number: u32,
 }
 
@@ -156,7 +163,8 @@ impl<'b> States<'b> {
                     .into(),
             );
         }
-        // A list does not say whether its keys begin at 0 or 1, but the messages do.
+        // Add the acceptors of such a list. It does not say whether its keys begin at 0 or 1, but the senders of the
+        // messages do.
         let first = usize::from(self.acceptors.find("0").is_none());
         (first..first + self.listed).for_each(|key| _ = self.acceptors.whole(&key.to_string()));
         let names = self.acceptors.into_list();
@@ -193,11 +201,13 @@ impl<'b> States<'b> {
         );
     }
 
+    /// Derives steps from the messages that are new in a state. The other variables only name the acceptors.
     fn messages(&mut self, variables: &[(&str, Node)]) -> Result<(), String> {
         for (name, value) in variables {
             match &value.json {
                 Json::List(messages) if holds_messages(name) => {
                     for message in messages {
+                        // A new message gets the next unused number.
                         let known = self.messages.list().len();
                         if self.messages.abridged(&(canonical(message) + name)) == known {
                             self.message(name, message)
@@ -239,7 +249,7 @@ impl<'b> States<'b> {
                 crate::base::shorten(called, 40)
             )
         })?;
-        // A `Prepare` may be a variant that holds nothing but its ballot.
+        // A `Prepare` may be a tagged value that holds nothing but its ballot.
         let ballot = need(fields, &BALLOT).or_else(|why| {
             if tag.is_some() && kind == "1a" {
                 Ok(content)
@@ -336,7 +346,8 @@ impl<'b> States<'b> {
     }
 
     fn vote(&mut self, ballot: &Node, value: &Node) -> Result<Option<Vote>, String> {
-        // A specification whose ballots begin at 1 uses 0 for "no ballot".
+        // A specification whose ballots begin at 1 uses 0 for "no ballot". Assume that if the value has never been
+        // proposed. Without messages, `change` learns the spelling of "no vote" from the initial state instead.
         let is_zero = word(ballot) == Some("0")
             && self.builder.values.find(&canonical(value)).is_none()
             && !self.stores_votes();
@@ -355,7 +366,8 @@ impl<'b> States<'b> {
         !self.stored.is_empty()
     }
 
-    /// Reads a stored value, which may be wrapped in a variant of the specification's own option type.
+    /// Reads a vote's value. If the specification wraps it in an option type of its own, and only the content is a
+    /// known value, this uses the content.
     fn value(&mut self, value: &Node) -> Value {
         let own = canonical(value);
         let inner = variant(value).map(|(_, content)| canonical(content));
@@ -422,6 +434,8 @@ impl<'b> States<'b> {
         Ok(())
     }
 
+    /// Derives an acceptor's steps from its variables `now` and in the previous state. `has_votes` says whether the
+    /// specification has `maxVBal`.
     fn change(&mut self, who: &str, at: usize, now: Stored, has_votes: bool) {
         // The initial state says how the specification writes "no promise" and "no vote".
         let Some(before) = self.stored[at].replace(now) else {
@@ -433,8 +447,10 @@ impl<'b> States<'b> {
         };
         let is_vote = |vote: &Vote| !self.builder.zero_votes.contains(vote);
         let (voted, vote) = (before.vote.filter(is_vote), now.vote.filter(is_vote));
+        // A vote also raises the promise to its ballot, which is not a step of its own.
         let is_new_promise = now.promised != before.promised
             && now.promised != vote.filter(|_| vote != voted).map(|vote| vote.ballot);
+        // An acceptor that loses its vote or its promise has crashed.
         if vote.is_none() && voted.is_some() || now.promised.is_none() && before.promised.is_some()
         {
             return self.push(Some(who), Place::NOWHERE, Step::Crash);

@@ -1,4 +1,5 @@
-//! Converts one JSON or logfmt object of a trace, such as `{"node":"A","step":"promise",…}`, to a step of a process.
+//! Converts one JSON or logfmt object of a trace, such as `{"node":"A","step":"promise",…}`, to a step of a process. A
+//! *place* is the `key` and `slot` that a step or a vote belongs to.
 
 use std::borrow::Cow;
 
@@ -17,6 +18,7 @@ pub struct StepLine<'a, 'b> {
     pub builder: &'b mut Builder,
     pub vocabulary: &'a Vocabulary,
     pub object: &'a Object<'a>,
+    /// The line's number.
     pub number: u32,
     /// Whether the format has no types, so that `5` and `"5"` are the same value.
     pub is_untyped: bool,
@@ -76,6 +78,7 @@ impl<'a> StepLine<'a, '_> {
         Ok(())
     }
 
+    /// Handles a step with the unknown name `called`: skips it, records a membership change, or fails.
     fn unknown(&mut self, step: &Node, called: &str) -> Result<(), String> {
         match noise::unknown_step(self.vocabulary, self.object, called) {
             Unknown::Harmless => {}
@@ -105,6 +108,7 @@ impl<'a> StepLine<'a, '_> {
         self.skip(called)
     }
 
+    /// Reads the line's `key` and `slot`. A promise may give the first slot that it covers as `from` instead.
     fn place(&mut self, step: &str) -> Place {
         let present = |name| self.get(name).filter(|node| node.json != Json::Null);
         let (key, slot) = (present(Name::Key), present(Name::Slot));
@@ -163,6 +167,7 @@ impl<'a> StepLine<'a, '_> {
     /// Reads the votes that a promise reports, from `votes`, from `vote`, or from two fields of the line itself.
     fn votes(&mut self, place: Place) -> Result<Votes, String> {
         let mut reports = Reports::new();
+        // The line's own two fields take precedence only if the user has mapped them.
         let flat = self
             .vocabulary
             .is_mapped(Name::VoteBallot)
@@ -213,6 +218,7 @@ impl<'a> StepLine<'a, '_> {
         }
     }
 
+    /// Reads one reported vote: a spelling of "no vote", a pair, or an object.
     fn one(&mut self, mut place: Place, vote: &Node, reports: &mut Reports) -> Result<(), String> {
         match &vote.json {
             _ if is_nothing(vote) || matches!(word(vote), Some("0" | "-1")) => Ok(()),
@@ -224,7 +230,7 @@ impl<'a> StepLine<'a, '_> {
                 if let Some(slot) = get(Name::Slot) {
                     let number = whole(&slot)
                         .ok_or_else(|| self.wrong(Name::Slot, &slot, "a whole number"))?;
-                    // A single-decree vote may repeat the slot of its line.
+                    // A single-decree vote may repeat the slot of its line. Only another slot implies Multi-Paxos.
                     self.builder.reports_slots |= place != place.in_slot(number);
                     place = place.in_slot(number);
                 }
@@ -240,6 +246,7 @@ impl<'a> StepLine<'a, '_> {
         }
     }
 
+    /// Adds a reported vote to `reports`, unless its ballot and value mean "no vote".
     fn report(
         &mut self,
         place: Place,
@@ -260,7 +267,8 @@ impl<'a> StepLine<'a, '_> {
                 None => Ok(()),
             };
         };
-        // Languages without null, such as Go, write a zero ballot and value for "no vote".
+        // Languages without null, such as Go, write a zero ballot and value for "no vote". If this could also be a real
+        // vote, it is kept in `zero_votes` until the whole trace has been read.
         let may_be_none = label.is_zero() && is_empty;
         if may_be_none && (value.is_none() || !self.builder.fits(label)) {
             return Ok(());
@@ -312,7 +320,7 @@ fn whole(node: &Node) -> Option<u64> {
 }
 
 /// Reads a number in any unit, or an RFC 3339 timestamp as microseconds. The result counts from `origin`, the whole
-/// part of the trace's first timestamp, because an `f64` cannot tell nanoseconds since 1970 apart.
+/// part of the trace's first timestamp, because an `f64` is too imprecise for nanoseconds since 1970.
 fn time(node: &Node, origin: &mut Option<i64>) -> Option<f64> {
     let text = word(node)?;
     let exact = || {

@@ -91,6 +91,7 @@ impl<T: Ord + Hash> Numbered<T> {
 #[derive(Debug, Default)]
 pub struct TextList {
     bytes: String,
+    /// Where each string ends in `bytes`.
     ends: Vec<u32>,
 }
 
@@ -123,6 +124,7 @@ const ABRIDGED: usize = 20;
 fn hash(text: &str) -> (u64, u64) {
     if text.len() >= 16 {
         let (high, low) = SipHasher13::new().hash(text.as_bytes()).as_u64();
+        // The top bit keeps a hash distinct from every short string's key.
         return (high | 1 << 63, low);
     }
     let mut bytes = [0; 16];
@@ -154,6 +156,7 @@ impl Texts {
         )
     }
 
+    /// Interns a string, and stores at most `most` bytes of it, cut at a character boundary.
     fn add(&mut self, text: &str, most: usize) -> u32 {
         let number = self.hashes.number(hash(text));
         if number == self.list.len() {
@@ -230,7 +233,8 @@ impl Rows {
     /// Returns the positions of the rows with these leading columns.
     pub fn range(&self, prefix: &[u32]) -> Range<usize> {
         let (start, high) = (self.start(prefix), padded(prefix, u32::MAX));
-        // Most ranges are short, and a full search would miss the cache at every step.
+        // Most ranges are short, so search only the next 16 rows if the range ends among them. A full search would miss
+        // the cache at every step.
         let rest = &self.0[start..];
         let near = rest
             .get(..16)
@@ -239,6 +243,7 @@ impl Rows {
         start..start + near.partition_point(|&row| row <= high)
     }
 
+    /// Returns the rows with these leading columns.
     pub fn with(&self, prefix: &[u32]) -> impl DoubleEndedIterator<Item = Row> + Clone + '_ {
         self.iter(self.range(prefix))
     }

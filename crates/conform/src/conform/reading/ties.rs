@@ -1,5 +1,8 @@
 //! Orders ballots that have the same round. Paxos is safe with any total order and implementations differ, so the
 //! reader picks the candidate order that best fits the trace.
+//!
+//! A ballot's [`Label`] has a round (`major`) and a *tail*: its remaining parts, usually a proposer's name. For a UUID,
+//! the timestamp is the round, and the low 64 bits break the tie.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -12,9 +15,13 @@ use super::tables::TextList;
 pub enum Ties {
     /// By the header's `proposers`, then numbers as numbers and other names as strings. UUIDs compare as unsigned.
     Usual,
+    /// By comparing tails as strings, so 10 is before 9.
     Strings,
+    /// By the numbers within names, so n9 is before n10.
     Natural,
+    /// By a UUID's low half as a signed number.
     SignedLong,
+    /// By a UUID's low half as signed bytes.
     SignedBytes,
 }
 
@@ -57,6 +64,7 @@ pub struct Order<'a> {
 
 impl Order<'_> {
     pub fn compare(&self, one: &Label, other: &Label) -> Ordering {
+        // Flipping the sign bits makes an unsigned comparison give the signed order.
         let signs: u64 = match self.ties {
             Ties::SignedLong => 1 << 63,
             Ties::SignedBytes => 0x8080_8080_8080_8080,

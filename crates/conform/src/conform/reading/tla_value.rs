@@ -1,4 +1,5 @@
-//! Parses TLA+ values as TLC prints them, into the same JSON tree as the Informal Trace Format (ITF) has.
+//! Parses TLA+ values as the model checker TLC prints them. The result is the JSON tree that the Informal Trace Format
+//! (ITF) has for the same value, so that one reader serves both formats.
 
 use std::borrow::Cow;
 
@@ -34,6 +35,7 @@ fn tagged(tag: &'static str, items: Vec<Node<'static>>) -> Node<'static> {
 }
 
 impl Parser<'_> {
+    /// Consumes a token if it comes next, and returns whether it did.
     fn take(&mut self, token: &str) -> bool {
         self.rest = self.rest.trim_start();
         let rest = self.rest.strip_prefix(token);
@@ -124,6 +126,7 @@ impl Parser<'_> {
         }
     }
 
+    /// Parses a string, a number or a name.
     fn word(&mut self) -> Result<Node<'static>, String> {
         if self.take("\"") {
             let end = self.rest.find('"').ok_or("a string is not closed")?;

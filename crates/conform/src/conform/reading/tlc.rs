@@ -25,6 +25,7 @@ pub fn begins_state(line: &str) -> bool {
 
 /// Reads the states. `first` is the line at which the text begins.
 pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), LineError> {
+    // TLA+ numbers the items of a list from 1.
     let mut states = States::new(builder, 1);
     let mut lines = (first..).zip(text.lines()).peekable();
     let mut last = 0;
@@ -38,6 +39,8 @@ pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), LineErr
                 "a second trace begins here: check one at a time".into(),
             ));
         }
+        // Each variable begins with `/\` and may continue on further lines. With `-tool`, `@!@!@` marks the end of a
+        // state.
         let mut variables: Vec<String> = Vec::new();
         let is_part = |(_, text): &(u32, &str)| {
             !text.is_empty() && !text.starts_with("@!@!@") && state_number(text).is_none()

@@ -105,7 +105,7 @@ pub enum Slot {
     Number,
     /// A slot that is not a number. Its JSON is stored in the table of keys.
     Text,
-    /// A promise's `from`, which only Multi-Paxos reads.
+    /// A promise's `from`: the first slot that it covers. Only Multi-Paxos reads it.
     From,
 }
 
@@ -115,6 +115,7 @@ pub struct Place {
     /// The index of the key's JSON in the table of keys, or [`NONE`].
     pub key: u32,
     pub slot: Slot,
+    /// The slot's number or, for [`Slot::Text`], its index in the table of keys.
     pub number: u64,
 }
 
@@ -141,7 +142,8 @@ impl Place {
     }
 }
 
-/// Returns the ballot with this rank, from 0.
+/// Returns the placeholder ballot that stands for this rank among the trace's ballots, from 0. It is the inverse of
+/// [`rank`].
 pub fn numbered(number: u32) -> Ballot {
     Ballot {
         round: Round(number + 1),
@@ -163,6 +165,7 @@ pub struct Log {
     pub(crate) participants: Vec<Participant>,
     /// The votes that promises report. Each promise's range is sorted by slot and ballot.
     pub(crate) votes: Vec<SlotVote>,
+    /// The names of the processes.
     pub(crate) nodes: TextList,
     /// For each node its position among the acceptors, if it is one.
     pub(crate) acceptors: Vec<Option<ProcessId>>,
@@ -171,10 +174,13 @@ pub struct Log {
     pub(crate) values: TextList,
     /// The ballots as the trace writes them, in ascending order.
     pub(crate) ballots: Vec<Label>,
+    /// The parts of ballots that follow the round, such as a proposer's name.
     pub(crate) tails: TextList,
+    /// How ballots of the same round are ordered.
     pub(crate) ties: Ties,
-    /// For Multi-Paxos, the slots of every instance as the trace numbers them, and where each instance's slots begin.
+    /// For Multi-Paxos, each decision's slot as the trace numbers it. Empty if the trace names no slot.
     pub(crate) slots: Vec<u64>,
+    /// For Multi-Paxos, each instance's first decision, followed by the number of decisions.
     pub(crate) first_slots: Vec<u32>,
 }
 
@@ -193,7 +199,7 @@ impl Log {
         self.header.basis != Basis::Unknown && self.source.membership.is_none()
     }
 
-    /// Returns the configuration that governs a decision.
+    /// Returns the *configuration* that governs a decision: its acceptors and quorums, after any membership changes.
     pub(crate) fn quorums(&self, decision: u32) -> &Quorums {
         let changes = &self.header.changes;
         if changes.is_empty() {
@@ -316,6 +322,7 @@ impl Log {
             .get(instance as usize..instance as usize + 2)
         {
             Some(&[start, end]) => start..end,
+            // In single-decree Paxos, each instance is one decision.
             _ => instance..instance + 1,
         }
     }

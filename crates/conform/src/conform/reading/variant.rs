@@ -30,11 +30,12 @@ impl Variant {
         self.row().1
     }
 
-    /// Returns the line of the pseudocode that this variant departs from.
+    /// Returns the line that this variant departs from in the pseudocode of Paxos that the page shows, such as `A2`.
     pub fn rule(self) -> &'static str {
         self.row().2
     }
 
+    /// Returns the variant's name, meaning and line of the pseudocode.
     fn row(self) -> (&'static str, &'static str, &'static str) {
         match self {
             Self::AnswersEqualPrepare => (

@@ -1,4 +1,4 @@
-//! Maps a trace's own names for steps and fields to the standard names, as given with `--map`.
+//! Maps a trace's own names for steps and fields (`theirs`) to the standard names (`ours`), as given with `--map`.
 
 use std::borrow::Cow;
 
@@ -7,7 +7,7 @@ use crate::scenario::json::{Json, Node};
 
 use super::json_value::{Object, field, node};
 
-/// The steps of the protocol, followed by those that are skipped.
+/// The seven steps of the protocol, followed by three that are skipped.
 pub const STEPS: [&str; 10] = [
     "prepare", "promise", "propose", "accept", "learn", "crash", "restart", "send", "receive",
     "skip",
@@ -84,6 +84,7 @@ impl Vocabulary {
             .steps
             .iter()
             .find(|(_, word)| word.eq_ignore_ascii_case(theirs));
+        // A standard name counts only if the user has not given that step another name.
         let unmapped = |step: &&str| {
             step.eq_ignore_ascii_case(theirs) && self.steps.iter().all(|(ours, _)| ours != step)
         };
@@ -129,7 +130,8 @@ impl Vocabulary {
                     .is_some_and(|first| first.eq_ignore_ascii_case(name))
         };
         let mut fields = FIELDS.iter().zip(&self.fields);
-        // This is a fast path: it runs for every field of every line, and nearly all have the standard spelling.
+        // The first test is a fast path: this runs for every field of every line, and nearly all have the standard
+        // spelling.
         fields
             .clone()
             .any(|(ours, theirs)| *ours == name && theirs.is_none())
@@ -163,6 +165,7 @@ impl Vocabulary {
     }
 }
 
+/// Looks up one path, or several that are joined by `+`, whose values then make a list.
 fn joined<'o, 'a>(
     paths: &str,
     find: impl Fn(&str) -> Option<&'o Node<'a>>,

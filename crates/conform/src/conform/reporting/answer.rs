@@ -1,5 +1,8 @@
 //! The result of validating a trace: the verdict, the offending line, the likely cause, and what was and was not
 //! checked.
+//!
+//! Some released names differ from the usual terms: a [`Log`] is a trace, [`Judging`] has the options, a *harm* is a
+//! counterexample, and a *mutation* is a broken rule of Paxos.
 
 use serde::Serialize;
 
@@ -62,7 +65,7 @@ pub struct Answer {
     pub related: Vec<Related>,
     /// For an undecided trace, what to log or declare.
     pub help: Option<String>,
-    /// The line of the pseudocode that was broken, such as `A3`.
+    /// The broken line of the pseudocode of Paxos that the page shows, such as `A3`.
     pub rule: Option<&'static str>,
     /// The broken rule that is the likeliest cause.
     pub mutation: Option<&'static str>,
@@ -76,7 +79,7 @@ pub struct Answer {
     pub processes: usize,
     /// The first hundred chosen values.
     pub chosen: Vec<Choice>,
-    /// How many promises were assumed.
+    /// How many missing promises were assumed, as [`Judging::is_partial`] allows.
     pub supposed: usize,
     /// How many lines of a long trace the scenario leaves out, because they do not affect it.
     pub left_out: usize,
@@ -130,12 +133,12 @@ pub struct Choice {
     pub value: String,
 }
 
-/// The length of the shortest counterexample for a broken rule, and a link that plays it.
+/// The length of the shortest counterexample for a broken rule, and a share link that plays it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct HarmShape {
     /// The number of steps in the counterexample.
     pub steps: usize,
-    /// The counterexample as the fragment of a link to the page, if the simulator can play it.
+    /// The counterexample as the fragment of the page's URL, after `#`, if the simulator can play it.
     pub link: Option<String>,
 }
 
@@ -179,6 +182,7 @@ impl Answer {
                     ", because the quorums do not intersect"
                 };
                 (answer.verdict, answer.says) = (Verdict::Violated, says + why);
+                // The slot matters only for describing a promise, and these are votes.
                 answer.relate(&validator, &votes, 1);
             }
             Conclusion::Register(_) => {
@@ -305,6 +309,7 @@ impl Answer {
             (place.file.map(str::to_owned), place.unit, Some(place.line));
     }
 
+    /// Adds these steps as related lines. A promise is described by what it reports for `slot`.
     fn relate(&mut self, validator: &Validator, entries: &[u32], slot: u32) {
         self.related.extend(
             entries
@@ -313,6 +318,7 @@ impl Answer {
         );
     }
 
+    /// Sets the verdict and the sentence for a trace that conforms.
     fn conforms(&mut self, validator: &Validator) {
         let chosen = match self.chosen.as_slice() {
             [] => "nothing".into(),
@@ -351,6 +357,7 @@ impl Answer {
         }
     }
 
+    /// Sets the verdict, the broken rule and the likely causes for a finding that is certainly a violation.
     fn blame(&mut self, validator: &Validator, finding: Finding) {
         let found = explain(&validator.index, finding);
         self.verdict = Verdict::Violated;
@@ -370,6 +377,8 @@ impl Answer {
         }
     }
 
+    /// Converts the trace to a scenario, leaving out older lines until it is small enough. Returns `None` if the
+    /// simulator cannot play it.
     fn play(&mut self, validator: &Validator, finding: Option<Finding>) -> Option<Scenario> {
         let trace = validator.trace;
         let first = trace
@@ -406,7 +415,7 @@ impl Answer {
             let scenario = playback
                 .scenario()
                 .filter(|it| !it.script.is_empty() || playback.violation.is_some())?;
-            // A larger scenario could not be opened, or would lose the note about the finding.
+            // A larger scenario could not be opened, and one with a note that never appears would not show the finding.
             let is_small = scenario.script.len() <= limits::SCRIPT
                 && scenario.to_json().len() <= limits::FILE
                 && scenario.story().left_out.is_empty();

@@ -25,6 +25,7 @@ pub fn shortest_counterexample(name: &str, protocol: ProtocolName) -> Option<Cou
 }
 
 fn shortest<P: Checkable>(rule: &str) -> Option<Counterexample> {
+    // Build the query that exposes the rule, and then its model, without a scenario.
     let posed = P::pose(&P::exposing(rule)?, None).ok()?;
     let verdict = check(posed.model(), Limits::default()).ok()?.verdict;
     let (Verdict::Violated { trace, .. } | Verdict::Found { trace }) = &verdict else {

@@ -1,5 +1,8 @@
 //! Describes what the verdict on a trace covers: the rules that were and were not checked, the assumptions, and
 //! warnings.
+//!
+//! Most traces have one logged step per line. The source `is_whole_run` if it instead is one text in a fixed format,
+//! such as TLC's output, to which the user cannot add fields. `at` is the index of a step in the trace.
 
 use super::sentences::{Describer, LISTED, and, count};
 use crate::conform::checking::finding::Reason;
@@ -9,10 +12,11 @@ use crate::conform::reading::header::Basis;
 use crate::conform::reading::trace::{Step, Votes};
 use crate::conform::reading::variant::Variant;
 
-/// How many steps of each kind a trace has.
+/// How many steps of each kind a trace has. Promises and votes of servers that are not acceptors do not count.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Counts {
     promises: usize,
+    /// Promises whose line does not say which vote they report.
     unreported: usize,
     votes: usize,
     learns: usize,
@@ -77,7 +81,7 @@ pub fn checked(validator: &Validator, counts: Counts) -> Vec<&'static str> {
         .collect()
 }
 
-/// Returns the fields that were unknown or missing, as sentences.
+/// Returns sentences about the fields that were not checked, because they were unknown or missing.
 pub fn unseen(validator: &Validator, counts: Counts) -> Vec<String> {
     let (trace, mut all) = (validator.trace, Vec::new());
     if !trace.source.ignored.is_empty() {
@@ -120,7 +124,8 @@ pub fn unchecked(validator: &Validator, counts: Counts) -> Vec<String> {
     all
 }
 
-/// Returns the variants that the trace shows, as sentences.
+/// Returns the safe variants of Paxos that the trace shows, as sentences. With `--strict`, an undeclared variant is a
+/// violation instead, and is left out.
 pub fn variants(validator: &Validator) -> Vec<String> {
     let describe = |&(variant, at): &(Variant, u32)| {
         let (who, line) = (
@@ -155,6 +160,7 @@ pub fn notes(validator: &Validator) -> Vec<String> {
         let acceptors = Describer(validator).acceptors(header.quorums.acceptors().iter());
         all.push(format!("assumed majorities of {acceptors}; --acceptors, --phase1 and --phase2 declare other quorums"));
     }
+    // The servers that promise or vote although they are not acceptors.
     let mut standbys: Vec<String> = Vec::new();
     for (at, entry) in (0..).zip(&validator.trace.entries) {
         if validator.trace.is_by_standby(entry) && standbys.len() <= LISTED {

@@ -1,5 +1,8 @@
 //! Finds the likely causes of a violation in a trace: the implementation mistakes that would produce the offending
-//! step. Most are broken rules that the simulator can play.
+//! step. Most are broken rules (*mutations*) that the simulator can play.
+//!
+//! `at` is the index of a step (*entry*) in the trace. `add(name, fits)` appends a cause if `fits` is true, so the
+//! order of the calls is the order of likelihood.
 
 use crate::base::{ProcessSet, Value};
 use crate::protocol::{ExtensionRule, Mutation, multi};
@@ -65,6 +68,7 @@ pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Ex
             if_restarted: false,
         })
         .collect();
+    // Lost state is the likeliest cause if the acceptor has crashed in between, and otherwise the least likely.
     if let Some((since, amnesia)) = lost {
         let mut between = index
             .entries_of(entry.participant)
@@ -95,7 +99,8 @@ fn hidden_vote(index: &Index, at: u32, vote: u32, add: &mut dyn FnMut(&'static s
         matches!(reports, [only] if only.slot > slot),
     );
     add(Mutation::PromiseHidesVote.name(), reported.is_none());
-    // A lower vote has overwritten a higher one.
+    // If the promise reports the acceptor's last vote, that lower vote has overwritten the higher one. It was forbidden
+    // if a higher promise preceded it.
     let last = last_vote(index, at, slot).filter(|&last| Some(index.vote(last)) == reported);
     let forbids = |other: &Entry| matches!(other.step, Step::Promise { ballot, .. } if Some(ballot) > reported.map(|vote| vote.ballot));
     let was_forbidden = index
@@ -115,6 +120,7 @@ fn invented_vote(index: &Index, at: u32, place: u32, add: &mut dyn FnMut(&'stati
     let (trace, entry) = (index.trace, index.trace.entry(at));
     let reports = trace.reports(entry).unwrap_or_default();
     let report = reports[place as usize];
+    // Whether the promise reports the acceptor's real value under a higher ballot.
     let is_promoted = last_vote(index, at, report.slot)
         .map(|last| index.vote(last))
         .is_some_and(|own| own.value == report.vote.value && own.ballot < report.vote.ballot);
@@ -203,6 +209,7 @@ fn proposer(
         .filter_map(|promise| promise.vote)
         .filter(|its| its.value == vote.value);
     let is_reported = has_quorum && same.clone().next().is_some();
+    // Whether some quorum reports this value as its lowest vote.
     let is_lowest = has_quorum
         && same.any(|own| {
             is_quorum(&|promise| promise.vote.is_none_or(|its| its.ballot >= own.ballot))
@@ -219,11 +226,13 @@ fn proposer(
         Mutation::PromiseHidesVote.name(),
         has_quorum && promises.iter().any(may_hide),
     );
+    // Whether at least one promise would allow the value by itself.
     let has_support = promises
         .iter()
         .any(|promise| promise.vote.is_none_or(|its| its.value == vote.value));
     if !has_quorum && index.has_old_promises(at) {
-        // A leader that has asked a newcomer to vote knows of the change.
+        // The promises are from the acceptors before a membership change. If a new acceptor has voted in this ballot,
+        // the leader knows of the change.
         let is_new = |voter| {
             trace
                 .quorums_before(at)

@@ -1,8 +1,11 @@
 //! Turns a trace into a scenario, in which a simulated cluster repeats the trace's steps one line at a time.
 //!
 //! The network holds all messages, and each line releases the messages that its step needs. If the trace has a
-//! violation, the cluster first runs with the likely broken rule, to reproduce the offending step and its consequences.
-//! If that fails, it shows what correct Paxos does instead.
+//! violation, the cluster first runs with the likely broken rule (*mutation*), to reproduce the offending step and its
+//! consequences. If that fails, it shows what correct Paxos does instead.
+//!
+//! An *entry* is one step of the trace, often passed by its index. An *instance* is one independent run of the protocol
+//! within the trace.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -62,9 +65,11 @@ impl<'a> Playback<'a> {
         broken.or_else(|| self.played(Mutations::NONE, false))
     }
 
+    /// Plays the trace with these broken rules. With `with_violation`, the cluster must reproduce the offending step.
     fn played(&self, mutations: Mutations, with_violation: bool) -> Option<Scenario> {
         let variants = self.validator.trace.header.variants;
-        // A step that the broken rule explains can look like a variant too.
+        // Switch on the safe variants that the trace shows, except together with the broken rule: a step that the rule
+        // explains can look like a variant too.
         let shown = self
             .validator
             .findings
@@ -78,7 +83,7 @@ impl<'a> Playback<'a> {
         let before = self.before_violation();
         for &at in &before {
             let entry = trace.entry(at);
-            // A standby, or an acceptor of another configuration, does not count in this slot.
+            // Skip the promises and votes of a server that is not an acceptor in this slot.
             let is_outsider = trace
                 .acceptor(entry.participant)
                 .is_none_or(|id| !self.quorums().is_acceptor(id));
@@ -123,7 +128,8 @@ impl<'a> Playback<'a> {
     pub fn before_violation(&self) -> Vec<u32> {
         let mut done = self.validator.order.done.as_slice();
         if let Some(violation) = self.violation {
-            // With one file per node, earlier steps of other nodes can be on later lines.
+            // Play up to the last ordered step that precedes the violation in the file. With one file per node, earlier
+            // steps can also be on later lines, so include the nodes that begin after the violation, up to its ballot.
             let (index, trace) = (&self.validator.index, self.validator.trace);
             let ballot = trace.entry(violation.entry).step.ballot();
             let last = done.iter().rposition(|&at| {
@@ -157,6 +163,7 @@ impl<'a> Playback<'a> {
         trace.participants[participant as usize].instance == self.instance && self.is_played(index)
     }
 
+    /// Returns whether an entry is selected, and concerns the played slot or all slots.
     fn is_played(&self, index: u32) -> bool {
         let only = self.only.as_ref();
         let entry = self.validator.trace.entry(index);
@@ -168,6 +175,7 @@ impl<'a> Playback<'a> {
 /// Identifies a message by its kind, sender, receiver and ballot.
 type Key = (Kind, ProcessId, ProcessId, Option<Ballot>);
 
+/// Drives a simulated cluster through a trace's entries, and records its commands as a script.
 struct Player<'a> {
     playback: &'a Playback<'a>,
     processes: Processes<'a>,
@@ -175,8 +183,10 @@ struct Player<'a> {
     cluster: Cluster,
     script: Vec<(Millis, Command)>,
     now: Millis,
-    /// The undelivered messages, sorted by key, each with its selector and the time at which it was sent.
+    /// The undelivered messages, sorted by key, each with the selector that names it in a script and the time at which
+    /// it was sent.
     held: Vec<(Key, Nth, Millis)>,
+    /// The promises played so far for each of the trace's ballots.
     promises: HashMap<Ballot, Vec<Promise>>,
     /// The value of the `Accept` that the cluster has sent in each of its ballots.
     proposed: HashMap<Ballot, Value>,
@@ -264,6 +274,7 @@ impl<'a> Player<'a> {
         Some(())
     }
 
+    /// Returns whether the violating entry, which is still to come, answers this same message.
     fn is_needed_again(&self, kind: Kind, to: ProcessId, ballot: Ballot) -> bool {
         let Some(violation) = self.playback.violation else {
             return false;
@@ -306,6 +317,8 @@ impl<'a> Player<'a> {
         }
     }
 
+    /// Makes the cluster take an entry's step. Returns `None` if its ballot cannot be started, or its process is not an
+    /// acceptor.
     fn play(&mut self, entry: &Entry) -> Option<()> {
         match entry.step {
             Step::Prepare { ballot } => self.begin(ballot)?,
@@ -328,6 +341,7 @@ impl<'a> Player<'a> {
                     vote.ballot,
                 );
             }
+            // The proposer has sent its `Accept` when `promised` delivered its quorum.
             Step::Propose { .. } => return Some(()),
             Step::Learn { value } => self.learn(entry, value),
             Step::Crash | Step::Restart => self.crash(entry),
@@ -346,6 +360,7 @@ impl<'a> Player<'a> {
         if begun(self)? >= round {
             return Some(());
         }
+        // The value that the ballot carries in the trace, if it gets that far.
         let value = self
             .processes
             .wanted
@@ -438,6 +453,7 @@ impl<'a> Player<'a> {
         }
     }
 
+    /// Crashes an entry's process unless it is down, and starts it again if the entry is a restart.
     fn crash(&mut self, entry: &Entry) {
         let node = self.playback.validator.trace.participants[entry.participant as usize].node;
         let other = self.processes.learner_ids.get(&node).copied();
@@ -503,7 +519,7 @@ impl<'a> Player<'a> {
 
     /// Returns the played commands as a scenario. The violating entry, if any, was played at time `end`.
     fn scenario(mut self, end: Millis) -> Scenario {
-        // Drop the undelivered messages, which would otherwise clutter the stage.
+        // Drop each undelivered message just after it was sent, or it would clutter the picture.
         let left = std::mem::take(&mut self.held);
         let drops = left.into_iter().map(|(_, nth, sent)| {
             let message = Selector::Nth(nth);

@@ -1,11 +1,12 @@
-//! Picks the slot of a Multi-Paxos trace that is played as a scenario.
+//! Picks the one slot of a Multi-Paxos trace that the simulator plays as a scenario.
 
 use std::collections::{BTreeMap, HashSet};
 
 use crate::conform::checking::validator::Validator;
 use crate::conform::reading::trace::{Entry, Step};
 
-/// Returns the slot of the offending entry, or else the slot with the most lines.
+/// Returns the slot that the offending step (`fault`) concerns, or else the slot with the most lines in this instance
+/// (independent run) of the protocol.
 pub(super) fn played_slot(validator: &Validator, instance: u32, fault: Option<&Entry>) -> u32 {
     let trace = validator.trace;
     match fault {
@@ -39,6 +40,7 @@ fn misreported(validator: &Validator, promise: &Entry) -> Option<u32> {
         .entries_of(promise.participant)
         .iter()
         .map(|index| validator.trace.entry(*index));
+    // Go back from the promise, so the first vote seen in each slot is the latest.
     let mut seen = HashSet::new();
     own.rev()
         .filter(|entry| entry.line < promise.line && entry.slot >= promise.slot)

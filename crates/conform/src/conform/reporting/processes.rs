@@ -1,5 +1,6 @@
 //! Chooses the simulated processes that play a trace: a proposer for each ballot, the trace's acceptors, and a learner
-//! for each node that learns.
+//! for each node that learns. A trace may hold several independent runs (*instances*) of the protocol, of which one is
+//! played.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -96,7 +97,8 @@ impl<'a> Processes<'a> {
         })
     }
 
-    /// Returns the setup of a cluster of these processes, in which all messages wait for manual delivery.
+    /// Returns the setup of a cluster of these processes, with these broken rules and variants. Its network holds every
+    /// message until the script releases it.
     pub fn setup(&self, mutations: Mutations, quorums: &crate::base::Quorums) -> Setup {
         let roles = [Roles::PROPOSER, Roles::ACCEPTOR, Roles::LEARNER];
         let header = &self.validator.trace.header;
@@ -110,7 +112,7 @@ impl<'a> Processes<'a> {
         });
         let moved = |id: ProcessId| ProcessId(self.first_acceptor + id.0);
         let mut processes: Vec<ProcessSpec> = processes.collect();
-        // Acceptors of other configurations become learners, so that they cannot vote.
+        // Acceptors that are not members in the played slot become learners, so that they cannot vote.
         for id in (0..header.acceptors.len() as u16)
             .map(ProcessId)
             .filter(|id| !quorums.is_acceptor(*id))
@@ -175,6 +177,7 @@ impl Names {
 /// The proposer of each ballot, the value of each ballot, and the nodes that learn.
 type Named = (BTreeMap<Ballot, Proposer>, HashMap<Ballot, Value>, Vec<u32>);
 
+/// Collects the ballots and the learners of the played steps of an instance.
 fn named(validator: &Validator, instance: u32, is_played: &dyn Fn(u32) -> bool) -> Named {
     let trace = validator.trace;
     let mut wanted: HashMap<Ballot, Value> = HashMap::new();

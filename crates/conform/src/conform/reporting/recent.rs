@@ -1,5 +1,5 @@
-//! Selects the entries of a long trace that are played as a scenario: the latest ones, and the earlier ones that
-//! determine the acceptors' state at that point.
+//! Selects the steps (*entries*) of a long trace that are played as a scenario: the latest ones, and the earlier ones
+//! that determine the acceptors' state at that point.
 //!
 //! This keeps the scenario small enough to be saved, shared and embedded like any other, however long the trace is.
 
@@ -78,6 +78,7 @@ fn add_sources(playback: &Playback, ballots: &mut BTreeSet<Ballot>, most: usize)
         let proposal = index.proposals_of(&[decision, rank(ballot)]).next()?;
         Some(index.proposal(proposal).1.value)
     };
+    // Work down from the highest ballot. If every lower selected ballot has the same value, nothing can change it.
     let mut open = ballots.clone();
     while let Some(ballot) = open.pop_last().filter(|_| ballots.len() <= most) {
         let Some(own) = value(ballot) else { continue };

@@ -1,5 +1,9 @@
 //! Writes the sentences about a suspicious step of a trace: what the step does, which lines it conflicts with, and what
 //! would settle an undecided verdict.
+//!
+//! An *entry* is one step, passed by its index `at`. A *finding* is a step that the trace does not justify. A
+//! *decision* is one slot of one independent run (*instance*) of the protocol, and a *proposal* is a value that a
+//! ballot carries there.
 
 use crate::base::{Ballot, ProcessId, Value, Vote, shorten};
 use crate::protocol::Mutation;
@@ -47,6 +51,7 @@ impl Describer<'_> {
         and(ids.map(|id| shorten(&self.0.trace.header.acceptors[usize::from(id.0)], SHOWN)))
     }
 
+    /// Returns the name of the process that takes the step of entry `at`.
     pub fn node(self, at: u32) -> String {
         shorten(self.0.trace.node(self.0.trace.entry(at)), SHOWN)
     }
@@ -237,7 +242,7 @@ impl Describer<'_> {
         )
     }
 
-    /// Describes a learned value that differs from what entry `other` learns or has chosen.
+    /// Describes a learned value that conflicts with entry `other`: another `learn`, or a step of a chosen proposal.
     fn disagrees(self, step: &str, other: u32, slot: u32) -> (String, Vec<u32>) {
         if matches!(self.0.trace.entry(other).step, Step::Learn { .. }) {
             return (
@@ -252,6 +257,7 @@ impl Describer<'_> {
         )
     }
 
+    /// Returns the entry of each acceptor's first vote for a proposal, up to [`LISTED`].
     fn votes(self, proposal: Proposal) -> Vec<u32> {
         let mut voters = crate::base::ProcessSet::new();
         let first = self
@@ -262,6 +268,7 @@ impl Describer<'_> {
         first.map(|(_, at)| at).take(LISTED).collect()
     }
 
+    /// Says why a proposal binds all higher ballots: it is chosen, or every phase 1 quorum would report it.
     fn settled(self, proposal: Proposal) -> String {
         let Vote { ballot, value } = self.0.index.proposal(proposal).1;
         let (ballot, value) = (self.ballot(ballot), self.value(value));
@@ -279,6 +286,7 @@ impl Describer<'_> {
         }
     }
 
+    /// Describes a proposal or vote that its ballot's promises do not allow.
     fn unjustified(self, step: &str, at: u32, why: Reason) -> (String, Vec<u32>) {
         match self.0.obstacle(at, why) {
             Some(Obstacle::Bound(promise, vote)) => {
@@ -328,6 +336,7 @@ impl Describer<'_> {
         }
     }
 
+    /// Describes a learned value that is not chosen, citing the ballot that came closest.
     fn unchosen(self, step: &str, entry: &Entry, value: Value, why: Reason) -> (String, Vec<u32>) {
         let index = &self.0.index;
         let proposals = index
