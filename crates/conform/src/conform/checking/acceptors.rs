@@ -113,13 +113,13 @@ impl Acceptor<'_, '_> {
                 self.blame_hidden(at, reports, vote);
             }
             // Of the reported votes that were not cast, blame the first certain one, or else the first.
-            let mut unseen = (0..)
+            let mut uncast = (0..)
                 .zip(reports)
                 .filter_map(|(place, report)| Some((place, self.uncast(at, entry, *report)?)));
-            let first = unseen.next();
+            let first = uncast.next();
             let certain = first
                 .into_iter()
-                .chain(unseen)
+                .chain(uncast)
                 .find(|(_, is_certain)| *is_certain);
             if let Some((place, is_certain)) = certain.or(first) {
                 self.findings.add(at, Reason::NeverCast(place), is_certain);

@@ -189,11 +189,11 @@ impl<'a> Index<'a> {
     /// Returns the proposals that match a prefix of decision, ballot and value.
     pub fn proposals_of(&self, prefix: &[u32]) -> Range<Proposal> {
         let rows = self.proposal_rows.range(prefix);
-        let of = |row: usize| self.group[self.proposal_rows.get(row)[3] as usize];
+        let proposal_at = |row: usize| self.group[self.proposal_rows.get(row)[3] as usize];
         if rows.is_empty() {
             0..0
         } else {
-            of(rows.start)..of(rows.end - 1) + 1
+            proposal_at(rows.start)..proposal_at(rows.end - 1) + 1
         }
     }
 

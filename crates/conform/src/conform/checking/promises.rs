@@ -17,10 +17,7 @@ pub struct Promise {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Obstacle {
     /// The promises are not a quorum.
-    TooFew {
-        have: u16,
-        need: u16,
-    },
+    TooFew { have: u16, need: u16 },
     /// Every quorum among the promises requires another value. This promise reports the highest vote.
     Bound(Promise, Vote),
 }

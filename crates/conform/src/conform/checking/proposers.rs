@@ -121,9 +121,9 @@ impl Proposers {
                 }
                 Some(_) => {}
                 None => {
-                    let mut others = quorums.acceptors().clone();
-                    others.remove_all(&index.voters(proposal));
-                    binding = (!quorums.promises().is_filled_by(&others)).then_some(proposal);
+                    let mut non_voters = quorums.acceptors().clone();
+                    non_voters.remove_all(&index.voters(proposal));
+                    binding = (!quorums.promises().is_filled_by(&non_voters)).then_some(proposal);
                 }
             }
         }

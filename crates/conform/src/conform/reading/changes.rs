@@ -12,7 +12,7 @@ use crate::simulation::PROCESS_LIMIT;
 pub const CHANGE: &str = r#"{"paxos":1,"from":5,"acceptors":["B","C","D"]}"#;
 
 /// The largest number of configurations in one trace.
-const LIMIT: usize = 1_000;
+const MAX_CONFIGURATIONS: usize = 1_000;
 
 /// The declared changes in slot order: each has its first slot, its line and its acceptors.
 #[derive(Debug, Default)]
@@ -46,8 +46,10 @@ impl Changes {
                 "an earlier line declares other acceptors from slot {slot} on"
             ));
         }
-        match self.0.len() > LIMIT {
-            true => Err(format!("the trace has more than {LIMIT} configurations")),
+        match self.0.len() > MAX_CONFIGURATIONS {
+            true => Err(format!(
+                "the trace has more than {MAX_CONFIGURATIONS} configurations"
+            )),
             false => Ok(()),
         }
     }

@@ -17,7 +17,7 @@ use super::variant::Variant;
 /// The fields that define quorums, as in scenario files.
 const QUORUM: [&str; 4] = ["phase1", "phase2", "weights", "shape"];
 /// The header's fields that do not define quorums.
-const OTHERS: [&str; 7] = [
+const OTHER_FIELDS: [&str; 7] = [
     "acceptors",
     "proposers",
     "protocol",
@@ -89,7 +89,7 @@ pub fn is_header(object: &Object) -> bool {
 }
 
 pub fn is_header_field(name: &str) -> bool {
-    OTHERS
+    OTHER_FIELDS
         .iter()
         .chain(&QUORUM)
         .chain(&["paxos", "quorum", "from"])
@@ -107,7 +107,7 @@ pub fn misspelled_header_field(header: &Object, name: &str) -> Option<&'static s
             usize::MAX
         }
     };
-    let absent = OTHERS
+    let absent = OTHER_FIELDS
         .into_iter()
         .chain(QUORUM)
         .filter(|known| field(header, known).is_none());
@@ -123,7 +123,7 @@ pub fn misspelled_header_field(header: &Object, name: &str) -> Option<&'static s
 impl Declarations {
     /// Sets a field from the text of an option.
     pub fn option(&mut self, name: &str, text: &str) -> Result<(), String> {
-        let known = || OTHERS.into_iter().chain(QUORUM);
+        let known = || OTHER_FIELDS.into_iter().chain(QUORUM);
         let Some(name) = known().find(|known| *known == name) else {
             let known: Vec<&str> = known().collect();
             return Err(format!(
@@ -214,7 +214,9 @@ impl Declarations {
             }
             None => object,
         };
-        let fields = OTHERS.map(|name| (name, field(object, name))).into_iter();
+        let fields = OTHER_FIELDS
+            .map(|name| (name, field(object, name)))
+            .into_iter();
         for (name, value) in fields.chain(QUORUM.map(|name| (name, field(quorum, name)))) {
             let Some(value) = value else { continue };
             let json = canonical(value);

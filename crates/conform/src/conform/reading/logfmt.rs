@@ -47,7 +47,7 @@ pub fn parse(mut rest: &str) -> Result<Pairs<'_>, &'static str> {
 }
 
 /// The largest number of characters in an unquoted tuple.
-const TUPLE: usize = 200;
+const MAX_TUPLE: usize = 200;
 
 /// Parses an unquoted value, and returns it with its length in bytes.
 fn bare(text: &str) -> (Node<'_>, usize) {
@@ -57,7 +57,11 @@ fn bare(text: &str) -> (Node<'_>, usize) {
         .into_iter()
         .find(|(open, _)| text.starts_with(*open));
     let start = close
-        .and_then(|(_, close)| text.char_indices().take(TUPLE).find(|(_, c)| *c == close))
+        .and_then(|(_, close)| {
+            text.char_indices()
+                .take(MAX_TUPLE)
+                .find(|(_, c)| *c == close)
+        })
         .map_or(0, |(at, _)| at);
     let length = text[start..]
         .find(char::is_whitespace)

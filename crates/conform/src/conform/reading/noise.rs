@@ -102,10 +102,10 @@ pub fn is_refused(vocabulary: &Vocabulary, object: &Object, step: &str) -> bool 
         .iter()
         .filter(|(name, _)| !vocabulary.reads(name))
         .any(|(name, node)| {
-            let says = word(node).unwrap_or(node.json.kind());
+            let value_text = word(node).unwrap_or(node.json.kind());
             let is =
                 |text: &str, all: &[&str]| all.iter().any(|one| one.eq_ignore_ascii_case(text));
-            is(name, &["ok", "success", "granted"]) && is(says, &["false", "0", "no"])
+            is(name, &["ok", "success", "granted"]) && is(value_text, &["false", "0", "no"])
                 || is(
                     name,
                     &[if step == "promise" {
@@ -113,11 +113,11 @@ pub fn is_refused(vocabulary: &Vocabulary, object: &Object, step: &str) -> bool 
                     } else {
                         "accepted"
                     }],
-                ) && is(says, &["false"])
+                ) && is(value_text, &["false"])
                 || is(name, &["rejected", "refused", "denied", "nack"])
-                    && is(says, &["true", "1", "yes"])
+                    && is(value_text, &["true", "1", "yes"])
                 || is(name, &["status", "result", "outcome", "reply", "response"])
-                    && is_refusal(says)
+                    && is_refusal(value_text)
         })
 }
 

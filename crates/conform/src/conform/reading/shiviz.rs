@@ -155,14 +155,19 @@ fn message_step(
     let place = slot
         .and_then(|(slot, _)| slot.parse().ok())
         .map_or(Place::NOWHERE, |slot| Place::NOWHERE.in_slot(slot));
-    let own = vote(builder, ballot, slot.map_or(rest, |(_, value)| value))?;
+    let sent_vote = vote(builder, ballot, slot.map_or(rest, |(_, value)| value))?;
     Ok(Some(match kind {
-        "Prepare" => (Place::NOWHERE, Step::Prepare { ballot: own.ballot }),
+        "Prepare" => (
+            Place::NOWHERE,
+            Step::Prepare {
+                ballot: sent_vote.ballot,
+            },
+        ),
         // The text of a Multi-Paxos promise does not have its votes.
         "Promise" if has_slots => (
             Place::NOWHERE,
             Step::Promise {
-                ballot: own.ballot,
+                ballot: sent_vote.ballot,
                 votes: Votes::UNLOGGED,
             },
         ),
@@ -174,12 +179,12 @@ fn message_step(
             (
                 place,
                 Step::Promise {
-                    ballot: own.ballot,
+                    ballot: sent_vote.ballot,
                     votes: builder.report(reported.map(|vote| (place, vote))),
                 },
             )
         }
-        "Accept" => (place, Step::Propose { vote: own }),
-        _ => (place, Step::Accept { vote: own }),
+        "Accept" => (place, Step::Propose { vote: sent_vote }),
+        _ => (place, Step::Accept { vote: sent_vote }),
     }))
 }

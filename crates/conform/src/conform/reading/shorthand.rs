@@ -58,7 +58,7 @@ fn token(step: &str) -> Option<(&str, &str)> {
 }
 
 /// How many promises with a named proposer are compared with each vote.
-const NAMED: usize = 100;
+const MAX_NAMED: usize = 100;
 
 /// Returns whether a vote's ballot was split too early, so that its value begins with the rest of a promised ballot.
 /// For example, `a1.alicex` splits into `1.a` and `licex`, although `1.alice` was promised.
@@ -75,7 +75,7 @@ pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), LineErr
     let steps = tokens(text)
         .flatten()
         .filter(|(ballot, value)| value.is_empty() && ballot.ends_with(char::is_alphabetic));
-    let promised: Vec<&str> = steps.map(|(ballot, _)| ballot).take(NAMED).collect();
+    let promised: Vec<&str> = steps.map(|(ballot, _)| ballot).take(MAX_NAMED).collect();
     for (line, text) in (first..)
         .zip(text.lines())
         .filter(|(_, text)| !text.is_empty())

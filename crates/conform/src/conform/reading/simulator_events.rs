@@ -95,11 +95,16 @@ impl SimulatorEvents {
         if !matches!(kind, "prepare" | "promise" | "accept" | "accepted") {
             return Ok(None);
         }
-        let (own, name) = (vote(builder, message)?, text(message, "ballot")?);
+        let (sent_vote, name) = (vote(builder, message)?, text(message, "ballot")?);
         Ok(Some(match kind {
             "prepare" => {
                 self.first.insert(name.into(), place(message));
-                (Place::NOWHERE, Step::Prepare { ballot: own.ballot })
+                (
+                    Place::NOWHERE,
+                    Step::Prepare {
+                        ballot: sent_vote.ballot,
+                    },
+                )
             }
             "promise" => {
                 let votes = match field(message, "votes").map(|node| &node.json) {
@@ -119,13 +124,13 @@ impl SimulatorEvents {
                 (
                     first,
                     Step::Promise {
-                        ballot: own.ballot,
+                        ballot: sent_vote.ballot,
                         votes: builder.report(reports),
                     },
                 )
             }
-            "accept" => (place(message), Step::Propose { vote: own }),
-            _ => (place(message), Step::Accept { vote: own }),
+            "accept" => (place(message), Step::Propose { vote: sent_vote }),
+            _ => (place(message), Step::Accept { vote: sent_vote }),
         }))
     }
 }

@@ -4,7 +4,7 @@
 use crate::base::shorten;
 
 /// The largest number of names of ignored fields or skipped steps that are remembered.
-const NAMES: usize = 8;
+const MAX_NAMES: usize = 8;
 
 /// One of a trace's files.
 #[derive(Debug)]
@@ -109,7 +109,7 @@ impl Source {
 }
 
 fn remember(names: &mut Vec<String>, name: &str) {
-    if names.len() < NAMES && !names.iter().any(|known| known == name) {
+    if names.len() < MAX_NAMES && !names.iter().any(|known| known == name) {
         let name = shorten(name, 40);
         if !names.contains(&name) {
             names.push(name);

@@ -412,20 +412,20 @@ impl<'b> States<'b> {
                 "there are more than {PROCESS_LIMIT} acceptors, which is the limit"
             ));
         }
-        let of = |function: &Option<Vec<(String, &'_ Node<'_>)>>, who: &str| {
+        let position_in = |function: &Option<Vec<(String, &'_ Node<'_>)>>, who: &str| {
             function.iter().flatten().position(|(name, _)| name == who)
         };
         for (who, _) in promises.as_ref().or(ballots.as_ref()).into_iter().flatten() {
             let at = self.acceptors.whole(who) as usize;
             self.stored.resize(self.stored.len().max(at + 1), None);
             let mut now = Stored::default();
-            if let Some((promises, at)) = promises.as_ref().zip(of(&promises, who)) {
+            if let Some((promises, at)) = promises.as_ref().zip(position_in(&promises, who)) {
                 now.promised = self.ballot("maxBal", promises[at].1)?;
             }
-            if let Some((ballots, at)) = ballots.as_ref().zip(of(&ballots, who)) {
+            if let Some((ballots, at)) = ballots.as_ref().zip(position_in(&ballots, who)) {
                 let value = values
                     .as_ref()
-                    .zip(of(&values, who))
+                    .zip(position_in(&values, who))
                     .ok_or("maxVal is missing, but maxVBal is there")?;
                 now.vote = self.vote(ballots[at].1, value.0[value.1].1)?;
             }

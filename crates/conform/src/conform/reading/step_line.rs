@@ -279,7 +279,7 @@ impl<'a> StepLine<'a, '_> {
             value: self.value_of(value),
         };
         let zeros = &mut self.builder.zero_votes;
-        if may_be_none && zeros.len() < ZEROS && !zeros.contains(&vote) {
+        if may_be_none && zeros.len() < MAX_ZERO_VOTES && !zeros.contains(&vote) {
             zeros.push(vote);
         }
         reports.push((place, vote));
@@ -310,7 +310,7 @@ impl<'a> StepLine<'a, '_> {
 }
 
 /// The largest number of distinct zero values that can stand for "no vote": one per acceptor of a large cluster.
-const ZEROS: usize = 64;
+const MAX_ZERO_VOTES: usize = 64;
 
 fn whole(node: &Node) -> Option<u64> {
     match &node.json {

@@ -20,7 +20,7 @@ struct Parser<'a> {
 }
 
 /// The deepest nesting of values that is accepted.
-const DEPTH: u32 = 16;
+const MAX_DEPTH: u32 = 16;
 
 fn node(json: Json<'static>) -> Node<'static> {
     Node { at: 0, json }
@@ -51,7 +51,7 @@ impl Parser<'_> {
     }
 
     fn value(&mut self, depth: u32) -> Result<Node<'static>, String> {
-        if depth == DEPTH {
+        if depth == MAX_DEPTH {
             return Err("values are nested too deeply".into());
         }
         if self.take("{") {

@@ -143,10 +143,10 @@ pub struct HarmShape {
 }
 
 /// How many lines of a long trace are played. The smaller numbers are tried if the scenario gets too large.
-const LINES: [usize; 3] = [2_500, 1_200, 500];
+const PLAYED_LINES: [usize; 3] = [2_500, 1_200, 500];
 
 /// The largest number of chosen values that an answer lists.
-const CHOICES: usize = 100;
+const MAX_CHOICES: usize = 100;
 
 const REGISTER: &str = "CASPaxos and other registers that change their value are not supported";
 
@@ -227,7 +227,7 @@ impl Answer {
             .chosen
             .iter()
             .filter(|&&proposal| proposal != NONE)
-            .take(CHOICES)
+            .take(MAX_CHOICES)
             .map(|&proposal| {
                 let entry = trace.entry(validator.index.author(proposal));
                 let instance = trace.participant(entry).instance;
@@ -268,11 +268,11 @@ impl Answer {
                 Vec::new()
             },
             unchecked: if conforms {
-                coverage::unchecked(validator, counts)
+                coverage::unchecked_rules(validator, counts)
             } else {
                 Vec::new()
             },
-            unseen: coverage::unseen(validator, counts),
+            unseen: coverage::unchecked_fields(validator, counts),
             notes: [
                 if conforms {
                     coverage::variants(validator)
@@ -407,7 +407,7 @@ impl Answer {
         if !playback.is_playable() {
             return None;
         }
-        for most in LINES {
+        for most in PLAYED_LINES {
             playback.only = None;
             let recent = recent(&playback, most);
             self.left_out = recent.as_ref().map_or(0, |(_, left_out)| *left_out);

@@ -4,7 +4,7 @@
 //! Most traces have one logged step per line. The source `is_whole_run` if it instead is one text in a fixed format,
 //! such as TLC's output, to which the user cannot add fields. `at` is the index of a step in the trace.
 
-use super::sentences::{Describer, LISTED, and, count};
+use super::sentences::{Describer, MAX_LISTED, and, count};
 use crate::conform::checking::finding::Reason;
 use crate::conform::checking::validator::Validator;
 use crate::conform::reading::changes::CHANGE;
@@ -17,7 +17,7 @@ use crate::conform::reading::variant::Variant;
 pub struct Counts {
     promises: usize,
     /// Promises whose line does not say which vote they report.
-    unreported: usize,
+    without_vote_field: usize,
     votes: usize,
     learns: usize,
     /// Promises, votes and `learn` steps without a usable timestamp.
@@ -32,7 +32,7 @@ impl Counts {
                 _ if validator.trace.is_by_standby(entry) => continue,
                 Step::Promise { votes, .. } => {
                     counts.promises += 1;
-                    counts.unreported += usize::from(votes == Votes::UNLOGGED);
+                    counts.without_vote_field += usize::from(votes == Votes::UNLOGGED);
                 }
                 Step::Accept { .. } => counts.votes += 1,
                 Step::Learn { .. } => counts.learns += 1,
@@ -52,7 +52,7 @@ pub fn checked(validator: &Validator, counts: Counts) -> Vec<&'static str> {
         ("no vote below a promise", promises && votes),
         (
             "promises report the last vote",
-            counts.promises > counts.unreported,
+            counts.promises > counts.without_vote_field,
         ),
         ("one value per ballot", votes),
         (
@@ -82,7 +82,7 @@ pub fn checked(validator: &Validator, counts: Counts) -> Vec<&'static str> {
 }
 
 /// Returns sentences about the fields that were not checked, because they were unknown or missing.
-pub fn unseen(validator: &Validator, counts: Counts) -> Vec<String> {
+pub fn unchecked_fields(validator: &Validator, counts: Counts) -> Vec<String> {
     let (trace, mut all) = (validator.trace, Vec::new());
     if !trace.source.ignored.is_empty() {
         let names = and(trace.source.ignored.iter().cloned());
@@ -90,19 +90,19 @@ pub fn unseen(validator: &Validator, counts: Counts) -> Vec<String> {
             "unknown fields ({names}); if one is a key, a slot or a vote, name it with --map"
         ));
     }
-    if counts.unreported > 0 && !trace.source.is_whole_run {
+    if counts.without_vote_field > 0 && !trace.source.is_whole_run {
         all.push(format!(
             "the votes that promises report, because {} of {} have no vote field",
-            counts.unreported, counts.promises
+            counts.without_vote_field, counts.promises
         ));
     }
     all
 }
 
 /// Returns the rules that the trace's steps did not exercise, as sentences.
-pub fn unchecked(validator: &Validator, counts: Counts) -> Vec<String> {
+pub fn unchecked_rules(validator: &Validator, counts: Counts) -> Vec<String> {
     let (trace, mut all) = (validator.trace, Vec::new());
-    if counts.unreported > 0 && trace.source.is_whole_run {
+    if counts.without_vote_field > 0 && trace.source.is_whole_run {
         all.push("the votes that promises report, because this format does not have them".into());
     }
     if counts.promises > 0 && counts.votes == 0 {
@@ -163,7 +163,7 @@ pub fn notes(validator: &Validator) -> Vec<String> {
     // The servers that promise or vote although they are not acceptors.
     let mut standbys: Vec<String> = Vec::new();
     for (at, entry) in (0..).zip(&validator.trace.entries) {
-        if validator.trace.is_by_standby(entry) && standbys.len() <= LISTED {
+        if validator.trace.is_by_standby(entry) && standbys.len() <= MAX_LISTED {
             let name = Describer(validator).node(at);
             if !standbys.contains(&name) {
                 standbys.push(name);

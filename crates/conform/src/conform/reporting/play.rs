@@ -363,7 +363,7 @@ impl<'a> Player<'a> {
         // The value that the ballot carries in the trace, if it gets that far.
         let value = self
             .processes
-            .wanted
+            .values
             .get(&ballot)
             .map(|value| self.text(*value));
         let value = value.unwrap_or_else(|| "?".into());
@@ -397,7 +397,7 @@ impl<'a> Player<'a> {
         };
         let promises = self.promises.entry(ballot).or_default();
         promises.push(given);
-        let Some(value) = self.processes.wanted.get(&ballot) else {
+        let Some(value) = self.processes.values.get(&ballot) else {
             return;
         };
         let quorum = self.playback.quorums().promises();
@@ -486,8 +486,9 @@ impl<'a> Player<'a> {
         let all = entries.iter().rev();
         let mut all = all.map(|index| &self.playback.validator.trace.entries[*index as usize]);
         all.all(|entry| {
-            let is_one = matches!(entry.step, Step::Promise { .. } | Step::Accept { .. });
-            !is_one || !seen.insert(entry.participant) || self.has_done(entry)
+            let is_promise_or_vote =
+                matches!(entry.step, Step::Promise { .. } | Step::Accept { .. });
+            !is_promise_or_vote || !seen.insert(entry.participant) || self.has_done(entry)
         })
     }
 
@@ -497,7 +498,7 @@ impl<'a> Player<'a> {
             .acceptor(entry.participant)
             .and_then(|id| self.cluster.process(id));
         let acceptor = acceptor.and_then(|process| process.node.acceptor());
-        let is_it = |shown: Option<Value>, value: Value| {
+        let is_shown = |shown: Option<Value>, value: Value| {
             shown.is_some_and(|shown| *self.cluster.text(shown) == self.text(value))
         };
         match (entry.step, acceptor) {
@@ -507,11 +508,11 @@ impl<'a> Player<'a> {
             (Step::Accept { vote }, Some(acceptor)) => {
                 let cast = acceptor.vote();
                 let cast = cast.filter(|cast| cast.ballot == self.simulated(vote.ballot));
-                is_it(cast.map(|cast| cast.value), vote.value)
+                is_shown(cast.map(|cast| cast.value), vote.value)
             }
             (Step::Propose { vote }, _) => {
                 let proposed = self.proposed.get(&self.simulated(vote.ballot));
-                is_it(proposed.copied(), vote.value)
+                is_shown(proposed.copied(), vote.value)
             }
             _ => true,
         }

@@ -35,7 +35,7 @@ pub struct Processes<'a> {
     /// The simulated proposer and round of each ballot of the trace.
     pub ballots: BTreeMap<Ballot, (ProcessId, u32)>,
     /// The value that each ballot's proposer proposes.
-    pub wanted: HashMap<Ballot, Value>,
+    pub values: HashMap<Ballot, Value>,
     /// The process id of the first acceptor.
     pub first_acceptor: u16,
     /// The simulated learner of each node that learns, by node number.
@@ -53,7 +53,7 @@ impl<'a> Processes<'a> {
         is_played: &dyn Fn(u32) -> bool,
     ) -> Option<Self> {
         let trace = validator.trace;
-        let (ballots, wanted, others) = named(validator, instance, is_played);
+        let (ballots, values, learner_nodes) = named(validator, instance, is_played);
         let mut proposers: Vec<_> = ballots.values().cloned().collect();
         proposers.sort_unstable();
         proposers.dedup();
@@ -80,7 +80,7 @@ impl<'a> Processes<'a> {
         let ballots = renumbered;
         let first_acceptor = proposers.len() as u16;
         let proposers = proposers.iter().map(&mut proposer).collect::<Option<_>>()?;
-        let learners = others
+        let learners = learner_nodes
             .iter()
             .map(|node| names.reserve(trace.nodes.get(*node)));
         let learners = learners.collect::<Option<_>>()?;
@@ -89,9 +89,9 @@ impl<'a> Processes<'a> {
         Some(Self {
             validator,
             ballots,
-            wanted,
+            values,
             first_acceptor,
-            learner_ids: others.into_iter().zip(ids).collect(),
+            learner_ids: learner_nodes.into_iter().zip(ids).collect(),
             proposers,
             learners,
         })
@@ -180,9 +180,9 @@ type Named = (BTreeMap<Ballot, Proposer>, HashMap<Ballot, Value>, Vec<u32>);
 /// Collects the ballots and the learners of the played steps of an instance.
 fn named(validator: &Validator, instance: u32, is_played: &dyn Fn(u32) -> bool) -> Named {
     let trace = validator.trace;
-    let mut wanted: HashMap<Ballot, Value> = HashMap::new();
+    let mut values: HashMap<Ballot, Value> = HashMap::new();
     let mut ballots: BTreeMap<Ballot, Proposer> = BTreeMap::new();
-    let mut others: Vec<u32> = Vec::new();
+    let mut learner_nodes: Vec<u32> = Vec::new();
     let participants = (0..).zip(&trace.participants);
     for (participant, its) in
         participants.filter(|(_, participant)| participant.instance == instance)
@@ -192,12 +192,12 @@ fn named(validator: &Validator, instance: u32, is_played: &dyn Fn(u32) -> bool) 
             let ballot = match trace.entries[*index as usize].step {
                 Step::Prepare { ballot } | Step::Promise { ballot, .. } => ballot,
                 Step::Propose { vote } | Step::Accept { vote } => {
-                    wanted.entry(vote.ballot).or_insert(vote.value);
+                    values.entry(vote.ballot).or_insert(vote.value);
                     vote.ballot
                 }
                 Step::Learn { .. } => {
-                    if let Err(place) = others.binary_search(&its.node) {
-                        others.insert(place, its.node);
+                    if let Err(place) = learner_nodes.binary_search(&its.node) {
+                        learner_nodes.insert(place, its.node);
                     }
                     continue;
                 }
@@ -215,5 +215,5 @@ fn named(validator: &Validator, instance: u32, is_played: &dyn Fn(u32) -> bool) 
         let unnamed = all.filter(|its| matches!(its, Proposer::OnePerBallot(_)));
         unnamed.for_each(|its| *its = Proposer::Shared);
     }
-    (ballots, wanted, others)
+    (ballots, values, learner_nodes)
 }

@@ -18,9 +18,9 @@ use crate::conform::reading::header::Basis;
 use crate::conform::reading::trace::{Entry, Step, highest, rank};
 
 /// The largest number of characters of a name or value in a sentence.
-const SHOWN: usize = 60;
+const MAX_SHOWN: usize = 60;
 /// The largest number of items of a list in a sentence, and of related lines.
-pub const LISTED: usize = 8;
+pub const MAX_LISTED: usize = 8;
 
 /// Writes sentences about one validated trace.
 #[derive(Clone, Copy)]
@@ -28,8 +28,8 @@ pub struct Describer<'a>(pub &'a Validator<'a>);
 
 /// Joins items as in "a, b and c".
 pub fn and(items: impl Iterator<Item = String>) -> String {
-    let mut items: Vec<String> = items.take(LISTED + 1).collect();
-    let is_long = items.len() > LISTED;
+    let mut items: Vec<String> = items.take(MAX_LISTED + 1).collect();
+    let is_long = items.len() > MAX_LISTED;
     match items.pop() {
         Some(_) if is_long => format!("{} and others", items.join(", ")),
         Some(last) if !items.is_empty() => format!("{} and {last}", items.join(", ")),
@@ -44,20 +44,23 @@ pub fn count(number: usize, one: &str, many: &str) -> String {
 
 impl Describer<'_> {
     pub fn value(self, value: Value) -> String {
-        shorten(self.0.trace.value(value), SHOWN)
+        shorten(self.0.trace.value(value), MAX_SHOWN)
     }
 
     pub fn acceptors(self, ids: impl Iterator<Item = ProcessId>) -> String {
-        and(ids.map(|id| shorten(&self.0.trace.header.acceptors[usize::from(id.0)], SHOWN)))
+        and(ids.map(|id| shorten(&self.0.trace.header.acceptors[usize::from(id.0)], MAX_SHOWN)))
     }
 
     /// Returns the name of the process that takes the step of entry `at`.
     pub fn node(self, at: u32) -> String {
-        shorten(self.0.trace.node(self.0.trace.entry(at)), SHOWN)
+        shorten(self.0.trace.node(self.0.trace.entry(at)), MAX_SHOWN)
     }
 
     fn ballot(self, ballot: Ballot) -> String {
-        shorten(&self.0.trace.label(ballot).show(&self.0.trace.tails), SHOWN)
+        shorten(
+            &self.0.trace.label(ballot).show(&self.0.trace.tails),
+            MAX_SHOWN,
+        )
     }
 
     fn ballot_of(self, at: u32) -> String {
@@ -86,7 +89,7 @@ impl Describer<'_> {
             .map(|slot| format!("slot {slot}"));
         let key = trace
             .instance_name(instance)
-            .map(|key| format!("instance {}", shorten(&key, SHOWN)));
+            .map(|key| format!("instance {}", shorten(&key, MAX_SHOWN)));
         let place = slot
             .into_iter()
             .chain(key)
@@ -257,7 +260,7 @@ impl Describer<'_> {
         )
     }
 
-    /// Returns the entry of each acceptor's first vote for a proposal, up to [`LISTED`].
+    /// Returns the entry of each acceptor's first vote for a proposal, up to [`MAX_LISTED`].
     fn votes(self, proposal: Proposal) -> Vec<u32> {
         let mut voters = crate::base::ProcessSet::new();
         let first = self
@@ -265,7 +268,7 @@ impl Describer<'_> {
             .index
             .votes_for(proposal)
             .filter(|(by, _)| voters.insert(*by));
-        first.map(|(_, at)| at).take(LISTED).collect()
+        first.map(|(_, at)| at).take(MAX_LISTED).collect()
     }
 
     /// Says why a proposal binds all higher ballots: it is chosen, or every phase 1 quorum would report it.
@@ -329,7 +332,7 @@ impl Describer<'_> {
                         .promises_for(at)
                         .iter()
                         .map(|promise| promise.entry)
-                        .take(LISTED)
+                        .take(MAX_LISTED)
                         .collect(),
                 )
             }
