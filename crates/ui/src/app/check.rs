@@ -1,6 +1,7 @@
-//! The model checker's panel, which checks every schedule of the cluster on the stage.
+//! The model checker's panel, which checks every schedule of the shown cluster.
 //!
-//! The search runs in a worker, so that the page stays responsive. Stopping it terminates the worker at once.
+//! The search runs in a worker, so that the page stays responsive. Stopping it terminates the worker at once. An
+//! `Outline` summarizes the model of a scenario. An `Extension` (leases or membership changes) has its own fixed model.
 
 mod about;
 mod choices;
@@ -58,6 +59,7 @@ pub fn Check(props: &CheckProps) -> Html {
         let (begin, bounds) = (begin.clone(), (*bounds).clone());
         Callback::from(move |_: MouseEvent| begin.emit(bounds.clone()))
     };
+    // Checks again with more ballots.
     let wider = {
         let (bounds, begin) = (bounds.clone(), begin.clone());
         Callback::from(move |more: u32| {
@@ -112,8 +114,8 @@ pub fn Check(props: &CheckProps) -> Html {
     }
 }
 
-/// Returns a callback that opens a counterexample and scrolls its caption into view. If the panel is below the stage,
-/// it also closes the panel and hides the tools.
+/// Returns a callback that opens a counterexample and scrolls its caption into view. If the panel is below the cluster,
+/// as on a phone, it also closes the panel and hides the tools.
 fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
     let (dispatch, onclose) = (dispatch.clone(), onclose.clone());
     Callback::from(move |open| {
@@ -124,6 +126,7 @@ fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
         side.set_scroll_top(0);
         middle.set_scroll_top(0);
         let left = |pane: &Element| pane.get_bounding_client_rect().left();
+        // The panes are stacked if their left edges are close together.
         if left(&side) - left(&middle) < f64::from(middle.client_width()) / 4.0 {
             onclose.emit(());
             dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
@@ -150,7 +153,8 @@ fn use_verdict_in_view(search: &Status) -> NodeRef {
     says
 }
 
-/// Opening the panel moves the focus into it, and closes the card that could cover it on a phone.
+/// Moves the focus into the panel when it opens, and closes the selected item's popover, which could cover the panel on
+/// a phone.
 #[hook]
 fn use_focus(title: &NodeRef, page: &Page, dispatch: &Dispatch) {
     let (has_card, dispatch) = (page.has_card(), dispatch.clone());

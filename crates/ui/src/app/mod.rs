@@ -15,14 +15,16 @@
 //! Rarely used dialogs (`www/export.js`, `www/author.js`) are plain JavaScript and load on demand. `www/rescue.js`
 //! needs no WebAssembly, so it can report a crash. `autosave` writes the session a second after each change.
 //!
-//! `specific` is an alias of `built_in` or `program`, which have the same items for the two builds.
+//! The page is built twice: for the built-in protocols, and with the feature `programs` for users' JavaScript.
+//! `specific` is an alias of `built_in` or `program`, which have the same items for these two builds.
 //!
-//! An embed (`embed`) takes commands only from the window and origin that first greets it.
+//! An embed (`embed`) is this page inside a frame of another site. It takes commands only from the window and origin
+//! that first greets it.
 //!
-//! For tests, the root element has `data-ready`, `data-time`, `data-playing`, `data-pose`, `data-chosen`,
-//! `data-learned`, `data-violation`, `data-beat`, `data-asks` and `data-presents`. A process has `data-process`,
-//! `data-roles` and `data-state`, a drawn message has `data-flight`, and a listed one has `data-message`, `data-from`
-//! and `data-to`.
+//! For tests, the root element has `data-ready`, `data-time`, `data-playing`, `data-pose` (the messages are at rest),
+//! `data-chosen`, `data-learned`, `data-violation`, `data-beat` (the lesson's step), `data-asks` (a quiz question is
+//! open) and `data-presents`. A process has `data-process`, `data-roles` and `data-state`, a drawn message has
+//! `data-flight`, and a listed one has `data-message`, `data-from` and `data-to`.
 
 mod browser;
 #[cfg(not(feature = "programs"))]

@@ -11,7 +11,8 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::edit_notes;
 
-/// Draws the notices. They cover the legend but never the stage, which shrinks if they need more than one line.
+/// Draws the notices. They cover the legend but never the cluster, whose picture shrinks if they need more than one
+/// line.
 pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
     let notice = |notice: &Notice| {
         let (send, id) = (dispatch.clone(), notice.id);

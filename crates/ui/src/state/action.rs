@@ -1,4 +1,10 @@
 //! The actions that change the page, grouped by the reducer that handles them.
+//!
+//! A *run* is a scenario plus the user's commands. A command given in the past opens a new *branch* of the run. The
+//! *session* holds all runs, of which one is shown. The *stage* is the picture of the cluster. A *card* is the popover
+//! of the selected process, message or network link. A *note* is a text attached to a moment of a run. A *lesson* is a
+//! built-in scenario with notes. A *narration* is a set of notes that was added to a run, by a user or automatically.
+//! An *embed* is this page inside a frame of another site, the *host page*.
 
 use std::rc::Rc;
 
@@ -130,18 +136,18 @@ pub enum ClusterAction {
     SetExtensions(crate::protocol::Extensions),
     /// Changes the servers' timers and the clients' request rate.
     SetTiming(Timing),
-    /// Runs an experiment on a live cluster.
+    /// Runs a one-click experiment, such as crashing the leader, on a Multi-Paxos cluster.
     Experiment(Experiment),
     /// Changes the roles of a process.
     SetRoles(ProcessId, Roles),
     /// Renames a process.
     Rename(ProcessId, String),
-    /// Switches a broken rule or a safe variant on or off.
+    /// Switches a mutation, which is a broken rule or a safe variant, on or off.
     SetMutation(AnyMutation, bool),
     /// Sets the quorum sizes for promises and for votes.
     SetQuorums(u16, u16),
-    /// Sets custom quorums, in which it matters who takes part: optional sizes for promises and votes, and the rest of
-    /// the definition.
+    /// Sets custom quorums: the sizes for promises and for votes, if any, and the acceptors' weights or explicit quorum
+    /// sets.
     SetUneven(Option<u16>, Option<u16>, Uneven),
     /// Proposes the value typed on this process, together with those typed on other proposers.
     ProposeDraft(ProcessId),
@@ -158,7 +164,7 @@ pub enum DeliveryAction {
     Manual,
     /// Switches back to timed delivery, in a run that starts from the beginning.
     Timed,
-    /// Plays on, delivering all messages except these. `None` lifts the restriction and pauses.
+    /// Plays on, delivering all messages except the given ones. `None` lifts the restriction and pauses.
     HoldOnly(Option<HeldBack>),
 }
 
@@ -186,7 +192,7 @@ pub enum CompareAction {
 pub enum OpenAction {
     /// A built-in scenario.
     BuiltIn(&'static str),
-    /// The sandbox, with the user's own cluster if one is shown, or else with a new one.
+    /// The sandbox: with the shown cluster if that has no notes, or else with a new one.
     Sandbox,
     /// The sandbox with the starting cluster of a protocol.
     Starter(ProtocolName),
@@ -194,7 +200,7 @@ pub enum OpenAction {
     Blank,
     /// The next lesson of the course, which starts playing at once.
     Next(&'static str),
-    /// The run of a link.
+    /// The run that a share link encodes.
     Link(String),
     /// A scenario that the user wrote.
     Own(Rc<Scenario>, Option<Box<Narration>>),
@@ -204,7 +210,7 @@ pub enum OpenAction {
     Loop(Rc<Scenario>, (Millis, Millis)),
     /// A scenario from the host page of an embed. It replaces the shown run.
     Sent(Rc<Scenario>, Option<Box<Narration>>),
-    /// An error in place of the stage, because the host page sent no valid scenario.
+    /// An error in place of the stage, because the embed has no valid scenario to show.
     Nothing(String),
     /// Files or text from the user, which still have to be read.
     Import(UserInput),
@@ -214,7 +220,7 @@ pub enum OpenAction {
     Files {
         /// The name of each file, with its text or the reason that it could not be read.
         files: Vec<(String, Result<String, ReadError>)>,
-        /// The number of further files that were skipped.
+        /// The number of further files that were skipped, because too many were given at once.
         left: u32,
     },
 }
@@ -251,7 +257,7 @@ pub enum LessonAction {
     Begin,
     /// Sent by the clock when the reading time of the shown note is over.
     FinishReading,
-    /// Discards the user's experiment, and shows the original lesson where it was left.
+    /// Leaves the user's changed copy of a lesson, and shows the original lesson where the user left it.
     Resume,
 }
 
@@ -287,7 +293,7 @@ pub enum NarrateAction {
 /// An action on challenges.
 #[derive(Clone, Debug)]
 pub enum ChallengeAction {
-    /// Starts this challenge, or with `None` leaves the current one.
+    /// Starts this challenge (a [`Goal`]), or with `None` leaves the current one.
     Start(Option<&'static Goal>),
     /// Reports that the model checker found no violation in this cluster, with a sentence that says so.
     Proved(Box<Setup>, String),
@@ -362,7 +368,7 @@ impl Action {
 
     /// Returns whether the note that the user went to stays shown.
     pub(super) fn keeps_shown_note(&self) -> bool {
-        // This includes the clock's actions, because one of them may be the action that reaches the note.
+        // `keeps_notices` covers the clock's actions, which must keep the note: one of them may have just reached it.
         self.keeps_notices()
             || matches!(
                 self,
@@ -431,7 +437,7 @@ impl Action {
         )
     }
 
-    /// Returns whether the action needs the sandbox's tools.
+    /// Returns whether the action needs the sandbox's tools, which only an embed with full controls offers.
     pub(super) fn builds(&self) -> bool {
         matches!(
             self,

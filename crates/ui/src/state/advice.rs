@@ -1,4 +1,7 @@
 //! Explains why a run makes no progress, and suggests what the user can do about it.
+//!
+//! A *lesson* is a built-in scenario with notes. `PROGRAMS` is true in the build that runs a user's JavaScript program
+//! in place of a built-in protocol.
 
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
@@ -13,7 +16,7 @@ const MOST: usize = 3;
 /// Advice for the status line.
 #[derive(Clone, Debug, Default)]
 pub struct Advice {
-    /// What rules out a decision with the processes that are up.
+    /// The reason why the running processes can no longer choose a value, if there is one.
     pub obstacle: Option<Obstacle>,
     /// Why nothing is happening. Empty if nothing blocks progress, or if `obstacle` explains it.
     pub why: String,
@@ -22,6 +25,7 @@ pub struct Advice {
 }
 
 impl Advice {
+    /// Adds a button for the command, if there is room and the cluster would accept the command.
     fn offer(&mut self, cluster: &Cluster, label: String, command: Command) {
         if self.moves.len() < MOST && cluster.check(&command).is_ok() {
             self.moves
@@ -30,7 +34,7 @@ impl Advice {
     }
 }
 
-/// Returns whether some running proposer has working links to enough running acceptors for both phases.
+/// Returns whether some running proposer has working network links to enough running acceptors for both phases.
 fn reaches_quorum(cluster: &Cluster) -> bool {
     let running = || {
         cluster
@@ -70,15 +74,19 @@ impl Page {
             obstacle,
             ..Advice::default()
         };
-        // A lesson explains its own stalls, and advice would give away the solution of a challenge.
+        // Whether a lesson's notes still describe this run.
         let notes_apply = self.follows_notes() && self.shows_notes() && !run.is_changed();
+        // A lesson explains its own stalls. An embed without controls and the front page's cluster get no advice
+        // either.
         if notes_apply && !self.is_sandbox() || self.embed == Some(Controls::None) || self.is_demo()
         {
             return advice;
         }
+        // `offer` skips this unless there is something to heal.
         advice.offer(cluster, "Heal".into(), Command::Heal { link: None });
         let names = Names::new(setup, cluster);
         let restarts = |advice: &mut Advice| self.offer_restarts(cluster, &names, advice);
+        // More advice would compete with the notes, or give away the solution of a challenge.
         if notes_apply || self.challenge.is_some() {
             return advice;
         }
@@ -95,6 +103,7 @@ impl Page {
         if cluster.chosen().is_some() || setup.workload.is_some() {
             // A replicated log never finishes, so keep offering to repair the cluster.
             if self.profile().input.is_sequence {
+                // A stranded server is running but has never been a member.
                 if let Some(id) = cluster.built_in().and_then(stranded) {
                     let add = Command::change_server(Some(id), None);
                     advice.offer(cluster, format!("Add {}", names.name(id)), add);
@@ -151,6 +160,8 @@ impl Page {
                 .moves
                 .push(("Start over".into(), Action::Time(TimeAction::Restart))),
             None if !self.is_at_rest() => {
+                // Events are still pending. The only possible button so far is Heal, so a button means that the network
+                // is impaired.
                 advice.why = match (self.time.resumes, advice.moves.is_empty()) {
                     (true, _) => "Paused while you choose; playback resumes afterward.",
                     (_, true) => "",
@@ -173,12 +184,14 @@ impl Page {
         advice
     }
 
+    /// Explains why nothing is happening although a value could still be chosen, and may add a button to `advice`.
     fn why_stopped(&self, cluster: &Cluster, names: &Names, advice: &mut Advice) -> String {
         match self.prepared()[..] {
             [] => {}
             [id] => return format!("Press Play to propose “{}”.", shorten(self.draft(id), 24)),
             _ => return "Press Play to propose the values together.".into(),
         }
+        // In manual delivery (`is_in_hand`), held messages are normal.
         if cluster.held().next().is_some() && !cluster.is_in_hand() {
             advice.offer(
                 cluster,
@@ -207,6 +220,7 @@ impl Page {
             cluster.check(&Command::Propose { process, value }).is_ok()
         };
         if let Some(process) = cluster.processes().map(|(id, _)| id).find(can_propose) {
+            // Tag the value if necessary, so that a server does not take it for a retry.
             let value = cluster.asked_anew(process, value);
             let label = format!("Have {} propose again", names.name(process));
             advice.offer(cluster, label, Command::Propose { process, value });

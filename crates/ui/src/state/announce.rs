@@ -1,4 +1,7 @@
 //! Describes what has just happened for screen readers, through an ARIA live region.
+//!
+//! A *note* is a text attached to a moment of a run. Screen readers read a shown note anyway, so it is not repeated
+//! here.
 
 use crate::Active;
 use crate::history::Position;
@@ -33,7 +36,7 @@ impl Page {
     }
 
     /// Announces the events since `before`, or the new position after a seek. During playback, announces only important
-    /// events. `by_itself` says that the action came from the clock.
+    /// events. `by_clock` says that the action came from the clock, not from the user.
     pub(super) fn announce(&mut self, before: Moment, by_itself: bool) {
         let now = self.moment();
         if now == before || now.run != before.run {
@@ -43,8 +46,8 @@ impl Page {
         if by_itself && self.time.latest_mode.get() == Mode::Rewinding {
             return;
         }
-        // After a single step to a note, announce all events since the previous one. When the lesson plays by itself,
-        // the notes are enough.
+        // When the user's Next has played up to a note, announce all events since the previous note. When the lesson
+        // advances by itself, the notes are enough.
         let arrived = by_itself && self.time.mode.is_still() && self.notes.shown.is_some();
         let left = self
             .notes
@@ -103,7 +106,8 @@ impl Page {
     }
 }
 
-/// Returns whether a fact is announced even during playback. In a live cluster, choosing a slot is routine.
+/// Returns whether a fact is announced even during playback. `is_live` says that clients keep sending commands, which
+/// makes choosing and learning routine.
 fn matters(fact: &Fact, is_live: bool) -> bool {
     match fact {
         Fact::Step { step, .. } => {

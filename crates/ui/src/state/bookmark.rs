@@ -1,4 +1,6 @@
-//! Remembers where the user left a lesson, so that it can be resumed after an experiment.
+//! Remembers where the user left a lesson, so that they can return to it after experimenting with its cluster.
+//!
+//! A lesson is a built-in scenario with notes, which the user reads one step (one note) at a time.
 
 use std::sync::Arc;
 
@@ -8,13 +10,14 @@ use crate::scenario::Scenario;
 #[derive(Clone)]
 pub(super) struct Bookmark {
     pub(super) scenario: Arc<Scenario>,
+    /// The index of the note that the user saw last.
     pub(super) step: usize,
     /// Whether the user has reached the last step, which suggests an experiment.
     pub(super) has_ended: bool,
 }
 
 impl Bookmark {
-    /// Returns whether `other` is the bookmarked lesson. Moving processes is not an experiment, so places do not count.
+    /// Returns whether `other` is the bookmarked lesson, unchanged. The processes' positions on screen are ignored.
     pub(super) fn is_of(&self, other: &Scenario) -> bool {
         let own = &*self.scenario;
         std::ptr::eq(own, other)

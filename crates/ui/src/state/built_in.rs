@@ -1,5 +1,8 @@
 //! The methods of `Page` that are specific to the built-in protocols. `program::hooks` has their counterparts for
 //! users' programs.
+//!
+//! A *run* is a scenario plus the user's commands. A *narration* is a set of notes that was added to a run, by a user
+//! or automatically. An *embed* is this page inside a frame of another site, the *host page*.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -32,7 +35,8 @@ impl Page {
         false
     }
 
-    /// Returns when a comparison pauses next for a caption. Only comparisons of two programs have captions.
+    /// Returns when a comparison pauses next for a caption: never, because only comparisons of two programs have
+    /// captions.
     pub(super) fn next_caption(&self, _: &Comparison, _: Millis) -> Option<Millis> {
         None
     }
@@ -86,6 +90,7 @@ impl Page {
         run.cluster().chosen().is_some()
     }
 
+    /// Returns a run of the scenario that the page's URL requests.
     pub(super) fn first_run(wanted: &Wanted) -> Run {
         Run::new(Arc::new(wanted.scenario.clone())).expect("a scenario is checked when it is read")
     }
@@ -94,6 +99,7 @@ impl Page {
         Run::new(scenario).map_err(|error| error.to_string())
     }
 
+    /// Returns, for each of two compared runs, the items that differ from the other run.
     pub(super) fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
         differing(runs)
     }
@@ -117,26 +123,31 @@ impl Page {
             expect: Default::default(),
             ..played.scenario().clone()
         });
+        // Remove the processes that would join late, but that no command starts.
         shown.settle_unscripted(&|_| false);
         shown
     }
 
-    /// Prepares the run that an embed has just opened.
+    /// Prepares the run that an embed has just opened: narrates it if needed, and makes sure that restarting it repeats
+    /// the author's commands. Outside an embed, this only clears `authored`.
     pub(super) fn narrate_embed(&mut self) {
         let scenario = self.scenario();
         let is_live = scenario.setup.workload.is_some() && scenario.commands().next().is_none();
         self.authored = None;
         if self.embed.is_none() || !self.is_narrated() {
+            // Generate notes from the key events, unless the run is only an endless stream of client commands.
             if self.embed == Some(Controls::Minimal) && !is_live {
                 self.narrate_itself();
             }
             let session = self.session.borrow();
+            // Remember a run with commands of its author, for Restart to return to.
             let is_restorable = self.embed.is_some_and(|it| it != Controls::Full);
             self.authored =
                 (is_restorable && session.run().is_touched()).then(|| session.run().clone().into());
             return;
         }
-        // The author's commands become part of the scenario, so that Replay repeats them.
+        // This is a narrated embed. The author's commands become part of the scenario, so that the Replay button
+        // repeats them.
         let mut scenario = self.as_scenario();
         if let Some(end) = self.session.borrow().run().stops().end {
             scenario.until = end.time;
@@ -170,7 +181,8 @@ impl Page {
         }
     }
 
-    /// Shows the run that the user left by switching protocols. Returns whether there is one.
+    /// Shows the run that the user last left by switching protocols, if it belongs to the sandbox named `wanted`.
+    /// Returns whether it did so. Also remembers the current run, for the switch back.
     fn returns_to_sandbox(&mut self, wanted: &str) -> bool {
         let shown = (self.session.borrow().run().id(), self.profile().sandbox);
         let left = std::mem::replace(

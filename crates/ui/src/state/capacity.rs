@@ -1,4 +1,6 @@
 //! Limits the size of a session, so that reopening it, which replays every run, never takes long.
+//!
+//! A session is all of the user's runs. A run's `work` is the cost of replaying it, in events.
 
 use crate::history::{Run, Session};
 use crate::scenario::limits;

@@ -13,7 +13,7 @@ pub(super) fn violation(run: &Run) -> Option<String> {
     Some(format!("{name} was violated{}", at.unwrap_or_default()))
 }
 
-/// Runs until the time `at`, and injects a random fault.
+/// Runs until the time `at`, and injects a random fault if one is possible.
 pub(super) fn inject(run: &mut Run, at: Millis) {
     run.run_until(at);
     if let Some(fault) = run.cluster().fault(run.scenario().setup.seed) {
@@ -22,7 +22,8 @@ pub(super) fn inject(run: &mut Run, at: Millis) {
 }
 
 impl Page {
-    /// Returns whether the toolbar has the chaos switch. Beside a long palette it is in the menu, which an embed lacks.
+    /// Returns whether the toolbar has the chaos switch. If the toolbar offers three or more kinds of process, the
+    /// switch is in the menu instead, except in an embedded page, which has no menu.
     pub fn has_chaos_switch_in_view(&self) -> bool {
         self.profile().palette.len() < 3 || self.embed.is_some()
     }
@@ -33,12 +34,13 @@ impl Page {
         has_tools() && self.sandbox.chaos == Some(run.id())
     }
 
-    /// Returns when the next fault is due, if nothing else is due before. The recorded past already has its faults.
+    /// Returns when the next fault is due, if that is before the next event. Returns `None` while the recorded past is
+    /// replayed, which already has its faults.
     pub(super) fn next_fault(&self, run: &Run) -> Option<Millis> {
         let is_live = self.has_chaos(run)
             && self.time.mode == Mode::Playing
             && run.cursor().steps == run.end().steps
-            // A program's next step may still be with the worker, and no time passes until it is back.
+            // The next step of a user's program may still be with the worker, and no time passes until it is back.
             && !run.is_waiting();
         let at = is_live.then(|| run.cluster().next_fault_at())?;
         run.next_due().is_none_or(|due| at < due).then_some(at)
@@ -49,8 +51,9 @@ impl Page {
         self.next_fault(run).or(run.next_due())
     }
 
+    /// Turns chaos on or off. If it cannot be turned on, shows a notice that says why.
     pub(super) fn set_chaos(&mut self, on: bool) {
-        // A program's example may be in manual delivery without the user having chosen that.
+        // An example program may open in manual delivery without the user having chosen that, so leave that mode.
         if on && crate::PROGRAMS {
             self.reduce_delivery(super::DeliveryAction::Timed);
         }

@@ -1,4 +1,7 @@
 //! The small types that describe what the user has selected: playback mode, tool, dialog, tab and screen.
+//!
+//! The *stage* is the picture of the cluster. A *card* is the popover of an item on it. A *note* is a text attached to
+//! a moment of a run.
 
 use crate::base::ProcessId;
 use crate::history::{BranchId, RunId};
@@ -38,7 +41,7 @@ pub enum StageItem {
     Process(ProcessId),
     /// A message in flight or held.
     Message(MessageId),
-    /// The link between two processes, in no particular direction.
+    /// The network link between two processes, in no particular direction.
     Link(ProcessId, ProcessId),
 }
 
@@ -81,7 +84,7 @@ pub enum Tab {
     /// The event list.
     #[default]
     Events,
-    /// The pseudocode, the rule switches and the invariants.
+    /// The Rules tab: the pseudocode, the switches that break its rules, and the invariants.
     Mutations,
     /// The messages in flight.
     Messages,
@@ -134,7 +137,7 @@ pub struct HistoryEntry {
     pub challenge: String,
 }
 
-/// An experiment on a live cluster.
+/// A one-click experiment on a running Multi-Paxos cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Experiment {
     /// Crashes the leader.
@@ -143,7 +146,7 @@ pub enum Experiment {
     IsolateLeader,
     /// Crashes the leader after it has skipped a slot.
     LeaveGap,
-    /// Replaces a follower through the log.
+    /// Replaces a follower through the replicated log.
     ReplaceServer,
     /// Isolates a leaseholder whose clock is too slow, and reads from it.
     StaleRead,

@@ -1,4 +1,7 @@
 //! Converts real time into virtual time. The browser, or a test, supplies the ticks.
+//!
+//! A *note* is a text attached to a moment of a run. The *pace* is the number of virtual milliseconds that pass per
+//! real millisecond, at speed 1.
 
 use crate::view::flights::CROWD;
 
@@ -60,6 +63,7 @@ impl Page {
         }
     }
 
+    /// Advances the clock that two compared runs share: smoothly in a frame, or straight to the next event for a timer.
     fn tick_comparison(&self, side_by_side: &SideBySide, frame: Option<f64>) -> Option<Action> {
         let next = side_by_side.next.min(side_by_side.comparison.end.0 as f64);
         let glide =
@@ -68,6 +72,7 @@ impl Page {
         (side_by_side.instant.get() >= next).then_some(DUE)
     }
 
+    /// Handles the tick of a timer, which ends a wait or moves the displayed time straight to the next event.
     fn jump(&self) -> Action {
         match self.time.mode {
             Mode::Reading => Action::Lesson(LessonAction::FinishReading),
@@ -76,7 +81,7 @@ impl Page {
                 let session = self.session.borrow();
                 let run = session.run();
                 if let Some(due) = self.next_due(run).filter(|_| !self.is_manual()) {
-                    // An experiment has too many events to show each one.
+                    // A one-click experiment has too many events to show each one, so advance at least at its pace.
                     let leap = self
                         .sandbox
                         .experiment_ahead(run)
@@ -91,6 +96,7 @@ impl Page {
         }
     }
 
+    /// Handles an animation frame, `passed` real milliseconds after the previous one.
     fn glide(&self, passed: f64) -> Option<Action> {
         let session = self.session.borrow();
         let run = session.run();
@@ -105,6 +111,7 @@ impl Page {
             }
             (Mode::Stepping, None) => Some(FINISH_STEP),
             (Mode::Stepping, Some(due)) => {
+                // Cover the time to the next event in `STEP_TIME`, however long that is.
                 let instant = shown + (due - now).max(1.0) * passed / STEP_TIME;
                 if instant >= due {
                     return Some(FINISH_STEP);

@@ -1,4 +1,8 @@
 //! The reducer for actions on the cluster: the user's commands, and edits to the processes and settings.
+//!
+//! A *card* is the popover of the selected process, message or network link. In *manual delivery*, no message arrives
+//! until the user delivers it. `PROGRAMS` is true in the build that runs a user's JavaScript program in place of a
+//! built-in protocol.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::history::Run;
@@ -17,6 +21,7 @@ pub(super) fn crash(process: ProcessId) -> Command {
 impl Page {
     pub(super) fn reduce_cluster(&mut self, action: ClusterAction) {
         match action {
+            // The list of next actions offers typed values as plain commands, so clear the input field afterward.
             ClusterAction::Do(command @ Command::Propose { .. }) if self.is_manual() => {
                 self.do_command(command);
                 self.drop_proposed_drafts();
@@ -26,6 +31,7 @@ impl Page {
             ClusterAction::Move(id, place) => {
                 self.rearrange("move", &|run| run.move_process(id, place))
             }
+            // The small executable for embeds supports only the actions above.
             _ if !has_tools() => {}
             ClusterAction::Add(roles, place) => self.add(roles, place),
             ClusterAction::ProposeDraft(id) => self.propose_draft(id),
@@ -58,7 +64,7 @@ impl Page {
         }
     }
 
-    /// Moves processes, as one step for Undo.
+    /// Moves processes with `change`, as one step for Undo. `what` is the label of that step.
     fn rearrange(&mut self, what: &str, change: &dyn Fn(&mut Run)) {
         let before = self.scenario().places.clone();
         change(self.session.borrow_mut().run_mut());
@@ -70,20 +76,23 @@ impl Page {
 
     /// Applies a command from the user, and starts playback if it sets something in motion.
     pub(super) fn do_command(&mut self, command: Command) {
-        // A fast second click can name a process or a message that is gone. Recorded, it would make the link unreadable.
+        // A fast second click can name a process or a message that is gone. Recording such a command would make the
+        // run's share link unreadable. A command on a message that is not sent yet is valid: it waits for the message.
         let checked = self.session.borrow().run().cluster().check(&command);
         if let Err(why) = checked
             && why != Refusal::MessageNotSent
         {
             return self.reduce_notice(NoticeAction::Explain(refusal(why)));
         }
-        // Close the card, which would cover the result. The partition tool is for one use only.
+        // Close the selected item's card, which would cover the result. Return to the default tool, because the
+        // partition tool is for one use only.
         if self.has_card() {
             self.stage.selected = None;
         }
         self.stage.tool = Tool::Drag;
         self.stage.picked.clear();
-        // Before anything has happened, a proposal or a cancellation edits the scenario's script instead.
+        // Before anything has happened, a proposal or a cancellation edits the scenario's script instead. Each of these
+        // calls returns `true` if it has dealt with the command.
         let is_manual = self.is_manual();
         if !is_manual && self.propose_first(&command)
             || self.cancel_first(&command)
@@ -98,7 +107,8 @@ impl Page {
         if is_manual {
             self.pause();
         }
-        // Start playback only if the cluster was idle, so that a user who is single-stepping is not interrupted.
+        // Start playback only if the command woke an idle cluster, so that a user who is single-stepping is not
+        // interrupted. In manual delivery no message is in flight, so the first condition does not hold there.
         if !before && self.has_messages_in_flight()
             || was_at_rest && !is_manual && !self.is_at_rest()
         {

@@ -1,4 +1,8 @@
 //! Compare: two read-only runs side by side, on one shared clock.
+//!
+//! Each side is drawn from its own `Page`. A comparison's `parting` is the point where the runs diverge, and a side's
+//! `Standing` is its outcome so far. A *run* is a scenario plus the user's commands. A command given in the past opens
+//! a new *branch* of the run. An *embed* is this page inside a frame of another site, the *host page*.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -123,6 +127,8 @@ impl Page {
             let session = self.session.borrow();
             let run = session.run();
             let shown = shown_branch(run);
+            // The candidates, in order: the parent branch, the other branches, and the other runs of this protocol in
+            // which something has happened. Newer ones come first.
             let branches = run.branches().iter().rev().map(|branch| branch.id());
             let branches = run
                 .branch()
@@ -200,7 +206,7 @@ impl Page {
     fn side_page(&self, run: Run, instant: &Rc<Cell<f64>>) -> Page {
         let mut page = Page {
             session: Rc::new(RefCell::new(Session::from_run(run))),
-            // An embed without controls shows neither planned commands nor notes.
+            // Draw it like an embed without controls, which shows neither planned commands nor notes.
             embed: Some(Controls::None),
             challenge: None,
             ..self.clone()
@@ -226,6 +232,7 @@ impl Page {
             next_recorded(session.run()).map_or(u64::MAX, |due| due.0)
         };
         let plays = self.time.mode == Mode::Playing;
+        // The side whose next event comes first.
         let turn = usize::from(due(1) < due(0));
         // Playing again from the end rewinds both sides at once.
         let is_ahead = before
@@ -256,6 +263,7 @@ impl Page {
             for (side, page) in pages.iter_mut().enumerate() {
                 let differs = differs.as_ref().map(|sides| sides[side].clone());
                 let differs = differs.filter(|now| page.comparing.differing.as_ref() != Some(now));
+                // A side renders again only if its revision changes.
                 if follows(side) || differs.is_some() || page.time.mode != self.time.mode {
                     page.revision = self.revision;
                 }
@@ -275,6 +283,7 @@ impl Page {
             pace: if slowest.is_finite() { slowest } else { 1.0 },
             from: before.from,
         }));
+        // An embed reports its own run and time to the host page, so keep them in step.
         if self.embed.is_some() {
             self.time.instant.set(instant);
             self.session.borrow_mut().run_mut().seek(now);
@@ -287,6 +296,7 @@ impl Page {
         self.reduce_comparison_time(TimeAction::Play);
     }
 
+    /// Applies a playback action to the clock that both sides share.
     fn reduce_comparison_time(&mut self, action: TimeAction) {
         let Some(side_by_side) = self.comparing.shown.clone() else {
             return;
@@ -306,6 +316,7 @@ impl Page {
                 mode = Mode::Playing;
             }
             TimeAction::Due => {
+                // Keep playing until the next caption, or else the end.
                 let stop = side_by_side.pause.unwrap_or(end);
                 if now < stop && self.time.mode == Mode::Playing {
                     mode = Mode::Playing;

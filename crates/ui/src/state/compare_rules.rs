@@ -1,4 +1,7 @@
-//! Compares a run with and without a rule, and the runs of two links.
+//! Starts comparisons for the built-in protocols: of a run with and without a rule, or of the runs of two share links.
+//!
+//! An `AnyMutation` names the rule to break. A comparison's `parting` is the point where its runs diverge. An *embed*
+//! is this page inside a frame of another site, the *host page*.
 
 use crate::compare::Comparison;
 use crate::history::Run;
@@ -32,7 +35,8 @@ impl Page {
         }
     }
 
-    /// Returns the example's run while it is compared in place of the user's.
+    /// Returns the run of the protocol's example lesson, while `compare_any_rule` compares that in place of the user's
+    /// run.
     pub fn compared_example(&self) -> Option<&Run> {
         let comparison = &self.side_by_side()?.comparison;
         let is_example = |run: &&Run| {
@@ -91,7 +95,8 @@ impl Page {
         let branches = {
             let mut session = self.session.borrow_mut();
             let own = shown_branch(session.run());
-            // Links to two branches of one run differ only in which branch is shown.
+            // Links to two branches of one run have the same scenario and commands, and differ only in which branch is
+            // shown.
             let is_branch = session.run().is_same_choice(&other);
             let its = match is_branch {
                 true => (own.0, other.branch().id()),

@@ -1,4 +1,4 @@
-//! The order of the course: what follows a lesson or a challenge.
+//! The order of the course, which is the sequence of built-in lessons: what follows a lesson or a challenge (a `Goal`).
 
 use crate::goals::{GOALS, Goal};
 use crate::history::Run;
@@ -6,7 +6,7 @@ use crate::scenario::{BUILT_IN, COURSE};
 
 use super::{Action, Dialog, DialogAction, OpenAction};
 
-/// Lessons, each with the challenge that practices it.
+/// The ids of lessons, each with the id of the challenge that practices it.
 const CHALLENGES: [(&str, &str); 8] = [
     ("hello", "one-crash"),
     ("late-proposer", "overtake"),
@@ -26,7 +26,7 @@ pub struct CoursePosition {
 }
 
 impl CoursePosition {
-    /// Returns the position after a run, if the run is a built-in scenario without a narration.
+    /// Returns the position after a run, if the run is a built-in scenario to which no notes were added.
     pub fn of(run: &Run) -> Option<Self> {
         Self::after(&run.scenario().id).filter(|_| run.narration().is_none())
     }
@@ -50,6 +50,7 @@ impl CoursePosition {
         GOALS.iter().find(|challenge| challenge.id == *id)
     }
 
+    /// Returns the index of the next lesson, if there is one.
     fn next(self) -> Option<usize> {
         self.lesson
             .map(|lesson| lesson + 1)

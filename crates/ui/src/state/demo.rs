@@ -8,8 +8,8 @@ use crate::view::frame::Frame;
 use super::cluster::crash;
 use super::{Mode, Page, Screen};
 
-/// Returns the frame of the front page's stage for an element of this size. It is the `viewBox` of the still picture in
-/// `index.html`, so the first click moves no process.
+/// Returns the coordinate frame in which the front page draws the cluster, for an element of this size. It is the
+/// `viewBox` of the still picture in `index.html`, so the first click moves no process.
 pub fn front_frame(size: Frame) -> Frame {
     match size.width <= 400.0 {
         true => Frame::new(390.0, 360.0),
@@ -18,8 +18,8 @@ pub fn front_frame(size: Frame) -> Frame {
 }
 
 impl Page {
-    /// Creates a separate, running page, so that the user's session stays unchanged. The named processes start out
-    /// crashed.
+    /// Creates a separate, running page for the front page's cluster, so that the user's session stays unchanged. The
+    /// named processes start out crashed.
     pub fn demo(crashed: &[String], reduced_motion: fn() -> bool) -> Self {
         let scenario = Scenario {
             notes: Vec::new(),
@@ -27,6 +27,7 @@ impl Page {
         };
         let crashed = crashed.iter().filter_map(|name| scenario.setup.id_of(name));
         let crashed = crashed.collect();
+        // Open the page as if its URL had requested an embed with minimal controls.
         let wanted = Wanted {
             scenario,
             speed: 2.0,
@@ -46,7 +47,8 @@ impl Page {
         self.screen == Screen::Front && self.embed.is_some()
     }
 
-    /// Crashes or restarts a process. A crash disturbs the ballot in progress; anything else starts a new one.
+    /// Crashes or restarts a process. A crash during playback, before a value is chosen, disturbs the current run. Any
+    /// other click starts the scenario over.
     pub(super) fn toggle_process(&mut self, process: ProcessId) {
         let mut crashed: Vec<ProcessId> = {
             let session = self.session.borrow();
@@ -72,6 +74,7 @@ impl Page {
         self.start_round(crashed);
     }
 
+    /// Plays the scenario from the start, with these processes crashed.
     fn start_round(&mut self, crashed: Vec<ProcessId>) {
         self.begin_and_keep(Scenario::clone(&self.scenario()), None, false);
         for process in crashed {

@@ -1,7 +1,8 @@
-//! Tells which of two executables is running: the whole playground, or the small one for embeds without tools.
+//! Tells which of two executables is running: the whole playground, or the small one that other sites embed, which has
+//! no tools.
 //!
-//! Only the playground's entry point sets the flag. In the embed it is therefore a constant, and link-time optimization
-//! removes everything behind [`has_tools`]. The size budgets fail if that stops working.
+//! Only the playground's entry point sets the flag. In the small executable it is therefore a constant, and link-time
+//! optimization removes everything behind [`has_tools`]. The checks on download size fail if that stops working.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 

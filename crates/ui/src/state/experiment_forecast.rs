@@ -1,16 +1,17 @@
-//! Forecasts the result of an experiment on a live cluster, so that playback reaches it within ten seconds and pauses
-//! there.
+//! Forecasts the result of a one-click experiment, such as crashing the leader, so that playback reaches the result
+//! within ten seconds and pauses there.
 
 use crate::history::{Position, Run, RunId};
 use crate::simulation::Millis;
 
 /// The real time in which an experiment reaches its result at speed 1, in milliseconds.
 const DURATION: f64 = 8_500.0;
-/// The forecast gives up after this many steps, or after this many election timeouts.
+/// The forecast gives up after this many steps.
 const STEPS: usize = 5_000;
+/// The forecast gives up after this many election timeouts.
 const TIMEOUTS: u64 = 20;
 
-/// Describes the result, if the run's latest step has reached it.
+/// A function that describes the result, if the run's latest step has reached it.
 type Describe = dyn Fn(&Run) -> Option<String>;
 
 /// The expected course of an experiment whose commands have been applied.
@@ -18,17 +19,19 @@ pub(super) struct Plan {
     /// What was done and what to watch. It must stay true until the result.
     pub(super) intro: String,
     pub(super) result: Box<Describe>,
-    /// The text to show if the result never comes.
+    /// The clause to show if the result never comes. It completes “After 500 ms, …”.
     pub(super) otherwise: &'static str,
 }
 
 /// An experiment with its forecast, which holds until the run gets another command.
 pub(super) struct ExperimentForecast {
     run: RunId,
+    /// The number of the user's commands, including the experiment's.
     commands: usize,
     intro: String,
     result: String,
     start: Position,
+    /// The moment of the result, or the one at which the forecast gave up.
     end: Position,
 }
 
@@ -62,19 +65,23 @@ impl ExperimentForecast {
         }
     }
 
+    /// Returns whether the forecast applies: this is the same run with as many commands, at or after the experiment's
+    /// start.
     fn is_about(&self, run: &Run) -> bool {
         (self.run, self.commands) == (run.id(), run.commands_done())
             && self.start.steps <= run.cursor().steps
     }
 
-    /// Returns the introduction before the result is reached, and the result afterward.
+    /// Returns the introduction before the result is reached, and the result afterward. Returns `None` if the forecast
+    /// no longer applies.
     pub(super) fn text(&self, run: &Run) -> Option<&str> {
         let is_over = run.cursor().steps >= self.end.steps;
         self.is_about(run)
             .then_some(if is_over { &self.result } else { &self.intro })
     }
 
-    /// Returns the step at which to pause and the slowest pace that gets there in time, while that step lies ahead.
+    /// Returns the step at which to pause, while it lies ahead, and the slowest pace that gets there in `DURATION`. The
+    /// pace is in virtual milliseconds per real millisecond.
     pub(super) fn ahead(&self, run: &Run) -> Option<(u64, f64)> {
         let pace = self.end.time.since(self.start.time).0 as f64 / DURATION;
         (self.is_about(run) && run.cursor().steps < self.end.steps)

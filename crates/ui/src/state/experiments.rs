@@ -1,4 +1,8 @@
-//! One-click experiments on a live Multi-Paxos cluster. Each consists of ordinary commands.
+//! One-click experiments on a running Multi-Paxos cluster, such as crashing the leader. Each consists of ordinary
+//! commands.
+//!
+//! An experiment applies its commands and returns a `Plan`, which has its captions and recognizes its result. A *live*
+//! cluster has a `workload`: its clients keep sending commands.
 
 use std::rc::Rc;
 
@@ -35,6 +39,7 @@ fn isolate(cluster: &Cluster, process: ProcessId) -> Command {
     Command::Partition { groups }
 }
 
+/// Returns the command that proposes this text, tagged if a server would otherwise take it for a retry.
 fn propose(cluster: &Cluster, process: ProcessId, command: &str) -> Command {
     let value = cluster.asked_anew(process, &command.into());
     Command::Propose { process, value }
@@ -58,7 +63,7 @@ fn ballot_of(run: &Run, server: ProcessId) -> Option<Ballot> {
     Status::of(run.cluster(), server, None)?.ballot
 }
 
-/// Returns the leader, if its ballot is higher than this one.
+/// Returns the leader, if its ballot is higher than `ballot`.
 fn successor(run: &Run, ballot: Option<Ballot>) -> Option<ProcessId> {
     leader(run.cluster()).filter(|&new| ballot_of(run, new) > ballot)
 }
@@ -92,10 +97,11 @@ fn when_ready<T>(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<T>) -
     None
 }
 
-/// Heals all links, fixes slow clocks, and restarts the servers that may safely return.
+/// Heals all network links, releases held messages, fixes slow clocks, and restarts the servers that may safely return.
 fn repair(run: &mut Run) {
     let cluster = run.cluster();
     let stopped = cluster.processes();
+    // Running servers pass this filter too. `check` drops their restarts below.
     let stopped = stopped.filter(|(id, its)| !its.has_lost_state() && !cluster.is_retired(*id));
     let restarts = stopped.map(|(process, _)| Command::Restart { process });
     let repairs = [
@@ -176,6 +182,7 @@ fn send_accepts(run: &mut Run, leader: ProcessId, command: &str) -> Option<(u32,
     ))
 }
 
+/// Has the leader fill two slots, drops its Accepts for the first, and crashes it.
 fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     let (old, ballot) = (name(run, leader), ballot_of(run, leader));
     let (gap, lost) = send_accepts(run, leader, "set y 1")?;
@@ -216,10 +223,12 @@ fn replaceable(run: &mut Run, leader: ProcessId) -> Option<ProcessId> {
     )
 }
 
-/// Finds a script under which the scenario's leaseholder answers a stale read.
+/// Finds a script under which the scenario's leaseholder answers a stale read. `lease` is the lease's duration in
+/// milliseconds.
 fn stale_read_script(scenario: &Scenario, lease: u64) -> Option<Vec<(Millis, Command)>> {
     let (mut cluster, events) = (scenario.cluster().ok()?, &mut Vec::new());
-    // A leaseholder with a pending write answers no read, so not every moment will do.
+    // A leaseholder with a pending write answers no read, so not every moment will do. Try isolating it at intervals of
+    // a twentieth of a lease, for ten leases.
     for start in (1..200).map(|tick| Millis(tick * lease / 20)) {
         cluster.run_before(start, events);
         let Some(process) = leader(&cluster) else {
@@ -234,6 +243,7 @@ fn stale_read_script(scenario: &Scenario, lease: u64) -> Option<Vec<(Millis, Com
         for fault in &faults {
             isolated.apply(fault.clone(), events);
         }
+        // Try a read every half lease.
         for at in (1..24).map(|tick| start.after(Millis(tick * lease / 2))) {
             isolated.run_before(at, events);
             let (mut reading, read) = (isolated.clone(), propose(&isolated, process, "get x"));
@@ -250,7 +260,7 @@ fn stale_read_script(scenario: &Scenario, lease: u64) -> Option<Vec<(Millis, Com
 }
 
 impl Page {
-    /// Returns whether the cluster on the stage offers experiments.
+    /// Returns whether the shown cluster offers experiments.
     pub fn offers_experiments(&self) -> bool {
         let is_live = self.scenario().setup.heartbeat.is_some();
         let is_free = self.embed.is_none() && self.challenge.is_none() && self.lesson().is_none();
@@ -288,7 +298,7 @@ impl Page {
             let session = self.session.borrow();
             let run = session.run();
             self.sandbox.experiment = Some(Rc::new(ExperimentForecast::new(run, plan)));
-            // Undo takes back all of its commands at once.
+            // Group the experiment's commands, so that Undo takes them back at once.
             if let Some((first, _)) = run.commands().nth(before) {
                 self.history
                     .started_together
@@ -300,7 +310,8 @@ impl Page {
         self.time.mode = Mode::Playing;
     }
 
-    /// Repairs what earlier experiments broke, so that a quorum remains, and carries out the next one.
+    /// Repairs what earlier experiments broke, so that a quorum remains, and carries out `attempt` once there is a sole
+    /// leader. If that never succeeds, changes nothing and returns the error `otherwise`.
     fn attempt<T>(
         &mut self,
         attempt: fn(&mut Run, ProcessId) -> Option<T>,
@@ -313,6 +324,7 @@ impl Page {
         Ok(result)
     }
 
+    /// Replaces a follower with a new server, through the replicated log.
     fn replace_any(&mut self) -> Outcome {
         const FIXED: &str = "no server can be replaced; set a window in Settings";
         if self.scenario().setup.extensions.window.is_none() {
@@ -333,6 +345,8 @@ impl Page {
             ),
             result: Box::new(move |run| {
                 let members = run.cluster().membership()?.current();
+                // The first slot in which the new server is a member. It has caught up once it has executed the slot
+                // before.
                 let from = Some(members.from).filter(|_| members.quorums.is_acceptor(new))?;
                 has_just_executed(run, new, from - 1).then(|| {
                     format!("The change was chosen in the log: {} caught up, and replaced {old} from slot {from} on.", name(run, new))

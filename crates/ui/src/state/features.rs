@@ -1,4 +1,8 @@
 //! The parts of the page's state, one for each feature.
+//!
+//! A *run* is a scenario plus the user's commands. The *stage* is the picture of the cluster. A *card* is the popover
+//! of the selected process, message or network link. A *note* is a text attached to a moment of a run. A *lesson* is a
+//! built-in scenario with notes. A *narration* is a set of notes that was added to a run, by a user or automatically.
 
 use std::cell::Cell;
 use std::ops::Range;
@@ -38,7 +42,7 @@ pub struct Time {
     pub next_note_at: Rc<Cell<f64>>,
     /// Returns whether the user prefers reduced motion, which can change while the page is open.
     pub(super) reduced_motion: fn() -> bool,
-    /// Whether playback is paused only until the open card or the partition tool is closed.
+    /// Whether playback resumes once the open card or the partition tool is closed.
     pub(super) resumes: bool,
     /// Whether playback may continue beyond the end of the scenario.
     pub(super) past_end: bool,
@@ -91,7 +95,8 @@ pub struct Panels {
     pub diagram: bool,
     /// Whether the diagram is open in a lesson. It starts closed, whatever the sandbox shows.
     pub(super) lesson_diagram: bool,
-    /// The user's choice to open or close the ballot table, with the value of [`Checks::visits`] at that time.
+    /// The user's choice to open or close the ballot table, with the value of [`Checks::visits`] at that time. The
+    /// choice expires when `visits` changes.
     pub(super) ballots: Option<(u32, bool)>,
 }
 
@@ -102,9 +107,9 @@ pub struct SandboxState {
     pub(super) drafts: Drafts,
     /// The drafts that each other run had when the user left it.
     pub(super) left_drafts: Vec<(RunId, Drafts)>,
-    /// The latest experiment on a live cluster.
+    /// The latest one-click experiment, such as crashing the leader.
     pub(super) experiment: Option<Rc<ExperimentForecast>>,
-    /// The run in which chaos is on.
+    /// The run into which random faults are being injected.
     pub(super) chaos: Option<RunId>,
     /// The run that was last left with the protocol switch, and the label of its sandbox.
     #[cfg(not(feature = "programs"))]
@@ -112,7 +117,8 @@ pub struct SandboxState {
 }
 
 impl SandboxState {
-    /// Returns the step at which the running experiment pauses, and the slowest pace that gets there in time.
+    /// Returns the step at which the running experiment pauses, and the slowest [pace](Time::pace) that gets there in
+    /// time.
     pub(super) fn experiment_ahead(&self, run: &Run) -> Option<(u64, f64)> {
         self.experiment.as_ref()?.ahead(run)
     }
@@ -123,7 +129,7 @@ impl SandboxState {
 pub struct Notes {
     /// The index of the note that the user went to. If `None`, the note of the current moment is shown.
     pub shown: Option<usize>,
-    /// The lesson that is shown, or that the user's experiment began with.
+    /// The lesson that is shown, or the original of the lesson that the user has changed.
     pub(super) bookmark: Option<Bookmark>,
     /// Whether the editor for the run's notes is open.
     pub is_editing: bool,
@@ -131,9 +137,9 @@ pub struct Notes {
     pub selected: Option<usize>,
     /// The note to which playback is heading, forward or backward.
     pub next_stop: Option<usize>,
-    /// Whether playback continues by itself once that note is read.
+    /// Whether playback continues by itself once a note is read.
     pub auto_advances: bool,
-    /// The number of events when playback started toward that note.
+    /// The number of events when playback started toward `next_stop`.
     pub(super) left_at: Option<usize>,
     /// The reading time of the shown note, in milliseconds; 0 if playback ends there.
     pub(super) reading: u32,
@@ -147,7 +153,8 @@ pub struct Checks {
     /// The counterexample that was opened last, and the run that was checked.
     #[cfg(not(feature = "programs"))]
     pub(super) checked: Option<(RunId, RunId)>,
-    /// Counts how often the user has navigated to another lesson, link, file or cluster.
+    /// Counts how often the user has navigated to another lesson, share link, file or cluster. A counterexample is
+    /// cleared when this changes.
     pub visits: u32,
 }
 
@@ -157,7 +164,7 @@ pub struct EditHistory {
     /// The changes that can be undone, the latest last.
     pub(super) undo_stack: Vec<UndoStep>,
     pub(super) redo_stack: Vec<UndoStep>,
-    /// The run and the steps of each group of proposals that started together. Undo treats a group as one action.
+    /// The run and the steps of each group of commands that were given together. Undo treats a group as one action.
     pub(super) started_together: Vec<(RunId, Range<u64>)>,
     /// Whether the user has changed or written anything on this page, as opposed to only watching.
     pub has_work: bool,
@@ -166,7 +173,7 @@ pub struct EditHistory {
     pub(super) included_runs: usize,
 }
 
-/// The files and traces that the user has imported.
+/// The files that the user has imported, including a trace: a file of events from their own Paxos implementation.
 #[derive(Clone, Default)]
 pub struct Imports {
     /// Input that is waiting to be read.
@@ -182,6 +189,7 @@ pub struct Imports {
 pub struct Feedback {
     /// The open notices, oldest first.
     pub notices: Vec<Notice>,
+    /// The id of the next notice.
     pub(super) next_notice: u32,
     /// The latest announcement for screen readers.
     pub live_region: Rc<str>,

@@ -1,4 +1,7 @@
 //! Forecasts a whole run, including its future, for the scrubber and for reserving layout space.
+//!
+//! The *scrubber* is the slider that seeks in time. A run's `beats` are its notes with their moments, and its `Story`
+//! holds them.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -16,7 +19,7 @@ use crate::view::table::Tone;
 const STEPS_AHEAD: usize = 5_000;
 /// A run with more events is not scanned for marks: only the user's own faults get one.
 const SCANNED_EVENTS: usize = 20_000;
-/// The most marks of one kind. More could not be told apart.
+/// The most marks of one kind. More could not be told apart, so only the last ones are shown.
 const MARKS: usize = 40;
 
 /// A run that never terminates is shown for this many milliseconds after its last key moment, or for four timeouts if
@@ -26,7 +29,7 @@ const STALL: u64 = 2_000;
 /// What a mark on the scrubber stands for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// A step of a lesson.
+    /// A note of a lesson or narration.
     Note,
     /// A crash, a partition, a slow clock or a dropped message.
     Fault,
@@ -37,22 +40,22 @@ pub enum Mark {
 /// Where a run ends if the user does nothing more, and its key moments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
-    /// The time of the end. For a run that never ends, this is how far it was played.
+    /// The time of the end. For a run that never ends, this is how far the scrubber shows it.
     pub end: Millis,
     /// The key moments, which the scrubber marks.
     pub marks: Vec<(Mark, Millis)>,
-    /// The index of the first event at which the run needs its protocol's table.
+    /// The index of the first event at which the run needs its protocol's table, such as the ballot table.
     pub needs_table: Option<usize>,
     /// Whether the run terminates, so that no event is pending at the end.
     pub terminates: bool,
-    /// The longest commentary, for which the caption reserves room.
+    /// The longest automatic description of an event, for which the caption reserves room.
     pub longest_caption: Option<String>,
     /// The status line at the end, if that reports a violation.
     pub violation: Option<String>,
 }
 
-/// The cache key of an `Forecast`: the run, the branch, and the last command with its index. Manual delivery is not
-/// played ahead, so there the key also has the number of recorded steps.
+/// The cache key of a `Forecast`: the run, the branch, and the last command with its index. Manual delivery
+/// (`is_in_hand`) is not played ahead, so there the key also has the number of recorded steps.
 type Key = (
     RunId,
     BranchId,
@@ -60,7 +63,7 @@ type Key = (
     Option<u64>,
 );
 
-/// Caches an `Forecast` until the next command or edit of a note, which are all that can change it.
+/// Caches a `Forecast` until its `Key` or the run's notes change.
 #[derive(Default)]
 pub(super) struct ForecastCache(Cell<Option<Cached>>);
 
@@ -72,6 +75,7 @@ impl ForecastCache {
         self.0.take();
     }
 
+    /// Returns the run's forecast, from the cache if that is still valid.
     pub(super) fn of(&self, run: &Run) -> Rc<Forecast> {
         let last = run.commands().enumerate().last();
         let last = last.map(|(index, (at, command))| (index, at, command.clone()));
@@ -92,8 +96,9 @@ impl Forecast {
     fn of(run: &Run) -> Self {
         let mut ahead = run.clone();
         let scenario = run.scenario();
+        // With clients that keep sending commands and no script, there is no end to play to.
         let is_endless = scenario.setup.workload.is_some() && scenario.script.is_empty();
-        // Programs are played ahead even in manual delivery, because their scripts often use it.
+        // Users' programs are played ahead even in manual delivery, because their scripts often use it.
         if !is_endless && (crate::PROGRAMS || !run.cluster().is_in_hand()) {
             ahead.seek_to(run.end());
             for _ in 0..STEPS_AHEAD {
@@ -119,6 +124,7 @@ impl Forecast {
                     .filter_map(|its| Some((mark(&its.fact)?, its.at))),
             );
         }
+        // Keep only the last `MARKS` marks of each kind.
         for kind in [Mark::Note, Mark::Fault, Mark::Choice] {
             let mut excess = marks.iter().filter(|(its, _)| *its == kind).count();
             marks.retain(|(its, _)| {

@@ -2,6 +2,10 @@
 //!
 //! A run undoes its own commands. Other edits, such as changes to the processes, rules or names, are on the page's undo
 //! stack. This file interleaves the two.
+//!
+//! A *run* is a scenario plus the user's commands. A command given in the past opens a new *branch* of the run. The
+//! *session* holds all runs, of which one is shown. A *draft* is a value that is typed on a process but not proposed
+//! yet.
 
 use std::cell::RefMut;
 use std::ops::Range;
@@ -14,11 +18,11 @@ use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 use super::undo_step::{Renaming, Replaced, Target, UndoStep, last_possible};
 use super::{HistoryAction, Page};
 
-/// The undo label of a switch to another run.
+/// The undo label of a switch to another run. A switch with this label also switches to that run's drafts.
 pub(super) const OPEN: &str = "open another run";
 
 impl Page {
-    /// Returns a description of what Undo or Redo would change.
+    /// Returns a description of what Undo or Redo would change, or `None` if there is nothing to change.
     pub fn undo_label(&self, action: &HistoryAction) -> Option<String> {
         #[cfg(feature = "programs")]
         if self.is_for_code(action) {
@@ -57,7 +61,8 @@ impl Page {
         }
     }
 
-    /// Shows another run of the session, if `select` returns true. Undo returns to the run that is left.
+    /// Calls `select` to show another run of the session, and returns whether it did. Undo returns to the run that is
+    /// left, and `what` is its label.
     pub(super) fn switch_run(
         &mut self,
         what: &str,
@@ -133,8 +138,8 @@ impl Page {
         self.history.redo_stack.clear();
     }
 
-    /// Makes leaving a run that is still in the session the next thing to undo. Otherwise Undo would change that run
-    /// out of sight.
+    /// Makes the switch away from the run `left` the next thing to undo, if that run is still in the session. Otherwise
+    /// Undo would change that run out of sight.
     pub(super) fn record_switch(&mut self, what: &str, left: RunId) {
         let is_saved = {
             let session = self.session.borrow();
@@ -149,6 +154,7 @@ impl Page {
     /// they are given in the past.
     pub(super) fn run_to_command(&mut self) -> RefMut<'_, Run> {
         let run = RefMut::map(self.session.borrow_mut(), Session::run_mut);
+        // Order the earlier edits before the new commands.
         for step in self
             .history
             .undo_stack
@@ -164,7 +170,7 @@ impl Page {
         run
     }
 
-    /// Undoes or redoes a command, and the others of its group.
+    /// Undoes or redoes a command with `step`, and then the other commands that were given together with it.
     fn repeat_within_group(&mut self, step: fn(&mut Run) -> bool) {
         let mut session = self.session.borrow_mut();
         let run = session.run_mut();
@@ -210,7 +216,7 @@ impl Page {
         }
         let step = last_possible(&mut self.history.redo_stack, &self.session.borrow());
         if let Some(step) = step {
-            // Redoing a change of the cluster carries the values over, as the change itself did.
+            // Redoing a change of the cluster turns the proposed values into drafts again, as the change itself did.
             let next = match &step.target {
                 Target::Replaced(old) => Some(old.scenario.clone()),
                 Target::Run(run) => self
@@ -261,7 +267,8 @@ impl Page {
                 }
                 Target::Run(current)
             }
-            // Something has happened in the replacing run since, so it stays in the session.
+            // Something has happened in the replacing run since, so it stays in the session (`true`), and the old run
+            // is added.
             Target::Replaced(old) if !self.session.borrow().run().is_fresh() => {
                 self.put_run(old.scenario, true).ok()?;
                 self.set_narration(narration);

@@ -1,6 +1,10 @@
 //! Plays a lesson or narration: decides which note is shown, and moves playback from one note to another.
 //!
-//! Notes are identified by their index in `Run::beats`, which lists each note with its moment.
+//! A *note* is a text attached to a moment of a run. A *lesson* is a built-in scenario with notes. A *narration* is a
+//! set of notes that was added to a run, by a user or automatically. Notes are identified by their index in
+//! `Run::beats`, which lists each note with its moment. A *stop* is the moment of a note, where playback pauses. A
+//! lesson's run is *changed* once a command of the user may have made its notes untrue. An *embed* is this page inside
+//! a frame of another site, the *host page*.
 
 use crate::history::Run;
 use crate::scenario::About;
@@ -27,7 +31,8 @@ impl Page {
     pub fn shows_notes(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();
-        // In the sandbox, the event list already says what the key events would.
+        // A narration without written notes only describes the key events. In the sandbox, the event list already does
+        // that.
         let is_automatic = run.narration().is_some_and(|it| it.notes.is_empty());
         !run.beats().is_empty() && (!is_automatic || self.follows_notes())
     }
@@ -51,7 +56,7 @@ impl Page {
         self.notes.shown.or_else(|| run.beat())
     }
 
-    /// Returns the automatic commentary, once the run has moved on from the latest note.
+    /// Returns the automatic description of the latest events, once the run has moved on from the latest note.
     pub fn commentary(&self, run: &Run) -> Option<String> {
         let passed = self.latest_note(run).map_or(0, |note| note + 1);
         // Until time passes, a run shows its first note, title or summary.
@@ -60,7 +65,8 @@ impl Page {
             .filter(|_| has_begun && self.time.mode != Mode::Rewinding)
     }
 
-    /// Returns how long playback waits at the current note, in milliseconds, if it then continues by itself.
+    /// Returns how long playback waits at the current note, in milliseconds. Returns `None` unless playback then
+    /// continues by itself.
     pub fn reading_time(&self) -> Option<u32> {
         // A higher playback speed also shortens the reading time.
         let time = f64::from(self.notes.reading) / self.time.speed.max(1.0);
@@ -106,7 +112,7 @@ impl Page {
         if run.beats().is_empty() {
             return None;
         }
-        // After a change, Back leads to the last note before it, where the notes are still true.
+        // After a change, Back leads to the last note before the change, which is still true.
         if let Some(index) = run.beat_before_change() {
             return Some(Back::Note(index));
         }
@@ -179,6 +185,7 @@ impl Page {
         }
     }
 
+    /// Handles the Back button. `hurried` is the note that an animation in progress is heading for.
     fn go_back(&mut self, hurried: Option<usize>) {
         let back = self.note_before(self.session.borrow().run());
         self.notes.auto_advances = false;
@@ -206,8 +213,9 @@ impl Page {
         }
     }
 
+    /// Starts playback toward a note, unless a quiz question comes first.
     pub(super) fn play_to_note(&mut self, note: usize) {
-        // The user has rewound to before one of their commands, which comes before this note and makes it obsolete.
+        // One of the user's commands lies before this note and makes it obsolete, so simply play.
         if !self.session.borrow().run().leads_to_stop(note) {
             self.notes.shown = None;
             self.time.mode = Mode::Playing;
@@ -226,6 +234,7 @@ impl Page {
         self.time.mode = Mode::Playing;
     }
 
+    /// Starts the animation that rewinds to an earlier note.
     pub(super) fn rewind_to_note(&mut self, note: usize) {
         let time = {
             let session = self.session.borrow();
@@ -292,11 +301,14 @@ impl Page {
         let reading = {
             let session = self.session.borrow();
             let (run, timed_notes) = (session.run(), session.run().beats());
-            // A lesson ends at its last note. After an author's last note, the run narrates itself to its end.
+            // A lesson ends at its last note. After an author's last note, the automatic commentary may continue to the
+            // run's end.
             let is_narrated = run.has_notes()
                 && run
                     .narration()
                     .is_some_and(|it| !it.notes_only && it.end.is_none());
+            // Playback continues if another note follows, or if the commentary has a finite rest to describe: pending
+            // events, or for a user's program in manual delivery, further actions before any violation.
             let continues = note + 1 < timed_notes.len()
                 || is_narrated && run.next_due().is_some() && self.forecast().terminates
                 || is_narrated

@@ -1,5 +1,8 @@
 //! Manual delivery, in which no message arrives until the user delivers it: switching it on and off, listing the
 //! possible actions, and picking one automatically during playback.
+//!
+//! The simulator calls this mode `in_hand`. An `Act` is one possible next action. `PROGRAMS` is true in the build that
+//! runs a user's JavaScript program in place of a built-in protocol.
 
 use crate::Active;
 use crate::history::Run;
@@ -12,7 +15,7 @@ use super::forecast::is_fault;
 use super::new_run::Change;
 use super::{DeliveryAction, Mode, Page};
 
-/// The most steps with which a run can switch to manual delivery, which has to replay all of them.
+/// A run with more steps than this cannot switch to manual delivery, because switching replays all of them.
 const STEPS: u64 = 20_000;
 /// The interval between the user's proposals when they are repeated in timed delivery, in milliseconds.
 const PROPOSAL_INTERVAL: u64 = 350;
@@ -52,7 +55,7 @@ impl Page {
     }
 
     /// Returns whether the possible next actions are listed. Beside a program's code there is no room for them during a
-    /// script, or in a counterexample that the user has not changed.
+    /// script, or in a counterexample that still fails and that the user has not changed.
     pub fn lists_next_actions(&self) -> bool {
         #[cfg(feature = "programs")]
         if self.shows_counterexample() && !self.is_fixed() {
@@ -86,6 +89,7 @@ impl Page {
         self.stage.held_back
     }
 
+    /// Continues in a copy of the run with manual delivery. If nothing has happened yet, the copy replaces the run.
     fn switch_to_manual(&mut self) {
         if self.is_full() {
             return;
@@ -131,20 +135,22 @@ impl Page {
             let session = self.session.borrow();
             let run = session.run();
             has_faults = run.commands().any(|(_, command)| is_fault(command));
+            // The new script has the user's proposals and then the old script's, at regular intervals.
             let done = run.commands().map(|(_, command)| command);
             let scripted = run.scenario().script.iter().map(|(_, command)| command);
             let wanted = scripted.filter(|wanted| run.commands().all(|(_, done)| done != *wanted));
             let proposals = done
                 .chain(wanted)
                 .filter(|command| matches!(command, Command::Propose { .. }));
-            // A workload sends its own commands again.
+            // With a workload, the clients send their commands again by themselves.
             let proposals = proposals.filter(|_| scenario.setup.workload.is_none());
             scenario.script = (0..)
                 .map(|place| Millis(place * PROPOSAL_INTERVAL))
                 .zip(proposals.cloned())
                 .collect();
             scenario.asked.clear();
-            // This may renumber processes, so it comes after the proposals that name them.
+            // Resolving which late processes take part may renumber processes, so it comes after the proposals that
+            // name them.
             scenario.settle(&|name| self.takes_part(name));
         }
         scenario.setup.network = Network::default();

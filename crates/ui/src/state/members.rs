@@ -1,5 +1,10 @@
 //! Adds, removes and edits processes. Depending on the change, a process joins the current run, the membership changes
 //! through the replicated log, or a new run starts.
+//!
+//! A *run* is a scenario plus the user's commands. A run is *fresh* until its first step, and *touched* once the user
+//! has given a command. The *stage* is the picture of the cluster. A `Place` is a position on it, and a *tidy* cluster
+//! has every process at its default place. `PROGRAMS` is true in the build that runs a user's JavaScript program in
+//! place of a built-in protocol.
 
 use crate::base::ProcessId;
 use crate::history::RunId;
@@ -32,6 +37,7 @@ impl Page {
         let (was_tidy, count) = (is_tidy(&scenario), scenario.places.len());
         scenario.script.clear();
         scenario.asked.clear();
+        // Drop former members, last first, because each removal shifts the later ids.
         for id in (0..scenario.setup.processes.len() as u16)
             .rev()
             .map(ProcessId)
@@ -40,8 +46,10 @@ impl Page {
                 scenario.remove(id);
             }
         }
+        // Of the processes that join late, keep only those that take part, and have them there from the start.
         scenario.settle(&|name| self.takes_part(name));
-        // In the new run, a replacement that was waiting is an ordinary member, and needs a regular place.
+        // A replacement server waits beside the server that it replaces. In the new run it is an ordinary member, and
+        // needs a regular place.
         let needs_seat = !waiting(session.run().scenario(), session.run().cluster()).is_empty();
         if needs_seat || was_tidy && scenario.places.len() < count {
             scenario.places = tidy(&scenario.setup.processes);
@@ -62,10 +70,12 @@ impl Page {
         run.has(name) || run.scenario().setup.id_of(name).is_some_and(joins)
     }
 
-    /// Starts a run of the edited cluster, and offers to replay the user's commands from the old run in it.
+    /// Starts a run of the edited cluster, and offers to replay the user's commands from the old run in it. `why` says
+    /// what changed, and `because` why that needs a new run.
     fn begin_own(&mut self, scenario: Scenario, why: String, because: &'static str) {
         let old = self.session.borrow().run().id();
         let done = !self.session.borrow().run().given_commands().is_empty();
+        // Proposals of single values survive as typed text in the input fields. The rest of the script is lost.
         let is_carried = |(_, command): &(_, Command)| {
             matches!(command, Command::Propose { .. }) && !self.profile().input.is_sequence
         };
@@ -93,11 +103,12 @@ impl Page {
         }
     }
 
-    /// Adds a process, at a free place unless one is given. A proposer or a learner joins the current run.
+    /// Adds a process, at a free place unless one is given. A proposer or a learner usually joins the current run.
     pub(super) fn add(&mut self, roles: Roles, place: Option<Place>) {
         self.add_or_swap(roles, place, None);
     }
 
+    /// Adds a process, in place of the server `replaces` if that is given, and keeps a tidy cluster tidy.
     fn add_or_swap(&mut self, roles: Roles, place: Option<Place>, replaces: Option<ProcessId>) {
         (self.stage.selected, self.stage.tool) = (None, Tool::Drag);
         self.stage.picked.clear();
@@ -119,7 +130,7 @@ impl Page {
         if is_tidy {
             self.session.borrow_mut().run_mut().tidy();
         }
-        // A new client needs a command next, unless it sends its own.
+        // Select a new client, so that the user can type its command, unless it sends its own.
         let ids = self.process_ids();
         if roles.client && ids.len() > before && self.scenario().setup.workload.is_none() {
             self.stage.selected = ids.last().copied().map(StageItem::Process);
@@ -136,9 +147,10 @@ impl Page {
             .collect()
     }
 
+    /// Has a new process join the current run if that is possible, and otherwise starts a new run with it.
     fn add_at(&mut self, roles: Roles, place: Place) {
         let fresh = self.session.borrow().run().is_fresh();
-        // Clients know every proposer from the start, so one that joined would change their past requests.
+        // Clients know every proposer from the start, so a proposer that joined would change their past requests.
         let has_clients = self
             .scenario()
             .setup
@@ -182,6 +194,7 @@ impl Page {
         self.add_or_swap(roles, None, Some(id));
     }
 
+    /// Adds a process to the current run. An acceptor joins through a membership change.
     fn join(&mut self, roles: Roles, place: Place, replaces: Option<ProcessId>) {
         if roles.acceptor {
             let checked = self
@@ -202,6 +215,7 @@ impl Page {
             Some(run) => run.join(roles, place),
             None => return,
         };
+        // Keep the other processes where they were.
         if joined.is_ok() {
             for (id, place) in (0..).map(ProcessId).zip(places) {
                 run.move_process(id, place);

@@ -1,8 +1,9 @@
-//! The limit on the messages that a program has in flight.
+//! The limit on the messages that a user's JavaScript program has in flight. Built-in protocols have none.
 
 use crate::history::Run;
 
-/// The most messages in flight. Each step of a program copies them, in case it has to wait for the worker.
+/// The most messages in flight or held. Each step of a program copies them, in case the step has to be retried after
+/// the worker has computed it.
 pub(super) const MAX_IN_FLIGHT: usize = 1_000;
 
 /// Returns whether a program has too many messages in flight.

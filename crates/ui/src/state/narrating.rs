@@ -1,4 +1,7 @@
 //! Edits a run's narration, which is the notes that a user writes on it, and prepares a run for narrated playback.
+//!
+//! A note is attached to an event. A run's `stops` are the moments of its notes, and the start and end to which the
+//! author has trimmed it. An *embed* is this page inside a frame of another site, the *host page*.
 
 use crate::history::Run;
 use crate::scenario::{EventNote, Narration, limits};
@@ -100,11 +103,12 @@ impl Page {
         here: EventNote,
     ) -> Option<String> {
         let notes = &mut narration.notes;
+        // The note at this moment that a lesson or a counterexample came with, before the user's first edit.
         let inherited = notes.iter().position(|note| note.event == here.event);
         let inherited = inherited.filter(|_| !self.is_narrated());
         let what = match action {
             NarrateAction::Edit(_) => "start narrating".into(),
-            // A lesson or a counterexample already has a note at this moment, so select that one.
+            // Select the note that is already here, instead of adding a second one.
             NarrateAction::Add if inherited.is_some() => {
                 (self.notes.is_editing, self.notes.selected) = (true, inherited);
                 "start narrating".into()
@@ -194,7 +198,8 @@ impl Page {
         self.record_edit(what, Target::Narrated(run, before.into()));
     }
 
-    /// Narrates a run without notes from its key events. Returns whether the run now has a narration.
+    /// Gives a run without notes an automatic narration of its key events, if it has any. Returns whether the run now
+    /// has a narration.
     pub(super) fn narrate_itself(&mut self) -> bool {
         let mut session = self.session.borrow_mut();
         let run = session.run_mut();

@@ -1,4 +1,10 @@
 //! Starts new runs: after a change of the cluster, the rules or the settings, or on Restart.
+//!
+//! A *run* is a scenario plus the user's commands. A run is *fresh* until its first step, and *touched* once the user
+//! has given a command. The *session* holds all runs, of which one is shown. A scenario's `script` and `asked` hold its
+//! planned commands. To `settle` a scenario is to decide which of its late processes take part from the start, and to
+//! remove the others. A *narration* is a set of notes that was added to a run, by a user or automatically. An *embed*
+//! is this page inside a frame of another site, the *host page*.
 
 use std::sync::Arc;
 
@@ -58,7 +64,7 @@ impl Page {
         // Of the user's commands, keep only those that matter to a check.
         scenario
             .keep_entries(&mut |_, command| matters_to_check(command) || !given.contains(command));
-        // The values on the stage count even before Play proposes them.
+        // Typed values count even before Play proposes them.
         let session = self.session.borrow();
         let now = session.run().cluster().now();
         let end = scenario.script.last().map_or(now, |(at, _)| now.max(*at));
@@ -68,15 +74,14 @@ impl Page {
         scenario
     }
 
-    /// Starts a run of this scenario. After a `change`, the old run stays in the session if anything has happened in
-    /// it. Returns whether the old run stays.
+    /// Starts a run of this scenario. The old run stays in the session if the user has given a command in it, or after
+    /// a `change` if anything has happened in it. Returns whether the old run stays.
     pub(super) fn begin(&mut self, scenario: Scenario, change: Option<Change>) -> bool {
         let keep = change.is_some() && !self.session.borrow().run().is_fresh();
         self.begin_and_keep(scenario, change, keep)
     }
 
-    /// Like [`Self::begin`], but `keep` says whether the old run stays. A run with commands from the user stays in any
-    /// case.
+    /// Like [`Self::begin`], but `keep` says whether the old run stays even if the user has given no command in it.
     pub(super) fn begin_and_keep(
         &mut self,
         mut scenario: Scenario,
@@ -85,7 +90,7 @@ impl Page {
     ) -> bool {
         if let Some(change) = &change {
             scenario.forget_story();
-            // A program's counterexample is recognized by its id, and the changed run is no longer one.
+            // A counterexample of a user's program is recognized by its id, and the changed run is no longer one.
             if crate::PROGRAMS {
                 scenario.id.clear();
             }
@@ -118,7 +123,8 @@ impl Page {
         is_saved
     }
 
-    /// Starts a run, which can be undone if `edit` describes it. Returns whether the old run stays in the session.
+    /// Starts a run. `edit` is the label for Undo, if the run comes from an edit of the old one. Returns whether the
+    /// old run stays in the session.
     fn begin_run(&mut self, scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
         // An embed has no list of runs, so only Undo can return to one.
         let reachable = self.embed.is_none() || edit.is_some();
@@ -131,6 +137,7 @@ impl Page {
             (session.run().id(), session.run().scenario().clone())
         };
         let anew = before.setup == scenario.setup;
+        // Playback continues if clients keep sending commands, or did so before this edit.
         let stays_live = self.time.mode == Mode::Playing
             && (scenario.setup.workload.is_some()
                 || edit.is_some() && before.setup.workload.is_some());
@@ -152,7 +159,7 @@ impl Page {
             None if anew && !keep => drop(self.substitute_run(was)),
             None => self.record_switch(OPEN, was),
         }
-        // Earlier errors were about the old run.
+        // The notices were about the old run.
         self.feedback.notices.clear();
         self.stage.picked.clear();
         self.history.redo_stack.clear();
@@ -174,7 +181,7 @@ impl Page {
     /// Returns the shown run's scenario with the user's commands merged into its script.
     ///
     /// Commands on a single message are left out, because another run has different messages. So are script entries
-    /// that the user has canceled. Processes keep the run's ids, even those that never joined. Processes that the user
+    /// that the user has canceled. All processes keep their ids, even those that never joined. Processes that the user
     /// added take part from the start.
     fn repeated(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
@@ -209,11 +216,13 @@ impl Page {
 
     /// Starts a [repeated](Self::repeated) scenario with other rules or settings.
     fn begin_repeated(&mut self, mut scenario: Scenario, why: String, because: &'static str) {
-        // This may renumber processes, so it comes after every change that names them.
+        // Removing the late processes that never join may renumber the others, so it comes after every change that
+        // names them.
         scenario.settle_unscripted(&|_| false);
         self.begin(scenario, Some(Change::of_rules(why, because)));
     }
 
+    /// Repeats the run with a broken rule or a safe variant switched on or off.
     pub(super) fn set_mutation(&mut self, mutation: AnyMutation, broken: bool) {
         let mut scenario = self.repeated();
         scenario.setup.set_rule(mutation, broken);
@@ -225,13 +234,16 @@ impl Page {
         self.begin_repeated(scenario, why, "Rules are fixed within a run");
     }
 
+    /// Repeats the run with other settings for membership changes and leases.
     pub(super) fn set_extensions(&mut self, extensions: Extensions) {
         let mut scenario = self.repeated();
         scenario.set_extensions(extensions);
         let setup = &mut scenario.setup;
+        // A `window` turns membership changes on, which use majorities.
         if extensions.window.is_some() {
             (setup.phase1, setup.phase2, setup.uneven) = (None, None, Uneven::default());
         }
+        // Leases need heartbeats. By default, there are four per timeout.
         if extensions.lease.is_some() {
             setup
                 .heartbeat
@@ -246,7 +258,8 @@ impl Page {
         let was_live = setup.workload.is_some();
         (setup.heartbeat, setup.retry.timeout, setup.workload) =
             (timing.heartbeat, timing.timeout, timing.workload);
-        // A live cluster ignores its scenario's end, and should not stop there once its clients pause.
+        // While clients keep sending commands, playback ignores the scenario's end. Extend that end, so that playback
+        // does not stop there once they pause.
         if was_live && timing.workload.is_none() {
             scenario.until = scenario.until.max(Millis(60_000));
         }
@@ -268,7 +281,7 @@ impl Page {
         let mut scenario = self.repeated();
         let setup = &mut scenario.setup;
         (setup.phase1, setup.phase2, setup.uneven) = (phase1, phase2, uneven);
-        // Custom quorums would not fit another configuration.
+        // Custom quorums would not fit another set of members, so turn membership changes (the `window`) off.
         let (mut extensions, mut why) = (scenario.setup.extensions, why);
         if extensions.window.take().is_some() {
             why += " Membership changes are now off.";
@@ -279,6 +292,7 @@ impl Page {
 
     /// Restarts the scenario with the processes that have joined. The sandbox also keeps the user's proposals.
     pub(super) fn restart(&mut self) {
+        // An embed returns to its author's run.
         if let Some(authored) = &self.authored {
             *self.session.borrow_mut().run_mut() = (**authored).clone();
             return self.go_to_start();
@@ -345,6 +359,8 @@ impl Page {
         true
     }
 
+    /// Handles a `Propose` before anything has happened, by replacing that process's scripted proposal. Returns whether
+    /// it did so.
     pub(super) fn propose_first(&mut self, command: &Command) -> bool {
         let Command::Propose { process, value } = command else {
             return false;

@@ -33,6 +33,6 @@ pub enum Offer {
     OpenOther,
     /// Replays the user's commands from this run.
     Replay(RunId),
-    /// Opens the notes of this run for editing.
+    /// Opens the notes that the user wrote on this run, for editing.
     Notes(RunId),
 }

@@ -1,4 +1,9 @@
-//! Opens what a URL, a link, a file or the saved session contains, in the build for the built-in protocols.
+//! Opens what a URL, a share link, a file or the saved session contains, in the build for the built-in protocols.
+//!
+//! A *run* is a scenario plus the user's commands. The *session* holds all runs, of which one is shown. A *link* here
+//! is always a share link: a run encoded in a URL's fragment. `Wanted` holds the settings that the page's URL requests.
+//! A `Goal` is a challenge. An *embed* is this page inside a frame of another site, the *host page*. `has_tools` is
+//! false in the small executable for embeds, which lacks the sandbox and the panels.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -41,10 +46,12 @@ impl Page {
             page.reduce_challenge(ChallengeAction::Start(Some(challenge)));
             page.screen = Screen::Build;
         }
+        // The page is in a frame, although its URL does not ask for an embed.
         if wanted.framed {
             let text = "The playground saves and restores nothing inside another page. Open it in its own tab to use your session.";
             page.notify(text.into(), false);
         }
+        // Whether the link could be opened, or `None` if there is no link.
         let opened = wanted.link.as_ref().map(|link| {
             // Opening the link clears the notices, so save the errors about the rest of the URL.
             let mut wrong = page.feedback.notices.clone();
@@ -79,7 +86,8 @@ impl Page {
         }
         // Do not autoplay if opening failed.
         if wanted.autoplay && opened != Some(false) && page.unavailable.is_none() {
-            // A shared link plays on from its own moment.
+            // A lesson begins with its current note. A link with notes that opens in the sandbox plays on from its own
+            // moment.
             match page.follows_notes() || page.shows_notes() && wanted.link.is_none() {
                 _ if page.side_by_side().is_some() => page.play_comparison(),
                 true => page.reduce_lesson(LessonAction::Begin, None),
@@ -139,10 +147,11 @@ impl Page {
         }
     }
 
-    /// Returns whether a reload needs the session, because opening the URL again would show something else.
+    /// Returns whether a reload needs the session, because opening the URL again would show something else. `scenario`
+    /// is the id of the URL's scenario, and `has_link` says whether the URL has a link.
     pub fn has_left_url(&self, scenario: &str, has_link: bool) -> bool {
         match has_link {
-            // Only its link can restore a comparison.
+            // A comparison is not part of the session, so only its link can restore it.
             true => self.side_by_side().is_none(),
             false => {
                 self.session.borrow().runs().len() > 1 + self.history.included_runs
@@ -172,6 +181,7 @@ impl Page {
     pub fn include_saved(&mut self, mut saved: Session) {
         self.history.included_runs = saved.runs().len();
         let lesson = self.scenario().id.clone();
+        // Find the last saved run in which the user wrote notes on this scenario.
         let mut noted = saved.runs().iter().filter(|run| run.has_notes());
         let noted = noted.rfind(|run| run.scenario().id == lesson).map(Run::id);
         {
@@ -216,6 +226,7 @@ impl Page {
                 }
             }
             OpenAction::Starter(protocol) => self.switch_protocol(protocol),
+            // A cluster without notes stays as it is.
             OpenAction::Sandbox if !self.shows_notes() => {}
             OpenAction::Sandbox => self.open_sandbox(false),
             OpenAction::Blank => self.open_sandbox(true),
@@ -281,7 +292,7 @@ impl Page {
     /// Tells the author of a scenario which of its notes will never be shown, and why.
     fn report_omitted_notes(&mut self) {
         let run_notes = self.session.borrow().run().story().clone();
-        // Leave room for one more notice about the opening.
+        // Leave room for one more notice, about the opening itself.
         let sentences = run_notes.left_out.iter().take(NOTICES - 1);
         for left_out in sentences {
             self.notify(format!("{left_out}."), true);
@@ -310,6 +321,7 @@ impl Page {
     /// branch, so that opening a link twice adds it once. If the link is invalid, shows a notice, changes nothing else
     /// and returns `false`.
     pub(super) fn open_link(&mut self, link: &str) -> bool {
+        // Two links in one URL are compared side by side.
         if let Some((one, other)) = link.split_once(BETWEEN)
             && has_tools()
         {
@@ -322,7 +334,7 @@ impl Page {
                 return false;
             }
         };
-        // The link's run replaces a run in which nothing has happened.
+        // The link's run replaces the shown run only if that is a built-in scenario in which nothing has happened.
         let is_saved = self.is_own() || !self.session.borrow().run().is_fresh();
         let old = self.session.borrow().number();
         let mut replaced = None;
@@ -368,7 +380,7 @@ impl Page {
         true
     }
 
-    /// Opens every valid file, and reports those that are invalid or were skipped.
+    /// Opens every valid file, and reports those that are invalid. `left` more files were skipped.
     pub(super) fn open_files(
         &mut self,
         files: Vec<(String, Result<String, ReadError>)>,
@@ -416,7 +428,7 @@ impl Page {
 
     /// Opens the text of a file: a scenario, or a session whose runs are added to the current one.
     fn open_text(&mut self, text: &str) -> Result<(), String> {
-        // Only its content tells which kind of file it is.
+        // Only the content tells which kind of file this is, so try a scenario first.
         let scenario = match Scenario::parse(text) {
             Ok(scenario) => {
                 let narration = Narration::parse(text).map_err(|error| error.to_string())?;
@@ -432,7 +444,8 @@ impl Page {
         match Session::restore(text) {
             Ok(opened) => {
                 self.switch_run(OPEN, |session| {
-                    // The sessions of two tabs share their older runs. The last run is the one to show.
+                    // The sessions of two tabs share their older runs, so skip duplicates. Always add the last run, so
+                    // that it is shown.
                     let known = Vec::from_iter(session.runs().iter().map(Run::to_link));
                     for (run, number) in opened.runs().iter().zip(1..) {
                         if number == opened.runs().len() || !known.contains(&run.to_link()) {
@@ -443,8 +456,9 @@ impl Page {
                 });
                 Ok(())
             }
-            // Only a session has runs.
+            // Only a session has a `runs` field, so report the session's error.
             Err(error) if text.contains("\"runs\"") => Err(error.to_string()),
+            // Text that is not JSON at all may be meant as a trace.
             Err(_) if !text.contains('{') => Err(format!(
                 "{scenario}. For the format of a trace, see Check your implementation in the ⋯ menu"
             )),

@@ -1,4 +1,9 @@
 //! Everything that the page shows, as one value.
+//!
+//! A *run* is a scenario plus the user's commands. The *stage* is the picture of the cluster. A *note* is a text
+//! attached to a moment of a run. A *lesson* is a built-in scenario with notes. A *narration* is a set of notes that
+//! was added to a run, by a user or automatically. An *embed* is this page inside a frame of another site, the *host
+//! page*. *Compare* is the screen that shows two runs side by side.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -22,8 +27,8 @@ use super::{Dialog, DialogAction, Mode, Screen, Teaching};
 
 /// Everything that the page shows.
 ///
-/// The session is shared, not copied, because a run may hold very many events. `revision` stands for its content, and
-/// only the reducer changes either.
+/// Clones share the session, because a run may hold very many events. Only the reducer changes the session, and it
+/// increments `revision` when it does.
 #[derive(Clone)]
 pub struct Page {
     /// All runs, one of which is shown.
@@ -44,7 +49,7 @@ pub struct Page {
     pub challenge: Option<Rc<StartedGoal>>,
     /// The controls to show, if this page is an embed.
     pub embed: Option<Controls>,
-    /// The run that an embed has opened, if it has commands of its author.
+    /// The run that an embed has opened, if it has commands of its author. Restart returns to it.
     pub authored: Option<Rc<Run>>,
     /// Why an embed has nothing to show. The text is empty while the embed waits for a scenario.
     pub unavailable: Option<Rc<str>>,
@@ -80,12 +85,13 @@ pub struct Comparing {
     pub(super) shown: Option<Rc<SideBySide>>,
     /// On the page of one side: the items that differ from the other side.
     pub(super) differing: Option<Rc<[About]>>,
-    /// The rule that an embed's URL asks to compare. It applies to each scenario that the embed is sent.
+    /// The rule that an embed's URL asks to compare runs with and without. It applies to each scenario that the embed
+    /// is sent.
     #[cfg(not(feature = "programs"))]
     pub(super) asked_rule: Option<crate::protocol::AnyMutation>,
 }
 
-/// A comparison as the page shows it: two runs side by side, at one time.
+/// A comparison as the page shows it: two runs side by side, at the same virtual time.
 pub struct SideBySide {
     /// The two runs, and where they diverge.
     pub comparison: Rc<Comparison>,
@@ -95,7 +101,7 @@ pub struct SideBySide {
     pub instant: Rc<Cell<f64>>,
     /// The virtual time of the next event on either side.
     pub next: f64,
-    /// When playback pauses next, for a caption.
+    /// When playback pauses next for a caption. Only comparisons of two example programs have captions.
     pub(super) pause: Option<f64>,
     /// Virtual milliseconds per real millisecond, until the next event.
     pub pace: f64,
@@ -135,7 +141,7 @@ impl PartialEq for Page {
 }
 
 impl Page {
-    /// Creates a paused page with the scenario that the URL asks for.
+    /// Creates a paused page with the settings that the URL requests (`wanted`).
     pub(super) fn new(wanted: &Wanted, reduced_motion: fn() -> bool) -> Self {
         let session = Session::from_run(Self::first_run(wanted));
         let mut page = Self {
@@ -172,6 +178,7 @@ impl Page {
             unavailable: None,
         };
         if wanted.embed.is_some() {
+            // Show the error for an unknown scenario, or an empty text if the host page is going to send the scenario.
             let missing = wanted.missing.clone().map(Rc::from);
             page.unavailable = missing.or(wanted.awaited.then(Rc::default));
         }
@@ -192,11 +199,12 @@ impl Page {
                 stop.map(|timed_note| timed_note.time)
             }
             _ => {
-                // With nothing in flight, the next fault comes within a second.
+                // With nothing in flight, speed up so that the next random fault comes within a second.
                 let fault = self
                     .next_fault(run)
                     .filter(|_| run.cluster().count_under_way() == 0);
                 let wait = fault.map_or(0, |at| at.since(run.cluster().now()).0);
+                // A one-click experiment must reach its result in time.
                 let least = self
                     .sandbox
                     .experiment_ahead(run)
@@ -264,7 +272,7 @@ impl Page {
         }
     }
 
-    /// Returns the forecast of the whole shown branch, for the scrubber.
+    /// Returns the forecast of the whole shown branch, for the time slider.
     pub fn forecast(&self) -> Rc<Forecast> {
         let forecast = || self.time.forecast.of(self.session.borrow().run());
         self.without_waiting(forecast).0

@@ -1,4 +1,6 @@
 //! Maps keys to actions in presentation mode and during quiz questions.
+//!
+//! Presentation mode shows a lesson to an audience, one note at a time. A key is the `key` of a DOM keyboard event.
 
 use crate::history::Run;
 use crate::scenario::COURSE;
@@ -35,6 +37,7 @@ impl Page {
         let run = session.run();
         match key {
             "PageDown" | "ArrowRight" | "ArrowDown" | " " | "Enter" | "n" => {
+                // After the last note, these keys open the next lesson.
                 let is_over = self.teaching.asked.is_none()
                     && self.notes.next_stop.is_none()
                     && (run.is_changed() || self.note_after(run).is_none());
@@ -54,7 +57,8 @@ impl Page {
         }
     }
 
-    /// Returns the action for a key while a question or its answer is shown.
+    /// Returns the action for a key while a question or its answer is shown. Space continues, and a digit picks an
+    /// answer.
     pub fn quiz_key(&self, run: &Run, key: &str) -> Option<Action> {
         let asked = self.teaching.asked.as_ref()?;
         if key == " " && !run.is_changed() {

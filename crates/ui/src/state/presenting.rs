@@ -1,4 +1,6 @@
-//! Presentation mode, which shows only the stage and the notes, for an audience.
+//! Presentation mode, which shows an audience only the cluster and the notes that explain its run.
+//!
+//! A lesson has its own notes. Any other run is given a *narration*, which describes its key events automatically.
 
 use crate::scenario::{Narration, built_in};
 
@@ -18,6 +20,7 @@ impl Page {
         self.dialog = None;
         let id = self.scenario().id.clone();
         let is_own = presents && self.narrate_presentation();
+        // Remove the automatic narration that the presentation added.
         if !presents && self.narration() == Some(Narration::default()) && !self.notes.is_editing {
             self.set_narration(None);
         }
@@ -30,7 +33,8 @@ impl Page {
         }
     }
 
-    /// Narrates and rewinds the user's own run for a presentation. Returns `false` for a lesson.
+    /// Narrates and rewinds the user's own run for a presentation. Returns `false` if the run gets no narration, as for
+    /// a lesson.
     pub(super) fn narrate_presentation(&mut self) -> bool {
         let is_own = self.narrate_itself();
         if is_own {
@@ -48,6 +52,7 @@ impl Page {
             let room = room(&session);
             let run = session.run_mut();
             let was = run.cursor();
+            // Go back to before the choice, and then forward to the step that makes it.
             while Self::is_decided(run) && run.step_back() {}
             let until = run.scenario().until;
             while !Self::is_decided(run)

@@ -1,4 +1,7 @@
 //! Quiz mode: playback pauses before a key event to ask what happens next, and again after it to show the answer.
+//!
+//! A `Prediction` is a quiz question. A *note* is a text attached to a moment of a run. `Run::beats` lists the notes
+//! with their moments, and `Run::beat` is the index of the last one reached. The run's `Story` holds those notes.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -26,8 +29,8 @@ impl Page {
         asked.is_some_and(|asked| asked.phase != QuestionPhase::Awaited)
     }
 
-    /// Returns whether a run without notes has quiz questions. In a run with notes, the note area already explains the
-    /// effect of a change.
+    /// Returns whether the shown run has quiz questions but no notes. Only such a run needs a notice when a change ends
+    /// its quiz: otherwise the note area explains that.
     pub(super) fn has_open_quiz(&self) -> bool {
         let session = self.session.borrow();
         !self.shows_notes() && !self.questions(session.run(), None).is_empty()
@@ -35,7 +38,7 @@ impl Page {
 
     /// Computes the run's questions if quiz mode is on, unless they are cached.
     fn find_questions(&mut self) {
-        // An embed without controls has nowhere to show questions.
+        // An embedded page without controls has nowhere to show questions.
         if !self.teaching.is_quiz_on() || self.embed == Some(Controls::None) {
             self.teaching.found = None;
             return;
@@ -60,7 +63,8 @@ impl Page {
         let found = self.teaching.found.as_ref();
         let found =
             found.filter(|(of, _)| self.teaching.is_quiz_on() && Arc::ptr_eq(of, run.story()));
-        // The questions were computed for the unchanged run, so they do not apply after a change.
+        // A lesson's questions were computed for the unchanged run, so they do not apply after a change. A narration's
+        // questions include the user's commands.
         let all =
             found.filter(|_| run.narration().is_some() || !run.is_changed() && !run.is_touched());
         let all: &[Prediction] = all.map_or(&[], |(_, all)| all);
@@ -132,6 +136,7 @@ impl Page {
         arrived
     }
 
+    /// Pauses and shows a question. `next_note` is the note to head for afterward.
     fn ask(&mut self, question: Prediction, next_note: Option<usize>) {
         self.teaching.asked = Some(AskedQuestion {
             question: Rc::new(question),
@@ -204,6 +209,7 @@ impl Page {
         };
         let phase = asked.phase;
         match action {
+            // A click on a process that is one of the answers gives that answer.
             Action::View(ViewAction::Select(Some(StageItem::Process(id)))) => {
                 let answer = asked.question.answer_of(*id);
                 let answer = answer.filter(|_| phase == QuestionPhase::Open);
@@ -237,8 +243,8 @@ impl Page {
                 self.teaching.asked = None;
                 self.notes.auto_advances = false;
                 let read = self.session.borrow().run().beat();
-                // Return to the last note, which the question had replaced. Skip it if it is the upcoming note, which
-                // may belong to this moment too.
+                // Return to the last note, which the question had replaced. If that is the upcoming note, which may
+                // belong to this moment too, leave the action to the lesson's reducer.
                 let back = read.filter(|_| read != next_note);
                 back.map(|note| self.rewind_to_note(note)).is_some()
             }
@@ -253,7 +259,7 @@ impl Page {
         }
     }
 
-    /// Restarts a lesson if it has no question left, because the quiz would otherwise ask nothing.
+    /// Prepares a lesson for the quiz: undoes the user's changes to it, and restarts it if no question is left.
     fn restart_for_quiz(&mut self) {
         if self.screen == Screen::Lesson && self.is_experiment() {
             self.resume_lesson();

@@ -1,4 +1,10 @@
 //! The top-level reducer: does the bookkeeping around every action, and dispatches it to its group's reducer.
+//!
+//! A *run* is a scenario plus the user's commands. The *session* holds all runs, of which one is shown. The *stage* is
+//! the picture of the cluster. A *card* is the popover of the selected process, message or network link. A *note* is a
+//! text attached to a moment of a run. An *embed* is this page inside a frame of another site, the *host page*.
+//! `has_tools` is false in the small executable for embeds, which lacks the sandbox and the panels. `PROGRAMS` is true
+//! in the build that runs a user's JavaScript program in place of a built-in protocol.
 
 use std::rc::Rc;
 
@@ -25,6 +31,7 @@ impl Page {
         }
     }
 
+    /// Returns the page after a permitted action, with all of the bookkeeping.
     pub(super) fn apply(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Page::clone(&self);
         page.revision += 1;
@@ -37,7 +44,8 @@ impl Page {
         if !page.time.mode.is_still() || !is_passive || page.is_demo() {
             page.edits += 1;
         }
-        // Take the moment before catching up, so that the events of the catch-up are announced too.
+        // Record the position before catching up, so that the events of the catch-up are announced to screen readers
+        // too.
         let (before, by_clock) = (page.moment(), action.is_by_clock());
         page.user_actions += u32::from(!by_clock);
         // Bring the run up to the displayed time before the action applies.
@@ -47,12 +55,14 @@ impl Page {
         page.prepare(&action);
         let had_notes =
             matches!(action, Action::Cluster(_)) && page.is_sandbox() && page.shows_notes();
-        // Catching up may reach the note that Next was to hurry to. It has not been seen yet.
+        // If catching up has just reached a note, Next is ignored below: it would skip a note that the user has not
+        // seen.
         let arrived = self.time.mode == Mode::Playing && page.time.mode.is_still();
         let had_quiz = page.has_open_quiz();
         let is_edit = matches!(action, Action::Cluster(_));
         page.history.has_work |= action.is_work();
         page.update_bookmark();
+        // If the action switches runs, this decides whether the bookmark of the lesson still applies.
         let departure = action.departure();
         let run = page.session.borrow().run().id();
         if !(arrived && matches!(action, Action::Lesson(LessonAction::Next))) {
@@ -72,7 +82,7 @@ impl Page {
         // The event list replaces notes that an edit has made obsolete, so that the stage keeps its size. Beside a
         // program's code, the list would halve the stage.
         page.panels.details |= had_notes && !page.shows_notes() && !crate::PROGRAMS;
-        // The action may have removed the subject of the open card.
+        // The action may have removed the process or message of the open card.
         page.close_stale_card(subject);
         if page.stage.selected.is_none() && page.stage.tool == Tool::Drag {
             page.resume();
@@ -83,7 +93,7 @@ impl Page {
         page.into()
     }
 
-    /// Clears the notices, the shown note and the pending resume that this action makes obsolete.
+    /// Clears what this action makes obsolete: the notices, the shown note, and the plan to resume playback.
     fn prepare(&mut self, action: &Action) {
         if !action.keeps_notices() {
             let building = action.continues_building();
@@ -109,6 +119,7 @@ impl Page {
         );
     }
 
+    /// Passes an action to the reducer of its group.
     fn reduce_with(&mut self, action: Action) {
         // Any action on time or on the run cancels playback toward a note. `reduce_lesson` needs to know which note that
         // was.
@@ -180,7 +191,7 @@ impl Page {
             ViewAction::Select(item) => {
                 match item {
                     Some(_) if self.time.mode == Mode::Reading => self.time.mode = Mode::Paused,
-                    // The message would arrive before the user had chosen what to do with it.
+                    // Pause, or else the message would arrive before the user had chosen what to do with it.
                     Some(StageItem::Message(_)) => self.hold_playback(),
                     Some(_) if self.is_sandbox() => self.hold_playback(),
                     _ => {}
@@ -209,12 +220,13 @@ impl Page {
             ViewAction::SeeAs(id) => {
                 let run = self.session.borrow().run().id();
                 self.stage.seen_as = id.map(|id| (run, id));
-                // The card would cover the panel.
+                // Close the card if it would cover the replicated log's panel.
                 self.stage.selected = self.stage.selected.filter(|_| !self.profile().has_panel);
             }
         }
     }
 
+    /// Adds a process to one side of the partition that is being made, or removes it again.
     fn pick(&mut self, id: ProcessId) {
         match self.stage.picked.contains(&id) {
             true => self.stage.picked.retain(|&other| other != id),
@@ -267,6 +279,7 @@ impl Page {
         }
     }
 
+    /// Shows a notice.
     pub(super) fn notify(&mut self, text: String, is_error: bool) {
         // Show each text only once.
         self.feedback.notices.retain(|notice| *notice.text != text);

@@ -1,4 +1,8 @@
 //! Leaving a lesson to experiment, and resuming it.
+//!
+//! A *lesson* is a built-in scenario with notes. A *step* of a lesson is one of its notes, which `Run::beats` lists. An
+//! *experiment* is any change that the user makes to the lesson's run, cluster or rules. The *bookmark* holds the
+//! original lesson and the step to return to.
 
 use crate::scenario::{Note, Scenario, built_in};
 
@@ -8,11 +12,11 @@ use super::{Action, HistoryAction, OpenAction, Page, Tool};
 /// What it means for the bookmarked lesson when an action switches to another run.
 #[derive(Clone, Copy)]
 pub(super) enum Departure {
-    /// The run is an experiment with the lesson.
+    /// The new run is an experiment with the lesson, so the bookmark stays.
     Experiment,
-    /// The user has gone to something else.
+    /// The user has gone to something else, so the bookmark is dropped.
     Navigation,
-    /// Either, depending on the run's scenario.
+    /// Undo or Redo, after which the bookmark stays only if the new run has the lesson's scenario id.
     Undo,
 }
 
@@ -33,8 +37,9 @@ impl Action {
 }
 
 impl Page {
-    /// Moves the bookmark along with the shown lesson, until the user changes the lesson.
+    /// Sets the bookmark to the shown step of the shown lesson. Leaves it alone during an experiment.
     pub(super) fn update_bookmark(&mut self) {
+        // A narration's notes take the place of the lesson's, so no lesson is shown.
         if self.is_narrated() {
             self.notes.bookmark = None;
             return;
@@ -58,7 +63,8 @@ impl Page {
         });
     }
 
-    /// Drops the bookmark if the run that is now shown has nothing to do with it.
+    /// Handles a switch to another run. If that run has nothing to do with the bookmark, bookmarks its own lesson, if
+    /// any. Also counts a navigation in `visits`.
     pub(super) fn on_departure(&mut self, departure: Departure) {
         let shown = self.scenario();
         let has_left = match departure {
@@ -72,10 +78,11 @@ impl Page {
         }
     }
 
-    /// Bookmarks the lesson of the shown run. A restored run that has lost its notes to an edit still has the id of its
-    /// lesson.
+    /// Replaces the bookmark with one for the shown run's lesson, if it has one.
     pub(super) fn find_lesson(&mut self) {
         let shown = self.scenario();
+        // Editing a lesson's cluster drops its notes, which may be untrue, but keeps its id. So the original can be
+        // found even for an edited run from a share link or a saved session.
         let lesson =
             built_in(&shown.id).filter(|its| shown.notes.is_empty() && !its.notes.is_empty());
         self.notes.bookmark = lesson.map(|lesson| Bookmark {
@@ -86,7 +93,7 @@ impl Page {
         self.update_bookmark();
     }
 
-    /// Returns the experiment that a finished built-in lesson suggests in its last note.
+    /// Returns the experiment that a lesson suggests in its last note, once the user has reached that note.
     pub fn suggestion(&self) -> Option<String> {
         let lesson = &self
             .notes

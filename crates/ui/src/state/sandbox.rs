@@ -1,4 +1,8 @@
-//! The sandbox: its starting clusters, its layout, and drafts, which are values that are typed but not proposed yet.
+//! The sandbox, where the user builds a cluster: its starting clusters, its layout, and drafts, which are values that
+//! are typed but not proposed yet.
+//!
+//! The *stage* is the picture of the cluster. A *card* is the popover of the selected process, message or network link.
+//! An input `is_sequence` if a process takes one command after another, as in a replicated log, and not a single value.
 
 use std::sync::Arc;
 
@@ -29,7 +33,8 @@ impl Page {
             }
     }
 
-    /// Returns whether the selection has its own card. If the message list is open, it has a message's actions instead.
+    /// Returns whether a card is open for the selection. A selected message has none while the message list is open,
+    /// because the list shows its actions.
     pub fn has_card(&self) -> bool {
         let is_listed =
             self.is_sandbox() && self.panels.details && self.panels.tab == Tab::Messages;
@@ -47,7 +52,8 @@ impl Page {
     /// Returns the layout of a stage of this size.
     pub fn layout(&self, size: Frame) -> Layout {
         let session = self.session.borrow();
-        // On a short portrait stage, the margins of the whole plane would leave no room for messages.
+        // The sandbox normally shows the whole area in which processes can be placed. On a short portrait stage, its
+        // margins would leave no room for messages.
         let is_cramped =
             size.upright() && size.height < LOW && !self.scenario().setup.processes.is_empty();
         let extent = match self.is_sandbox() && !is_cramped {
@@ -58,7 +64,7 @@ impl Page {
         Layout::of(run.scenario(), run.cluster(), size, extent, self.stage.view)
     }
 
-    /// Opens a new cluster: the first lesson's, with a value ready to propose, or one with no processes.
+    /// Opens a new cluster: the first lesson's, with a value ready to propose, or with `blank` one without processes.
     pub(super) fn open_sandbox(&mut self, blank: bool) {
         let mut setup = if blank {
             Setup::default()
@@ -98,7 +104,7 @@ impl Page {
         }
     }
 
-    /// Sets what was typed in the run that Undo would return to, by process name.
+    /// Sets the drafts of the run that Undo would return to.
     pub fn set_left_drafts(&mut self, drafts: Drafts) {
         if let Some(step) = self.history.undo_stack.last() {
             self.sandbox.left_drafts.push((step.target.run(), drafts));
@@ -170,6 +176,7 @@ impl Page {
         let (value, input) = (self.valid_draft(process)?, self.profile().input);
         let propose = |value| Command::Propose { process, value };
         match cluster.check(&propose(value.into())) {
+            // `asked_anew` tags a command that a server would otherwise take for a retry.
             Ok(()) => Ok(propose(cluster.asked_anew(process, &value.into()))),
             Err(Refusal::EmptyValue) => Err(input.missing.into()),
             Err(why) => Err(format!(
@@ -227,7 +234,7 @@ impl Page {
         }
     }
 
-    /// Proposes this process's draft. Values typed on other proposers start with it.
+    /// Proposes this process's draft. Single values that are typed on other proposers are proposed at the same instant.
     pub(super) fn propose_draft(&mut self, id: ProcessId) {
         match self.proposal(id) {
             // The card stays open for the next command.
@@ -244,7 +251,8 @@ impl Page {
 
     /// Proposes the drafts of these processes at the same instant.
     pub(super) fn propose_all(&mut self, ids: Vec<ProcessId>) {
-        // A draft replaces a scripted proposal only while nothing has happened, so those go first.
+        // A draft replaces a scripted proposal only while nothing has happened, so processes with a scripted proposal
+        // go first.
         let script = &self.scenario().script;
         let is_scripted = |id: &ProcessId| {
             script.iter().any(
@@ -252,6 +260,7 @@ impl Page {
             )
         };
         let (first, rest): (Vec<_>, Vec<_>) = ids.into_iter().partition(is_scripted);
+        // The run and the range of steps of these proposals, which Undo takes back together.
         let mut group = None;
         for id in first.into_iter().chain(rest) {
             let Ok(command) = self.proposal(id) else {
@@ -275,6 +284,7 @@ impl Page {
         }
     }
 
+    /// Returns the shown run and its step count. One of them changes when a command is accepted.
     fn edit_count(&self) -> (crate::history::RunId, u64) {
         let session = self.session.borrow();
         (session.run().id(), session.run().cursor().steps)

@@ -1,4 +1,4 @@
-//! Switches screens, and returns to entries of the browser's history.
+//! Switches screens, and returns to entries of the browser's history. `Screen::Build` is the sandbox.
 
 use crate::scenario::{LIVE, built_in};
 
@@ -12,7 +12,8 @@ impl Page {
     /// Returns the screen to show after this action.
     pub(super) fn screen_for(&self, action: &Action) -> Screen {
         match action {
-            // Built-in scenarios open as lessons. The live cluster and the user's own work open in the sandbox.
+            // Built-in scenarios open as lessons. The running Multi-Paxos cluster (`LIVE`) and the user's own work open
+            // in the sandbox.
             Action::Open(OpenAction::BuiltIn(LIVE)) => Screen::Build,
             Action::Open(OpenAction::BuiltIn(_) | OpenAction::Next(_)) => Screen::Lesson,
             Action::Open(OpenAction::Trace(TraceAction::Close)) => self.screen,
@@ -36,7 +37,8 @@ impl Page {
             ScreenAction::Enter(screen) => self.screen = screen,
             ScreenAction::Return(entry) => self.return_to(&entry),
         }
-        // The control that turns this off is on the screen that was left.
+        // Stop showing only what one process knows, because the control that turns that off is on the screen that was
+        // left.
         self.stage.seen_as = None;
         // The front page hides the run, so playback would go unseen.
         if self.screen == Screen::Front {

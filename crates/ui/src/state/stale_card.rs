@@ -1,4 +1,5 @@
-//! Closes the open card when its process or message is gone, so that it never shows a different one with the same id.
+//! Closes the card, which is the popover of the selected process, message or network link, when that item is gone.
+//! Otherwise it could show a different item with the same id.
 
 use crate::Active;
 use crate::history::{LineId, Sent};
@@ -11,6 +12,7 @@ use super::{Page, StageItem};
 pub(super) struct Subject {
     id: MessageId,
     branch: LineId,
+    /// The message and its sending, to recognize it on another branch.
     sent: Option<Sent>,
 }
 
@@ -49,7 +51,7 @@ impl Page {
         }
     }
 
-    /// Returns whether a process is on the stage.
+    /// Returns whether a process is in the shown cluster: it has joined and has not left.
     pub fn has(&self, id: crate::base::ProcessId) -> bool {
         let session = self.session.borrow();
         let cluster = session.run().cluster();

@@ -1,4 +1,7 @@
 //! The state and actions of quiz mode and presentation mode.
+//!
+//! Quiz mode pauses before each key event to ask what happens next. Presentation mode shows a run and its notes to an
+//! audience.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -13,7 +16,7 @@ pub enum TeachAction {
     SetQuiz(bool),
     /// Picks the answer with this index, or with `None` reveals the outcome without answering.
     Answer(Option<usize>),
-    /// Enters or leaves presentation mode, which shows only the stage, the notes and a small timeline.
+    /// Enters or leaves presentation mode, which shows only the cluster, the notes and a small timeline.
     Present(bool),
     /// Blanks the screen, or shows the picture again.
     Blank,
@@ -32,7 +35,8 @@ pub struct Teaching {
     pub is_blank: bool,
     /// The current question, from when it is asked until its answer has been read.
     pub asked: Option<AskedQuestion>,
-    /// The cached questions, with the `Story` of the run that they were computed for.
+    /// The cached questions, with the notes (`Story`) of the run that they were computed for, which serve as the cache
+    /// key.
     pub(super) found: Option<(Arc<Story>, Rc<Vec<Prediction>>)>,
 }
 
@@ -45,7 +49,7 @@ pub struct AskedQuestion {
     pub phase: QuestionPhase,
     /// The index of the user's answer, if they gave one.
     pub given_answer: Option<usize>,
-    /// The note that playback was heading for.
+    /// The index of the note that playback was heading for.
     pub(super) next_note: Option<usize>,
 }
 
@@ -61,7 +65,7 @@ pub enum QuestionPhase {
 }
 
 impl Teaching {
-    /// Returns whether quiz mode is on. It is on by default in presentation mode, and never on for programs.
+    /// Returns whether quiz mode is on. It is on by default in presentation mode, and never on for users' programs.
     pub fn is_quiz_on(&self) -> bool {
         self.quiz_choice.unwrap_or(self.presents) && !crate::PROGRAMS
     }

@@ -1,4 +1,8 @@
 //! The reducer for playback: playing, pausing, stepping and seeking, and catching the run up with the clock.
+//!
+//! A *note* is a text attached to a moment of a run. `Run::beats` lists the notes with their moments. With a
+//! *workload*, clients keep sending commands. *Chaos* is the mode that injects random faults. `room` is the replay cost
+//! that the run may reach before the session is too large to save.
 
 use crate::history::Run;
 use crate::simulation::Millis;
@@ -54,7 +58,7 @@ impl Page {
             self.notes.next_stop = None;
         }
         match action {
-            // Starting the proposals was the step.
+            // Proposing the typed values counts as the step.
             TimeAction::Step if starts => self.pause(),
             TimeAction::Play if self.follows_notes() || crate::PROGRAMS && self.shows_notes() => {
                 self.play_with_notes()
@@ -95,6 +99,7 @@ impl Page {
                         _ => run.seek(time),
                     }
                 });
+                // Show a notice if either limit stopped the run early.
                 self.pause_if_long(before);
                 self.is_full();
             }
@@ -137,6 +142,7 @@ impl Page {
         let question = self.question_stop(run);
         let is_at_question = |run: &Run| has_reached(run, question);
         let before = length(run);
+        // The step at which a one-click experiment has its result.
         let result = self.sandbox.experiment_ahead(run).map(|(steps, _)| steps);
         // Execute one event at a time, because any of them may stop playback.
         while self.time.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
@@ -164,7 +170,7 @@ impl Page {
         }
         if self.time.mode == Mode::Paused {
             let (arrived, is_at_question) = (arrived(run), is_at_question(run));
-            // The calls below borrow the session themselves.
+            // The calls below borrow the session themselves. Each reports one possible reason for the pause.
             drop(session);
             self.pause_if_long(before);
             self.is_full();
@@ -192,7 +198,7 @@ impl Page {
             .notes
             .next_stop
             .and_then(|index| run.beats().get(index));
-        // In a changed run the note never comes.
+        // After a command of the user, a lesson's note never comes.
         let timed_note = timed_note.filter(|_| !run.is_changed());
         timed_note.map_or(time, |timed_note| time.min(timed_note.time))
     }
@@ -260,7 +266,8 @@ impl Page {
         self.stops_at_end(run) && due.is_some_and(|due| due > run.scenario().until)
     }
 
-    /// Returns whether playback pauses at the scenario's `until`. With a workload or chaos there is always more to see.
+    /// Returns whether playback pauses at the scenario's `until`. With a workload or chaos there is always more to see,
+    /// unless the author of an embedded run has set its end.
     fn stops_at_end(&self, run: &Run) -> bool {
         let is_trimmed = self.embed.is_some() && run.narration().is_some_and(|it| it.end.is_some());
         let is_endless = run.scenario().setup.workload.is_some() || self.has_chaos(run);

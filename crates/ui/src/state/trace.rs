@@ -42,13 +42,13 @@ pub struct Validation {
     pub rule: Option<String>,
     /// The likely cause, in a sentence.
     pub cause: Option<String>,
-    /// The shortest counterexample for the likely cause: its number of steps and its scenario.
+    /// The shortest counterexample for the likely cause: its number of steps, as a JavaScript number, and its scenario.
     pub counterexample: Option<(f64, Rc<Scenario>)>,
     /// The other lines of the trace that the finding depends on.
     pub related: Vec<String>,
     /// Help, warnings, and what was and was not checked.
     pub remarks: Vec<String>,
-    /// The number of lines that the replay skips, because they do not affect it.
+    /// The number of lines that the replay skips because they do not affect it, as a JavaScript number.
     pub left_out: f64,
     /// The scenario that replays the trace.
     pub scenario: Option<Rc<Scenario>>,

@@ -1,4 +1,5 @@
-//! The reducer for trace validation: tracks the import of a trace from the user's own Paxos, and shows its replay.
+//! The reducer for trace validation: tracks the import of a trace, and shows its replay. A *trace* is a file of events
+//! from the user's own Paxos implementation.
 
 use crate::scenario::Scenario;
 use crate::scenario::TRACE;
@@ -14,7 +15,8 @@ impl Page {
                 self.imports.trace = Some(TraceState::Reading(name));
             }
             TraceAction::Validated(validation) => {
-                // The stage must not show an earlier trace beside this verdict, and only the sandbox has room for one.
+                // Without a replay, open an empty sandbox: an earlier trace must not stay beside this verdict, and only
+                // the sandbox has room for a verdict.
                 if validation.scenario.is_none()
                     && (self.scenario().id == TRACE || !self.is_sandbox())
                 {

@@ -1,4 +1,7 @@
 //! The entries of the page's undo and redo stacks. They cover edits that are not commands in a run.
+//!
+//! A *run* is a scenario plus the user's commands. Each run undoes its own commands, and Undo takes back commands and
+//! edits in the reverse of the order in which they were made.
 
 use std::sync::Arc;
 
@@ -9,13 +12,14 @@ use crate::scenario::{Narration, Place, Scenario};
 /// An edit that can be undone or redone.
 #[derive(Clone)]
 pub(super) struct UndoStep {
-    /// The description of the edit.
+    /// The description of the edit, for the label of Undo or Redo.
     pub(super) what: String,
     /// The state to restore.
     pub(super) target: Target,
     /// The run that was shown after the edit.
     pub(super) shown: RunId,
-    /// The number of commands that this run had then, which orders the edit among them.
+    /// The number of commands that the run `shown` had at the time of the edit. Commands beyond these came after the
+    /// edit, so they are undone first.
     pub(super) commands: usize,
 }
 
@@ -28,13 +32,13 @@ pub(super) enum Target {
     Replaced(Replaced),
     /// A process of this run had another name.
     Renamed(RunId, Renaming),
-    /// The processes of this run had other places.
+    /// The processes of this run had other positions on screen.
     Placed(RunId, Vec<Place>),
     /// This run had other notes.
     Narrated(RunId, Box<Option<Narration>>),
 }
 
-/// A run that was replaced: its id, the id of its replacement, and its scenario.
+/// A run that was replaced: its id (`was`), the id of its replacement (`by`), and its scenario.
 #[derive(Clone)]
 pub(super) struct Replaced {
     pub(super) was: RunId,

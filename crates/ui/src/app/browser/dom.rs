@@ -77,13 +77,13 @@ pub fn has_focus() -> bool {
     })
 }
 
-/// Returns whether keyboard input goes to this document, and not to the host page or the browser.
+/// Returns whether keyboard input goes to this document, and not to the browser or to a page that embeds this one.
 pub fn is_document_focused() -> bool {
     let document = web_sys::window().and_then(|window| window.document());
     document.is_some_and(|document| document.has_focus().unwrap_or_default())
 }
 
-/// Returns the root element, which carries the attributes that tests and host pages look for.
+/// Returns the root element, which carries the attributes that tests and embedding pages look for.
 pub fn root() -> Option<HtmlElement> {
     let document = web_sys::window()?.document()?;
     document.document_element()?.dyn_into().ok()
@@ -143,7 +143,7 @@ pub fn reveal(element: &web_sys::Element) {
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// Returns the link in the URL's fragment, if there is one.
+/// Returns the share link, which is an encoded run, in the URL's fragment, if there is one.
 pub fn fragment() -> Option<String> {
     crate::view::address::link(&web_sys::window()?.location().hash().ok()?)
 }

@@ -8,13 +8,14 @@ use web_sys::{Element, FocusOptions, HtmlElement};
 
 use super::dom::find;
 
-/// Focuses the stage, so that the focus is not lost with an element that is being removed.
+/// Focuses the stage, which is the picture of the cluster, so that the focus is not lost with an element that is being
+/// removed.
 pub fn focus_stage() {
     if let Some(stage) = find::<Element>("svg.stage") {
         // On a phone the user has scrolled to the controls, so do not scroll away from them.
         let stay = FocusOptions::new();
         stay.set_prevent_scroll(true);
-        // SVG elements have this method too.
+        // SVG elements have `focus` too, so the cast is safe.
         let _ = stage
             .unchecked_ref::<HtmlElement>()
             .focus_with_options(&stay);
@@ -46,6 +47,7 @@ pub fn focus_soon(selector: impl Into<String>) {
 }
 
 thread_local! {
+    /// The callback that moves the focus after the next rendering.
     static PENDING: Cell<Option<Box<dyn FnOnce()>>> = const { Cell::new(None) };
 }
 
@@ -62,7 +64,7 @@ pub fn rendered() {
     }
 }
 
-/// Focuses the first action of the card that is opening.
+/// Focuses the first action in the popover that is opening for the selected item.
 pub fn enter_card() {
     focus_soon(".popover .actions :is(button, input)");
 }

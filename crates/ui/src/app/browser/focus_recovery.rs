@@ -25,6 +25,7 @@ struct Trail {
 }
 
 impl Trail {
+    /// Records the trail of the element that has just got the focus.
     fn follow(&self, focused: Option<Element>) {
         let levels = std::iter::successors(focused, |level| level.parent_element());
         let levels = levels.map(|level| {
@@ -36,7 +37,7 @@ impl Trail {
 
     /// Returns the focus to the element that had it, or else to the nearest one that still exists.
     fn pick_up(&self) {
-        // Do not take the focus back from the host page or the browser.
+        // Do not take the focus back from the browser, or from a page that embeds this one.
         if !self.by_keys.get() || !is_document_focused() || has_focus() {
             return;
         }
@@ -46,7 +47,8 @@ impl Trail {
             .iter()
             .flat_map(|(own, next)| [Some(own), next.as_ref()]);
         for place in places.flatten().filter(|place| place.is_connected()) {
-            // If the whole screen was replaced, its first link would lead away from it.
+            // Prefer the Play button. If the whole screen was replaced, its first focusable element would be a link
+            // that leads away from it.
             let inside = || {
                 [PLAY, FOCUSABLE]
                     .iter()
@@ -58,7 +60,7 @@ impl Trail {
             } else {
                 inside()
             };
-            // SVG elements have this method too.
+            // SVG elements have `focus` too, so the cast is safe.
             let focused = found.map(|found| found.unchecked_ref::<HtmlElement>().focus());
             // A hidden element does not take the focus, so keep looking.
             if focused.is_some() && has_focus() {

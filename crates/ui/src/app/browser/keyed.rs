@@ -10,7 +10,8 @@ use web_sys::{Document, Element, Node, SvgGraphicsElement, SvgTransform};
 
 use crate::view::geometry::Point;
 
-/// The children of an element, each with its key and a signature `S` that describes its content.
+/// The children of an element, each with its key and a signature `S` that describes its content. A child is recreated
+/// when its signature changes.
 pub struct Keyed<S> {
     shown: RefCell<Vec<(u64, S, Child)>>,
 }
@@ -22,7 +23,7 @@ impl<S> Default for Keyed<S> {
     }
 }
 
-/// A child node, with cached copies of the attributes that change during animation.
+/// A child node, which usually draws a message, with cached copies of the attributes that change during animation.
 pub struct Child {
     /// The DOM element.
     pub node: Element,
@@ -190,6 +191,7 @@ impl Child {
         }
     }
 
+    /// Returns the first transform in the node's `transform` attribute.
     fn begin(&self) -> Option<SvgTransform> {
         let drawn = self.node.dyn_ref::<SvgGraphicsElement>()?;
         drawn.transform().base_val().get_item(0).ok()

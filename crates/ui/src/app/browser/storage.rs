@@ -19,7 +19,7 @@ pub fn tab_storage() -> Option<Storage> {
     web_sys::window()?.session_storage().ok()?
 }
 
-/// The session storage key for the id of the program that was open last.
+/// The session storage key for the id of the user's JavaScript program that was open last.
 pub const LAST_PROGRAM: &str = "paxos-last-program";
 
 /// Returns the text saved under this key.

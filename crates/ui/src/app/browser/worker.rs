@@ -21,7 +21,7 @@ impl Drop for WorkerHandle {
 
 impl WorkerHandle {
     /// Starts a worker and sends it a request. `handler` receives its messages, and `failed` is called if it cannot be
-    /// loaded.
+    /// loaded or throws an uncaught error.
     ///
     /// # Errors
     /// If this browser does not support workers.

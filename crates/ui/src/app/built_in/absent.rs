@@ -1,4 +1,5 @@
-//! Empty stand-ins for the parts of Compare that only a pair of programs has.
+//! Empty stand-ins for the parts of the Compare screen that exist only for a *pair*: two example programs side by side.
+//! The build for the built-in protocols has no programs.
 
 use yew::prelude::*;
 

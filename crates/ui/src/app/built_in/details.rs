@@ -1,4 +1,4 @@
-//! The state of a process for its card, and the buttons of notices about recovered sessions.
+//! The state of a process for its popover, and the buttons of notices about recovered sessions.
 
 use yew::prelude::*;
 

@@ -1,5 +1,8 @@
 //! The built-in protocols' side of the embed element's API: the events and state that the host page receives, and the
 //! actions for its commands.
+//!
+//! The *element* (`www/embed.js`) is the custom element with which another site, the *host page*, embeds the
+//! playground. The *JavaScript module* is the project's library for scripts, whose JSON formats the element shares.
 
 use js_sys::{Array, Reflect};
 use serde::Serialize;
@@ -19,7 +22,7 @@ use crate::app::state::{Action, ClusterAction, OpenAction, Page, TimeAction};
 /// Serializes a record or a state as the JavaScript module does.
 fn to_js(value: &impl Serialize) -> JsValue {
     let plain = Serializer::json_compatible();
-    // A crafted link can have a time beyond the integers of a JavaScript number.
+    // A crafted share link can have a time beyond the safe integers of a JavaScript number, so fall back to `BigInt`.
     let wide = Serializer::json_compatible().serialize_large_number_types_as_bigints(true);
     let shown = value.serialize(&plain).or_else(|_| value.serialize(&wide));
     shown.expect("numbers are the only values that can be refused")
@@ -37,7 +40,7 @@ fn or_null(text: Option<&str>) -> JsValue {
     text.map_or(JsValue::NULL, JsValue::from)
 }
 
-/// Adds the element's events for those of a run from this index on.
+/// Appends the element's events for the run's events from the index `from` on.
 pub fn report_events(run: &Run, from: usize, into: &Array) {
     let events = run.events();
     events
@@ -50,7 +53,7 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
 /// fields `time` and `kind`, and `process` even where the record has none.
 fn happened(run: &Run, event: &Event, into: &Array) {
     let record = Record::of(&run.scenario().setup, run.cluster(), event);
-    // Each event gets its own object.
+    // Each of the element's events gets its own copy of the record.
     let shape = || with(to_js(&record), &[("time", (event.at.0 as f64).into())]);
     let message = record.message.as_ref();
     let process = match event.fact {
@@ -105,7 +108,7 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let now = Millis(page.time.instant.get() as u64);
     let events = run.events();
-    // The events are only needed to find the choice, so skip them if nothing is chosen.
+    // The events are only needed to find when a value was chosen, so skip them if none is.
     let seen = if cluster.chosen().is_some() {
         events.len()
     } else {

@@ -1,4 +1,5 @@
-//! Turns runs of the built-in protocols into links and files.
+//! Turns runs of the built-in protocols into files and share links. A *share link* is a run encoded in a URL's
+//! fragment. A run's *narration* is the notes that were added to it.
 
 use std::sync::Arc;
 
@@ -11,7 +12,8 @@ use crate::app::state::{Dispatch, Page};
 use crate::history::{Run, Session};
 use crate::scenario::{Narration, Scenario, built_in};
 
-/// Draws nothing, because the model checker's panel opens its own counterexamples.
+/// Draws nothing. The build for programs offers to open a counterexample here, but the model checker's panel opens its
+/// own.
 pub fn sharing_hint(_: &Page, _: &Dispatch) -> Html {
     Html::default()
 }
@@ -110,7 +112,7 @@ fn link(scenario: &Scenario, narration: Option<Narration>) -> Option<String> {
     run.set_narration(narration);
     let link = run.to_link();
     let opened = Scenario {
-        // A link rounds places to tenths, so ignore them.
+        // A link rounds the processes' positions to tenths, so ignore them.
         places: scenario.places.clone(),
         ..(**Run::from_link(&link).ok()?.scenario()).clone()
     };

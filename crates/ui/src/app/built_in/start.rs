@@ -1,4 +1,8 @@
 //! Startup for the built-in protocols: opens the first run, saves the session, and follows changes of the URL.
+//!
+//! `Wanted` holds the settings that the page's URL requests. Its `keeps` says that the page restores and saves the
+//! session, which is all of the user's runs. A *link* is a run encoded in the URL's fragment. An *embed* is this page
+//! inside a frame of another site, the *host page*.
 
 use std::rc::Rc;
 
@@ -25,7 +29,7 @@ pub fn run_embed() {
     start::<Figure>();
 }
 
-/// The root of an embed without tools.
+/// The root of an embed without tools, which readers see as a figure in an article.
 #[component]
 fn Figure(props: &AppProps) -> Html {
     let wanted = props.wanted.clone();
@@ -66,7 +70,7 @@ fn use_links(page: &UseReducerHandle<Page>) {
     use_effect_with((), move |()| {
         on_window("hashchange", move |_| {
             if let Some(link) = fragment() {
-                // Only the whole playground can compare two runs, and a reload selects it.
+                // Only the whole playground can compare the runs of two links, and a reload switches to it.
                 if !has_tools() && link.contains(address::BETWEEN) {
                     return drop(web_sys::window().map(|window| window.location().reload()));
                 }
@@ -76,7 +80,8 @@ fn use_links(page: &UseReducerHandle<Page>) {
     });
 }
 
-/// Adds the run that this tab showed before a link was opened, so that Undo returns to it.
+/// Returns the saved session with the run that this tab showed before a link was opened (`previous`), so that Undo
+/// returns to that run.
 fn with_last_seen(
     saved: Option<Result<Session, String>>,
     previous: Session,
@@ -98,7 +103,8 @@ fn with_last_seen(
 /// Creates the page that the URL asks for. After a reload, restores the tab's session and screen.
 pub fn open(wanted: &Wanted) -> Page {
     let entry = current_entry();
-    // Without a link, a page that saves its session reopens the one that any tab saved last.
+    // The session that this tab showed last. A page that saves its session ignores it and reopens the one that any tab
+    // saved last, unless the URL has a link.
     let previous = tab_session::take().filter(|_| !wanted.keeps || wanted.link.is_some());
     let mut page = match previous {
         Some(session) if tab_session::is_reload() => {

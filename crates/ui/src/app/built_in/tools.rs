@@ -15,12 +15,12 @@ pub fn more_tools(page: &Page, dispatch: &Dispatch) -> Html {
     html! { <>{ challenges_dialog(page, dispatch) }<button type="button" {onclick}>{ "Check your implementation" }</button></> }
 }
 
-/// Draws the cards of the active challenge and of a validated trace.
+/// Draws the boxes that show the active challenge and the result of validating a trace.
 pub fn cards(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -> Html {
     html! { <>{ challenge_card(page, dispatch, oncheck) }{ trace_card(page, dispatch) }</> }
 }
 
-/// Draws the model checker's panel.
+/// Draws the model checker's panel. `begins` starts a check at once.
 pub fn checker(page: &Page, dispatch: &Dispatch, begins: bool, onclose: Callback<()>) -> Html {
     html! { <Check page={page.clone()} dispatch={dispatch.clone()} {begins} {onclose} /> }
 }

@@ -1,4 +1,6 @@
 //! Describes in words what the model checker would check.
+//!
+//! An `Outline` summarizes the model that the checker builds from a scenario.
 
 use crate::base::Quorum;
 use crate::checker::ModelError;
@@ -48,7 +50,7 @@ pub(super) fn about_extension(extension: Extension) -> String {
     )
 }
 
-/// Lists the broken rules and the variants.
+/// Lists the rules that are broken, and those that are replaced by safe variants.
 fn rules(outline: &Outline) -> String {
     let say = |what: &str, variants: bool| {
         let rules = outline
@@ -63,7 +65,7 @@ fn rules(outline: &Outline) -> String {
     say("Broken rules", false) + &say("Variants", true)
 }
 
-/// Says how many ballots are tried, and how many slots of a log.
+/// Says how many ballots are tried, and how many slots of a replicated log.
 fn tries(outline: &Outline, bounds: &Bounds) -> String {
     if let Some(slots) = outline.slots {
         let (ballots, slots) = (

@@ -14,6 +14,7 @@ use crate::simulation::{Millis, Setup};
 /// The statistics of a search.
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(super) struct Statistics {
+    /// The number of distinct states so far.
     distinct: f64,
     depth: f64,
     bytes: f64,
@@ -26,6 +27,7 @@ pub(super) struct Statistics {
 /// The result of a search, read from the worker's report.
 #[derive(Default, PartialEq)]
 pub(super) struct Outcome {
+    /// `holds`, `violated`, `reachable`, `unreachable` or `incomplete`.
     verdict: String,
     /// Why a passing result proves nothing, if that is so.
     vacuous: Option<String>,
@@ -34,7 +36,9 @@ pub(super) struct Outcome {
     advice: Vec<String>,
     /// The property that was checked or violated.
     property: String,
+    /// The length of the counterexample.
     steps: f64,
+    /// The name of the limit that ended an incomplete search.
     limit: String,
     statistics: Statistics,
     counterexample: Option<Scenario>,
@@ -49,13 +53,15 @@ pub(super) struct Outcome {
     ballots: f64,
     /// The number of slots, if the protocol has a replicated log.
     slots: Option<f64>,
+    /// The number of ballots that a broken rule needs to cause a violation, if the check had fewer.
     more_ballots: Option<f64>,
     /// The bounds and the model, in words.
     scope: String,
     /// The names of the broken rules.
     broken: Vec<String>,
-    /// For a livelock, the number of steps in its cycle. `cycle_times` has the cycle's start and end in the counterexample.
+    /// For a livelock, the number of steps in its cycle.
     cycle: Option<f64>,
+    /// The start and end of that cycle in the counterexample.
     cycle_times: Option<(Millis, Millis)>,
 }
 
@@ -100,7 +106,7 @@ impl Outcome {
             limit: said("limit"),
             statistics: Statistics::of(result),
             counterexample,
-            // The steps of a duel are plain strings.
+            // The check of two dueling proposers reports its steps as plain strings.
             trace: list(result, "trace", |step| {
                 text(step, "says").or_else(|| step.as_string())
             }),
@@ -143,8 +149,8 @@ impl Outcome {
         }
     }
 
-    /// Explains why a passing result does not apply to the run on the stage, if that is so. The checker does not see
-    /// manual deliveries, or anything that the user did after the check.
+    /// Explains why a passing result does not apply to the shown run, if that is so. The checker does not see manual
+    /// deliveries, or anything that the user did after the check.
     pub(super) fn contradiction(&self, page: &Page) -> Option<String> {
         if self.name() != "holds" {
             return None;
@@ -159,6 +165,7 @@ impl Outcome {
         let invariants = session.run().cluster().invariants();
         let mut violated =
             invariants.filter_map(|(invariant, failure)| failure.map(|_| invariant.name()));
+        // The checks of `agreement` and `all` claim safety as a whole. Any other check claims only its own invariant.
         let name =
             violated.find(|name| ["agreement", "all", name].contains(&self.property.as_str()))?;
         Some(format!(
@@ -210,7 +217,7 @@ fn figures(statistics: &Statistics) -> Html {
     let row =
         |name: &'static str, value: String| html! { <><dt>{ name }</dt><dd>{ value }</dd></> };
     html! {
-        // The figures change ten times a second, so keep screen readers from announcing them.
+        // The statistics change ten times a second, so keep screen readers from announcing them.
         <dl class="figures" aria-live="off">
             { row("states", grouped(statistics.distinct)) }
             { row("million/s", one_decimal(rate)) }
@@ -252,7 +259,8 @@ pub(super) fn result(
     play: &Callback<OpenAction>,
     wider: &Callback<u32>,
 ) -> Html {
-    // The counterexample's cluster counts as the same one, and names and delays do not matter to a check.
+    // The result is outdated unless the shown cluster is like the checked one or the counterexample's. Names and delays
+    // do not matter to a check.
     let found = outcome.counterexample.as_ref().map(|found| &found.setup);
     let shown = page.as_played().setup;
     let mut known = [Some(&outcome.setup), found].into_iter().flatten();
@@ -320,7 +328,7 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
                 "max-memory" => "Out of memory",
                 _ => "Too many states",
             };
-            // The last level was not finished.
+            // The search did not finish its deepest level, so only the levels before are covered.
             let steps = (statistics.depth - 1.0).max(0.0);
             html! {
                 <>
@@ -355,7 +363,8 @@ fn holds(outcome: &Outcome, states: &str) -> Html {
     }
 }
 
-/// Draws the verdict that a run can fail to decide, through a livelock or a terminal state.
+/// Draws the verdict that a run can fail to decide, through a livelock or a terminal state. A process is *fair* if the
+/// check assumes that it keeps taking steps.
 fn liveness_violation(outcome: &Outcome) -> Html {
     let says = match outcome.cycle {
         Some(cycle) => format!(

@@ -98,10 +98,12 @@ fn StateForm(props: &StateFormProps) -> Html {
             .chain(["chosen"])
             .enumerate()
     };
+    // For each slot: the index of its first field, and its number if the protocol has a replicated log.
     let rows = || {
         (0..slots.unwrap_or(1) as usize)
             .map(|row| (row * (acceptors.len() + 1), slots.map(|_| row + 1)))
     };
+    // Write the state in the checker's syntax, such as `A=1:x, chosen=-`, or `A[2]=1:x` with slots.
     let mut terms = Vec::new();
     for (first, slot) in rows() {
         let slot = slot.map_or_else(String::new, |slot| format!("[{slot}]"));
@@ -156,7 +158,8 @@ fn set_field(votes: &UseStateHandle<Vec<String>>, place: usize) -> Callback<Stri
     })
 }
 
-/// Returns the dropdown options for an acceptor's vote and for the chosen value. Only a log can have no-ops.
+/// Returns the dropdown options for an acceptor's vote and for the chosen value. The checker calls the values `x`, `y`
+/// and `z`. Only a replicated log can have no-ops, and only from ballot 2 on.
 fn state_options(
     values: &[String],
     ballots: u32,

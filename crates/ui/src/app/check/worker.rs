@@ -115,6 +115,7 @@ pub(super) fn start(
             } else if let Some(result) = said("result") {
                 let found = text(&data, "counterexample");
                 let found = found.and_then(|found| Scenario::parse(&found).ok());
+                // For a livelock, `round` has the start and end of its cycle.
                 let cycle_times = get(&data, "round");
                 let mut outcome =
                     Outcome::of(&result, found, setup.clone()).with_cycle_times(&cycle_times);
@@ -136,7 +137,7 @@ pub(super) fn start(
 
 /// Builds the request to the worker.
 fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
-    // The models of extensions take none of the panel's choices.
+    // Leases and membership changes have fixed models, which take none of the panel's choices.
     let usual = Bounds::default();
     let bounds = if Extension::of_scenario(scenario).is_some() {
         &usual

@@ -1,4 +1,5 @@
-//! Animates the Compare screen: moves the messages of both sides, and the scrubber's handle, in each frame.
+//! Animates the screen that compares two runs: moves the messages of both sides, and the handle of the time slider, in
+//! each frame.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,12 +11,12 @@ use crate::app::playback::painter::Painter;
 use crate::view::geometry::px;
 use crate::view::rails::Rails;
 
-/// The DOM nodes of the Compare screen that move in each frame.
+/// The DOM nodes of that screen that move in each frame.
 #[derive(Default)]
 pub struct Animator {
-    /// The painters of the two stages.
+    /// The painters, which move the messages of the two sides.
     pub painters: [Rc<Painter>; 2],
-    /// The scrubber's handle.
+    /// The slider's handle.
     pub handle: NodeRef,
     /// The part of the track that has passed.
     pub passed: NodeRef,

@@ -1,4 +1,5 @@
-//! The header of the Compare screen.
+//! The header of the Compare screen, which shows two runs side by side. A *pair* is two example programs that play the
+//! same script side by side.
 
 use yew::prelude::*;
 
@@ -70,7 +71,7 @@ fn other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatch) -> H
         .sides
         .each_ref()
         .map(|side| shown_branch(&side.run));
-    // Two versions of a program's code share one branch.
+    // Two versions of a user's program share one branch, so there is no other branch to offer.
     if crate::PROGRAMS && left == right {
         return Html::default();
     }

@@ -1,5 +1,8 @@
 //! The space-time diagram of a comparison. The events that both runs share form the *trunk*, which forks into one
 //! *future* per run.
+//!
+//! Time runs to the right. Each process has a horizontal *lane*, each message is a *stroke* between two lanes, and a
+//! *mark* is a symbol for an event on a lane. `Rails` has the coordinates. The `parting` is where the runs diverge.
 
 use std::ops::Range;
 
@@ -18,16 +21,17 @@ use crate::view::letters::width;
 use crate::view::rails::{Rails, ends_in_trunk};
 use crate::view::time_scale::TimeScale;
 
-/// The lane heights, in pixels, below which there is no room for labels (`READABLE`) or for a single column of names
-/// (`NAMED`).
+/// The lane height, in pixels, below which there is no room for labels.
 const READABLE: f64 = 13.0;
+/// The lane height, in pixels, below which the names do not fit in a single column.
 const NAMED: f64 = 10.0;
 /// The width of a column of short names.
 const COLUMN: f64 = 30.0;
 /// The most characters of a name.
 const NAME: usize = 8;
-/// The most messages and marks that are drawn: more could not be told apart.
+/// The most messages that are drawn: more could not be told apart.
 const MOST: usize = 3_000;
+/// The most marks that are drawn.
 const MARKS: usize = 150;
 
 /// Draws the diagram. It does not depend on the displayed time.
@@ -68,7 +72,7 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
         y: trunk.y(parting.process.map_or(0.0, lane)),
     };
     let words = "runs diverge";
-    // If the trunk is too short, the label has no room on its side.
+    // If the trunk is too short, the label has no room before the fork. 13 is the label's font size.
     let (class, x) = match trunk.right - trunk.left > width(words, 13.0) {
         true => ("before", at.x + 4.0),
         false => ("after", trunk.left),
@@ -144,6 +148,7 @@ impl Part<'_> {
         let strokes: Vec<&Stroke> = strokes
             .filter(|stroke| !ends_in_trunk(stroke, self.same))
             .collect();
+        // Whether the run has a violation after all of its events.
         let wrong = self.its().standing(usize::MAX).wrong;
         let high = setup.processes.len() as f64 * scale.down;
         // A process that is not in the trunk gets its name where its lane begins.
@@ -174,12 +179,12 @@ impl Part<'_> {
             .take(MARKS);
         let strip = Strip::new(
             Names::new(setup, run.cluster()).knowing(run.values()),
-            // A mark at the last instant must survive rounding.
+            // Widen the scale a little, so that a mark at the last instant survives rounding.
             TimeScale {
                 right: scale.right + 0.5,
                 ..*scale
             },
-            // A message that comes from the trunk is not on this scale.
+            // Only messages that are sent during these events: one that comes from the trunk is not on this scale.
             &mut strokes
                 .iter()
                 .copied()

@@ -1,4 +1,5 @@
-//! The scrubber of the Compare screen: a Play button, a track with a handle, and the diagram of both runs below it.
+//! The time slider of the screen that compares two runs: a Play button, a track with a handle, and below it the
+//! space-time diagram of both runs, whose layout is `Rails`.
 
 use std::rc::Rc;
 
@@ -17,7 +18,7 @@ use super::animator::Animator;
 
 /// The y coordinate of the track, which is level with the center of the Play button.
 const TRACK: f64 = 28.0;
-/// The height above the first lane.
+/// The height above the diagram's first lane.
 const TOP: f64 = 56.0;
 /// The left margin, for the Play button and the names below it.
 const LEFT: f64 = 76.0;
@@ -136,6 +137,7 @@ impl Gestures {
     fn pointer_move(&self) -> Callback<PointerEvent> {
         let gestures = self.clone();
         Callback::from(move |event: PointerEvent| {
+            // Seek only while the primary button is down.
             if event.buttons() & 1 == 1 {
                 gestures.seek(&event);
             }

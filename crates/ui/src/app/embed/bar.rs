@@ -1,4 +1,6 @@
-//! The minimal controls below an embed's stage.
+//! The minimal controls below the cluster in an embed, which is this page inside a frame of another site.
+//!
+//! A *note* is a text attached to a moment of a run. `Run::beats` lists the notes.
 
 use yew::prelude::*;
 
@@ -11,6 +13,7 @@ use crate::app::widgets::buttons::{press, shape_icon};
 use crate::history::Run;
 use crate::view::acts::is_at_rest;
 
+/// The SVG path of the Back icon. `AGAIN` and `NEXT` are those of Replay and Next.
 const BACK: &str = "M15 4L7 10l8 6zM4 4v12";
 const AGAIN: &str = "M5 8a6 6 0 1 1 -1 4M4 3.5V8.5H9";
 const NEXT: &str = "M5 4l8 6-8 6zM16 4v12";
@@ -80,7 +83,7 @@ fn from_event_to_event(run: &Run, dispatch: &Dispatch) -> (Html, Html) {
     )
 }
 
-/// Draws an icon button. If `off` gives a reason, the button is disabled.
+/// Draws an icon button with the SVG path `d`. If `off` gives a reason, the button is disabled.
 fn sign(
     name: &'static str,
     d: &'static str,

@@ -18,7 +18,7 @@ pub fn author(page: &Page, dispatch: &Dispatch, has_button: bool) -> Html {
     }
 }
 
-/// The content of the dialog.
+/// The content of the dialog: the custom element that `author.js` defines.
 #[component]
 fn Author() -> Html {
     html! {

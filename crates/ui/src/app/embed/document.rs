@@ -32,9 +32,10 @@ pub fn load_print_styles() {
     }
 }
 
-/// Scales the stage and the diagram to the paper's width while printing, and undoes that afterward.
+/// Scales the pictures of the cluster and of the timeline to the paper's width if `prints` is set, and otherwise undoes
+/// that.
 pub fn fit_to_paper(prints: bool) {
-    // In presentation mode the stage is already scaled.
+    // In presentation mode the cluster's picture is already scaled.
     for picture in [":root:not([data-presents]) svg.stage", ".diagram"] {
         let Some(picture) = find::<Element>(picture) else {
             continue;

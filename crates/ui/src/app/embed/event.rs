@@ -1,4 +1,4 @@
-//! The form in which an embed sends the events of its element to the host page.
+//! The form in which an embedded playground sends events to its custom element (`www/embed.js`) in the host page.
 
 use js_sys::Array;
 use wasm_bindgen::JsValue;

@@ -1,4 +1,5 @@
-//! The layout of an embed: everything around its stage.
+//! The layout of an embed, which is this page inside a frame of another site: everything around the *stage*, the
+//! picture of the cluster.
 
 use yew::prelude::*;
 
@@ -31,6 +32,7 @@ pub fn embedded(
 ) -> Html {
     let kind = page.embed.unwrap_or_default();
     if let Some(why) = &page.unavailable {
+        // An empty reason means that the host page has yet to send the scenario.
         let waits = why.is_empty();
         return html! {
             <main class="figure">
@@ -78,6 +80,7 @@ pub fn embedded(
     }
 }
 
+/// Returns the CSS classes of an embed with these controls.
 fn look(kind: Controls) -> &'static str {
     match kind {
         Controls::Full => "figure full",

@@ -22,6 +22,9 @@
 //!
 //! After a crash, `www/rescue.js` sends the parent that greeted it an `error` event, with the message also in
 //! `crashed`.
+//!
+//! An *embed* is this page inside a frame of another site, the *host page*. A *program* is a user's JavaScript, whose
+//! steps a worker computes.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -47,7 +50,7 @@ use super::dialog;
 use super::document::{fit_to_paper, load_print_styles, show_title};
 use super::event::element_event;
 
-/// Creates an `error` event.
+/// Creates an `error` event for the host page.
 fn error(message: &str) -> JsValue {
     element_event("error", object([("message", message.into())]))
 }
@@ -128,7 +131,7 @@ pub fn HostBridge(props: &HostBridgeProps) -> Html {
     Html::default()
 }
 
-/// Moves the focus into a card when it opens, and back to the stage when it closes.
+/// Moves the focus into the selected item's popover when that opens, and back to the cluster's picture when it closes.
 fn keep_focus(before: Option<StageItem>, now: Option<StageItem>) {
     if before == now {
         return;
@@ -187,6 +190,7 @@ impl Host {
         let _ = around.post_message(&here, "*");
     }
 
+    /// Posts a message with two fields to the host page, if it has greeted.
     fn send(&self, field: &str, value: JsValue, more: (&str, JsValue)) {
         if let (Some(window), Some(origin)) = (&self.window, &*self.origin.borrow()) {
             let message = object([("paxos", 1.into()), (field, value), more]);
@@ -215,7 +219,8 @@ impl Host {
         self.send("reply", id, reply);
     }
 
-    /// Sends the host page the events, replies and height that are new since the last rendering.
+    /// Sends the host page the events, replies and height that are new since the last rendering. `complaints` are the
+    /// errors in the URL's parameters, which are sent once.
     fn report(&self, complaints: &[String]) {
         // Wait until the host page has greeted, and until a program's pending steps are computed.
         if self.origin.borrow().is_none() || self.page.borrow().is_stalled() {
@@ -224,6 +229,7 @@ impl Host {
         let events = Array::new();
         {
             let page = self.page.borrow();
+            // Why there is nothing to show, if so. An empty text means that the scenario is still to come.
             let absent = page
                 .unavailable
                 .as_deref()
@@ -274,7 +280,7 @@ impl Host {
         self.execute_commands();
     }
 
-    /// Reports the height that the embed needs: its current height, with the stage shrunk to its minimum.
+    /// Reports the height that the embed needs: its current height, with the cluster's picture shrunk to its minimum.
     fn send_height(&self) {
         let lowest = || {
             let stage = find::<Element>(".figure :is(.log-stage, svg.stage, .absent)")?;
@@ -332,8 +338,8 @@ impl Host {
         self.execute_commands();
     }
 
-    /// Executes the queued commands. A program's command may wait for the worker, and the next one depends on its
-    /// result.
+    /// Executes the queued commands. A command on a user's program may wait for the worker, so there each command waits
+    /// until the previous one is answered.
     fn execute_commands(&self) {
         while !(crate::PROGRAMS
             && (self.page.borrow().is_stalled() || !self.pending_replies.borrow().is_empty()))

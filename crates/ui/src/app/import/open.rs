@@ -1,4 +1,5 @@
-//! Opens scenarios, sessions and traces, telling them apart by their content.
+//! Opens scenarios, saved sessions and traces, telling them apart by their content. A *trace* is a file of events from
+//! the user's own Paxos implementation. `is_log` recognizes one.
 
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, File, FileList};
@@ -53,6 +54,7 @@ pub fn open_files(input: UserInput, _: &Page, dispatch: &Dispatch) {
 }
 
 impl Reading {
+    /// Reads the next file. After the last one, opens those that were read, and validates the trace among them.
     fn go_on(self) {
         let count = self.read.len() as u32 + self.trace.length();
         if let Some(file) = self
@@ -96,7 +98,8 @@ impl Reading {
         {
             return;
         }
-        // Also go by the file name, because one node's trace may have no events, or only ones with unfamiliar names.
+        // Also go by the file name, because one node's trace may have no events, or only ones with unfamiliar names. A
+        // file with a `processes` field is a scenario.
         let is_named = [".log", ".jsonl", ".ndjson"]
             .iter()
             .any(|end| name.contains(end));

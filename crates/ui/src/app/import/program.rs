@@ -1,11 +1,11 @@
-//! Hands a program over to the build of the page that runs programs.
+//! Hands a user's JavaScript file over to the code editor, which is a separate build of the page.
 
 use crate::app::browser::dom::is_framed;
 use crate::app::browser::storage::tab_storage;
 use crate::scenario::limits;
 use crate::scenario::sniff::is_program;
 
-/// The session storage key that `app::program::navigation` reads.
+/// The session storage key under which `app::program::navigation` finds the file's name and text.
 const HANDOVER: &str = "paxos-code-file";
 
 /// If a file is a program or a scenario with one, navigates to the code editor and returns `true`.

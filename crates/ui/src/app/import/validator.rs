@@ -1,4 +1,5 @@
-//! Validates a trace in a worker.
+//! Validates a trace in a worker. A *trace* is a file of events from the user's own Paxos implementation. The worker's
+//! messages call it `log`, and call a counterexample `harm`.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -29,7 +30,8 @@ thread_local! {
     static LAST: RefCell<Option<Source>> = const { RefCell::new(None) };
     /// The text typed in the dialog since the last validation. Without it, the dialog shows the last trace.
     pub static TYPED: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// The flags that are typed in the dialog. They also apply to files that are imported while it is open.
+    /// The command-line style options that are typed in the dialog. They also apply to files that are imported while it
+    /// is open.
     pub static FLAGS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
@@ -98,7 +100,7 @@ pub fn validate(source: Source, dispatch: &Dispatch) {
     }
 }
 
-/// Converts the worker's answer.
+/// Converts the worker's answer. `flags` are the options that the trace was validated with.
 fn validation(name: Rc<str>, answer: &JsValue, flags: &str) -> Validation {
     let said = |name| text(answer, name).unwrap_or_default();
     let list = |name| js_sys::Array::from(&get(answer, name));

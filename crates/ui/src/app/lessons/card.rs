@@ -1,4 +1,8 @@
-//! The lesson's card: its caption, its steps, and the buttons that go back and forward.
+//! The lesson's card: the box with its caption, its steps, and the buttons that go back and forward.
+//!
+//! A *lesson* is a built-in scenario with notes. Each note is one *step*, and `Run::beats` lists them. An *experiment*
+//! is a lesson that the user has changed. A *narration* is a set of notes that was added to a run, by a user or
+//! automatically. An *embed* is this page inside a frame of another site, the *host page*.
 
 use yew::prelude::*;
 
@@ -32,7 +36,7 @@ pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
     if !has_steps && !has_question && !page.is_experiment() {
         return Html::default();
     }
-    // The sandbox has a transport bar, and its event list says what happens.
+    // The sandbox has its own playback controls, and its event list says what happens.
     let has_caption = has_steps || has_question || !page.is_sandbox();
     let has_play = has_steps && !page.is_sandbox();
     html! {
@@ -124,7 +128,8 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the button that opens the tools which the last note's suggestion needs, possibly including the rules.
+/// Draws the button that opens the sandbox, if the experiment that the last note suggests needs it. If that note
+/// mentions rules, the button also opens the Rules tab.
 fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Option<Html> {
     let suggestion = &run.scenario().notes.last()?.text;
     let needs_rules = suggestion.contains("Rules") || suggestion.contains(" rule");
@@ -211,7 +216,7 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the button that opens the note editor. Its label warns of notes whose events no longer happen.
+/// Draws the button that opens the note editor. Its label warns of notes whose events no longer happen (`left_out`).
 fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let label = match run.story().left_out.len() {
         count @ 1.. if page.own_narration().is_some() => format!("Edit notes (⚠ {count} flagged)"),

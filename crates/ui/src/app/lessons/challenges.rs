@@ -1,4 +1,7 @@
-//! Challenges: the card of the active one, the list of all, and the saved record of which are solved.
+//! Challenges: the box that shows the active one, the list of all, and the saved record of which are solved.
+//!
+//! A `Goal` is a challenge, and a `Standing` is the status of an attempt at it. A challenge that is `by_hand` uses
+//! manual delivery, in which the user delivers each message.
 
 use yew::prelude::*;
 
@@ -76,6 +79,7 @@ fn Reached(props: &ReachedProps) -> Html {
         if before.is_some_and(|before| before != 0 && before <= moves) {
             return;
         }
+        // Keep the entries of all other challenges.
         let others = record
             .split(' ')
             .filter(|entry| fewest(entry, id).is_none());
@@ -88,7 +92,8 @@ fn Reached(props: &ReachedProps) -> Html {
     Html::default()
 }
 
-/// Draws the card of the active challenge.
+/// Draws the box that shows the active challenge. `oncheck` opens the model checker, to prove that a task is
+/// impossible.
 pub fn challenge_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -> Html {
     let Some(started) = &page.challenge else {
         return Html::default();
@@ -139,7 +144,8 @@ fn in_moves(moves: usize) -> String {
     }
 }
 
-/// Draws the link back into the course, and once the challenge is solved, the link to the next one.
+/// Draws the button for the next lesson and, once the challenge is solved, those for the next challenge and for
+/// sharing.
 fn next_buttons(challenge: &'static Goal, is_solved: bool, dispatch: &Dispatch) -> Html {
     let share = Action::Dialog(DialogAction::Open(Dialog::Share));
     let following = GOALS.iter().skip_while(|its| *its != challenge).nth(1);

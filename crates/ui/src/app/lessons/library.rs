@@ -51,7 +51,7 @@ pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
     }
 }
 
-/// Draws the library with the button that a lesson's header has.
+/// Draws the library with a button labeled “Lessons”, for a lesson's header.
 pub fn lessons_button(page: &Page, dispatch: &Dispatch) -> Html {
     button(page, dispatch, "Lessons".into())
 }

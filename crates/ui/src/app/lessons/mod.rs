@@ -1,4 +1,4 @@
-//! Lessons, challenges, quiz mode and the library.
+//! Lessons, challenges, quiz mode and the library of scenarios.
 
 pub mod card;
 #[cfg(not(feature = "programs"))]

@@ -1,4 +1,7 @@
 //! The caption of a lesson or narration. Lessons, the sandbox, presentations and embeds all use this code.
+//!
+//! A *lesson* is a built-in scenario with notes. A *narration* is a set of notes that was added to a run, by a user or
+//! automatically. A `Beat` is a note with its moment in the run, and its `note` is an index into the run's `captions`.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -13,7 +16,7 @@ use crate::app::state::{CoursePosition, Mode, Page};
 
 /// The text before the first note of a scenario that has no summary.
 const NO_SUMMARY: &str = "Press Play, or Next for the first note.";
-/// The number of longest captions that are rendered invisibly to reserve space.
+/// How many of the longest captions are rendered invisibly to reserve space.
 const RESERVED: usize = 3;
 
 /// A title, which may be empty, and a text.
@@ -24,6 +27,7 @@ fn of_note(run: &Run, timed_note: &Beat) -> Caption {
     (visible(title), visible(text))
 }
 
+/// Returns the caption before the first note.
 fn opening(run: &Run) -> Caption {
     let summary = match run.narration() {
         Some(_) => run.title(),
@@ -37,7 +41,8 @@ fn opening(run: &Run) -> Caption {
     (String::new(), visible(text))
 }
 
-/// Returns the caption of the current moment, unless there is neither a lesson nor a question.
+/// Returns the caption of the current moment, unless there is neither a lesson nor a question. `has_commentary` allows
+/// the automatic description of events between two notes.
 fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     if let Some(question) = question_caption(page) {
         return Some(question);
@@ -77,7 +82,7 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
 /// Draws the caption for screen readers, with the answers to a question.
 pub fn note_aloud(page: &Page) -> Html {
     let session = page.session.borrow();
-    // Captions that pass without a pause would interrupt each other.
+    // Do not announce captions that pass without a pause, because they would interrupt each other.
     let passes = page.time.mode == Mode::Playing && page.notes.next_stop.is_none();
     html! {
         <div class="unseen" aria-live={if passes { "off" } else { "polite" }}>

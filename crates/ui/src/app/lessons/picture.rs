@@ -19,7 +19,7 @@ use crate::view::scene::tint;
 
 use crate::app::look::Look;
 
-/// The thumbnail's size and margin.
+/// The thumbnail's width. `HEIGHT` is its height, and `EDGE` its margin.
 const WIDTH: f64 = 120.0;
 const HEIGHT: f64 = 84.0;
 const EDGE: f64 = 16.0;
@@ -91,6 +91,7 @@ fn log(look: &Look, table: &LogTable) -> Html {
     html! { <>{ for rows }</> }
 }
 
+/// Scales a process's position to the thumbnail.
 fn point(place: Place) -> Point {
     let along = |part: f64, whole: f64| EDGE + part * (whole - 2.0 * EDGE);
     Point {
@@ -99,7 +100,8 @@ fn point(place: Place) -> Point {
     }
 }
 
-/// Draws a process without text. An acceptor's ring is its promise, and the disc inside is its vote.
+/// Draws a process without text. A proposer is a box. An acceptor's `emblem` has the colors of a ring for its promise
+/// and of a disc for its vote. Any other process is a diamond.
 fn figure(moment: &Moment<Any>, id: ProcessId, process: &Process) -> Html {
     let node = Any::describe_node(moment, id, process);
     let color = |it| tint(Hues(moment.setup), id, it);

@@ -1,5 +1,5 @@
-//! Draws quiz questions. A question replaces the note, and its answers replace the list of the lesson's steps, whose
-//! titles would give them away.
+//! Draws quiz questions. A question replaces the lesson's current note, and its answers replace the list of the
+//! lesson's steps, whose titles would reveal the correct answer.
 
 use yew::prelude::*;
 

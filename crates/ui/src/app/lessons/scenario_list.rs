@@ -8,8 +8,9 @@ use crate::scenario::{BUILT_IN, COURSE, GROUPS, Lesson, Scenario};
 use super::picture::picture;
 use crate::app::session::progress::Progress;
 
-/// The estimated reading time per word, and the minimum per note, in seconds.
+/// The estimated reading time per word, in seconds.
 const PER_WORD: f64 = 0.25;
+/// The minimum reading time per note, in seconds.
 const PER_NOTE: f64 = 2.5;
 /// The estimated playback time between two notes, in seconds.
 const PER_STRETCH: f64 = 1.5;
@@ -66,6 +67,7 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
     let find = |id: &str| props.found.iter().find(|(_, scenario)| scenario.id == id);
     let lessons = COURSE.iter().filter_map(|lesson| find(lesson.id));
     let is_other = |scenario: &Scenario| COURSE.iter().all(|lesson| lesson.id != scenario.id);
+    // Each group is a run of `count` consecutive entries of `BUILT_IN`.
     let mut first = 0;
     let groups = GROUPS.iter().map(|&(title, count)| {
         let these = first..first + count;

@@ -1,4 +1,5 @@
-//! The canvas with the ballot table beside or below it.
+//! The *stage* with a ballot table: the *canvas*, which is the picture of the cluster, with the table beside or below
+//! it.
 
 use std::rc::Rc;
 
@@ -20,7 +21,7 @@ const BALLOTS_BESIDE: f64 = 640.0;
 /// The minimum width of the ballot table beside the canvas, its share of the stage, and its maximum width, as in
 /// `log.css`.
 const BALLOTS: (f64, f64, f64) = (266.0, 0.27, 420.0);
-/// The part of that width that the names and the margins take.
+/// The part of the table's width that the names and the margins take.
 const NAMES: f64 = 32.0;
 
 /// The stage with its ballot table. The canvas stays mounted while the table comes and goes, so that it keeps the focus
@@ -54,13 +55,14 @@ pub fn BallotStage(props: &StageProps) -> Html {
     let table = is_shown
         .then(|| history.borrow_mut().at(run, room - NAMES))
         .flatten();
-    // A cell that disappears does not report that the pointer has left it.
+    // A cell that disappears does not report that the pointer has left it, so check that the cell is still there.
     let cells = || {
         table
             .iter()
             .flat_map(|it| &it.rows)
             .flat_map(|row| &row.cells)
     };
+    // The message to draw and highlight for the cell that the user points at.
     let recalled = pointed
         .filter(|&event| cells().any(|cell| cell.event == Some(event)))
         .and_then(|event| reply(run, event));
@@ -75,7 +77,8 @@ pub fn BallotStage(props: &StageProps) -> Html {
     let drawn = use_memo(inputs, |(table, ..)| {
         html! { if let Some(table) = table { { ballots(run, table, is_active, dispatch, &onpoint) } } }
     });
-    // The table has every vote, which no single process knows, so it is masked in one process's view.
+    // The table has every vote, which no single process knows, so it is masked while the stage shows only one process's
+    // knowledge.
     let viewer = page
         .seen_as(run)
         .map(|id| run.scenario().setup.spec(id).shown());
@@ -100,7 +103,7 @@ pub fn BallotStage(props: &StageProps) -> Html {
     }
 }
 
-/// Highlights a message for as long as it is given, and again after each step, which may replace its node.
+/// Highlights `message` until it changes. Does so again after each step, which may replace the message's node.
 #[hook]
 fn use_highlight(painter: &Rc<Painter>, message: Option<MessageId>, steps: u64) {
     let painter = painter.clone();

@@ -1,4 +1,5 @@
-//! The ballot table. Pointing at a cell highlights its message, and clicking seeks to its moment.
+//! The ballot table, with a row per acceptor and a column per ballot. Each cell is a promise or a vote. Pointing at a
+//! cell highlights its message, and clicking seeks to its moment.
 
 use std::iter::successors;
 use std::rc::Rc;
@@ -37,6 +38,7 @@ impl Ballots {
         }
         let tabulator = self.tabulator.as_mut()?;
         events.iter().for_each(|event| tabulator.record(event));
+        // `columns().0` is the minimum width of a column.
         let most = ((width / tabulator.columns().0) as usize).max(2);
         Some(tabulator.table(&Moment::new(setup, run.cluster(), Frame::UNMEASURED), most))
     }
@@ -130,8 +132,9 @@ struct AcceptorRowProps {
     row: Row,
     /// The key, class and title of each column.
     columns: Rc<[(usize, Option<&'static str>, String)]>,
+    /// The explanation for a cell that `is_source`, which is a vote that explains a ballot's value.
     source: Option<String>,
-    /// The event of the cell that Tab reaches, if cells are buttons.
+    /// `None` if cells are not buttons. Otherwise, the event of the cell that Tab reaches.
     tab_stop: Option<Option<usize>>,
 }
 
@@ -154,6 +157,7 @@ fn AcceptorRow(props: &AcceptorRowProps) -> Html {
     )
 }
 
+/// Draws a ballot's heading with its value. The proposer's own value is struck out if it had to adopt another.
 fn head(look: &Look, column: &Column) -> Html {
     html! {
         <th scope="col" class={tone(column)}>
@@ -184,6 +188,7 @@ fn mark_class(mark: Mark) -> &'static str {
     }
 }
 
+/// Describes a cell in words, for its label.
 fn describe(acceptor: &str, cell: &Cell, ballot: &str, source: Option<&str>) -> String {
     let value = &cell.text;
     let mut says = match cell.mark {

@@ -1,4 +1,6 @@
 //! The clients' view of a replicated log: a timeline of their operations, and whether the replies are linearizable.
+//!
+//! The `Ledger` has the operations. Its `conflict` lists those that no order of the commands can explain.
 
 use std::ops::Range;
 
@@ -42,13 +44,13 @@ fn has_clients(run: &Run) -> bool {
         .any(|spec| spec.roles.client)
 }
 
-/// Draws a lane for each client. A bar is an operation's last attempt, and a dotted line covers the attempts that timed
-/// out.
+/// Draws a lane for each client, `room` pixels wide. A bar is an operation's last attempt, and a dotted line covers the
+/// attempts that timed out.
 pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     let (setup, cluster, window) = (&run.scenario().setup, run.cluster(), window_of(run));
     let latest = ledger.operations.iter().enumerate().rev().take(DRAWN);
     let is_shown = |its: &Operation| its.ended.is_none_or(|ended| ended.0 > window.start);
-    // An operation of the conflict that is older than the window is drawn at its left edge.
+    // An operation of the conflict that is older than the shown time window is drawn at the window's left edge.
     let shown = latest.filter(|(index, its)| is_shown(its) || ledger.conflict.contains(index));
     let shown: Vec<(usize, &Operation)> = shown.collect();
     // A server that was given a command directly gets a lane if there are clients, or else only to show a violation.
@@ -87,7 +89,8 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     }
 }
 
-/// Draws the operation with this index as a labeled bar. `is_latest` says that it is its client's latest.
+/// Draws the operation with this index as a labeled bar. `is_latest` says that it is its client's latest, `window` is
+/// the shown time range, and `room` the width in pixels.
 fn operation_bar(
     run: &Run,
     ledger: &Ledger,
@@ -97,6 +100,7 @@ fn operation_bar(
     room: f64,
 ) -> Html {
     let (cluster, operation) = (run.cluster(), &ledger.operations[index]);
+    // The position of a time in the window, from 0 to 1.
     let share =
         |at: Millis| at.0.saturating_sub(window.start) as f64 / (window.end - window.start) as f64;
     let percent = |share: f64| format!("{}%", hundredths(100.0 * share));
@@ -112,18 +116,19 @@ fn operation_bar(
     };
     let whole = describe(run, operation);
     let fits = |text: &String| width(text, 12.0) + 2.0 <= (end - start) * (room - NAMES);
-    // A read repeats the previous number, which must not look like a repeated command.
+    // A read returns the previous number again, so its short label says “get”, lest it look like a repeated command.
     let is_read = whole.starts_with("get ");
     let brief = format!(
         "{}{}",
         if is_read { "get " } else { "" },
         outcome(operation)
     );
+    // Take the longest label that fits in the bar.
     let label = [whole.clone(), brief.clone(), outcome(operation)]
         .into_iter()
         .find(fits);
-    // A server answers a local read at once, so its bar is too short for a label. Put the latest one beside the
-    // bar.
+    // A server answers a local read at once, so its bar is too short for a label. Put the latest one's label beside the
+    // bar, on the side that has room.
     let is_beside = label.is_none() && is_latest && !cluster.roles(operation.client).client;
     let (x, anchor, dx) = match is_beside {
         true if start > 0.3 => (start, "end", "-4"),

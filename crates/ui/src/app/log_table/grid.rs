@@ -1,4 +1,5 @@
-//! The markup that the ballot table and the replicated log share: a row for each acceptor, a legend, and a log's cells.
+//! The markup that the tables of ballots and of the replicated log share: a row for each acceptor, a legend, and the
+//! replicated log's cells.
 
 use yew::prelude::*;
 
@@ -44,7 +45,7 @@ pub(super) fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Htm
 /// The width of a slot, in pixels.
 pub(super) const SLOT: f64 = 60.0;
 
-/// The space that a log's table shares with the clients' timeline, in pixels.
+/// The space that the replicated log's table shares with the clients' timeline, in pixels.
 #[derive(Clone, Copy)]
 pub(super) struct Room {
     pub(super) width: f64,
@@ -75,7 +76,7 @@ pub(super) struct EntryProps {
     pub(super) ballot: String,
 }
 
-/// A cell of a log. It is a component because most events change no cell, and Yew then skips it.
+/// A cell of the replicated log. It is a component because most events change no cell, and Yew then skips it.
 #[component]
 pub(super) fn Entry(props: &EntryProps) -> Html {
     html! {

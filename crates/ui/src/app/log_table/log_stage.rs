@@ -1,4 +1,5 @@
-//! The canvas with the replicated log and its clients beside or below it.
+//! The *stage* of a replicated log: the *canvas*, which is the picture of the cluster, with the log and its clients
+//! beside or below it.
 
 use yew::prelude::*;
 
@@ -16,7 +17,8 @@ const SIDE_BY_SIDE: f64 = 560.0;
 /// The share of the width that the log has beside the canvas, and of the height below it.
 const SHARE: f64 = 0.46;
 
-/// Draws a page's stage, with the table that its protocol has.
+/// Draws a page's stage, with the table that its protocol has: the replicated log (`has_panel`), the ballot table, or
+/// none.
 pub fn stage_of(
     page: &Page,
     painter: &ByAddress<Painter>,
@@ -34,7 +36,7 @@ pub fn stage_of(
         true => html! { <LogStage ..props /> },
         #[cfg(not(feature = "programs"))]
         false => html! { <super::ballot_stage::BallotStage ..props /> },
-        // The playground cannot tell which of a program's variables are ballots.
+        // A user's program gets no ballot table, because the playground cannot tell which of its variables are ballots.
         #[cfg(feature = "programs")]
         false => {
             html! { <div class="bare-stage"><div class="canvas"><Stage ..props /></div></div> }

@@ -1,4 +1,6 @@
-//! The tables beside the canvas: the ballot table, or the replicated log and the clients' timeline.
+//! The tables beside the picture of the cluster: the ballot table, or the replicated log and the clients' timeline.
+//!
+//! `source` is the module that reads the replicated log: `table` for Multi-Paxos, or `program` for a user's JavaScript.
 
 #[cfg(not(feature = "programs"))]
 pub mod ballot_stage;

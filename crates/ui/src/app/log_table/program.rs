@@ -1,4 +1,5 @@
-//! The newest slots of a program's replicated log as a table, with a column per slot and a row per server.
+//! The newest slots of the replicated log of a user's JavaScript program, as a table with a column per slot and a row
+//! per server. The program reports its log through its `status()` function. `table` has the same items for Multi-Paxos.
 
 use std::rc::Rc;
 
@@ -19,7 +20,7 @@ use crate::view::table::{Cell, Column, Mark, Row, Tone};
 /// The width of the names beside the slots, in pixels.
 const MARGIN: f64 = 56.0;
 
-/// The class, the symbol and the meaning of an entry's two states.
+/// The class, the symbol and the meaning of an entry that is stored. `COMMITTED` has the same for a committed one.
 const STORED: (&str, (&str, &str)) = ("voted", ("●", "stored"));
 const COMMITTED: (&str, (&str, &str)) = ("chosen", ("◆", "known to be committed"));
 
@@ -30,7 +31,7 @@ pub(super) fn ledger(reader: &Reader) -> &Ledger {
     &reader.ledger
 }
 
-/// Returns whether a property is violated. There is no description, because the status line names a conflict.
+/// Returns whether a property is violated, and no description of it, because the status line already names a conflict.
 pub(super) fn trouble(run: &Run) -> (bool, Option<String>) {
     (Page::violation(run).is_some(), None)
 }

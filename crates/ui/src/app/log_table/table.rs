@@ -20,7 +20,7 @@ use crate::view::log_status::conflicting_commands;
 use crate::view::log_table::{Column, LogTable, Row, State, in_cell};
 use crate::view::server::{Role, shortfall};
 
-/// The width of the names and state machines beside the slots, in pixels.
+/// The width of the columns beside the slots, in pixels: the servers' names, and the contents of their state machines.
 const MARGIN: f64 = 104.0;
 
 /// The state that is accumulated from the run's events.
@@ -51,6 +51,7 @@ pub(super) fn table(
     let viewer = page.seen_as(run);
     let known = viewer.map(|id| run.known_by(id));
     let cluster = known.as_ref().unwrap_or(run.cluster());
+    // Whether there is room for the column with each server's state machine.
     let has_stores = room.width >= MARGIN + 3.0 * SLOT;
     let most = ((room.width - MARGIN) / SLOT).max(3.0) as usize;
     let Some(table) = LogTable::newest(cluster, most) else {
@@ -73,7 +74,8 @@ pub(super) fn table(
     let row = |row: &Row| {
         let is_removed = Any::has_left(cluster, row.id);
         let class = row_classes(cluster, row, is_removed, about);
-        // The last state of a former member would look like that of a lagging server.
+        // Show the state machine's contents. For a former member, show only that it was removed: its last state would
+        // look like that of a lagging server.
         let state = if is_removed {
             Role::Removed.name().to_owned()
         } else {
@@ -120,7 +122,8 @@ pub(super) fn table(
     }
 }
 
-/// Returns the classes that mark a server's row as removed, leading, or dimmed because a note is `about` others.
+/// Returns the classes that mark a server's row as removed, as leading with a quorum, or as dimmed because the lesson's
+/// current note is `about` others.
 fn row_classes(cluster: &Cluster, row: &Row, is_removed: bool, about: &[About]) -> Classes {
     classes!(
         is_removed.then_some("removed"),
@@ -156,6 +159,7 @@ fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Ht
     let all = cluster
         .membership()
         .filter(|all| all.configurations().len() > 1)?;
+    // The first slot of the column's configuration, or `None` if that is not known yet.
     let first_slot =
         |column: &Column| (column.slot <= all.horizon()).then(|| all.at(column.slot).from);
     let span = |columns: &[Column]| {
@@ -193,6 +197,7 @@ fn head(column: &Column, cluster: &Cluster) -> Html {
     }
 }
 
+/// Draws a server's entry in the column with the index `place`.
 fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Look) -> Html {
     let (cell, column) = (&row.cells[place], &table.slots[place]);
     let is_change = cell

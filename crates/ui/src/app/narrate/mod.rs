@@ -1,4 +1,5 @@
-//! The editor for a run's narration: its notes, its title, and where it starts and ends.
+//! The editor for a run's narration: the notes that a user attaches to its events, its title, and where it starts and
+//! ends. The run's `stops` have the moments of all these.
 
 mod note;
 
@@ -14,7 +15,7 @@ use crate::scenario::Anchor;
 
 use note::{narrate, note};
 
-/// Draws the editor, as a panel beside the stage.
+/// Draws the editor, as a panel beside the cluster.
 pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -22,6 +23,7 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
         return Html::default();
     };
     let stops = run.stops();
+    // List the notes in the order of their moments. Those whose events no longer happen come last.
     let mut order: Vec<usize> = (0..narration.notes.len()).collect();
     order.sort_by_cached_key(|&index| {
         let steps = stops.moments[index].map_or(u64::MAX, |moment| moment.steps);
@@ -76,6 +78,9 @@ pub fn editor(page: &Page, dispatch: &Dispatch) -> Html {
 }
 
 /// Draws the button that trims one end of the run at the displayed moment, or restores that end.
+///
+/// `here` is the label for trimming, and `end` is the word “start” or “end”. `anchor` is the event at which that end is
+/// trimmed, if any, and `moment` is when that event happens.
 fn trim(
     run: &Run,
     dispatch: &Dispatch,

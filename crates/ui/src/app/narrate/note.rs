@@ -1,4 +1,5 @@
-//! One note in the editor: a row, or its fields while it is selected.
+//! One note in the editor for a run's notes. A note is a text attached to an event. It is drawn as a row, or as its
+//! fields while it is selected.
 
 use yew::prelude::*;
 
@@ -30,6 +31,7 @@ fn narrate_and_focus(
     })
 }
 
+/// Draws the note with this index.
 pub(super) fn note(page: &Page, run: &Run, dispatch: &Dispatch, index: usize) -> Html {
     let (Some(narration), stops) = (run.narration(), run.stops()) else {
         return Html::default();
@@ -79,7 +81,8 @@ pub(super) fn note(page: &Page, run: &Run, dispatch: &Dispatch, index: usize) ->
     }
 }
 
-/// Draws the dropdown for the note's subject: a process, or a message that is in flight at its moment.
+/// Draws the dropdown for the note's subject: a process or, if the note's moment is displayed (`is_here`), a message in
+/// flight.
 fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_here: bool) -> Html {
     let processes = run.scenario().setup.processes.iter();
     let messages = run

@@ -19,8 +19,9 @@ use crate::app::state::{Action, Dispatch, Mode, Playback, TimeAction};
 
 /// The number of past rows that are shown, unless the user asks for all.
 const SHOWN: usize = 300;
-/// During playback only the visible rows are rendered, plus `FEW`. This is the minimum height of a row, in pixels.
+/// The minimum height of a row, in pixels. During playback, only as many rows are rendered as can be visible.
 const LOWEST: i32 = 36;
+/// The number of rows that are rendered during playback in addition to the visible ones.
 const FEW: usize = 4;
 /// The number of future rows that are shown.
 const AHEAD: usize = 40;
@@ -41,6 +42,7 @@ pub fn EventList(props: &EventListProps) -> Html {
     html! { <Drawn {playback} ..props.clone() /> }
 }
 
+/// The list itself, which renders only when the throttled playback state changes.
 #[component]
 fn Drawn(props: &EventListProps) -> Html {
     let session = props.playback.session.borrow();
@@ -53,7 +55,8 @@ fn Drawn(props: &EventListProps) -> Html {
     let word = use_state(String::new);
     let unfolded = use_state(Vec::new);
     let list = use_node_ref();
-    // Recorded events beyond the cursor are listed too, so that the user can seek to them.
+    // The number of events up to the current moment. Recorded events beyond it are listed too, so that the user can
+    // seek to them.
     let seen = run.events().len();
     // Everything that can move the current row.
     let changes = (seen, props.playback.mode, (*word).clone(), all, run.id());
@@ -195,7 +198,7 @@ type Entry<'a> = (usize, &'a RunEvent);
 /// Everything needed to draw the rows.
 struct Rows<'a> {
     look: Look<'a>,
-    /// The line that violates Paxos, if this run replays a trace.
+    /// If this run replays a trace from the user's own implementation: the line of the trace that violates Paxos.
     wrong: Option<WrongLine<'a>>,
     run: &'a Run,
     dispatch: &'a Dispatch,

@@ -1,4 +1,4 @@
-//! The DOM nodes of the screen reader's message list, which are retained between renderings.
+//! The DOM nodes of the list of messages in flight for screen readers, which are retained between renderings.
 
 use std::cell::RefCell;
 
@@ -10,8 +10,9 @@ use crate::app::browser::keyed::Keyed;
 /// The list's entries, keyed by message id.
 #[derive(Default)]
 pub struct Entries {
-    /// The nodes. Their signature is whether the message is held, and when it arrives.
+    /// The nodes. One is recreated when its signature changes: whether the message is held, and when it arrives.
     pub nodes: Keyed<(bool, u64)>,
-    /// The branch and scenario that the nodes belong to. On another one, the same id may mean another message.
+    /// The branch of the run and the scenario that the nodes belong to. On another branch, the same id may mean another
+    /// message.
     pub of: RefCell<Option<(LineId, ByScenario)>>,
 }

@@ -1,4 +1,4 @@
-//! Tracks which panel is open beside the stage. Only one is open at a time, so that it has room.
+//! Tracks which panel is open beside the picture of the cluster. Only one is open at a time, so that it has room.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -28,14 +28,14 @@ pub fn restore_panels(page: &mut Page) {
     page.panels.diagram = was_open("Diagram");
 }
 
-/// A panel beside the stage.
+/// A panel beside the picture of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Panel {
     /// The details: events, rules, messages and state.
     Details,
     /// The model checker.
     Check,
-    /// The model checker, which starts checking at once.
+    /// The model checker too, but it starts checking as soon as it opens.
     Proof,
     /// Quorums, the network and timers.
     Settings,
@@ -94,7 +94,7 @@ pub fn use_panel(page: &Page) -> OpenPanel {
     panel
 }
 
-/// Calls back when Escape is pressed and no menu, card, tool, dialog or code editor has handled it.
+/// Calls back when Escape is pressed and no menu, popover, tool, dialog or code editor has handled it.
 fn on_escape(callback: Callback<()>) -> Option<EventListener> {
     let window = web_sys::window()?;
     Some(EventListener::new(&window, "keydown", move |event| {

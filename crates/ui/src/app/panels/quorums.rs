@@ -1,4 +1,6 @@
 //! The quorum settings: sizes, weights or sets, and whether the quorums intersect.
+//!
+//! An `Uneven` holds the weights and the explicit sets. A *shape* is a predefined arrangement of sets, such as a grid.
 
 use web_sys::SubmitEvent;
 use yew::prelude::*;
@@ -36,6 +38,7 @@ pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
     }
 }
 
+/// Draws one quorum size, `now`, with its − and + buttons. `sizes` turns a new value into the sizes of both phases.
 fn size(
     quorums: &Quorums,
     label: &'static str,

@@ -35,6 +35,7 @@ pub fn settings(page: &Page, dispatch: &Dispatch, onclose: &Callback<()>) -> Htm
     }
 }
 
+/// Draws the dropdown of one setting. It includes the current value, even if that is not among the offered ones.
 fn choice(setting: Setting, setup: &Setup, dispatch: &Dispatch) -> Html {
     let own = setting.value.filter(|it| !setting.offered.contains(it));
     let option = |number: &u32| {

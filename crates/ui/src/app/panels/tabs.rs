@@ -30,7 +30,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             let (dispatch, onshow) = (dispatch.clone(), onshow.clone());
             Callback::from(move |_: MouseEvent| {
                 onshow.emit(());
-                // Scrolling would move the tabs behind a process's open card.
+                // Do not scroll while a process's popover is open, because that would move the tabs behind it.
                 if find::<HtmlElement>(".popover").is_none() {
                     reveal_tabs();
                 }
@@ -88,7 +88,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
     }
 }
 
-/// Scrolls to the tabs once they are drawn. On a phone, a lesson's card can fill the pane above them.
+/// Scrolls to the tabs once they are drawn. On a phone, a lesson's caption can fill the pane above them.
 pub fn reveal_tabs() {
     gloo_timers::callback::Timeout::new(0, || {
         for part in ["#tab-panel", ".side .tabs"].into_iter().filter_map(find) {

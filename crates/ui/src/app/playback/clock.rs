@@ -1,9 +1,9 @@
 //! The clock, which advances the displayed time during playback.
 //!
-//! There is one loop of animation frames, which runs only while the page plays or steps. Each frame advances the time
-//! and has the painter set positions directly; Yew renders only when an event occurs. With reduced motion there are no
-//! frames: a timer executes one event after another, and messages stand still in between. While a note is read there is
-//! only a timer.
+//! There is one loop of animation frames, which runs only while the page plays or steps. Each frame advances the time,
+//! and the `Painter` sets the messages' positions directly in the DOM; Yew renders only when an event occurs. With
+//! reduced motion there are no frames: a timer executes one event after another, and messages stand still in between.
+//! While playback waits for the user to read a lesson's note, there is only a timer.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -20,7 +20,7 @@ use crate::app::state::{Clock, Dispatch, Page};
 const LONGEST_FRAME: f64 = 100.0;
 
 /// Runs the clock that the page asks for. `animate` draws an instant between two events, and the painter may hold
-/// playback while the user catches a message.
+/// playback while the pointer is on a message.
 #[hook]
 pub fn use_clock(
     page: Option<&Page>,
@@ -65,7 +65,7 @@ pub fn use_clock(
                 (Some(timer), None)
             }
             Clock::Frames => {
-                // Firefox gives a hidden page about one frame a second.
+                // Firefox still gives a hidden page about one frame a second. Ignore those.
                 let frame = move |passed| {
                     if !is_hidden() {
                         tick(Some(passed));

@@ -1,4 +1,4 @@
-//! The transport bar: restart, step, play, the scrubber, undo and redo.
+//! The transport bar, which has the playback controls: restart, step, play, the time slider, undo and redo.
 
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -51,7 +51,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             <output class="time" ref={painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
             if page.embed.is_none() && page.is_sandbox() { { add_note(page, dispatch) } }
             { undo_and_redo(page, dispatch) }
-            // The full page has the speed in its menu.
+            // Only an embedded page has the speed here. The full page has it in its menu.
             if page.embed.is_some() { { speed(page, dispatch) } }
         </div>
     }
@@ -77,7 +77,7 @@ pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Draws the button that adds a note on the latest event. The note's text gets selected, so that typing replaces it.
 fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
-    // There is nothing to caption in a new cluster.
+    // A new cluster has nothing to caption yet, which the `waiting` class tells the style sheet.
     let is_new = page.session.borrow().run().is_fresh() && !page.shows_notes();
     let class = classes!("add-note", is_new.then_some("waiting"));
     let onclick = press(dispatch, Action::Narrate(NarrateAction::Add), None).reform(|event| {
@@ -107,7 +107,7 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
             }
         })
     };
-    // The URL or the host page may have set a speed that is not in the list.
+    // The URL, or a page that embeds this one, may have set a speed that is not in the list.
     let mut speeds = SPEEDS.to_vec();
     if !speeds.contains(&page.time.speed) {
         let at = speeds.partition_point(|&speed| speed < page.time.speed);
@@ -119,7 +119,8 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the Undo or Redo button. `what` describes the change; without one, the button is disabled.
+/// Draws the Undo or Redo button, with the SVG path `d`. `what` describes the change; without one, the button is
+/// disabled.
 fn act_icon(
     what: Option<String>,
     verb: &'static str,

@@ -2,6 +2,8 @@
 //!
 //! With a node per message, the browser spends most of a frame on style and compositing, and a broadcast to 90
 //! acceptors creates 90 nodes. Nodes come back when playback pauses, so that each message can be focused.
+//!
+//! A *marker* is the small shape that stands for a message without a label.
 
 use std::fmt::Write;
 
@@ -25,6 +27,7 @@ pub struct MarkerBatch {
     paths: Vec<((&'static str, usize), Option<Element>, bool)>,
     /// Path data by kind and heading, of which there are a few hundred at most.
     outlines: Vec<((Outline, Heading), String)>,
+    /// The virtual time at which the markers were last drawn.
     instant: f64,
     /// The number of frames since the markers were drawn.
     age: u8,
@@ -33,9 +36,9 @@ pub struct MarkerBatch {
 }
 
 impl MarkerBatch {
-    /// Replaces the messages.
+    /// Replaces the messages. `layer` is the SVG group that holds the paths.
     pub fn set(&mut self, layer: &Element, flights: Vec<Flight<Style>>) {
-        // A new stage has none of the old paths.
+        // If the group was recreated, it has none of the old paths.
         if layer.first_child().is_none() {
             self.paths.clear();
         }
@@ -63,7 +66,7 @@ impl MarkerBatch {
     }
 
     /// Draws the markers at this instant, but only in every second frame, because the browser rasterizes the whole
-    /// layer each time. A frame with a rendering leaves it to the next one.
+    /// layer each time. If that frame also has a Yew rendering, drawing waits for one more.
     pub fn draw(&mut self, instant: f64) {
         if self.age <= u8::from(std::mem::take(&mut self.is_busy)) {
             self.age += 1;

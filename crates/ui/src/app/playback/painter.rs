@@ -1,5 +1,8 @@
-//! Animates the stage without Yew: in each frame, sets the positions of messages, the timers and the time directly on
-//! the DOM nodes.
+//! Animates the *stage*, which is the picture of the cluster, without Yew: in each frame, sets the positions of
+//! messages, the timers and the time directly on the DOM nodes.
+//!
+//! While playback is paused, the stage is *posed*: every message moves to a resting place where it can be read. A
+//! *marker* is a message without a label, and the *diagram* is the space-time diagram below the stage.
 
 use std::cell::{Cell, RefCell};
 
@@ -32,7 +35,7 @@ pub struct Flight {
     pub appearance: Appearance,
     /// Its accessible name and its description, while it can be focused.
     pub says: Option<[String; 2]>,
-    /// Whether it is dimmed, because the current note is about something else.
+    /// Whether it is dimmed, because the lesson's current note or a comparison highlights something else.
     pub dim: bool,
 }
 
@@ -106,7 +109,7 @@ pub struct Painter {
     pub marker_batch: RefCell<MarkerBatch>,
     /// The messages in `layer`, in the order of its children.
     pub flights: RefCell<Vec<Flight>>,
-    /// During a single step, the time of its event. Only messages that arrive by then move.
+    /// During a single step, the time of that step's event. Only messages that arrive by then move.
     pub until: Cell<Option<f64>>,
     /// Called with the message that the user points at on the stage, to highlight it in the diagram.
     pub onpoint: RefCell<Callback<Option<MessageId>>>,
@@ -138,11 +141,11 @@ impl Painter {
         self.label(&flights, true);
     }
 
-    /// Decides which messages show their labels at their current positions.
+    /// Decides which messages show their labels at their current positions. `still` says that the stage is posed.
     fn label(&self, flights: &[Flight], still: bool) {
         let is_loud = |flight: &Flight| !flight.appearance.style.is_quiet;
         let is_candidate = |index: usize, flight: &Flight| {
-            // Later messages are drawn on top, and would cover its label.
+            // A later message on the same path is drawn on top, and would cover this one's label.
             let covers = |later: &Flight| {
                 later.trajectory.travels_with(&flight.trajectory) && is_loud(later)
             };
@@ -235,7 +238,7 @@ impl Painter {
             else {
                 return;
             };
-            // No note is shown during playback, but Compare also dims messages.
+            // No note is shown during playback, but a comparison of two runs also dims messages.
             child.dim.set(&child.node, *dim);
             if trajectory.envelope.held {
                 rest(child, trajectory, instant);
@@ -247,7 +250,7 @@ impl Painter {
     }
 
     /// Updates everything that displays the time: the root's attributes, the readout, the slider, the timers and the
-    /// diagram's cursor.
+    /// diagram's cursor. `still` says that the stage is posed.
     pub fn show_time(&self, instant: f64, still: bool) {
         let whole = format!("{}", instant as u64);
         if let Some(root) = root() {
@@ -278,6 +281,7 @@ impl Painter {
         }
         let timers = self.timers.cast::<Element>();
         let first = timers.and_then(|timers| timers.first_element_child());
+        // The group's children are the countdown rings, followed by the texts of the retry timers.
         let mut nodes = std::iter::successors(first, Element::next_element_sibling);
         let surroundings = self.surroundings.borrow();
         for (ring, node) in surroundings.rings.iter().zip(&mut nodes) {
@@ -324,6 +328,7 @@ impl Painter {
 
     /// Highlights a slot's column in the table together with its messages on the stage.
     pub fn light_slot(&self, slot: Option<u32>) {
+        // Do nothing if no slot was or will be highlighted.
         if self.lit_slot.replace(slot).or(slot).is_none() {
             return;
         }

@@ -1,4 +1,4 @@
-//! The slider in the transport bar. The painter moves its thumb between renderings.
+//! The time slider among the playback controls. The `Painter` moves its thumb between renderings.
 
 use yew::prelude::*;
 
@@ -25,6 +25,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         let dispatch = dispatch.clone();
         on_typed(move |time| {
             if let Ok(time) = time.parse().map(Millis) {
+                // Beyond the recorded part, the run has to be simulated first.
                 let action = if time > played {
                     TimeAction::RunTo
                 } else {
@@ -35,7 +36,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         })
     };
     let onkeydown = step_keys(dispatch);
-    // An embed shows only the part that its author has not trimmed off.
+    // An embedded page shows only the part that its author has not trimmed off.
     let start = run.stops().start.filter(|_| page.embed.is_some());
     let start = start.map_or(0, |start| start.time.0).min(end.0 - 1);
     let x = |at: Millis| {

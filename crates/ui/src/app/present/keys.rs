@@ -41,6 +41,7 @@ pub fn use_presentation_keys(page: &UseReducerHandle<Page>) {
             }
             event.prevent_default();
             event.stop_propagation();
+            // Ignore auto-repeat, and character keys if the user has turned single-key shortcuts off.
             let letter = key.chars().count() == 1 && key != " ";
             if event.repeat() || letter && !are_on() {
                 return;

@@ -1,4 +1,5 @@
-//! Presentation mode: the stage, the caption and a strip with the run's timeline, as large as the window allows.
+//! Presentation mode: the picture of the cluster (the *stage*), the caption and a strip with the run's timeline, as
+//! large as the window allows.
 
 mod keys;
 mod screen;

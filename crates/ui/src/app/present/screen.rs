@@ -12,8 +12,8 @@ fn document() -> Option<Document> {
     web_sys::window()?.document()
 }
 
-/// Calls a method of the Fullscreen API, if the browser has it. A refusal is ignored: the page then just fills its
-/// window.
+/// Calls a method of the Fullscreen API by name, if the browser has it. A refusal is ignored: the page then just fills
+/// its window.
 fn ask(of: &JsValue, what: &str) {
     let Some(method) = get(of, what).dyn_ref::<js_sys::Function>().cloned() else {
         return;

@@ -21,7 +21,7 @@ pub struct StripProps {
     pub playback: Playback,
 }
 
-/// The diagram of all events up to the displayed moment, which is updated incrementally.
+/// The space-time diagram of all events up to the displayed moment, which is updated incrementally.
 #[derive(Default)]
 struct Past {
     branch: Option<LineId>,
@@ -55,6 +55,7 @@ pub fn Strip(props: &StripProps) -> Html {
     let run = session.run();
     let look = Look::new(&run.scenario().setup, run.cluster());
     let now = playback.instant.get();
+    // The time of the lesson's last note. A run's `beats` are its notes.
     let last_note = run
         .beats()
         .last()
@@ -62,6 +63,7 @@ pub fn Strip(props: &StripProps) -> Html {
     // Extend a little past the last note, so that the current time is never at the edge.
     let end = last_note.max(now) * 1.04;
     let mut past = past.borrow_mut();
+    // Both are in fractions of the strip's width.
     let (phases, chosen) = strip(past.update(run), now, end);
     let (wide, high) = (size.width, size.height);
     let letters = high * LETTERS;

@@ -1,7 +1,7 @@
-//! The parts of the page that are empty for programs.
+//! The parts of the page that are empty in the build for users' JavaScript programs.
 //!
-//! The verdict below the code takes the place of the badge and of the checker's panel, and programs have no challenges,
-//! traces, experiments or saved sessions.
+//! The verdict below the code takes the place of the invariants' badge and of the model checker's panel, and programs
+//! have no challenges, traces, experiments or saved sessions.
 
 use yew::prelude::*;
 

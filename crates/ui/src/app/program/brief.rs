@@ -1,4 +1,7 @@
 //! The panel above the code: an example's summary, a bug's switch, or an exercise's task with its hints and solution.
+//!
+//! An `Entry` is an item of the catalog of programs that come with the page. A *pair* is two example programs that play
+//! the same script side by side. A famous *bug* is an entry with a `reference`.
 
 use std::rc::Rc;
 
@@ -14,7 +17,7 @@ use crate::app::state::program::{Catalog, CodeAction, Entry, PairAction, Request
 use crate::app::state::{Action, Dialog, DialogAction, Dispatch, Page};
 use crate::app::widgets::dialog::dialog;
 
-/// Draws the panel for the open catalog entry. An embed shows it only if it has controls.
+/// Draws the panel for the open catalog entry. An embedded page omits it for a plain example, which has no controls.
 pub fn brief(page: &Page, dispatch: &Dispatch) -> Html {
     let (editor, is_embedded) = (&page.editor, page.embed.is_some());
     let content = match editor.entry() {
@@ -55,6 +58,7 @@ fn example(entry: &Entry, catalog: &Rc<Catalog>, dispatch: &Dispatch) -> Html {
     let (pair, label) = (pair.map(|it| it.id.clone()), label.to_owned());
     let (catalog, dispatch) = (catalog.clone(), dispatch.clone());
     let onclick = move |_| {
+        // The first exercise that the user has not passed.
         let open = catalog
             .course
             .iter()
@@ -67,7 +71,7 @@ fn example(entry: &Entry, catalog: &Rc<Catalog>, dispatch: &Dispatch) -> Html {
     html! { <p>{ prose(&entry.summary) }{ lead }<button type="button" {onclick}>{ label }</button>{ "." }</p> }
 }
 
-/// Draws a bug's description, its switch and its source.
+/// Draws a bug's description, the button that toggles it in the code, and where it was published.
 fn bug(entry: &Entry, source: &str, dispatch: &Dispatch) -> Html {
     let switch = entry.switched(source).map(|(is_on, flipped)| {
         let onclick = on_code(dispatch, CodeAction::Request(Request::Replace(flipped.into())));
@@ -95,6 +99,7 @@ struct ExerciseProps {
 
 #[component]
 fn Exercise(props: &ExerciseProps) -> Html {
+    // `asked` counts the presses of the Hint button, which cycle through the hints.
     let (catalog, asked) = (&props.catalog.0, use_state_eq(|| 0));
     use_effect_with(*asked, |_| {
         find::<Element>(".hints p").inspect(reveal);

@@ -1,5 +1,8 @@
-//! The programs' side of the embed element's API: the events and state that the host page receives, and the actions for
-//! its commands. Time is counted in steps.
+//! The embed element's API for users' JavaScript programs: the events and state that the host page receives, and the
+//! actions for its commands. Time is counted in steps.
+//!
+//! The *element* (`www/embed.js`) is the custom element with which another site, the *host page*, embeds the
+//! playground.
 
 use std::cell::Cell;
 
@@ -38,9 +41,10 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
     }))
 }
 
-/// Adds the element's events for those of a run from this index on. They are named after a script's actions.
+/// Appends the element's events for the run's events from the index `from` on. They are named after a script's actions.
 pub fn report_events(run: &Run, from: usize, into: &Array) {
     thread_local! {
+        /// The number of violations that were already reported.
         static VIOLATIONS: Cell<usize> = const { Cell::new(0) };
     }
     let (setup, cluster, events) = (&run.scenario().setup, run.cluster(), run.events());
@@ -65,6 +69,7 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
             Fact::Partitioned { .. } => ("partition", None, None),
             _ => continue,
         };
+        // In manual delivery, an event's time already counts the steps.
         let at = if cluster.is_in_hand() {
             event.at.0
         } else {
@@ -119,6 +124,7 @@ pub fn load(page: &Page, text: &str) -> Result<Action, String> {
         .and_then(|_| storage::find(catalog, text, true))
     {
         Some(document) => document,
+        // A single word must have been meant as an id, not as code.
         None if text
             .bytes()
             .all(|it| it.is_ascii_alphanumeric() || b"_-".contains(&it)) =>

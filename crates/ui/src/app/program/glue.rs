@@ -1,4 +1,5 @@
-//! Bindings to the code editor and the workers, which `www/code/main.js` provides.
+//! Bindings to the code editor, and to the workers that run and check the user's JavaScript program. `www/code/main.js`
+//! provides them.
 
 use std::cell::RefCell;
 
@@ -15,7 +16,9 @@ extern "C" {
     pub fn catalog() -> String;
     /// Returns the name, signature and description of everything that a program can use, as JSON.
     pub fn contract() -> String;
+    /// Sends requests for steps of the program to the worker, and calls `done` with its reply.
     fn step(is_first: bool, requests: Vec<String>, done: JsValue);
+    /// Starts a check, given as JSON, in the other worker.
     fn search(job: &str, on_progress: JsValue, done: JsValue);
     #[wasm_bindgen(js_name = stopSearch)]
     fn stop_search();
@@ -51,6 +54,7 @@ extern "C" {
 }
 
 thread_local! {
+    /// The page's dispatcher, for the workers' callbacks.
     static DISPATCH: RefCell<Option<UseReducerDispatcher<Page>>> = const { RefCell::new(None) };
 }
 
@@ -71,7 +75,7 @@ fn on_result(action: impl FnOnce(Result<String, Problem>) -> CodeAction + 'stati
     })
 }
 
-/// Asks the worker for the steps that the page is waiting for. This cannot be an effect, because a stalled action
+/// Asks the worker for the steps that the page is waiting for. This cannot be an effect, because an action that waits
 /// leaves the page unchanged and causes no rendering.
 pub fn send_batch(page: &Page) {
     if let Some(batch) = page.take_batch() {

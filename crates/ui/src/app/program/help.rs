@@ -1,4 +1,5 @@
-//! The Help text and the Rules tab for programs: how they work, what they are checked for, and which tools they lack.
+//! The Help text and the Rules tab for users' JavaScript programs: how they work, what they are checked for, and which
+//! tools they lack.
 
 use paxos_program::Property;
 use yew::prelude::*;

@@ -1,4 +1,5 @@
-//! The dialog with the examples, the course and the user's programs.
+//! The dialog with the examples, the course and the user's own JavaScript programs. A *document* is a program with its
+//! runs.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -110,6 +111,7 @@ fn current(page: &Page, dispatch: &Dispatch) -> Html {
         };
         html! { <button type="button" {onclick}>{ label }</button> }
     };
+    // “Start over” restores an exercise's starting code, or the code that an embedded page was opened with.
     let exercise = page
         .editor
         .exercise()

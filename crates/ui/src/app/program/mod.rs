@@ -1,5 +1,5 @@
-//! The parts of the page that are specific to users' programs, including the editor's pane. `built_in` has the same
-//! items for the built-in protocols.
+//! The parts of the page that are specific to users' JavaScript programs, including the editor's pane. `built_in` has
+//! the same items for the built-in protocols.
 
 mod absent;
 mod brief;

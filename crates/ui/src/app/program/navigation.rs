@@ -1,5 +1,8 @@
 //! Decides which document is open, from the URL's `code` parameter, the browser's history, and the files that the user
 //! imports.
+//!
+//! A *document* is a user's JavaScript program with its runs. The `code` parameter is its id, or `link` for a document
+//! that is encoded in the URL's fragment, or `file` for one that the main page has handed over.
 
 use std::rc::Rc;
 
@@ -29,7 +32,7 @@ pub fn open(wanted: &Wanted) -> Page {
     Page::open(wanted, catalog, prefers_reduced_motion)
 }
 
-/// Returns the browser's history, except in a frame, which must not change the host page's history.
+/// Returns the browser's history, except in a frame, which must not change the history of the page around it.
 fn history() -> Option<History> {
     web_sys::window().filter(|_| !is_framed())?.history().ok()
 }
@@ -142,8 +145,8 @@ fn follow(catalog: &Catalog, is_embedded: bool, autoplays: bool, dispatch: &Disp
         .for_each(|it| dispatch.dispatch(Action::Notice(NoticeAction::Warn(it))));
 }
 
-/// Opens what the URL names, now and whenever it changes. An embed whose program is written inside the element waits
-/// for that instead.
+/// Opens what the URL names, now and whenever it changes. If the embedding page is going to send the program
+/// (`awaited`), waits for that instead.
 #[hook]
 pub fn use_navigation(page: &Page, dispatch: &Dispatch, wanted: &Rc<Wanted>) {
     let (catalog, dispatch, wanted) = (
@@ -152,7 +155,8 @@ pub fn use_navigation(page: &Page, dispatch: &Dispatch, wanted: &Rc<Wanted>) {
         wanted.clone(),
     );
     use_effect_with(page.editor.document.id.clone(), |id| {
-        // A link's code is in its URL, and not under its id.
+        // Remember the open program, for the main page's “Your code” link. Skip a share link, whose code is in its URL
+        // and not under its id.
         let tab = tab_storage().filter(|_| !is_framed() && !["", "link"].contains(&&**id));
         tab.map(|it| it.set_item(LAST_PROGRAM, id));
     });

@@ -1,4 +1,7 @@
-//! The extras of a comparison of two programs: captions, buttons that inject faults into both, and their code.
+//! The extras for comparing a *pair*, which is two example programs that play the same script side by side: captions,
+//! buttons that inject faults into both, and their code.
+//!
+//! The editor's `departure` is the time from which the user has changed the pair's script.
 
 use std::rc::Rc;
 
@@ -49,7 +52,7 @@ pub fn pair_caption(page: &Page, side_by_side: &SideBySide, side: usize) -> Opti
     )
 }
 
-/// Draws the tools and the code below the scrubber, if this is a pair.
+/// Draws the tools and the code below the time slider, if this is a pair.
 pub fn pair_tools(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Option<Html> {
     page.shown_pair()?;
     let (sides, now) = (

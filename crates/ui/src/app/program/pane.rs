@@ -18,7 +18,7 @@ use crate::app::state::{Action, Dispatch, HistoryAction, Page, ViewAction};
 /// The pause in typing after which the code runs, in milliseconds.
 const PAUSE: u32 = 400;
 
-/// Draws the code and its verdict. A narrow window shows either the code or the stage. `unsaved` is the alert about
+/// Draws the code and its verdict. A narrow window shows either the code or the cluster. `unsaved` is the alert about
 /// storage.
 pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     let is_shown = page.editor.is_shown;
@@ -65,6 +65,7 @@ fn Listing() -> Html {
     html! { <div class="listing" ref={node} /> }
 }
 
+/// Turns the code editor's events into actions.
 fn listen(dispatch: &Dispatch) {
     let [edits, keys, history] = [dispatch; 3].map(Clone::clone);
     let on_change = Closure::<dyn Fn(String, String)>::new(move |source: String, cause: String| {
@@ -102,11 +103,12 @@ pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
     let had_details = use_mut_ref(|| false);
     use_effect_with(open, move |&[details, diagram]| {
         let (width, height) = window_size();
+        // Close the one that was open first.
         let close = match had_details.replace(details) {
             true => ViewAction::ShowDetails(false),
             false => ViewAction::ShowDiagram(false),
         };
-        // code.css has these widths too.
+        // `code.css` has these widths too.
         if details && diagram && (861.0..1600.0).contains(&width) && height < 900.0 {
             dispatch.dispatch(Action::View(close));
         }
@@ -171,8 +173,8 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
             }
         },
     );
-    // A memo instead of an effect: CodeMirror reads the layout, which in an effect would force a layout of the changed
-    // stage.
+    // A memo instead of an effect: CodeMirror reads the layout, which in an effect would force a layout of the page
+    // that was just changed.
     use_memo(page.marks(), |marks| {
         editor().mark(&serde_json::json!(marks).to_string())
     });

@@ -1,7 +1,9 @@
-//! When the open document is saved, and what happens if another tab saves it too.
+//! Decides when the open document is saved, and what happens if another tab saves it too. A *document* is a user's
+//! JavaScript program with its runs.
 //!
-//! Code is saved at once, and runs a second after they change. An example or a link stays in the tab's history until the
-//! user writes something, and then becomes their own program. A tab that the user has not touched saves nothing.
+//! Code is saved at once, and the runs are saved a second after they change. An example or a shared program
+//! (`Kind::Shared`) stays in the tab's history until the user writes something, and then becomes their own program. A
+//! tab that the user has not touched saves nothing.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,8 +21,10 @@ use crate::app::state::{Action, Dispatch, NoticeAction, Page};
 /// The delay between a change of a run and saving it, in milliseconds.
 const DELAY: u32 = 1_000;
 
+/// The state of saving the open document.
 #[derive(Default)]
 struct Saver {
+    /// The page as of the last rendering.
     page: Option<Page>,
     /// The value of `Page::user_actions` when the document was opened.
     earlier_actions: u32,
@@ -28,11 +32,12 @@ struct Saver {
     known: Option<String>,
     /// The id and title under which the document was just saved, which the page may not have yet.
     new_id: Option<(String, String)>,
+    /// The timer that saves the runs, while they have unsaved changes.
     timer: Option<Timeout>,
 }
 
-/// Returns the id under which to save a reader's edits of an embed's initial program. It is derived from the program,
-/// because the frame's URL cannot name the copy.
+/// Returns the id under which to save a reader's edits of the program that an embedded page opened with. It is derived
+/// from the program, because the frame's URL cannot name the copy.
 fn copy_id(page: &Page) -> Option<String> {
     let origin = &page.editor.origin;
     let is_authors = is_framed() && page.editor.opened == 1 && origin.kind == Kind::Shared;
@@ -40,7 +45,7 @@ fn copy_id(page: &Page) -> Option<String> {
 }
 
 impl Saver {
-    /// Restores a reader's edits after an embed is reloaded, as one edit that can be undone.
+    /// Restores a reader's edits after an embedded page is reloaded, as one edit that can be undone.
     fn restore(&mut self) -> Vec<Action> {
         let copy = self
             .page
@@ -68,11 +73,13 @@ impl Saver {
         let source = |json: Option<&String>| Some(Document::parse("", json?)?.source);
         let stored =
             source(storage::read(&document.id).as_ref()).filter(|_| document.kind != Kind::Shared);
+        // Whether another tab has saved different code since this one last read or wrote it.
         let is_contested = stored
             .is_some_and(|it| it != document.source && Some(it) != source(self.known.as_ref()));
         if is_contested && !editor.is_written {
             return actions;
         }
+        // Save under a new id, so that neither the original nor the other tab's version is overwritten.
         if document.kind == Kind::Shared || is_contested {
             let is_example =
                 document.kind == Kind::Shared && editor.catalog.get(&document.id).is_some();
@@ -116,7 +123,8 @@ impl Saver {
         }
     }
 
-    /// Saves the last changes of a document that is no longer open, unless it has been deleted or saved elsewhere.
+    /// Saves the last changes of a document that is no longer open, unless it has been deleted, or saved by another
+    /// tab.
     fn save_left(&self, left: &Document) {
         let seen = self.page.as_ref().map(|it| &it.editor.document);
         let is_changed = seen.is_some_and(|it| {
@@ -181,6 +189,7 @@ pub fn use_saving(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
+/// A callback that calls a method of the `Saver`, and dispatches the actions that it returns.
 type Run = Callback<fn(&mut Saver) -> Vec<Action>>;
 
 /// Compares the latest page with the previous one, and saves what has changed.
@@ -192,7 +201,8 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
             saver.borrow().save_left(left);
         }
         let (known, earlier_actions) = (storage::read(&page.editor.document.id), page.user_actions);
-        // On a slow machine, the first edit can come before this function sees the document.
+        // On a slow machine, the first edit can come before this function sees the document. Then save it instead of
+        // restoring.
         let is_written = page.editor.is_written;
         saver.replace(Saver {
             page: Some(page),
@@ -207,8 +217,9 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
         });
     };
     let [old, new] = [&before, &page].map(|it| &it.editor.document);
+    // Save at once if the code or its settings have changed.
     let is_urgent = (&old.source, &old.title, old.has_crash) != (&new.source, &new.title, new.has_crash)
-        // The next exercise starts from the answer that has passed.
+        // Also if an answer has passed, because the next exercise starts from it.
         || new.kind == Kind::Exercise && old.passed != new.passed;
     let is_first_note = page.editor.is_written && !before.editor.is_written;
     let is_touched = page.editor.is_written || page.user_actions != saver.borrow().earlier_actions;
@@ -223,13 +234,15 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
     }
 }
 
+/// Adds the window's listeners that load another tab's changes, save before the page goes away, and warn of unsaved
+/// work.
 fn listen(run: &Run) {
     // A page in the back/forward cache gets no storage events, and a phone may kill a hidden page without warning.
     for name in ["storage", "pageshow", "visibilitychange"] {
         let run = run.clone();
         on_window(name, move |_| run.emit(Saver::refresh));
     }
-    // At `pagehide`, it is too late to change the history entry that a reload will use.
+    // Also save at `beforeunload`: at `pagehide`, it is too late to change the history entry that a reload will use.
     for name in ["beforeunload", "pagehide"] {
         let run = run.clone();
         on_window(name, move |_| run.emit(Saver::save_runs));

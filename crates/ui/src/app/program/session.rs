@@ -1,4 +1,4 @@
-//! The hook that runs the editor.
+//! The hook that connects the page to everything that users' JavaScript programs need.
 
 use std::rc::Rc;
 

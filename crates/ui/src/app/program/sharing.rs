@@ -1,4 +1,7 @@
-//! Links and files of a program with its run.
+//! Share links and exported files of a user's JavaScript program with its run.
+//!
+//! A *pair* is two example programs that play the same script side by side. The *core module* is the project's
+//! JavaScript library, which exports the runs of the built-in protocols.
 
 use std::cell::RefCell;
 
@@ -56,10 +59,11 @@ pub fn sharing_hint(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Returns the relative URL at which the full playground shows the same as this embed.
+/// Returns the relative URL at which the full playground shows the same as this embedded page.
 pub fn playground_url(page: &Page) -> String {
     thread_local! {
-        /// The cached URL. Compressing the code takes too long to do at every step of playback.
+        /// The cached URL, with the version of the page that it is for. Compressing the code takes too long to do at
+        /// every step of playback.
         static LATEST: RefCell<((u32, u32), String)> = RefCell::default();
     }
     let version = (
@@ -79,7 +83,7 @@ pub fn playground_url(page: &Page) -> String {
     })
 }
 
-/// The same interface as the core module's `Film`, for `www/run-files.js`.
+/// An animation of a run. It has the same interface as the core module's `Film`, for `www/run-files.js`.
 #[wasm_bindgen(getter_with_clone)]
 pub struct Film {
     film: paxos_view::export::Film,
@@ -122,7 +126,7 @@ impl Exporter {
         ])])
     }
 
-    /// Returns the animation.
+    /// Returns the animation of the whole run, or else of the part up to the displayed moment.
     pub fn film(&self, is_whole: bool) -> Result<Film, JsError> {
         let film = self.0.film(is_whole).map_err(|why| JsError::new(&why))?;
         let (duration, description) = (film.duration(), film.description().into());

@@ -1,4 +1,5 @@
-//! Displays the state of a program's run: the banner, the status line, and the variables of a process.
+//! Displays the state of the run of a user's JavaScript program: the banner, the status line, and the variables of a
+//! process.
 
 use paxos_program::playground::{outcome, used_variables};
 use yew::prelude::*;
@@ -61,7 +62,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         let onclick = on_code(dispatch, CodeAction::Request(Request::Reveal(line)));
         html! { <button type="button" class="where runs" {onclick}>{ format!("Line {line}") }</button> }
     });
-    // The list of next actions and the notes have captions of their own.
+    // The list of next actions and a run's notes already describe the last step.
     let has_caption = page.is_sandbox() && page.lists_next_actions() || page.shows_notes();
     html! {
         <>

@@ -1,4 +1,7 @@
-//! The programs that the browser has saved. An embed saves them only for its tab.
+//! The user's JavaScript programs that the browser has saved. A page in another site's frame saves them only for its
+//! tab.
+//!
+//! A *document* is a program with its runs.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -9,8 +12,11 @@ use crate::app::browser::storage::{keys, storage as local_storage, tab_storage};
 use crate::app::state::program::{Catalog, Document};
 use crate::base::shorten;
 
+/// The prefix of a document's storage key, before its id.
 const PREFIX: &str = "paxos-code:";
+/// The session storage key of the documents in `PENDING`.
 const UNSAVED: &str = "paxos-code-unsaved";
+/// The storage key of the passed exercises' ids, which are separated by spaces.
 const PASSED: &str = "paxos-code-passed";
 
 thread_local! {
@@ -76,6 +82,7 @@ pub fn new_name(title: &str) -> (String, String) {
     let mut titles = [title.clone()]
         .into_iter()
         .chain((2..).map(|it| format!("{title} {it}")));
+    // The id is the current time in base 36, counted up until it is unused.
     let id = |time: u64| {
         js_sys::Number::from(time as f64)
             .to_string_with_radix(36)
@@ -102,6 +109,7 @@ pub fn remove(id: &str) {
     save_pending();
 }
 
+/// Tries to store each pending document, and keeps those that are refused in the tab's storage.
 fn save_pending() {
     let (storage, tab) = (storage(), tab_storage());
     PENDING.with_borrow_mut(|all| {

@@ -1,4 +1,4 @@
-//! The result of the checks, below the code.
+//! The panel below the code, with the result of checking the user's JavaScript program.
 
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ pub fn verdict(page: &Page, dispatch: &Dispatch) -> Html {
     let is_own = editor.document.kind != Kind::Shared;
     let is_violated = page.is_current() && page.forecast().violation.is_some();
     let compares = is_violated && page.embed.is_none() && editor.before_edit.is_some();
-    // These programs get only random runs, which have crashes if there is a disk.
+    // A replicated log or a program with timers gets only random runs, which include crashes if it uses `disk`.
     let program = page.program();
     let has_crashes_anyway =
         (program.takes_requests() || program.uses_timers()) && program.uses_disk();
@@ -38,11 +38,11 @@ struct PanelProps {
     verdict: Verdict,
     exercise: Option<String>,
     catalog: ByAddress<Catalog>,
-    /// Whether the stage has a violation to compare with the code that passed.
+    /// Whether the shown run has a violation to compare with the code that last passed.
     compares: bool,
     /// Whether the code is the user's. Someone else's answer does not pass an exercise for them.
     is_own: bool,
-    /// Whether the checks have a crash, if the user can choose.
+    /// Whether the checks include a crash, or `None` if the user cannot choose that.
     has_crash: Option<bool>,
     is_embedded: bool,
     dispatch: Dispatch,

@@ -1,4 +1,7 @@
-//! The cards of a message and of a link, and the action buttons of a process's card.
+//! The cards of a message and of a network link, and the action buttons of a process's card.
+//!
+//! A *card* is the popover of the selected item. `is_in_hand` means manual delivery, in which no message arrives until
+//! the user delivers it.
 
 use yew::prelude::*;
 
@@ -52,9 +55,9 @@ pub fn amnesia_actions(
         (Amnesia::VOTE, "the vote"),
     ];
     let has_ballots = setup.protocol.has_ballots();
+    // A protocol without ballots has no promise to forget.
     kinds
         .into_iter()
-        // A protocol without ballots has no promise to forget.
         .filter(|(amnesia, _)| has_ballots || *amnesia == Amnesia::VOTE)
         .map(|(amnesia, what)| {
             let crash = Command::Crash { process, amnesia };
@@ -186,7 +189,8 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
     )
 }
 
-/// Draws the buttons that hold some messages while all others arrive.
+/// Draws the buttons that hold some messages while all others arrive: those of this kind from this sender, or those
+/// from this sender to this receiver.
 fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
     let (from, kind) = (envelope.from, Some(envelope.message.kind()));
     let (alike, way) = (
@@ -214,7 +218,7 @@ fn holds_only(names: &Names, dispatch: &Dispatch, envelope: &Envelope) -> Html {
     }
 }
 
-/// Draws the buttons that cut and heal a link.
+/// Draws the buttons that cut and heal a network link.
 pub fn link_actions(
     page: &Page,
     dispatch: &Dispatch,
@@ -238,7 +242,7 @@ pub fn link_actions(
     }
 }
 
-/// Draws the card of a link.
+/// Draws the card of a network link.
 pub fn link_card(page: &Page, dispatch: &Dispatch, one: ProcessId, other: ProcessId) -> Html {
     let session = page.session.borrow();
     let run = session.run();

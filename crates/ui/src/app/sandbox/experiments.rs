@@ -1,11 +1,12 @@
-//! The buttons for the experiments on a live cluster, and the caption of the latest one.
+//! The buttons for the one-click experiments on a running Multi-Paxos cluster, such as crashing the leader, and the
+//! caption of the latest one.
 
 use yew::prelude::*;
 
 use crate::app::state::{Action, ClusterAction, Dispatch, Experiment, Page};
 use crate::app::widgets::buttons::button;
 
-/// Draws a row of buttons above the stage, if the cluster offers experiments.
+/// Draws a row of buttons above the cluster, if it offers experiments.
 pub fn experiments(page: &Page, dispatch: &Dispatch) -> Html {
     if !page.offers_experiments() {
         return Html::default();

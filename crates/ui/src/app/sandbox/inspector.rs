@@ -1,4 +1,7 @@
-//! The card of one process: its state, its roles, and the actions on it.
+//! The *card* of one process, which is the popover that opens when it is selected: its state, its roles, and the
+//! actions on it.
+//!
+//! `PROGRAMS` is true in the build that runs a user's JavaScript program in place of a built-in protocol.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -16,10 +19,10 @@ use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::{button, command_button, press};
 use crate::view::barriers::talk;
 
-/// The most links that are listed.
+/// The most network links that are listed.
 const PEERS: usize = 24;
 
-/// Draws the card. An embed with minimal controls offers only to crash, restart and retry.
+/// Draws the card. An embedded page with minimal controls omits everything that edits the cluster.
 pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -44,6 +47,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
             </header>
             // A client's replies are shown in its timeline instead.
             if !spec.roles.client { { condition(setup, cluster, id, process) } }
+            // A proposer or a client gets a form to propose a value or send a command.
             if spec.roles.can_be_asked() && page.takes_proposals() && (page.is_sandbox() || PROGRAMS || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
             <div class="actions">
                 { process_actions(setup, cluster, dispatch, id) }

@@ -1,4 +1,4 @@
-//! The legend in the corner of the stage, which explains its symbols.
+//! The legend that explains the symbols in the picture of the cluster.
 
 use yew::prelude::*;
 
@@ -17,6 +17,7 @@ pub fn legend(page: &Page) -> Html {
     }
 }
 
+/// Draws a symbol. A filled message is a reply (class `answers`), and a hollow one is a request (class `asks`).
 fn draw(symbol: Symbol) -> Html {
     match symbol {
         Symbol::Countdown(class) => html! { <path {class} d="M11 2a5 5 0 1 1 -5 5" /> },

@@ -1,4 +1,5 @@
-//! The cards and fields on and around the stage.
+//! The sandbox's controls on and around the picture of the cluster, including the *cards*: the popovers of a selected
+//! process, message or network link.
 
 pub mod cards;
 #[cfg(not(feature = "programs"))]

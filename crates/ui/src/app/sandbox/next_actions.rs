@@ -1,4 +1,7 @@
 //! The "Next actions" strip of manual delivery, which lists everything that can happen next.
+//!
+//! In *manual delivery*, no message arrives until the user delivers it. An `Act` is one possible action. The *stage* is
+//! the picture of the cluster.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -46,6 +49,7 @@ pub fn NextActions(props: &NextActionsProps) -> Html {
         painter,
     } = props;
     let looked_at = use_state_eq(|| None::<Command>);
+    // The index of the action that was just performed with the keyboard.
     let place = use_mut_ref(|| None::<usize>);
     let list = use_node_ref();
     {
@@ -123,6 +127,7 @@ fn action_button(
             dispatch.dispatch(Action::Cluster(ClusterAction::Do(command.clone())));
         }
     };
+    // Its argument says whether the keyboard was used: a click with `detail` 0 comes from a key.
     let done = does(act.command.clone());
     let drops = act.envelope.as_ref().map(|envelope| {
         does(Command::Drop {
@@ -164,6 +169,7 @@ fn action_button(
 fn preview(page: &Page, run: &Run, pointed: Option<&Command>) -> (&'static str, String) {
     match pointed.filter(|its| run.cluster().check(its).is_ok()) {
         Some(command) => match page.without_waiting(|| foreseen(run, command)) {
+            // `true` means that the effect is known. For a user's program, the worker may not have computed it.
             (says, true) => ("If you pick this: ", says),
             _ => ("", "Pick it to see what your code does.".into()),
         },
@@ -218,6 +224,7 @@ fn sign(kind: crate::protocol::Kind) -> Html {
     html! { <svg viewBox="0 0 14 14" aria-hidden="true"><rect {class} x="1" y="1" width="12" height="12" rx={round} /></svg> }
 }
 
+/// Focuses the button with this index, or the last one if there are fewer.
 fn focus_act(list: &Element, place: usize) {
     let buttons = list.query_selector_all("button").ok();
     let Some(buttons) = buttons.filter(|all| all.length() > 0) else {

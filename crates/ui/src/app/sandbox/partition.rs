@@ -25,7 +25,7 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
             </button>
         }
     };
-    // In the order of the stage: proposers, acceptors, learners.
+    // List the processes in the order in which they are drawn: proposers and clients, acceptors, learners.
     let column = |id: ProcessId| match setup.spec(id).roles {
         roles if roles.acceptor => 1,
         roles if roles.can_be_asked() => 0,
@@ -43,6 +43,7 @@ pub fn partition_bar(page: &Page, dispatch: &Dispatch) -> Html {
         off,
     );
     let onclick = Callback::from(move |event: MouseEvent| {
+        // The bar is about to disappear, so move a keyboard user's focus. A click with `detail` 0 comes from a key.
         if off.is_none() && event.detail() == 0 {
             focus_soon(".status button");
         }

@@ -1,4 +1,5 @@
-//! Positions the card of the selected process, link or message beside it.
+//! Positions the *card*, which is the popover of the selected process, network link or message, beside that item. The
+//! *stage* is the picture of the cluster.
 
 use std::rc::Rc;
 
@@ -42,6 +43,7 @@ struct PopoverProps {
     dispatch: Dispatch,
 }
 
+/// Wraps a card, keeps it in position, and restores the focus when it closes.
 #[component]
 fn Popover(props: &PopoverProps) -> Html {
     let node = use_node_ref();
@@ -63,13 +65,14 @@ fn Popover(props: &PopoverProps) -> Html {
     let resize = position.clone();
     let after = Rc::new(move |by_keys: bool| {
         let subject = find::<Element>(".stage .selected[tabindex]").filter(|_| by_keys);
-        // The node of a message is replaced when it loses the selection.
+        // The node of a message is replaced when it loses the selection, so remember its id.
         let flight = subject
             .as_ref()
             .and_then(|subject| subject.get_attribute("data-flight"));
         let position = position.clone();
         let settle = move || {
             let is_elsewhere = find::<Element>("input:focus, dialog[open]").is_some();
+            // `position` returns `None` once the card is gone.
             if position().is_none() && !is_elsewhere {
                 let again = flight.and_then(|id| find(&format!("[data-flight='{id}'][tabindex]")));
                 match again.or(subject).filter(|subject| subject.is_connected()) {
@@ -91,6 +94,7 @@ fn Popover(props: &PopoverProps) -> Html {
         })
     };
     let onclick = Callback::from(move |event: MouseEvent| {
+        // A click with `detail` 0 comes from a key.
         if closest(&event, "button").is_some() {
             after(event.detail() == 0);
         } else if closest(&event, "summary").is_some() {
@@ -105,7 +109,8 @@ fn Popover(props: &PopoverProps) -> Html {
     html! { <div ref={node} class="popover" {onkeydown} {onclick}>{ props.card.clone() }</div> }
 }
 
-/// Puts the card beside its subject, or below or above it in a narrow window.
+/// Puts the card beside its subject, or below or above it in a narrow window. An `Area` is a center with half a width
+/// and half a height.
 fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
     let on_screen = |element: &Element| {
         let rect = element.get_bounding_client_rect();
@@ -132,11 +137,11 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
         },
     };
     let (width, height) = window_size();
-    // A caption beside the stage stays readable.
+    // Keep the card off a lesson's caption beside the stage.
     let caption = find::<Element>(".side .story")
         .map(|card_element| card_element.get_bounding_client_rect().left());
     let width = caption.filter(|left| *left > stage.at.x).unwrap_or(width);
-    // The toolbar stays within reach.
+    // Keep the card below the toolbar.
     let ceiling = find::<Element>(".toolbar")
         .map_or(0.0, |bar| bar.get_bounding_client_rect().bottom())
         + GAP;
@@ -145,8 +150,9 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
     let (wide, high) = (2.0 * own.w, 2.0 * own.h);
     let (right, left) = (at.x + w + GAP, at.x - w - GAP - wide);
     let (below, above) = (at.y + h + GAP, at.y - h - GAP - high);
-    // The transport bar below the stage stays within reach if the card fits above it.
+    // Keep the card above the playback controls below the stage, if it fits there.
     let floor = (stage.at.y + stage.h + 60.0).min(height - GAP);
+    // Try the right side, then the left, then below, and then above.
     let (x, y) = match () {
         () if right + wide < width => (right, at.y - 40.0),
         () if left > 0.0 => (left, at.y - 40.0),

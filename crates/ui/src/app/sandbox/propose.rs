@@ -1,4 +1,5 @@
-//! The field for a value to propose: on the proposer itself, and in its card.
+//! The field for a value to propose: on the proposer itself, and in its *card*, the popover that opens when it is
+//! selected. The *stage* is the picture of the cluster.
 
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -30,11 +31,13 @@ pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     }
 }
 
+/// Returns the input handler that stores the typed text, without proposing it.
 fn draft(dispatch: &Dispatch, id: ProcessId) -> Callback<InputEvent> {
     let dispatch = dispatch.clone();
     on_typed(move |text| dispatch.dispatch(Action::View(ViewAction::Draft(id, text))))
 }
 
+/// Returns the handler that proposes the typed text. `is_done` says that no further input is expected.
 fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: SubmitEvent| {
@@ -56,13 +59,13 @@ pub struct ValueFieldProps {
     pub owner: AttrValue,
     /// Its name as displayed.
     pub name: AttrValue,
-    /// The slot that the field covers, measured from the lower left corner of the stage.
+    /// The area of the proposer's value that the field covers, measured from the lower left corner of the stage.
     pub area: Area,
     /// The typed text.
     pub text: AttrValue,
     /// Whether the text can be proposed.
     pub is_valid: bool,
-    /// Whether the slot is empty. Otherwise its content shows through until the user types.
+    /// Whether the proposer has no value to show. Otherwise that value shows through until the user types.
     pub is_idle: bool,
     pub dispatch: Dispatch,
 }

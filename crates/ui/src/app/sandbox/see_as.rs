@@ -9,7 +9,7 @@ use super::cards::card_name;
 use crate::app::state::{Action, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::press;
 
-/// Draws the switch for the card of a process.
+/// Draws the switch, for the popover of a process.
 pub fn see_as_button(page: &Page, run: &Run, dispatch: &Dispatch, id: ProcessId) -> Html {
     let is_seen = page.seen_as(run) == Some(id);
     let (label, next) = match is_seen {

@@ -14,7 +14,7 @@ use crate::app::look::Look;
 use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
 use crate::app::widgets::buttons::button;
 
-/// The most characters of a value. The line has room for more than a card has.
+/// The most characters of a value that the status line shows.
 const SHOWN: usize = 60;
 
 /// Draws the status line.
@@ -77,7 +77,8 @@ fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
         (None, Obstacle::NoAcceptor | Obstacle::TooFewAcceptors { .. }) => "Nothing can be chosen",
         (None, Obstacle::NoProposer | Obstacle::NoProposerUp) => "Nothing can be proposed",
     };
-    // The front page and the first lesson come before the word "quorum".
+    // Avoid the word “quorum” on the front page and for the protocol without ballots, whose readers have not learned it
+    // yet.
     let is_early = page.screen == Screen::Front || !run.scenario().setup.protocol.has_ballots();
     let cause = match obstacle {
         Obstacle::TooFewAcceptors { of: 1, .. } if is_early => {
@@ -95,7 +96,7 @@ fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
 /// Says who leads a replicated log, or which of its slots are chosen.
 fn log_progress(page: &Page, run: &Run, look: &Look, is_blocked: bool) -> Html {
     let cluster = run.cluster();
-    // A violation matters more, and needs the room.
+    // Leave out the progress if a violation is shown, which matters more and needs the room.
     let is_violated =
         !page.follows_notes() && cluster.invariants().any(|(_, failure)| failure.is_some());
     let progress = match run.scenario().setup.workload {
@@ -121,7 +122,8 @@ fn log_progress(page: &Page, run: &Run, look: &Look, is_blocked: bool) -> Html {
     html! { if !progress.is_empty() { <p class="open">{ progress.trim_end() }</p> } }
 }
 
-/// Says which value is chosen, who voted for it, and who has learned it.
+/// Says which value is chosen and who voted for it. Unless another value is chosen too (`has_conflict`), also says who
+/// has learned it.
 fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -> Html {
     let tally = cluster.votes_cast().iter().find(|tally| tally.vote == vote);
     let who = tally.map_or_else(Phrase::default, |tally| match tally.voted_by.len() {
@@ -130,7 +132,8 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -
         _ => look.names.list(&tally.voted_by),
     });
     let value = look.names.value(vote.value);
-    // The cards show the latest votes, which may be from a later ballot.
+    // The acceptors are drawn with their latest votes, which may be from a later ballot. Name that ballot too, so that
+    // the line does not seem to contradict the picture.
     let votes = cluster.votes_cast().iter().map(|tally| tally.vote);
     let later = votes.filter(|other| other.value == vote.value && other.ballot > vote.ballot);
     let again = later
@@ -145,13 +148,13 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -
             { look.phrase(&Phrase(voted(look, vote.ballot))) }
             { again.map(|ballot| look.phrase(&Phrase(vec!["; ".into(), ballot, " carries the same value".into()]))) }
             { ". " }
-            // A violation needs the room.
+            // Leave out the learners if a conflict needs the room.
             if !has_conflict { { knowledge(cluster, look, vote.value) } }
         </p>
     }
 }
 
-/// Draws the banner that lists the broken rules and variants, if any.
+/// Draws the banner that lists the broken rules and the safe variants in use, if any.
 pub fn rules_off(page: &Page) -> Html {
     let setup = &page.scenario().setup;
     let list = |class: &'static str, are_variants: bool| {
@@ -165,7 +168,8 @@ pub fn rules_off(page: &Page) -> Html {
     }
 }
 
-/// Draws the status line for one process's view: whether it can tell that a value is chosen.
+/// Draws the status line while the page shows only what one process knows. For a single value, it says whether the
+/// process can tell that one is chosen.
 fn knowledge_of(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
     if setup.protocol.has_log() {
@@ -209,11 +213,9 @@ fn others(cluster: &Cluster, look: &Look) -> Vec<Html> {
     let first = cluster.chosen().map(|vote| vote.value);
     let quorum = cluster.quorums().votes();
     let tallies = cluster.votes_cast().iter();
-    let others =
-        // The same value may be chosen again in a later ballot, which contradicts nothing.
-        tallies.filter(|tally| {
-            quorum.is_filled_by(&tally.voted_by) && Some(tally.vote.value) != first
-        });
+    // The same value may be chosen again in a later ballot, which contradicts nothing.
+    let others = tallies
+        .filter(|tally| quorum.is_filled_by(&tally.voted_by) && Some(tally.vote.value) != first);
     let says = |tally: &Tally| {
         let mut phrase = vec![look.names.value(tally.vote.value)];
         phrase.push(" is chosen too: ".into());

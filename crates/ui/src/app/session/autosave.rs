@@ -1,4 +1,4 @@
-//! Saves the session a second after a change, and when the page is hidden or left.
+//! Saves the session, which is all of the user's runs, a second after a change, and when the page is hidden or left.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -24,6 +24,7 @@ fn has_failed() -> bool {
 /// tab until the user changes something.
 #[hook]
 pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
+    // `keeps` is set if the URL names nothing to open, so that the page shows the saved session.
     let (on, wanted) = (wanted.keeps, wanted.clone());
     let latest = use_mut_ref(|| Page::clone(page));
     // Save the page as it is when the timer fires, not as it was when the timer started.

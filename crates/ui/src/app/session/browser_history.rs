@@ -26,6 +26,7 @@ impl HistoryEntry {
         }
     }
 
+    /// Encodes the entry as the state of a history entry. The scenario's id comes last, so it may contain spaces.
     fn write(&self) -> JsValue {
         let screen = self.screen.name();
         format!(
@@ -57,8 +58,8 @@ pub fn current_entry() -> Option<HistoryEntry> {
     HistoryEntry::read(&history()?.state().ok()?)
 }
 
-/// Returns a corrected URL if the current one names a challenge that is no longer active. Otherwise the user could copy
-/// and submit the wrong one.
+/// Returns a corrected URL if the current one names a challenge, in its `goal` parameter, that is no longer active.
+/// Otherwise the user could copy and submit the wrong one.
 fn corrected_url(entry: &HistoryEntry) -> Option<String> {
     let location = web_sys::window()?.location();
     let search = location.search().ok()?;
@@ -85,7 +86,7 @@ impl HistoryTracker {
     fn note(&mut self, history: &History, entry: &HistoryEntry) {
         let before = self.entry.replace(entry.clone());
         let arrived = std::mem::take(&mut self.arrived);
-        // The first position describes the entry that the browser has already made.
+        // The first call only fills in the entry that the browser has already made.
         let is_new = before.as_ref().is_some_and(|before| {
             before.screen != entry.screen || before.scenario != entry.scenario
         });

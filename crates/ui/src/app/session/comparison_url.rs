@@ -1,4 +1,5 @@
-//! Builds the URL that reopens a comparison.
+//! Builds the URL that reopens a comparison of two runs: either both runs' share links, or one run and the rule to
+//! compare it with and without.
 
 use crate::app::state::Page;
 use crate::scenario::built_in;

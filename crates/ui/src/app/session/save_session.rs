@@ -1,4 +1,5 @@
-//! Saves the page's session in the browser, and warns the user if that fails or conflicts with another tab.
+//! Saves the page's session, which is all of the user's runs, in the browser. Warns the user if that fails or conflicts
+//! with another tab.
 
 use std::cell::Cell;
 

@@ -16,7 +16,7 @@ use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::dialog::{dialog, loading_placeholder, open};
 
-/// The longest link that every email and chat app accepts, in characters.
+/// The length of a link, in characters, above which some email and chat apps cut it off.
 const COMFORTABLE: usize = 2_000;
 
 /// Draws the dialog and its button.
@@ -121,7 +121,8 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     {
         let (shared, again) = (shared.clone(), again.clone());
-        // Do not copy the link for a narrated run: its author wants the figure, and may have its HTML on the clipboard.
+        // Do not copy the link for a run with the user's notes: its author probably wants to export it as a figure, and
+        // may have that HTML on the clipboard.
         let wants_link = !props.page.is_narrated();
         use_effect_with((), move |()| {
             // Copy at once, because browsers allow that only just after a click.

@@ -1,7 +1,9 @@
-//! Stores the session in the browser's local storage, so that it survives a reload.
+//! Stores the session, which is all of the user's runs, in the browser's local storage, so that it survives a reload.
 //!
 //! Nothing is overwritten. A session that cannot be read, or that another tab has saved in the meantime, is moved to
 //! another key. The library lists those as recovered sessions.
+//!
+//! A saved session may have at most `KEPT` bytes, and its `work`, the cost of replaying it, at most `KEPT_EVENTS`.
 
 use std::cell::RefCell;
 
@@ -39,6 +41,7 @@ fn merge_other_tabs() {
             }
         }
         session.show(shown);
+        // Leave half of the limit for new work.
         (session.work() < KEPT_EVENTS / 2).then(|| session.save())
     };
     for name in sessions_of_other_tabs() {
@@ -165,7 +168,7 @@ pub fn save_session(text: String) -> Saved {
     if !write(SESSION, &text) {
         return Saved::No;
     }
-    // Another tab may have moved this page's previous session aside, which the new one supersedes.
+    // Another tab may have moved this page's previous session aside. The new one supersedes that copy.
     for name in sessions_of_other_tabs() {
         if read(&name).is_some_and(|aside| is_last(&aside)) {
             delete(&name);

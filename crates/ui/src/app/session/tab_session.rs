@@ -1,4 +1,5 @@
-//! Saves the session for one tab, so that a reload restores it even when the URL names a scenario or link.
+//! Saves the session, which is all of the user's runs, for one tab. A reload then restores it even when the URL names a
+//! scenario or a share link.
 
 use web_sys::Storage;
 
@@ -9,8 +10,11 @@ use crate::app::browser::dom::{get, is_framed, number};
 use crate::app::browser::storage::tab_storage;
 use crate::app::state::Page;
 
+/// The storage key of the tab's session.
 const KEY: &str = "paxos-tab-session";
+/// The storage key of the fingerprint of what this tab last saved in local storage.
 const OWN: &str = "paxos-tab-saved";
+/// The storage key of the values that are typed but not proposed.
 const DRAFTS: &str = "paxos-tab-drafts";
 /// The value of `performance.navigation.type` after a reload.
 const RELOAD: f64 = 1.0;
@@ -25,7 +29,7 @@ pub fn save(page: &Page, scenario: &str, has_link: bool) {
         return;
     };
     let session = page.session.borrow();
-    // If storage is full, a reload shows what the URL names.
+    // Remove the old session first, so that if storage is full, a reload shows what the URL names.
     let _ = storage.remove_item(KEY);
     if page.has_left_url(scenario, has_link) {
         let _ = storage.set_item(OWN, &last_fingerprint());

@@ -15,8 +15,8 @@ use crate::app::stage::Stage;
 use crate::app::state::Page;
 use crate::scenario::first;
 
-/// Returns and resets the processes that the user has clicked in the still picture, and moves the focus to the live
-/// stage.
+/// Returns the names of the processes that the user has clicked in the still picture of `index.html`, and unchecks
+/// them. If one of them has the keyboard focus, moves it to the same process in the running cluster.
 fn take_clicked() -> Vec<String> {
     if let Some(name) =
         find::<Element>(".idle :focus-visible").and_then(|it| it.get_attribute("value"))
@@ -36,7 +36,7 @@ fn take_clicked() -> Vec<String> {
         .collect()
 }
 
-/// The front page's stage and its status line.
+/// The front page's running cluster and its status line.
 #[component]
 pub fn Demo() -> Html {
     let page = use_reducer_eq(|| Page::demo(&take_clicked(), prefers_reduced_motion));

@@ -78,8 +78,8 @@ fn show_progress() {
     }
 }
 
-/// Shows the front page if `seen`, and handles its buttons. Returns the live cluster that replaces its picture once the
-/// user has clicked a process there.
+/// Shows the front page if `seen`, and handles its buttons. Returns the running cluster that replaces its still picture
+/// once the user has clicked a process there.
 #[hook]
 pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
     let is_touched = use_state_eq(|| false);

@@ -1,4 +1,4 @@
-//! The header above the stage: the sandbox's toolbar, or a smaller header during a lesson.
+//! The page's header: the sandbox's toolbar, or a smaller header during a lesson.
 
 use yew::prelude::*;
 
@@ -48,6 +48,7 @@ pub fn header(
 ) -> Html {
     let is_playing = page.time.mode.is_playing() && page.dialog.is_none();
     let has_chaos = page.has_chaos(page.session.borrow().run());
+    // During playback, leave out the revision, which changes with every event.
     let inputs = (
         (!is_playing).then_some(page.revision),
         page.user_actions,

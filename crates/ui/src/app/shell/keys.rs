@@ -81,7 +81,7 @@ pub fn use_keys(page: &UseReducerHandle<Page>) {
 fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     let inside = |selector: &str| closest(event, selector).is_some();
     let command = event.ctrl_key() || event.meta_key();
-    // Alt combinations belong to the browser and the system, and keys in a field or dialog belong to that.
+    // Alt combinations belong to the browser and the system, and keys in a field or a dialog belong to that element.
     if event.alt_key()
         || inside("input:not([type=checkbox], .position, .steps *), textarea, dialog, .cm-editor")
         // A closed dropdown has no use for Escape, and an open one does not pass it on.
@@ -94,8 +94,8 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
         return;
     }
     let page = latest.borrow();
-    // An embed without controls obeys only its host page. Both send the same actions, so keys must be ignored
-    // here.
+    // An embedded page without controls obeys only the page around it. That page sends the same actions as keys do, so
+    // the reducer cannot tell them apart, and keys must be ignored here.
     if page.embed == Some(Controls::None) {
         return;
     }
@@ -129,6 +129,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
         return;
     };
     event.prevent_default();
+    // Move the focus to what the key opens or adds.
     match key.as_str() {
         "x" => focus_soon(".sides button"),
         "o" if page.is_sandbox() && page.profile().offers(Roles::PROPOSER) => {
@@ -221,7 +222,7 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         "-" | "−" => zoom(page, 1.0 / ZOOM_STEP),
         // The zoom is clamped, so a tiny factor shows everything.
         "0" => zoom(page, 0.01),
-        // A late or repeated answer must not open a panel.
+        // A late or repeated answer to a quiz question must not open a panel.
         "1" | "2" | "3" | "4" if page.teaching.asked.is_some() => return None,
         "1" => Action::View(ViewAction::ShowTab(Tab::Events)),
         "2" => Action::View(ViewAction::ShowTab(Tab::Mutations)),

@@ -1,4 +1,5 @@
-//! The startup code and hooks that the playground's and the embed's root components share.
+//! The startup code and hooks that the two root components share: that of the full playground, and that of an *embed*,
+//! which is the page inside a frame of another site.
 
 use std::rc::Rc;
 
@@ -28,7 +29,7 @@ pub fn start<Root: BaseComponent<Properties = AppProps>>() {
     if wanted.embed.is_some() {
         place.set_class_name("embedded");
     } else {
-        // Comparisons and presentations have no theme button.
+        // Apply the theme here, because comparisons and presentations have no theme button to do so.
         theme::show(theme::initial(wanted.theme));
     }
     let props = AppProps {
@@ -75,12 +76,12 @@ pub struct AppProps {
     pub wanted: Rc<Wanted>,
 }
 
-/// Markup that only one of the two builds has.
+/// Markup that only one of the two builds has: that for the built-in protocols, or that for users' programs.
 #[derive(Default)]
 pub struct Extras {
-    /// Goes before the stage, except in a presentation.
+    /// Goes before the picture of the cluster, except in a presentation.
     pub before: Html,
-    /// Goes after the stage, except in an embed.
+    /// Goes after the picture of the cluster, except in an embed.
     pub after: Html,
 }
 
@@ -89,7 +90,7 @@ pub struct Extras {
 pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     let painter = use_memo((), |()| Painter::default());
     let dispatch = page.dispatcher();
-    // A comparison runs the clock for its own two stages.
+    // A comparison of two runs has its own clock.
     use_clock(
         page.side_by_side().is_none().then_some(&**page),
         &dispatch,
@@ -107,7 +108,8 @@ pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     ByAddress(painter)
 }
 
-/// Mirrors the page's state in attributes of the root element, for tests and host pages.
+/// Mirrors the page's state in attributes of the root element, for tests and embedding pages. `data-beat` is the index
+/// of the lesson's shown note.
 #[hook]
 fn use_root_attributes(page: &Page) {
     let [chosen, learned] = page.decided();

@@ -1,4 +1,7 @@
 //! The root component of the full playground, and the layout of its screens.
+//!
+//! The *stage* is the picture of the cluster. A *card* here is a box in the column beside it, for a lesson, a challenge
+//! or a trace. An *embed* is this page inside a frame of another site, the *host page*.
 
 use yew::prelude::*;
 
@@ -97,7 +100,7 @@ fn App(props: &AppProps) -> Html {
                         <NextActions page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
                     }
                     if snapshot.shows_diagram() { { timeline } }
-                    // A lesson has Play on its card.
+                    // A lesson has its own Play button on its card.
                     if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
                 { side(&snapshot, &dispatch, &panel) }
@@ -118,7 +121,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
         panel.is(Panel::Details)
     };
     let is_editing = builds && page.notes.is_editing;
-    // An own narration gets a card even without shown notes, to warn when its notes have lost their events.
+    // The user's own notes get a card even if none is shown, to warn when their events no longer happen.
     let has_card = page.challenge.is_some()
         || is_editing
         || page.shows_notes()
@@ -134,7 +137,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     }
     let shows_notes = match page.is_narrated() {
         true => has_card,
-        // A trace's result card already has the text of its note.
+        // The card with a trace's validation result already has the text of its note.
         false => page
             .validation()
             .is_none_or(|trace| trace.scenario.is_none()),

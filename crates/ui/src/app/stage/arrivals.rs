@@ -1,4 +1,5 @@
-//! Animates a message to its recipient in manual delivery, where no virtual time passes.
+//! Animates a message to its recipient in manual delivery, in which the user delivers each message and no virtual time
+//! passes.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;

@@ -1,5 +1,8 @@
-//! Gestures on the stage other than dragging a process: panning, pinching, drawing a partition line, and clicking or
-//! flicking a message or link.
+//! Gestures on the *stage*, the picture of the cluster, other than dragging a process: panning, pinching, drawing a
+//! partition line, and clicking or flicking a message or network link.
+//!
+//! To *flick* a message is to drag it away, which drops it in manual delivery. A *card* is the popover of the selected
+//! item. `Frame::parts` converts pixels to fractions of the stage's size.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -33,7 +36,7 @@ const LONG: u32 = 550;
 /// The state of the gesture in progress.
 #[derive(Default)]
 struct Gesture {
-    /// The pointers that are down, and where they are.
+    /// The pointers that are down, by id, and where they are.
     pointers: Vec<(i32, Point)>,
     /// Where the first pointer went down.
     origin: Option<Point>,
@@ -202,7 +205,7 @@ impl Stage {
         }
         let other = gesture.pointers.iter().find(|&&(known, _)| known != id);
         let view = self.moved((before, at), other.map(|&(_, other)| other));
-        // At the edge of the plane the view does not change, so skip the rendering.
+        // At the edge of the pannable area the view does not change, so skip the rendering.
         if view != self.frame.view {
             self.dispatch
                 .dispatch(Action::View(ViewAction::SetView(view)));
@@ -244,6 +247,7 @@ impl Stage {
             (Some(line), true) => {
                 partition(&self.positions.figures(self.frame), line, &self.dispatch)
             }
+            // A click with the partition tool picks the process under it.
             (Some((at, _)), false) => {
                 let finger = Area { at, w: 4.0, h: 4.0 };
                 let mut figures = self.positions.figures(self.frame).into_iter();
@@ -252,6 +256,7 @@ impl Stage {
                     hit.map(|(id, _)| StageItem::Process(id)),
                 )));
             }
+            // In manual delivery, a click delivers the message or with Alt duplicates it, and a flick drops it.
             (None, moved) if ended.flicked.is_some() => match ended.item {
                 Some(StageItem::Message(id)) if !moved || far > FLICK => {
                     let message = Selector::Id(id);
@@ -294,6 +299,7 @@ impl Stage {
     /// Returns the message or link under the pointer. A message lies on its link, and wins over it.
     fn item(&self, event: &MouseEvent) -> Option<StageItem> {
         let flight = self.flight(event).and_then(|flight| message(&flight));
+        // With many messages, most have no node of their own: they are drawn together in the `swarm` layer.
         let marker = || {
             closest(event, ".swarm")?;
             let marker_batch = self.painter.marker_batch.borrow();
@@ -356,6 +362,7 @@ fn partition(
     (from, to): (Point, Point),
     dispatch: &Dispatch,
 ) {
+    // The sign of the cross product tells which side of the line a point is on.
     let left = |point: &Point| {
         (to.x - from.x) * (point.y - from.y) - (to.y - from.y) * (point.x - from.x) > 0.0
     };

@@ -1,5 +1,5 @@
-//! The part of the stage that works for any described protocol: draws a scene's layers, and passes its messages to the
-//! painter.
+//! The part of the stage, which is the picture of the cluster, that works for any protocol. It draws the layers of a
+//! `Scene`, and passes the scene's messages to the `Painter`, which moves them in each frame without Yew.
 
 use std::rc::Rc;
 
@@ -35,7 +35,7 @@ pub struct Motion {
     pub retries: Vec<(Area, f64)>,
     /// The virtual time on screen.
     pub instant: f64,
-    /// Whether messages stay at their resting places.
+    /// Whether messages stay at their resting places, where they can be read, as they do while paused.
     pub is_still: bool,
     /// `Some` while a single step is animated, with the time of its event if there is one.
     pub step: Option<Option<f64>>,
@@ -104,8 +104,10 @@ pub fn use_layers(
     layers
 }
 
+/// Hands the messages and timers to the painter, and draws the first frame.
 fn paint(painter: &Painter, motion: Motion, surroundings: Surroundings) {
     arrivals::fly(painter, &motion.delivered);
+    // During playback, messages without a label are drawn together as a few paths, instead of a node each.
     let batches = !motion.is_still && motion.step.is_none();
     let (mut nodes, mut markers) = (Vec::new(), Vec::new());
     for flight in motion.flights {

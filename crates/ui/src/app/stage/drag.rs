@@ -1,4 +1,8 @@
-//! Dragging a process. The stage shows it under the pointer at once, but the page changes only when it is dropped.
+//! Dragging a process on the *stage*, the picture of the cluster. The stage shows the process under the pointer at
+//! once, but the page's state changes only when it is dropped.
+//!
+//! A `Place` is a position that is independent of the stage's size, and a `Frame` maps places to pixels. A *figure* is
+//! the center and shape of a drawn process.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -84,7 +88,7 @@ pub(super) fn use_drag(svg: &NodeRef, frame: Frame, dispatch: &Dispatch) -> Drag
 }
 
 /// Keeps a finger that drags a process from scrolling the page. The style sheet says so too, but Chromium ignores that
-/// for SVG elements that have moved. In an embed, a finger scrolls the host page instead.
+/// for SVG elements that have moved. In an embedded page (`.figure`), a finger scrolls the page around it instead.
 #[hook]
 fn use_scroll_lock(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
     let (svg, drag) = (svg.clone(), drag.clone());

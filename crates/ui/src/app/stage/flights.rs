@@ -1,4 +1,5 @@
-//! Creates the DOM nodes of the messages in flight. The painter moves them, so nothing here depends on the time.
+//! Creates the DOM nodes of the messages in flight. The `Painter` moves them in each frame, so nothing here depends on
+//! the time.
 
 use std::rc::Rc;
 
@@ -24,7 +25,7 @@ use crate::view::style::Style;
 use super::background::message;
 
 /// The most messages that are drawn and listed; those that arrive next are preferred. With more nodes the page barely
-/// moves. A program can flood the network by mistake, and drawing all of that would stall the editor.
+/// moves. The limit is lower for users' programs, which can flood the network by mistake and would stall the editor.
 pub const MOST: usize = if crate::PROGRAMS { 200 } else { 2_000 };
 
 /// Adds the page's selection, dimming and accessible names to the messages of a scene, which are sorted by id.
@@ -36,11 +37,13 @@ pub fn on_page(
     let session = page.session.borrow();
     let about = page.spotlight(session.run());
     let crowded = all.len() > CROWD;
+    // Whether the messages can be focused with the keyboard.
     let is_offered = page.time.mode.is_still()
         && !crowded
         && !page.teaching.presents
         && page.embed != Some(Controls::None);
     let is_manual = moment.cluster.is_in_hand();
+    // The full messages, also sorted by id, so that one pass finds them all. Skip them if they are not needed.
     let mut envelopes = moment
         .cluster
         .by_number(if is_offered || is_manual { MOST } else { 0 })
@@ -50,6 +53,7 @@ pub fn on_page(
         let envelope = envelopes.find(|its| its.id == id);
         let mut appearance = Appearance::of(&trajectory, trajectory.labelled || !crowded);
         appearance.is_selected = page.stage.selected == Some(StageItem::Message(id));
+        // In manual delivery every message waits, so mark as held only those that playback holds back.
         if is_manual {
             appearance.is_held = envelope
                 .zip(page.held_back())
@@ -87,7 +91,7 @@ pub fn draw(painter: &Painter, flights: &[Flight]) {
         let is_hidden = flights.iter().all(|flight| flight.says.is_none());
         let hidden = if is_hidden { "true" } else { "false" };
         if layer.get_attribute("aria-hidden").as_deref() != Some(hidden) {
-            // The focus must leave a message before that is hidden from screen readers.
+            // The focus must leave a message before its layer is hidden from screen readers.
             if is_hidden && layer.matches(":focus-within") == Ok(true) {
                 focus_stage();
             }
@@ -119,8 +123,8 @@ pub fn draw(painter: &Painter, flights: &[Flight]) {
     }
 }
 
-/// Returns the handler for the pointer entering (`on`) or leaving a message. Playback waits for a click, and the
-/// diagram highlights the message.
+/// Returns the handler for the pointer entering (`on`) or leaving a message. Playback waits a moment so that the user
+/// can click it, and the space-time diagram highlights it.
 pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
     let painter = painter.clone();
     Callback::from(move |event: PointerEvent| {
@@ -136,7 +140,7 @@ pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
     })
 }
 
-/// Returns the key handler with which Enter or Space opens the card of the focused message.
+/// Returns the key handler with which Enter or Space selects the focused message and opens its popover.
 pub fn keys(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: KeyboardEvent| {
@@ -165,6 +169,7 @@ fn node(
         .ok()?;
     node.last_element_child()?
         .set_text_content(Some(&trajectory.label.to_string()));
+    // Turn each part after the touch target in the direction of flight.
     let mut part = node.first_element_child()?;
     for heading in appearance.headings(trajectory.way) {
         part = part.next_element_sibling()?;

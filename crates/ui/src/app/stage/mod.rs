@@ -1,4 +1,9 @@
-//! The stage: an SVG picture of the processes, their links, and the messages in flight.
+//! The stage: an SVG picture of the processes, their network links, and the messages in flight.
+//!
+//! `view::scene` lays out the picture, and this component adds the page's controls and gestures. The *painter* moves
+//! the messages' DOM nodes in each frame, without Yew. A *card* is the popover of the selected process, message or
+//! network link. A `Place` is a position on the *plane*, independent of the stage's size, and a `Frame` maps places to
+//! pixels. `is_in_hand` means manual delivery.
 
 mod arrivals;
 mod background;
@@ -56,7 +61,7 @@ pub struct StageProps {
     pub dispatch: Dispatch,
     /// The SVG element, whose position on the screen other components need.
     pub svg: NodeRef,
-    /// A message to draw again, even if it is no longer in flight.
+    /// A past message to draw again, because the user points at its cell in the ballot table.
     #[prop_or_default]
     pub recalled: Option<Envelope>,
 }
@@ -80,6 +85,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     let seen_as = page.seen_as(run);
+    // If the user asked to see only what one process knows, draw the cluster as that process knows it.
     let known = seen_as.map(|id| run.known_by(id));
     let setup = &run.scenario().setup;
     let cluster = known.as_ref().unwrap_or(run.cluster());
@@ -98,7 +104,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let mut scene = stage
         .borrow_mut()
         .scene(&moment, placement, focus(page, page.spotlight(run)));
-    // Each overlay avoids the areas that the earlier ones have taken.
+    // Each overlay avoids the areas that are already `written` on, and then adds its own.
     let retries = overlays::timers(page, cluster, frame, figures, &scene.written);
     scene.written.extend(retries.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, figures, &scene.written);
@@ -277,7 +283,7 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
         } else {
             NUDGE
         };
-        // Move in pixels, because the plane may be rotated and the process should follow the arrow.
+        // Move in pixels, because on an upright stage the plane is rotated, and the process should follow the arrow.
         let shifted = |dx: f64, dy: f64| {
             let Point { x, y } = frame.point(place);
             let there = Point {

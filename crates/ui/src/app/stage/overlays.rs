@@ -1,4 +1,7 @@
-//! What the page adds to a scene: value fields and retry timers.
+//! What the page adds to the picture of the cluster: input fields for values, and retry timers.
+//!
+//! Where there is room, a process is drawn as a *card*: a box with a *slot* for each of its variables. An `Area` is a
+//! center with half a width and half a height.
 
 use yew::prelude::*;
 
@@ -53,6 +56,7 @@ pub(super) fn fields(
             h: slot.area.h * cards.scale,
         };
         area.is_inside((frame.width, frame.height)).then_some(())?;
+        // The field is positioned from the lower left corner.
         area.at.y -= frame.height;
         let is_idle = slot.tint == Tint::Nobody && cluster.planned_value(id).is_none();
         Some(html! {
@@ -63,7 +67,8 @@ pub(super) fn fields(
     cluster.processes().filter_map(field).collect()
 }
 
-/// Returns the area of each running retry timer's text, and its due time.
+/// Returns the area of each running retry timer's text, and its due time. `written` has the areas to avoid. No timers
+/// are shown outside the sandbox, in a large cluster without captions, or for servers in a circle.
 pub(super) fn timers(
     page: &Page,
     cluster: &Cluster,

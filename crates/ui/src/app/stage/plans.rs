@@ -1,4 +1,5 @@
-//! Shows the script's upcoming commands: as a label at the affected process, and as a list.
+//! Shows the upcoming commands of the scenario's script: as a label at the affected process, and as a list.
+//! `is_in_hand` means manual delivery, in which the user triggers each command.
 
 use yew::prelude::*;
 
@@ -39,8 +40,8 @@ pub struct Plan {
     pub area: Area,
 }
 
-/// Returns a label for each process's next command, if it fits without covering anything `written`. The Messages tab
-/// lists all commands. A lesson has no labels, because its notes say what comes.
+/// Returns a label for each process's next command, if it fits without covering a process or an area in `written`. The
+/// Messages tab lists all commands. A lesson has no labels, because its notes say what comes.
 pub fn plans(
     page: &Page,
     run: &Run,
@@ -61,7 +62,7 @@ pub fn plans(
         let Some(process) = command.process().filter(|_| entry.is_some()) else {
             continue;
         };
-        // A value that is typed is about to replace the script's.
+        // Label only a process's first command, and none if a typed value is about to replace the script's.
         if !known.insert(process) || !page.draft(process).is_empty() {
             continue;
         }
@@ -138,7 +139,7 @@ pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
                 dispatch.dispatch(action.clone());
             }
         });
-        // Otherwise the stage would capture the pointer and swallow the click.
+        // Otherwise the SVG element around the label would capture the pointer and swallow the click.
         let onpointerdown = Callback::from(|event: PointerEvent| event.stop_propagation());
         html! {
             <g key={name.clone()} class="plan" role="button" tabindex="0" data-plan={setup.spec(process).name.to_string()}

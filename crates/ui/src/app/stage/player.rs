@@ -1,4 +1,5 @@
-//! Plays a run of any described protocol on the stage, without the rest of the playground.
+//! A small standalone player, which draws and plays a run of any protocol that implements `Described`, without the rest
+//! of the playground.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -73,6 +74,7 @@ impl<P: Described> Shown<P> {
     fn advance(&self, passed: f64) -> bool {
         let mut run = self.run.borrow_mut();
         let Some(due) = run.next_due() else {
+            // Nothing is left to happen, so stop. That is a change if playback was running.
             return self.is_playing.replace(false);
         };
         let instant = self.instant.get() + passed * pace_until(&run, &|| Some(due));

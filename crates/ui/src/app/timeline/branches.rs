@@ -1,4 +1,5 @@
-//! The controls for a run's branches: a small tree, and buttons to switch, rename, delete and compare them.
+//! The controls for a run's branches: a small tree, and buttons to switch, rename, delete and compare them. A command
+//! given in the past opens a new *branch* of the run.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -13,7 +14,7 @@ use crate::view::title::of_branch as name;
 
 /// The height of a branch in the tree, in pixels.
 pub const ROW: f64 = 6.0;
-/// The most branches in the tree. Every branch has a button.
+/// The most branches that the tree draws. The others still have buttons.
 pub const DRAWN: usize = 6;
 
 /// Returns the number of rows that the tree needs.

@@ -1,4 +1,5 @@
-//! What the page adds to the diagram: cached paths for long runs, the time axis, and highlights.
+//! What the page adds to the space-time diagram: cached paths for long runs, the time axis, and highlights. Each
+//! process has a lane, and each message is a `Stroke`, a line between two lanes.
 
 use std::rc::Rc;
 
@@ -69,7 +70,8 @@ pub fn ticks(scale: &TimeScale, bottom: f64) -> Html {
         .collect()
 }
 
-/// Highlights the message under the pointer. With `why`, also highlights its causal past, or that of the last event.
+/// Highlights the message under the pointer (`lit`). With `why`, also highlights the messages that led to it, or
+/// without one, to the last event.
 pub fn highlighted(run: &Run, diagram: &Diagram, lit: Option<&Stroke>, why: bool) -> Html {
     let led = why.then(|| match lit {
         Some(stroke) => past(diagram.strokes(), stroke.from, stroke.sent),
@@ -89,11 +91,11 @@ pub fn highlighted(run: &Run, diagram: &Diagram, lit: Option<&Stroke>, why: bool
 /// Returns the messages in the causal past of the last event at a process.
 fn led_to_last<'a>(run: &Run, diagram: &'a Diagram) -> Vec<&'a Stroke> {
     let events = run.events();
+    // Not every event belongs to a process.
     let last = events
         .iter()
         .enumerate()
         .rev()
-        // Not every event belongs to a process.
         .find_map(|(index, event)| Some((process_of(event)?, index)));
     last.map_or_else(Vec::new, |(process, event)| {
         past(diagram.strokes(), process, event)
@@ -110,10 +112,10 @@ fn process_of(event: &Event) -> Option<ProcessId> {
 
 /// Returns the line of the message with this id, if it is in the diagram.
 pub fn find(diagram: &Diagram, id: MessageId) -> Option<&Stroke> {
+    // Search from the end, because it is usually one of the latest.
     diagram
         .strokes()
         .iter()
-        // It is usually one of the latest.
         .rev()
         .find(|stroke| stroke.id == id)
 }

@@ -1,4 +1,7 @@
 //! Gestures on the space-time diagram: seeking, scrolling, zooming, and dragging an arrival to delay it.
+//!
+//! Each process has a lane, and each message is a `Stroke`, a line between two lanes. The scale's `across` is in pixels
+//! per millisecond, and its `down` in pixels per lane.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -43,8 +46,9 @@ pub(super) struct Gestures {
     pub(super) scale: TimeScale,
     pub(super) lanes: usize,
     pub(super) filter: Filter,
-    /// The index of the event after the cursor. `count` is the number of recorded events.
+    /// The index of the event after the cursor.
     pub(super) next: usize,
+    /// The number of recorded events.
     pub(super) count: usize,
     /// The message that the user points at.
     pub(super) lit: UseStateHandle<Option<MessageId>>,
@@ -71,7 +75,7 @@ impl Gestures {
             None => TimeAction::Seek(Millis(self.scale.time(at.x) as u64)),
         };
         self.dispatch.dispatch(Action::Time(action));
-        // A click on the middle of a message's line also opens its card, since it is in flight at that time.
+        // A click on the middle of a message's line also selects the message, since it is in flight at that time.
         let message = self.message(at).filter(|_| near && found.is_none());
         if let Some(message) = message {
             let item = Some(StageItem::Message(message));
@@ -178,7 +182,7 @@ impl Gestures {
         nearest(shown, &self.scale, at, REACH).map(|stroke| stroke.id)
     }
 
-    /// Highlights a message, both here and on the stage.
+    /// Highlights a message, both here and in the picture of the cluster.
     fn light(&self, message: Option<MessageId>) {
         if *self.lit != message {
             self.lit.set(message);
@@ -205,7 +209,7 @@ impl Gestures {
             let action = match event.key().as_str() {
                 "ArrowLeft" | "ArrowDown" => TimeAction::StepBack,
                 "ArrowRight" | "ArrowUp" if next < count => TimeAction::SeekEvent(next),
-                // Move by ten events, of which `next` is the first.
+                // Move by ten events. `SeekEvent` goes to just after an event, and the current one is `next - 1`.
                 "PageUp" if next < count => TimeAction::SeekEvent(next + 9),
                 "PageDown" if next > 10 => TimeAction::SeekEvent(next - 11),
                 "PageDown" | "Home" => TimeAction::Seek(Millis(0)),

@@ -1,4 +1,5 @@
-//! The static parts of the diagram: its lanes, their names, and the options of the message filter.
+//! The static parts of the space-time diagram: a lane for each process, their names, and the options of the message
+//! filter.
 
 use std::rc::Rc;
 
@@ -16,13 +17,14 @@ use crate::view::time_scale::TimeScale;
 /// The most processes that the filter offers.
 const LISTED: usize = 40;
 
-/// The number of log slots that the filter offers.
+/// The number of slots of a replicated log that the filter offers.
 const SLOTS: u32 = 12;
 
 /// The option value that shows all messages.
 pub(super) const ALL: &str = "a";
 
-/// Parses the value of a filter option. Falls back to all messages if its process no longer exists.
+/// Parses the value of a filter option: `s` and a slot, `b` and a proposer for its ballots, or `p` and a process for
+/// its messages. Falls back to all messages if that process no longer exists.
 pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
     let (kind, name) = chosen.split_at_checked(1).unwrap_or_default();
     if let ("s", Ok(slot)) = (kind, name.parse()) {

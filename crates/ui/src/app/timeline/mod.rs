@@ -1,4 +1,5 @@
-//! The space-time diagram below the stage, with its time cursor and the run's branches.
+//! The space-time diagram below the cluster, with its time cursor and the run's branches. The *space-time diagram* has
+//! a lane for each process and a stroke for each message.
 
 mod branches;
 mod drawing;

@@ -1,4 +1,7 @@
 //! The panel with the space-time diagram, which shows the current moment and lets the user seek.
+//!
+//! Time runs to the right. Each process has a *lane*, and each message is a `Stroke`, a line between two lanes. The
+//! *stage* is the picture of the cluster. The `Painter` moves the diagram's cursor in each frame.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -247,7 +250,8 @@ fn cycle_marker((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize)
     }
 }
 
-/// Draws the lanes with all events, and the cursor. The whole picture acts as a slider.
+/// Draws the lanes with all events, and the cursor. The whole picture acts as a slider. `why` highlights the messages
+/// that led to an event, and `cycle` is the time range of a livelock.
 fn picture(
     run: &Run,
     instant: f64,
@@ -270,6 +274,7 @@ fn picture(
     let diagram = &window.diagram;
     let names = Names::new(setup, run.cluster()).knowing(run.values());
     let marks = diagram.all_marks().iter().copied();
+    // If the run replays the user's trace, also mark the line that violates Paxos.
     let marks = marks.chain(run.built_in().and_then(wrong_line).map(|wrong| wrong.mark));
     let strip = Strip::new(
         names,

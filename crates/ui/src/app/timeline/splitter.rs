@@ -1,4 +1,5 @@
-//! The splitter between the stage and the diagram, which resizes the diagram by dragging or with the arrow keys.
+//! The splitter between the cluster and the space-time diagram, which resizes the diagram by dragging or with the arrow
+//! keys.
 
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

@@ -1,4 +1,4 @@
-//! The time range that the diagram shows, and its cached drawing.
+//! The time range that the space-time diagram shows, and its cached drawing. A run's `beats` are its notes.
 
 use yew::prelude::*;
 
@@ -9,9 +9,11 @@ use crate::view::geometry::within;
 
 use super::drawing::Chunks;
 
-/// The initial span of a run without notes, and the bounds of that of a run with notes, in milliseconds.
+/// The initial span of a run without notes, in milliseconds.
 const SPAN: f64 = 600.0;
+/// The shortest initial span of a run with notes.
 const LEAST: f64 = 240.0;
+/// The longest initial span of a run with notes.
 const MOST: f64 = 900.0;
 /// The shortest and longest span to which the user can zoom.
 const SPANS: (f64, f64) = (8.0, 1e7);
@@ -130,7 +132,7 @@ const ACTS: f64 = 12.0;
 /// Returns the default span of a run: up to its last note, as far as that stays readable.
 fn span(run: &Run) -> f64 {
     if run.cluster().is_in_hand() {
-        // Leave room for the next action.
+        // In manual delivery, time counts the actions. Leave room for the next one.
         return within(run.end().time.0 as f64 + 2.0, ACTS, 3.0 * ACTS);
     }
     let last = run.beats().last();

@@ -1,4 +1,5 @@
-//! The palette, which adds a process on a click or a key, or by dragging it onto the stage.
+//! The palette, which adds a process on a click or a key, or by dragging it onto the *stage*, the picture of the
+//! cluster.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -125,6 +126,7 @@ pub fn Palette(props: &PaletteProps) -> Html {
         let onclick = {
             let handlers = handlers.clone();
             Callback::from(move |event: MouseEvent| {
+                // A click with `detail` 0 comes from a key, so it cannot be the end of a drag.
                 if !handlers.dropped.replace(false) || event.detail() == 0 {
                     handlers.add(roles, None);
                 }

@@ -37,7 +37,7 @@ pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
             Tool::Partition
         };
         Callback::from(move |event: MouseEvent| {
-            // A keyboard user cannot draw a line, so focus the buttons that pick a side.
+            // A keyboard user, whose click has `detail` 0, cannot draw a line, so focus the buttons that pick a side.
             if event.detail() == 0 {
                 focus_soon(".sides button");
             }

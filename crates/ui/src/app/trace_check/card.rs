@@ -1,4 +1,5 @@
-//! The progress notice and the result card of trace validation.
+//! The progress notice and the result card of trace validation. A *trace* is a file of events from the user's own Paxos
+//! implementation. If possible it is replayed as a run, on the *stage*, the picture of the cluster.
 
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -17,6 +18,7 @@ use crate::view::pseudocode;
 
 use crate::app::import::validator::stop;
 
+/// Returns the click handler that stops the validation and closes its notice or result.
 fn close(dispatch: &Dispatch) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_: MouseEvent| {
@@ -41,7 +43,7 @@ pub fn reading(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the validation result, if the shown run belongs to a trace.
+/// Draws the validation result, unless the trace has a replay and another run is shown.
 pub fn trace_card(page: &Page, dispatch: &Dispatch) -> Html {
     let Some(validation) = page.validation() else {
         return back_to_trace(page, dispatch);
@@ -83,6 +85,7 @@ fn why(validation: &Validation, dispatch: &Dispatch) -> Html {
     let is_one = validation.scenario.is_some();
     let roles = pseudocode::of(ProtocolName::Paxos).into_iter();
     let mut lines = roles.flat_map(|(_, lines)| lines);
+    // Like the Rules tab, name the violated line of the pseudocode only for a trace that can be replayed.
     let rule = validation.rule.as_deref().filter(|_| is_one);
     let line = rule.and_then(|rule| lines.find(|line| line.id == rule));
     let soft = |text: &String| html! { <p class="soft">{ visible(text) }</p> };

@@ -1,4 +1,5 @@
-//! The dialog in which the user pastes a trace or chooses its files.
+//! The dialog in which the user pastes a trace or chooses its files, to have it validated. A *trace* is a file of
+//! events from the user's own Paxos implementation.
 
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

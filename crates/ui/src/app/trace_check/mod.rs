@@ -1,4 +1,5 @@
-//! Trace validation ("Check your implementation"): the dialog that takes a trace, and the card with the result.
+//! Trace validation ("Check your implementation"): the dialog that takes a trace, and the box with the result. A
+//! *trace* is a file of events from the user's own Paxos implementation.
 
 mod card;
 mod dialog;

@@ -108,6 +108,7 @@ struct WithButtonProps {
     dispatch: Dispatch,
 }
 
+/// A `dialog` element, preceded by the button that opens it.
 #[component]
 fn WithButton(props: &WithButtonProps) -> Html {
     let dialog = props.dialog;

@@ -18,6 +18,7 @@ pub fn markup(element: &Element) -> Html {
     nodes.into_iter().collect()
 }
 
+/// Appends an element's markup to `nodes`. An element without a tag stands for only its text and its children.
 fn flatten(element: &Element, nodes: &mut Vec<Html>) {
     if !element.tag.is_empty() {
         let mut tag = VTag::new(element.tag);

@@ -1,4 +1,6 @@
-//! The actions of the code editor and of the workers.
+//! The actions of the code editor, and of the workers that run and check the user's JavaScript program.
+//!
+//! A *document* is a program with its runs. The checks run in *stages*, each of which is one *job* for a worker.
 
 use std::rc::Rc;
 
@@ -12,7 +14,7 @@ use crate::base::ProcessId;
 pub enum CodeAction {
     /// Shows a document, and plays its run if the flag is `true`.
     Open(Rc<Document>, bool),
-    /// The user has changed the code, perhaps through Undo or Redo.
+    /// The user has changed the code to this text. The `Rewind` is set if that was through Undo or Redo.
     Edited(Rc<str>, Option<Rewind>),
     /// Reports what the code editor's own history holds, after Undo or Redo, or after a document is opened.
     #[allow(missing_docs)]
@@ -29,7 +31,7 @@ pub enum CodeAction {
     SetCrash(bool),
     /// Plays the counterexample of the check stage with this index.
     Play(usize),
-    /// Shows the program beside the other program of its pair.
+    /// Shows the program beside the other program of its pair, after this change to their script.
     Pair(PairAction),
     /// Shows or hides the code.
     Show(bool),
@@ -37,7 +39,7 @@ pub enum CodeAction {
     Request(Request),
     /// Makes the document the user's own, with this id and title.
     Name(String, String),
-    /// The worker's reply to the last batch.
+    /// The worker's reply to the last batch of requests for steps of the program.
     Answered(Result<String, String>),
     /// The progress of the job with this number, as JSON.
     Progress(u32, String),
@@ -67,7 +69,7 @@ pub enum Request {
 /// A change to the script of a pair, which is two example programs that play the same script side by side.
 #[derive(Clone, Copy, Debug)]
 pub enum PairAction {
-    /// Changes nothing: the pair plays the script of the run on the stage.
+    /// Changes nothing: the pair plays the shown run's script, or its own script if that run does not suit it.
     Show,
     /// Goes back to the pair's own script.
     Reset,

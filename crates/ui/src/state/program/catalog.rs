@@ -1,4 +1,9 @@
-//! The examples, the famous bugs and the course. `script/site/code.mjs` collects them from `examples/programs`.
+//! The catalog of JavaScript programs that come with the page: examples, famous bugs and the course's exercises.
+//! `script/site/code.mjs` collects them from `examples/programs`.
+//!
+//! A *pair* is two example programs that play the same script side by side. A *bug* is an example with one piece of
+//! text replaced. An exercise usually starts from the *previous answer*: the code that solved the exercise before it.
+//! An entry opens as a `Document`, which is a program with its runs.
 
 use std::rc::Rc;
 
@@ -21,7 +26,8 @@ pub struct Catalog {
     pub puzzles: Vec<Entry>,
 }
 
-/// An example, a pair of examples, a bug or an exercise. Its JSON file, or the comment after its code, has these fields.
+/// An example, a pair of examples, a bug or an exercise. Its JSON file, or the comment after its code, has these
+/// fields.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
 #[allow(missing_docs)]
@@ -35,32 +41,37 @@ pub struct Entry {
     script: Option<Value>,
     /// Its first run as a scenario file without a program, as an alternative to `script`.
     pub(super) scenario: Option<Value>,
+    /// The number of acceptors in its cluster; 3 by default.
     pub(super) acceptors: Option<usize>,
-    /// Whether its check has a crash.
+    /// The number of crashes that its check allows. The page asks only whether this is above 0.
     crashes: u32,
     /// The property that its code violates.
     violates: Option<String>,
-    /// For a pair: the examples that play its scenario. The editor has the last one.
+    /// For a pair: its two examples. The editor opens the second one.
     pub sides: Vec<Side>,
-    /// For a bug: the id of the example that it breaks. `broken` has the text to replace there and its replacement, and
-    /// `fix` explains the fix.
+    /// For a bug: the id of the example that it breaks.
     example: String,
+    /// For a bug: the text to replace in that example, and its replacement.
     broken: [String; 2],
+    /// For a bug: an explanation of the fix.
     pub fix: String,
+    /// For a bug: where it is published. No other entry has this.
     pub reference: Option<Reference>,
     /// The solution of an exercise. This and all later fields are only for exercises.
     #[serde(skip)]
     pub solution: String,
     /// Its starting code, unless that is the previous answer.
     start: Option<String>,
-    /// What is appended to the previous answer.
+    /// The code that is appended to the previous answer to make the starting code.
     adds: String,
+    /// The number of servers, if its processes have all roles in one.
     pub(super) servers: Option<usize>,
     pub hints: Vec<String>,
+    /// The options of each check that an answer must pass.
     pub(super) checks: Vec<Bounds>,
     /// The message to show when the checks pass.
     pub(super) passed: String,
-    /// The example that follows the last exercise.
+    /// The id of the example that follows the last exercise.
     next: Option<String>,
 }
 
@@ -72,7 +83,7 @@ pub struct Side {
     pub notes: Vec<Caption>,
 }
 
-/// A caption for one side of a pair, shown from the time `at` on.
+/// A caption for one side of a pair, shown from the virtual millisecond `at` on.
 #[derive(Debug, Deserialize)]
 #[allow(missing_docs)]
 pub struct Caption {
@@ -90,12 +101,13 @@ pub struct Reference {
 }
 
 impl Catalog {
-    /// Reads the folders, and derives the code that each entry opens with.
+    /// Parses the catalog from JSON, and derives the code that each entry opens with.
     ///
     /// # Errors
-    /// If a field has the wrong type.
+    /// If the JSON is invalid, or a field has the wrong type.
     pub fn parse(json: &str) -> serde_json::Result<Self> {
         let mut catalog: Self = serde_json::from_str(json)?;
+        // A bug or a pair takes its code from an example. A pair's `broken` is empty, so it replaces nothing.
         for entry in catalog.bugs.iter_mut().chain(&mut catalog.pairs) {
             let id = entry.sides.last().map_or(&entry.example, |it| &it.example);
             if let Some(example) = catalog.examples.iter().find(|it| it.id == *id) {
@@ -105,6 +117,7 @@ impl Catalog {
                 entry.crashes = entry.crashes.max(example.crashes);
             }
         }
+        // An exercise's file holds its solution. Move that to `solution`, and put the starting code in `source`.
         for mut exercise in std::mem::take(&mut catalog.course) {
             let previous = catalog.course.last();
             let is_puzzle = exercise.start.is_some() && previous.is_some();
@@ -166,8 +179,8 @@ impl Catalog {
         next.or_else(|| self.get(exercise.next.as_ref()?))
     }
 
-    /// Returns the code that an exercise starts with: the user's answer to the previous one if that has passed, or else
-    /// its solution.
+    /// Returns the code that an exercise starts with. It builds on the user's answer to the previous exercise if that
+    /// answer has passed, or else on the previous exercise's solution.
     pub fn start_of(&self, exercise: &Entry, saved: impl Fn(&str) -> Option<Document>) -> Rc<str> {
         let answer = self.before(exercise).and_then(|it| saved(&it.id)?.passed);
         answer.map_or(exercise.source.as_str().into(), |it| {
@@ -190,8 +203,8 @@ impl Catalog {
         if !entry.is_exercise() {
             return Some(original);
         }
-        // If the user opened this exercise earlier but left its default code unchanged, start from their previous
-        // answer instead.
+        // Reopen the saved document, unless it still has the default starting code and the user has since solved the
+        // previous exercise. In that case, start from that answer.
         let source = self.start_of(entry, &saved);
         let begun = saved(id).filter(|it| *it.source != entry.source || it.source == source);
         Some(begun.unwrap_or(Document { source, ..original }))
@@ -220,9 +233,10 @@ impl Entry {
     }
 
     /// Returns whether `source` has this entry's bug, and the same code with the bug toggled. Returns `None` if the
-    /// affected line is gone.
+    /// entry is not a bug, or if the affected text is gone.
     pub fn switched(&self, source: &str) -> Option<(bool, String)> {
         let [right, wrong] = self.reference.as_ref().map(|_| &self.broken)?;
+        // The wrong text may be a part of the right one, and then finding it proves nothing.
         let is_on = source.contains(wrong) && !(right.contains(wrong) && source.contains(right));
         let (old, new) = if is_on {
             (wrong, right)
@@ -238,6 +252,7 @@ impl Entry {
     pub fn document(&self, is_embedded: bool) -> Document {
         let run = match self.scenario.clone() {
             Some(mut file) => {
+                // A program's scenario file has this field. It stays empty, because the document's code replaces it.
                 file["program"] = "".into();
                 json!({"file": file.to_string()})
             }
@@ -255,6 +270,7 @@ impl Entry {
                 Kind::Shared
             },
             title: self.title.clone(),
+            // The last code that passed the checks: for a bug, the code without it, and for a correct example, its own.
             passed: self
                 .switched(&source)
                 .map(|it| it.1.into())

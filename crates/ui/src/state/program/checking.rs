@@ -1,4 +1,7 @@
-//! Starts the checks of a program, and handles the worker's reports.
+//! Starts the checks of a user's JavaScript program, and handles the worker's reports.
+//!
+//! The checks are a list of *stages*, each an exhaustive search or a set of random runs, which run one after another.
+//! The *graded* stages decide the verdict. If that relies on random runs, more of them follow in the background.
 
 use std::rc::Rc;
 
@@ -11,7 +14,7 @@ use crate::simulation::ProcessSpec;
 use crate::state::Page;
 
 impl Page {
-    /// Returns the processes to check: an exercise's own, or else those on the stage.
+    /// Returns the processes to check: an exercise's own, or else those of the shown cluster, without its clients.
     fn checked_processes(&self) -> Vec<ProcessSpec> {
         let Some(exercise) = self.editor.exercise() else {
             return self
@@ -39,7 +42,7 @@ impl Page {
             json!({"proposals": 3, "crashes": crashes}),
             json!({"proposals": 2, "crashes": crashes, "property": "progress"}),
         ];
-        // A replicated log has too many states for these searches.
+        // A program that takes client requests is a replicated log, which has too many states for these searches.
         let searches = searches
             .into_iter()
             .filter(|_| !self.program().takes_requests());
@@ -49,13 +52,14 @@ impl Page {
             .collect()
     }
 
-    /// Returns the options of the random runs. They include crashes in any case if the program uses `disk`.
+    /// Returns the options of the random runs: up to four crashes if the user asked for crashes. Otherwise the default
+    /// applies, which includes crashes if the program uses `disk`.
     fn random_runs(&self) -> Value {
         json!({"test": true, "crashes": self.editor.document.has_crash.then_some(4)})
     }
 
     /// Returns the options of the random runs that continue in the background. Three servers show a bug sooner than
-    /// five, if the code can run on them.
+    /// five, so they use three if the code reads `servers.length` and thus works for any number.
     fn background_runs(&self) -> Bounds {
         let (mut options, program) = (self.random_runs(), self.program());
         options["steps"] = MANY_STEPS.into();
@@ -68,6 +72,7 @@ impl Page {
         Bounds::of(options)
     }
 
+    /// Starts the first stage for the current code, if that code can be loaded.
     pub(super) fn start_checks(&mut self) {
         let exercise = self.editor.exercise();
         let graded = exercise.map_or_else(|| self.usual_checks(), |it| it.checks.clone());
@@ -95,6 +100,7 @@ impl Page {
             })
     }
 
+    /// Returns the checks and the index of the running stage, unless `job` is outdated.
     fn running_stage(&mut self, job: u32) -> Option<(&mut Checks, usize)> {
         let checks = self.editor.checks.as_mut()?;
         let (index, _) = checks.running.as_ref().filter(|(_, it)| it.number == job)?;
@@ -108,6 +114,7 @@ impl Page {
         }
     }
 
+    /// Records a job's result, starts the next stage if this one passed, and remembers the last code that passed.
     pub(super) fn on_finished(&mut self, job: u32, result: Result<String, Problem>) {
         self.editor.jobs += 1;
         let next = self.editor.jobs;
@@ -130,7 +137,8 @@ impl Page {
             .is_some_and(|it| it["needsSecondLearner"] == true);
         let (passes, is_violated) = (stage.passes(), stage.verdict() == Some("violated"));
         if needs_learner && stage.added_learner.is_none() {
-            // An empty name records the attempt, in case no name is free.
+            // Repeat the stage with a second learner. The empty name records this attempt, in case `start` finds no
+            // free name for the learner.
             stage.added_learner = Some(String::new());
             checks.start(index, next, true);
         } else if passes {
@@ -146,7 +154,8 @@ impl Page {
             checks.have_passed(),
             checks.running.is_none(),
         );
-        // Until the background runs end, an earlier version that has passed is the better one to compare with.
+        // Update the last code that passed, with which later edits are compared. Until the background runs end, keep an
+        // earlier version.
         let passed = &self.editor.document.passed;
         let passed = match is_violated {
             true => passed.clone().filter(|it| *it != source),
@@ -157,7 +166,7 @@ impl Page {
             Rc::make_mut(&mut self.editor.document).passed = passed;
             self.editor.compare_versions();
         }
-        // An exercise begins with the run that breaks its starting code.
+        // A newly opened exercise begins with the run that breaks its starting code.
         let is_untouched =
             self.editor.document.is_new && !self.editor.is_written && self.dialog.is_none();
         if is_violated && is_untouched && self.editor.exercise().is_some() {

@@ -1,5 +1,5 @@
-//! The checks and tests of one version of the code. Each is a *stage*. Stages run in a worker, one after another, until
-//! one does not pass.
+//! The checks of one version of a user's JavaScript program. Each is a *stage*: an exhaustive search (a *check*) or a
+//! set of random runs (a *test*). Stages run in a worker, one after another, until one does not pass.
 
 use std::rc::Rc;
 
@@ -13,9 +13,9 @@ use crate::simulation::{ProcessSpec, Roles};
 /// The limit on a check's memory, in MiB.
 const MEMORY: u32 = 512;
 
-/// The step budget of a stage's random runs. `FEW_STEPS` is for a stage whose bounds the last stage's runs mostly
-/// cover.
+/// The step budget of a stage's random runs.
 const STEPS: u32 = 60_000;
+/// The step budget for a stage whose bounds the last stage's runs mostly cover.
 const FEW_STEPS: u32 = 12_000;
 /// The step budget of the background runs, which follow if not every schedule can be searched. `paxos test` uses the
 /// same.
@@ -38,7 +38,8 @@ impl From<ProgramError> for Problem {
     }
 }
 
-/// The options of `checkProgram`. With `test`, a stage has only random runs.
+/// The options of a stage: those of `checkProgram` in `www/program.d.ts`, plus `test` (only random runs), `proposers`
+/// (use only this many) and `label`.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Bounds(Map<String, Value>);
 
@@ -47,6 +48,7 @@ impl Bounds {
         Self(options.as_object().cloned().unwrap_or_default())
     }
 
+    /// Returns a numeric option, or 0 if it is not set.
     pub fn count(&self, name: &str) -> u64 {
         self.0.get(name).and_then(Value::as_u64).unwrap_or(0)
     }
@@ -75,6 +77,7 @@ pub struct Stage {
     pub(super) bounds: Bounds,
     /// What `checkProgram` or `testProgram` has reported; `www/program.d.ts` has the fields.
     pub(super) report: Option<Rc<Value>>,
+    /// The worker's latest progress report.
     pub(super) progress: Value,
     /// The name of a learner that was added to the cluster.
     pub(super) added_learner: Option<String>,
@@ -95,8 +98,8 @@ impl Stage {
         self.report.as_deref().filter(|it| it["tests"].is_object())
     }
 
-    /// Returns whether the stage found that a command needs more than one round trip. Only that kind of stall has no
-    /// retries.
+    /// Returns whether the stage found that a command needs more than one round trip, which the `steadyState` option
+    /// forbids. That is the only progress violation whose report has no retries.
     pub(super) fn is_too_slow(&self) -> bool {
         let has_no_retries =
             |it: &Rc<Value>| it["property"] == "progress" && it["retries"][0].is_null();
@@ -107,7 +110,8 @@ impl Stage {
         self.report.as_ref()?["verdict"].as_str()
     }
 
-    /// Returns whether the stage found no violation, either in every schedule or in random runs that were not vacuous.
+    /// Returns whether the stage found no violation, either in every schedule or in random runs. A vacuous result, from
+    /// a check that could not have failed, does not count.
     pub fn passes(&self) -> bool {
         match (self.verdict(), self.checked()) {
             (Some("incomplete"), Some(report)) => report["tests"]["passed"] == true,
@@ -137,7 +141,7 @@ pub struct Checks {
     pub(super) problem: Option<Problem>,
     pub(super) source: Rc<str>,
     pub(super) processes: Vec<ProcessSpec>,
-    /// Whether the stages are those for a program with `request`.
+    /// Whether the stages are those for a replicated log, which is a program that defines `request`.
     pub(super) is_for_log: bool,
 }
 
@@ -154,6 +158,7 @@ impl Checks {
             || stages.iter().any(|it| it.verdict() == Some("incomplete"))
     }
 
+    /// Starts the stage with this index as the job `number`. `adds_learner` asks for a second learner.
     pub(super) fn start(&mut self, index: usize, number: u32, adds_learner: bool) {
         // Once one search could not finish, the later and larger ones cannot either.
         let is_tested = self.stages[..index]
@@ -173,6 +178,7 @@ impl Checks {
                 stage.added_learner = Some(name.into());
             }
         }
+        // Keep only as many proposers as the bounds allow. 0 means no limit.
         let (bounds, mut proposers) = (&stage.bounds, 0);
         processes.retain(|it| {
             proposers += u64::from(it.roles.proposer);
@@ -180,11 +186,13 @@ impl Checks {
                 || bounds.count("proposers") == 0
                 || proposers <= bounds.count("proposers")
         });
-        // With three proposals, finding the shortest counterexample takes too long.
+        // A stage is small with fewer than three proposals. With more, finding the shortest counterexample takes too
+        // long.
         let (is_check, is_small) = (
             !bounds.is_test() && !is_tested,
             bounds.count("proposals") < 3,
         );
+        // Remove the options that only the page knows.
         let mut options = Value::from(bounds.0.clone());
         options
             .as_object_mut()
@@ -194,7 +202,7 @@ impl Checks {
             let is_thorough = bounds.is_test() || is_check && !is_small;
             options["steps"] = if is_thorough { STEPS } else { FEW_STEPS }.into();
         }
-        // Unlike `progress`, `all` suits every program.
+        // Ask for the property `all`, which unlike `progress` suits every program.
         if bounds.is_for_progress() {
             options["property"] = "all".into();
         }
@@ -212,14 +220,15 @@ impl Checks {
         self.running = Some((index, Job { number, json }));
     }
 
-    /// Returns the scenario file of a stage's counterexample. For a progress violation, a note marks where the failures
-    /// and retries start. The file gets `title`, because the check's own title names a violation that an edit may fix.
+    /// Returns the scenario file of a stage's counterexample. For a progress violation, a note marks where the failing
+    /// retries start. The file gets `title`, because the check's own title names a violation that an edit may fix.
     pub(super) fn counterexample(&self, stage: usize, title: &str) -> Option<String> {
         let report = self.stages.get(stage)?.report.as_ref()?;
         let mut file = Some(report["counterexample"].clone()).filter(Value::is_object)?;
         file["title"] = title.into();
         if report["property"] == "progress" && report["cause"].is_string() {
-            // A search counts neither duplication nor the crash before a restart.
+            // Find the last of the report's `steps` in the script. A search counts neither a duplication nor the crash
+            // before a restart as a step.
             let moves = file["script"]
                 .as_array()?
                 .iter()

@@ -1,7 +1,9 @@
-//! A document: a program with its runs, as the browser saves it. A link is the same JSON with one run, compressed.
+//! A document: a user's JavaScript program with its runs, as the browser saves it. Its share link is the same JSON with
+//! one run, compressed.
 //!
-//! A run is stored as an ordinary link, plus the `code` that it ran if that differs from the document's. Documents of
-//! version 1 have schedules instead, and links of version 1 are scenario files. Both open as scenario files.
+//! Each run is stored as the share link of an ordinary run, plus the `code` that it ran if that differs from the
+//! document's. Documents of version 1 store each run as a list of actions for manual delivery instead, and links of
+//! version 1 are scenario files. Both open as scenario files.
 
 use std::rc::Rc;
 
@@ -18,6 +20,7 @@ use crate::scenario::{limits, sniff};
 /// The prefix of a program's link, before the digit of its version.
 pub const LINK_PREFIX: &str = "js.";
 
+/// The code of a new program.
 const BLANK: &str = r#"// Every process runs this file. Help, in the ⋯ menu, lists what it can call.
 
 function propose(value) {
@@ -32,7 +35,7 @@ function receiveHello(value) {
 /// Who owns a document.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
-    /// An example or a link. It is saved as the user's own once they edit it.
+    /// An example, or a program from a share link. It is saved as the user's own once they edit it.
     #[default]
     Shared,
     /// The user's answer to an exercise.
@@ -60,15 +63,16 @@ pub struct Document {
     pub source: Rc<str>,
     /// The latest version of the code that has passed the checks.
     pub passed: Option<Rc<str>>,
-    /// In a shared link, the id of the exercise, bug or pair that the code comes from.
+    /// In a share link: the id of the catalog entry (an exercise, a famous bug or a pair of examples) that the code
+    /// comes from.
     pub(super) answers: Option<String>,
     /// Whether the checks include a crash.
     pub has_crash: bool,
-    /// Whether it comes straight from the catalog, so that the user has not seen it yet.
+    /// Whether it comes straight from the catalog of examples, so that the user has not seen it yet.
     pub(super) is_new: bool,
     /// The stored runs. In the page, these are the ones that are not in the session yet.
     pub(super) runs: Vec<Value>,
-    /// The index of the run to show.
+    /// The index of the run to show. Despite the name, this is not a branch.
     pub(super) branch: usize,
     /// The values that were typed on its processes when it was saved, by process name.
     pub(super) drafts: Vec<(String, String)>,
@@ -78,10 +82,8 @@ pub struct Document {
 
 /// A stored run, ready to be opened.
 pub(super) enum Stored {
-    Link {
-        link: String,
-        code: Option<Rc<str>>,
-    },
+    /// A run's share link, with the code that it ran if that differs from the document's.
+    Link { link: String, code: Option<Rc<str>> },
     /// The text of a scenario file. If it is empty, the code gets its default cluster.
     File(String),
 }
@@ -100,7 +102,8 @@ impl Stored {
     }
 }
 
-/// Returns the default processes, in the JSON of a scenario file.
+/// Returns the default processes, in the JSON of a scenario file: this many servers, or else two proposers, the
+/// acceptors and a learner.
 pub(super) fn processes(acceptors: Option<usize>, servers: Option<usize>) -> Value {
     if let Some(count) = servers {
         let server = |id: char| json!({"id": id, "roles": ["proposer", "acceptor", "learner"]});
@@ -118,8 +121,8 @@ pub(super) fn processes(acceptors: Option<usize>, servers: Option<usize>) -> Val
     groups.into_iter().flat_map(group).collect()
 }
 
-/// Returns the stored run of a new document. In an embed it is in manual delivery, because the embed element counts its
-/// steps.
+/// Returns the stored run of a new document. It is in manual delivery if it has a `script`, and in a page that another
+/// site embeds, because the embed element counts its steps.
 pub(super) fn first_run(
     acceptors: Option<usize>,
     script: Option<&Value>,
@@ -144,6 +147,7 @@ fn schedule_file(run: &Value) -> Value {
         .into_iter()
         .flatten()
         .filter_map(Value::as_object);
+    // `texts[n]` is the note at time n: first the opening note, and then one for each action.
     let (mut script, mut texts) = (Vec::new(), vec![run["opening"].clone()]);
     for mut action in actions.cloned() {
         action.remove("noteFor");
@@ -183,7 +187,8 @@ impl Document {
         }
     }
 
-    /// Reads a program or a scenario file that has one. An error in the code is left for the editor to show.
+    /// Reads a JavaScript file, or a scenario file that contains a program. An error in the code is left for the editor
+    /// to show.
     ///
     /// # Errors
     /// If the file is neither, or its scenario is invalid.
@@ -209,7 +214,7 @@ impl Document {
         })
     }
 
-    /// Reads a saved document of any version. The code matters most, so nothing else has to be there.
+    /// Reads a saved document of any version. Only its code is required; every other field has a default.
     pub fn parse(id: &str, json: &str) -> Option<Self> {
         let root: Value = serde_json::from_str(json).ok()?;
         let kind = KINDS.iter().find(|(_, name)| root["kind"] == *name);
@@ -265,6 +270,7 @@ impl Document {
 
     /// Returns the URL fragment that opens the document, or `None` if it would be too long.
     pub fn to_link(&self) -> Option<String> {
+        // 9 is the compression level.
         let bytes = compress_to_vec(
             Self {
                 kind: Kind::Shared,

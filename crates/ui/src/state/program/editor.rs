@@ -1,4 +1,7 @@
 //! The reducer for the code editor's actions, and the queries that the editor draws from.
+//!
+//! A *document* is a program with its runs. The *settled* code is the code as of the last pause in typing. Runs and
+//! checks use that version. A *famous bug* is an example from the catalog with a known bug that can be toggled.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -31,9 +34,10 @@ pub struct Marks {
 }
 
 impl Page {
-    /// Creates the page, without a document yet.
+    /// Creates the page with the settings that its URL requests, without a document yet.
     pub fn open(wanted: &Wanted, catalog: Catalog, reduced_motion: fn() -> bool) -> Self {
         let mut page = Self::new(wanted, reduced_motion);
+        // If the embedding page is going to send the program, show nothing until then.
         page.unavailable = wanted.awaited.then(Rc::default);
         page.editor.catalog = catalog.into();
         wanted
@@ -91,6 +95,8 @@ impl Page {
         };
         (document.runs, document.branch) = (Vec::from_iter(run), 0);
         (document.order, document.drafts) = Default::default();
+        // Name the catalog entry only if the reader gets controls from it: for an exercise, a famous bug or a pair of
+        // examples.
         let has_controls =
             |it: &&Entry| it.is_exercise() || it.reference.is_some() || self.shown_pair().is_some();
         document.answers = self
@@ -99,13 +105,14 @@ impl Page {
             .filter(has_controls)
             .map(|it| it.id.clone());
         document.title = self.shared_title();
+        // Leave out the last code that passed if it has little in common with this code.
         document
             .passed
             .take_if(|it| is_rewrite(it, &document.source));
         document
     }
 
-    /// Returns whether the run on the stage uses the code that is in the editor.
+    /// Returns whether the shown run uses the code that is in the editor.
     pub fn is_current(&self) -> bool {
         self.editor.has_run && *self.program().source() == self.editor.document.source
     }
@@ -145,7 +152,8 @@ impl Page {
             marks.cause = run.sent(id).and_then(|it| it.envelope().message.line);
             return marks;
         }
-        // A live cluster's steps follow one another too fast to read, and would keep scrolling the code.
+        // The steps of a replicated log follow one another too fast to read during playback, and would keep scrolling
+        // the code.
         if self.program().takes_requests() && !self.is_manual() && self.time.mode == Mode::Playing {
             return marks;
         }
@@ -172,7 +180,7 @@ impl Page {
 
     pub(in crate::state) fn reduce_code(&mut self, action: CodeAction) {
         // A counterexample fires no timer beyond its script, so it cannot demonstrate a passing answer that uses
-        // timers.
+        // timers. Run plays the default run instead.
         let needs_usual_run = matches!(action, CodeAction::Run)
             && self.is_manual()
             && self.program().uses_timers()
@@ -235,6 +243,7 @@ impl Page {
         }
     }
 
+    /// Resets the editor and the session for another document. Its runs are loaded afterward.
     fn open_document(&mut self, document: Rc<Document>, autoplays: bool) {
         self.leave_comparison();
         self.editor.runner.cancel();
@@ -256,6 +265,7 @@ impl Page {
         *self.session.borrow_mut() = Session::from_run(empty_run());
         (self.history, self.stage, self.sandbox, self.notes) = Default::default();
         (self.screen, self.dialog, self.unavailable) = (Screen::Build, None, None);
+        // With the first document, keep the notices about the URL.
         if self.editor.opened > 1 {
             self.feedback.notices.clear();
             self.feedback.live_region = "".into();
@@ -264,6 +274,7 @@ impl Page {
         self.pause();
     }
 
+    /// Makes the typed code the settled code, and starts its checks.
     fn settle(&mut self) {
         let editor = &mut self.editor;
         // A task for older code would only delay this one.
@@ -273,7 +284,7 @@ impl Page {
         editor.runner.remote.forget_failures();
         (editor.settled, editor.is_typing, editor.problem) =
             (editor.document.source.clone(), false, None);
-        // The original has passed, so going back to it needs no new verdict.
+        // The document was opened with this code as its last passing version, so restore that.
         if editor.origin.passed.as_ref() == Some(&editor.settled) {
             Rc::make_mut(&mut editor.document).passed = Some(editor.settled.clone());
         }
@@ -281,7 +292,7 @@ impl Page {
         self.start_checks();
     }
 
-    /// Seeks to a step. If it is not recorded yet, plays on until that step or a violation.
+    /// Seeks to a step. If it is not recorded yet, plays on until that step, a violation or step 10,000.
     fn seek_step(&mut self, steps: u64) {
         self.seek_with(|run| {
             run.seek_to(Position {

@@ -1,4 +1,4 @@
-//! Exports a program's shown run as a file or an animation.
+//! Exports the shown run of a user's JavaScript program as a file or an animation (a `Film`).
 
 use paxos_program::playground::{export, scenario_file};
 use paxos_view::export::{ExportFile, Film, stem};
@@ -7,8 +7,8 @@ use crate::history::Run;
 use crate::state::Page;
 
 impl Page {
-    /// Returns the shown run with the document's title: as far as it is known if `is_whole`, or else up to the
-    /// displayed moment.
+    /// Returns the shown run with the document's title. With `is_whole`, it extends as far as the worker has computed
+    /// it. Otherwise it ends at the displayed moment.
     fn exported_run(&self, is_whole: bool) -> Result<Run, String> {
         if !self.is_current() {
             return Err("fix the error in the code first".into());
@@ -29,7 +29,7 @@ impl Page {
         Ok(run)
     }
 
-    /// Exports the shown run. A figure links to the document in the playground at this URL.
+    /// Exports the whole shown run. If `playground` gives the playground's URL, a figure links to the program there.
     ///
     /// # Errors
     /// If the code has an error, or the format cannot hold the run.
@@ -51,6 +51,7 @@ impl Page {
             })
             .0;
         let mut file = file.map_err(|why| why.cause)?;
+        // Name the file after the program instead of the scenario.
         file.name = file.name.replacen(
             &stem(&run.scenario().id),
             &self.editor.document.file_stem(),

@@ -1,5 +1,5 @@
-//! The methods of `Page` that are specific to users' programs. `built_in` has their counterparts for the built-in
-//! protocols.
+//! The methods of `Page` that are specific to users' JavaScript programs. `built_in` has their counterparts for the
+//! built-in protocols.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ use crate::view::profile::Profile;
 use crate::view::table::Tone;
 
 impl Page {
-    /// Returns the program on the stage, which is the last version of the code that could be loaded.
+    /// Returns the shown run's program, which is the last version of the code that could be loaded.
     pub fn program(&self) -> Rc<Program> {
         program_of(self.session.borrow().run()).clone()
     }
@@ -55,7 +55,8 @@ impl Page {
         self.program().has_entry()
     }
 
-    /// Returns the shown run's narration, without the notes of an example or a counterexample.
+    /// Returns the notes that the user wrote on the shown run, without those that an example or a counterexample came
+    /// with.
     pub fn own_narration(&self) -> Option<Narration> {
         let mut narration = self.narration()?;
         let has_notes = !narration.notes.is_empty();
@@ -74,7 +75,8 @@ impl Page {
         violated_by(&self.scenario()).is_some() && self.forecast().violation.is_none()
     }
 
-    /// Returns the name of the first property that a run has violated. A program's monitor does not record the time.
+    /// Returns the name of the first property that a run has violated, and `None` for the time, which is not recorded
+    /// for programs.
     pub fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
         Some((
             run.cluster().observer().violations.first()?.property.name(),
@@ -93,10 +95,12 @@ impl Page {
         outcome(run.cluster()).is_some()
     }
 
+    /// Returns a placeholder, because no program is loaded yet.
     pub(in crate::state) fn first_run(_: &Wanted) -> Run {
         empty_run()
     }
 
+    /// Starts a run of the shown program. For other processes, the program has to be loaded again.
     pub(in crate::state) fn start_run(&self, scenario: Arc<Scenario>) -> Result<Run, String> {
         if !self.editor.has_run {
             return Err("the code has to run first".into());
@@ -163,6 +167,7 @@ impl Page {
         None
     }
 
+    /// Does nothing, because programs have no challenges.
     pub(in crate::state) fn restore_challenge(&mut self, _: &HistoryEntry) {}
 
     pub(in crate::state) fn run_experiment(&mut self, _: Experiment) {
@@ -171,6 +176,7 @@ impl Page {
         ));
     }
 
+    /// Compares the code with its last version that passed, because a program has no rules to switch off.
     pub(in crate::state) fn compare_rule(&mut self, _: AnyMutation) {
         self.compare_any_rule();
     }

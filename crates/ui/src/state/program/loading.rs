@@ -1,5 +1,9 @@
-//! Async tasks that open a program's run, and that carry one over to another version of the code. A task suspends
-//! whenever it needs a step that the worker has not computed yet.
+//! Async tasks that open a run of a user's JavaScript program, and that carry a run over to another version of the
+//! code.
+//!
+//! The code runs in a worker, which `Remote` stands for. A task suspends whenever it needs a step that the worker has
+//! not computed yet. `passed` is always the last version of the code that passed the checks. A *pair* is two example
+//! programs that play the same script side by side.
 
 use std::rc::Rc;
 use std::task::Poll;
@@ -28,7 +32,7 @@ const SCRIPT: u64 = 2_000;
 pub(super) enum Loaded {
     /// A stored run of the document, by its index, with the reason if only the code could be restored.
     Opened(usize, Result<(Run, Option<String>), ProgramError>),
-    /// The shown run with the settled code. It has another id if the code needs another cluster.
+    /// The shown run, replayed with the edited code. It has another id if that code needs another cluster.
     CarriedOver(Result<Run, ProgramError>),
     /// A counterexample or the code's default run, and whether to compare it instead of playing it.
     Scenario(Result<Run, ProgramError>, bool),
@@ -72,9 +76,11 @@ pub(super) async fn play_on(remote: Rc<Remote>, mut run: Run, steps: u64) -> Opt
     None
 }
 
-/// Plays on to a moment of a similar run. Returns `false` if the program floods the network before then.
+/// Plays on to the position `at` of a similar run. Returns `false` if the program floods the network before then.
 async fn reach(remote: &Remote, run: &mut Run, at: Position) -> bool {
     retry(remote, || {
+        // Allow only one more unit of work at a time, so that the message limit is checked in between. Stop once the
+        // cursor no longer moves.
         let mut before = None;
         while !exceeds_message_limit(run) && before.replace(run.cursor()) != Some(run.cursor()) {
             run.reach(at, WORK.min(run.work() + 1));
@@ -84,8 +90,8 @@ async fn reach(remote: &Remote, run: &mut Run, at: Position) -> bool {
     .await
 }
 
-/// Gives the numbered commands of a branch at their moments, and plays on to its end. Also returns the numbers of those
-/// that were possible.
+/// Applies the numbered commands of a branch at their moments, and plays on to `end`. Also returns the numbers of the
+/// commands that were possible.
 async fn follow(
     remote: &Remote,
     mut run: Run,
@@ -110,7 +116,8 @@ fn invalid(why: impl std::fmt::Display) -> ProgramError {
     ProgramError::new("", None, why)
 }
 
-/// Opens a stored run. If it does not suit the code, returns the code's default run and the reason.
+/// Opens a stored run. If it does not suit the code, returns the code's default run instead, with the reason unless the
+/// code merely needs other processes.
 pub(super) async fn open(
     remote: &Remote,
     stored: Stored,
@@ -125,6 +132,7 @@ pub(super) async fn open(
     };
     let (mut run, lost) = match opened {
         Ok(run) => (run, None),
+        // An error with a line number is in the code itself.
         Err(why) if why.line.is_some() => return Err(why),
         Err(why) => (
             open_file(remote, "", source, None).await?,
@@ -135,7 +143,7 @@ pub(super) async fn open(
     Ok((run, lost))
 }
 
-/// Has the worker compute the steps that lead to the run's notes.
+/// Has the worker compute the steps that lead to the run's notes, whose moments are its `stops`.
 async fn find_stops(remote: &Remote, run: &mut Run) {
     let narration = run.narration().cloned();
     retry(remote, || {
@@ -145,8 +153,10 @@ async fn find_stops(remote: &Remote, run: &mut Run) {
     .await;
 }
 
+/// Replays the run of a share link with this code, within the budget `WORK`.
 async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run, ProgramError> {
     let link = Unplayed::of(link).map_err(invalid)?;
+    // Merge the commands of all branches into one script, only to check that programs support them.
     let (mut whole, branches) = (link.scenario().clone(), link.branches());
     whole.script.extend(
         branches
@@ -157,6 +167,7 @@ async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run,
     check_supported(&whole).map_err(invalid)?;
     let program = retry(remote, || remote.load(source, Some(&whole.setup.processes))).await?;
     let start = retry(remote, || start_run(&program, link.scenario().clone())).await?;
+    // Follow each branch first, so that the worker computes its steps. Then the link plays without waiting.
     let mut work = 0;
     for (commands, end) in branches {
         work += follow(remote, start.clone(), commands.into_iter().enumerate(), end)
@@ -172,7 +183,7 @@ async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run,
         .map_err(invalid)
 }
 
-/// Opens a scenario file with this code in place of its own. Without a scenario, the code gets its default one.
+/// Opens a scenario file with this code in place of its own. If `text` has no scenario, the code gets its default one.
 pub(super) async fn open_file(
     remote: &Remote,
     text: &str,
@@ -236,7 +247,8 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
         remote.load(source, Some(&scenario.setup.processes))
     })
     .await?;
-    // A script delivers only the messages of its own code, so it cannot tell whether other code gets stuck.
+    // A script delivers only the messages of its own code, so a liveness counterexample cannot tell whether changed
+    // code gets stuck. Clearing the id makes it an ordinary run.
     let is_obsolete = violated_by(&scenario).is_some_and(|it| it.is_liveness())
         && !hunks(old.source(), source).is_empty();
     if is_obsolete {
@@ -259,6 +271,7 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
                 let mut command = whole.with_message_by_ordinal(command.clone());
                 translate(&mut command, old, &new).then_some((index, (at, command)))
             });
+        // The new code may take more steps, so play to the same time instead, unless the branch has not started.
         let end = Position {
             steps: u64::MAX,
             ..whole.end()
@@ -279,7 +292,7 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
     Ok(carried)
 }
 
-/// Removes notes, and the narration too if nothing is left of it.
+/// Keeps only the notes that `keeps` accepts, and removes the run's narration if nothing is left of it.
 fn retain_notes(run: &mut Run, keeps: impl FnMut(&EventNote) -> bool) {
     let mut narration = run.narration().cloned().unwrap_or_default();
     narration.notes.retain(keeps);
@@ -337,7 +350,7 @@ async fn drop_outdated_notes(remote: &Remote, mut old: Run, run: &mut Run, catal
     find_stops(remote, run).await;
 }
 
-/// Returns a run with the last code that passed and with the current code, both played ahead.
+/// Returns the run twice: with the last code that passed and with the current code, both played ahead.
 pub(super) async fn compare(
     remote: &Remote,
     mut run: Run,

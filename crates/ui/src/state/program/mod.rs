@@ -1,10 +1,11 @@
-//! The page with a user's program as its protocol: the code, its runs and its checks.
+//! The page with a user's JavaScript program as its protocol: the code, its runs and its checks.
 //!
 //! The code never runs on this thread. `runner` holds back an action until a worker has computed the steps that it
 //! needs, and drives the tasks in `loading`, which open a run or carry it over to another version of the code.
 //!
-//! After an edit, the run's commands are replayed with the new code. They name each message by its link and kind, so
-//! they still apply. A saved program is its code and an ordinary link for each run. A second worker runs the checks.
+//! After an edit, the run's commands are replayed with the new code. They name each message by its sender, receiver and
+//! kind, so they still apply. A saved program is its code and an ordinary share link for each run. A second worker runs
+//! the checks.
 
 mod action;
 mod catalog;

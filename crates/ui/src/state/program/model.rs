@@ -1,4 +1,7 @@
 //! The state of the code editor.
+//!
+//! A *document* is a program with its runs. The *catalog* has the examples, exercises and famous bugs that come with
+//! the page, and the *pairs*: two examples that play the same script side by side.
 
 use std::rc::Rc;
 
@@ -32,7 +35,7 @@ pub struct Editor {
     pub is_typing: bool,
     /// The code as of the last pause in typing. Runs and checks use this version.
     pub settled: Rc<str>,
-    /// The last code that passed, if the settled code is an edit of it.
+    /// The last code that passed the checks, if the settled code is an edit of it.
     pub before_edit: Option<Rc<str>>,
     /// Whether the settled code has little in common with the code that was opened.
     pub is_rewritten: bool,
@@ -40,11 +43,11 @@ pub struct Editor {
     pub problem: Option<Problem>,
     /// The checks of the settled code, or `None` while the user is typing.
     pub checks: Option<Rc<Checks>>,
-    /// Whether a narrow screen shows the code in place of the stage.
+    /// Whether a narrow screen shows the code in place of the cluster.
     pub is_shown: bool,
     /// Whether the code stays shown when the next counterexample opens, because an exercise's task is beside the code.
     pub(super) keeps_code_shown: bool,
-    /// The latest request to the code editor, with its number.
+    /// The latest request to the code editor, with a serial number that tells repeated requests apart.
     pub request: Option<(u32, Request)>,
     /// Whether the session has a run of this document.
     pub has_run: bool,
@@ -56,11 +59,14 @@ pub struct Editor {
     pub(super) next_pair: Option<Rc<Scenario>>,
     /// The time from which the user has changed the pair's script, if they have.
     pub departure: Option<u64>,
-    /// How many checks have been started.
+    /// The number of the latest job for the worker that runs the checks.
     pub(super) jobs: u32,
-    /// A run before and after an edit that has left out some of its commands or notes. A later edit may bring them back.
+    /// The shown run before and after a code edit that made some of its commands or notes impossible. A later edit
+    /// starts from the first of the two, and so may bring them back.
     pub(super) abridged: Option<Rc<[Run; 2]>>,
+    /// The order of the changes to the code and to the run, for Undo.
     pub(super) order: Order,
+    /// The work that waits for the worker.
     pub(super) runner: Rc<Runner>,
 }
 
@@ -69,7 +75,7 @@ impl Editor {
         self.request = Some((self.request.as_ref().map_or(0, |it| it.0 + 1), request));
     }
 
-    /// Compares the settled code with its earlier versions.
+    /// Updates `before_edit` and `is_rewritten`, by comparing the settled code with its earlier versions.
     pub(super) fn compare_versions(&mut self) {
         let is_edited = |old: &Rc<str>| {
             !hunks(old, &self.settled).is_empty() && !is_rewrite(old, &self.settled)
@@ -107,7 +113,8 @@ impl Editor {
         self.entry().filter(|it| it.sides.len() == 2)
     }
 
-    /// Returns the lines that differ from the last code that passed. A deletion counts as the line after it.
+    /// Returns the numbers, from 1, of the lines that differ from the last code that passed. A deletion counts as the
+    /// line after it.
     pub fn changed_lines(&self) -> Vec<usize> {
         let hunks = self
             .before_edit

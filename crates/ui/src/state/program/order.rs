@@ -29,7 +29,7 @@ pub(super) enum Change {
     Command,
     /// The processes, the notes, or which run is shown.
     Setup,
-    /// A series of edits, with the fingerprint of the code before it.
+    /// A series of edits, with the fingerprint of the code before it, or 0 if that is unknown.
     Code(u32),
 }
 
@@ -57,9 +57,11 @@ impl Order {
     pub fn on_edit(&mut self, before: &str, after: &str, step: Option<Rewind>) {
         let [before, after] = [before, after].map(|it| Change::Code(fingerprint(it)));
         if step == Some(Rewind::Undo) {
+            // The series of edits is fully undone once the code is back to what it was before the series.
             self.done.pop_if(|it| *it == after);
             return self.undone.push(before);
         }
+        // Consecutive edits form one series.
         if !self.done.last().is_some_and(Change::is_code) {
             self.done.push(before);
         }

@@ -14,10 +14,11 @@ use crate::scenario::{Scenario, limits};
 use crate::simulation::{Command, Millis};
 use crate::state::{Action, Page, TimeAction};
 
-/// How long both runs go on after a fault, in milliseconds.
+/// How long both runs go on after the last added command, in milliseconds.
 const AFTERMATH: u64 = 4_000;
 
-/// Cuts two programs into the same number of sections. A section starts at a comment line that both have.
+/// Cuts two programs into the same number of sections, to show them side by side. A section starts at a comment line
+/// that both have, and that follows a blank line in the first.
 pub fn aligned(sources: [&str; 2]) -> Vec<[Vec<&str>; 2]> {
     let [left, right] = sources.map(|it| Vec::from_iter(it.lines()));
     let (mut sections, mut start) = (Vec::new(), [0, 0]);
@@ -36,6 +37,7 @@ pub fn aligned(sources: [&str; 2]) -> Vec<[Vec<&str>; 2]> {
     sections
 }
 
+/// Returns the scenario that the pair comes with.
 fn original(pair: &Entry) -> Option<Scenario> {
     let mut file = pair.scenario.clone()?;
     file["program"] = "".into();
@@ -45,7 +47,8 @@ fn original(pair: &Entry) -> Option<Scenario> {
         .cloned()
 }
 
-/// Returns a run's script with the user's commands, except for those that name a message, which another program lacks.
+/// Returns a run's scenario with the user's commands in its script. Commands that name a message are left out, because
+/// the other program has different messages.
 fn script_of(run: &Run) -> Scenario {
     let mut scenario = Scenario::clone(run.scenario());
     let asked = std::mem::take(&mut scenario.asked)
@@ -58,6 +61,7 @@ fn script_of(run: &Run) -> Scenario {
     scenario
 }
 
+/// Inserts a command into the script, and extends the scenario so that its effects are seen.
 fn add(scenario: &mut Scenario, at: Millis, command: Command) {
     let place = scenario.script.partition_point(|it| it.0 <= at);
     scenario.insert_entry(place, at, command);
@@ -93,6 +97,7 @@ fn command_for(action: PairAction, scenario: &Scenario) -> Option<Command> {
             let is_alone = |id: &ProcessId| groups.is_some_and(|it| it.contains(&vec![*id]));
             let is_server = |id: &ProcessId| !scenario.setup.spec(*id).roles.client;
             let ids = (0..scenario.setup.processes.len() as u16).map(ProcessId);
+            // Toggle whether this server is isolated, and leave the other isolated servers as they are.
             let (alone, others): (Vec<_>, Vec<_>) =
                 ids.partition(|it| is_server(it) && is_alone(it) != (*it == process));
             match alone.is_empty() {
@@ -148,7 +153,7 @@ impl Page {
     }
 
     /// Returns the captions of the side with this name that are still true. They end where the user has changed the
-    /// script.
+    /// script (`departure`).
     pub fn captions_of(&self, name: &str) -> &[Caption] {
         let is_named = |id: &str| {
             self.editor
@@ -179,6 +184,7 @@ impl Page {
             .min()
     }
 
+    /// Applies an action to the pair's script, and starts the task that plays the script with both programs.
     pub(super) fn load_pair(&mut self, action: PairAction) {
         let (editor, run) = (&self.editor, self.session.borrow().run().clone());
         let Some((pair, original)) = editor.pair().and_then(|it| Some((it, original(it)?))) else {
@@ -186,6 +192,8 @@ impl Page {
         };
         let now = Millis(self.side_by_side().map_or(0, |it| it.instant.get() as u64));
         let is_log = !self.is_manual() && self.program().takes_requests();
+        // The shown run's script suits the pair only if it is a timed run of a replicated log. While a task is still
+        // running, build on its script (`next_pair`).
         let mut scenario = match (action, &editor.next_pair) {
             (PairAction::Reset, _) => original.clone(),
             (PairAction::Show, _) if !is_log => original.clone(),
@@ -221,8 +229,8 @@ impl Page {
         }));
     }
 
-    /// Shows both runs. The run of the editor's program also replaces the one on the stage, so that it can be shared
-    /// and continued.
+    /// Shows both runs. The second, which is that of the editor's program, also becomes the session's shown run, so
+    /// that it can be shared and continued.
     pub(super) fn show_pair(&mut self, runs: [Run; 2], at: Millis, plays: bool) {
         let catalog = Rc::clone(&self.editor.catalog);
         let Some(pair) = self.editor.pair() else {
@@ -240,7 +248,7 @@ impl Page {
             Side::new(run, name.unwrap_or_default(), String::new())
         };
         let mut comparison = Comparison::new(self.without_waiting(|| runs.map(side)).0);
-        // Two programs differ from their first step on.
+        // Two programs differ from their first step on, so do not mark where the runs diverge.
         comparison.parting = None;
         if self.session.borrow().run().scenario() != own.scenario() {
             own.seek_to(Default::default());

@@ -1,4 +1,4 @@
-//! The roles, input field and settings that the page offers for each kind of program.
+//! The roles, input field and settings that the page offers for each kind of JavaScript program that a user can write.
 
 use paxos_program::playground::check_command;
 
@@ -12,7 +12,7 @@ const SERVER: Roles = Roles {
     client: false,
 };
 
-/// For a program with `propose` and separate roles.
+/// The profile of a program that defines `propose` and has separate proposers, acceptors and learners.
 pub const ROLES: Profile = Profile {
     sandbox: "Your code",
     starter: None,
@@ -42,17 +42,18 @@ pub const ROLES: Profile = Profile {
     why_fixed: "A program knows its processes from the start",
 };
 
-/// For a program with `propose` and `servers`.
+/// The profile of a program that defines `propose` and uses `servers`, each of which has all three roles.
 pub const SERVERS: Profile = Profile {
     palette: &[(SERVER, "server")],
     ..ROLES
 };
 
-/// For a program with `request`.
+/// The profile of a replicated log: a program that defines `request`. Its servers are drawn in a circle.
 pub const CLIENTS: Profile = Profile {
     arrangement: Arrangement::Ring,
     has_panel: true,
     settings: |setup| Vec::from_iter(Setting::workload(setup)),
+    // Each symbol has a CSS class, and a circle also a radius.
     legend: |_| {
         vec![
             (Symbol::Countdown("asks"), "next timer"),

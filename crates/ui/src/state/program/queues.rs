@@ -1,4 +1,4 @@
-//! The queues of work that waits for the worker to compute a program's steps.
+//! The queues of work that waits for the worker to compute the steps of a user's JavaScript program.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -12,20 +12,26 @@ use super::loading::Loaded;
 use crate::history::{LineId, Position};
 use crate::state::Action;
 
+/// A future that is polled after each answer from the worker. It yields something to show, or `None` if it only
+/// computed steps in advance.
 pub(super) type Task = Pin<Box<dyn Future<Output = Option<Loaded>>>>;
 
 /// The queues, from the most urgent one to the least.
 #[derive(Default)]
 pub(super) struct Runner {
+    /// The connection to the worker, which records the step that is missing.
     pub remote: Rc<Remote>,
     /// A task that replaces the shown run, or computes steps for the first queued action.
     pub urgent: RefCell<Option<Task>>,
+    /// The actions that have not been applied yet, oldest first.
     pub actions: RefCell<VecDeque<Action>>,
     /// A task that opens another run of the document.
     pub background: RefCell<Option<Task>>,
+    /// A task that computes the shown run's future.
     pub forecast: RefCell<Option<Task>>,
     /// The branch, and the position of its last command, that the latest forecast is for.
     pub forecast_of: Cell<Option<(LineId, Option<Position>)>>,
+    /// The requests that the page has yet to send to the worker.
     pub outgoing: Cell<Option<Batch>>,
 }
 
@@ -41,7 +47,8 @@ impl Runner {
         true
     }
 
-    /// Polls the task in a slot. Returns `Ready(None)` if the slot is empty.
+    /// Polls the task in a slot, and asks the worker for the missing step if it is pending. Returns `Ready(None)` if
+    /// the slot is empty.
     pub fn poll(&self, slot: &RefCell<Option<Task>>) -> Poll<Option<Option<Loaded>>> {
         let Some(mut task) = slot.take() else {
             return Poll::Ready(None);

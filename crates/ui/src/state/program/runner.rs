@@ -1,4 +1,4 @@
-//! Drives whatever needs steps from the worker.
+//! Drives the actions and tasks that need steps of a user's JavaScript program, which a worker computes.
 //!
 //! An action is a transaction. If it needs a step that is not known, the page is restored, the worker is asked, and the
 //! action is tried again. Longer work is a future, which is polled after each answer and so never starts over.
@@ -13,7 +13,7 @@ use super::loading::{Loaded, play_on};
 use super::queues::{Runner, Task};
 use crate::state::{Action, Page};
 
-/// How many steps of a run's future are computed in the background, for the scrubber and for exports.
+/// How many steps of a run's future are computed in the background, for the time slider and for exports.
 const FORECAST: u64 = 400;
 
 /// If an action has played this many new steps before it stalls, a task fetches the next ones in advance.
@@ -27,7 +27,8 @@ impl Page {
             action,
             Action::View(_) | Action::Dialog(_) | Action::Notice(_)
         );
-        // Apply pending typing first. Otherwise the run would be replaced just after this action changed it.
+        // If the user has just typed, switch to the new code first. Otherwise the run would be replaced just after this
+        // action changed it.
         let needs_code = matches!(
             action,
             Action::Code(CodeAction::Run)
@@ -44,7 +45,9 @@ impl Page {
             Action::Code(action) if !action.needs_run() => {
                 self = self.changed(|page| page.reduce_code(action))
             }
+            // Drop the clock's ticks while waiting, so that they do not pile up.
             action if action.is_by_clock() && self.is_stalled() => {}
+            // An action that changes only the view need not wait for the task.
             action
                 if is_passive && self.time.mode.is_still() && runner.urgent.borrow().is_some() =>
             {
@@ -59,7 +62,7 @@ impl Page {
         self
     }
 
-    /// Does the next piece of work that does not need the worker. Returns `None` if there is none.
+    /// Does the next piece of work that does not need the worker, most urgent first. Returns `None` if there is none.
     fn advance(self: Rc<Self>, runner: &Runner) -> Option<Rc<Self>> {
         let finished = |page: Rc<Self>, loaded: Option<Loaded>| match loaded {
             Some(loaded) => page.changed(|page| page.on_loaded(loaded)),
@@ -94,8 +97,10 @@ impl Page {
         })
     }
 
-    /// Applies an action, or else leaves the page as it was and the action first in its queue.
+    /// Applies an action. If it needs a step from the worker, leaves the page as it was, puts the action back at the
+    /// front of the queue, and returns `None`.
     fn attempt(self: Rc<Self>, runner: &Runner, action: Action) -> Option<Rc<Self>> {
+        // Save everything that clones of the page share, to roll it back below.
         let (session, time) = (self.session.borrow().clone(), &self.time);
         let clock = [&time.instant, &time.pace, &time.next_note_at].map(|it| (it, it.get()));
         let (mode, before) = (time.latest_mode.get(), self.undo_depth());
@@ -128,8 +133,9 @@ impl Page {
         None
     }
 
-    /// Starts computing the run's future in the background. A run with chaos, or a long one with timers, has no end and
-    /// is skipped: its forecast would only make the engine replay after each fault.
+    /// Starts computing the run's future in the background, once for each branch and last command. A run with random
+    /// faults, or a long one with timers, has no end and is skipped: its forecast would only make the worker replay the
+    /// run after each fault.
     fn start_forecast(&self, runner: &Runner) {
         let session = self.session.borrow();
         let run = session.run();
@@ -148,6 +154,7 @@ impl Page {
         self.time.forecast.clear();
     }
 
+    /// Returns a new revision of the page with this change.
     pub(super) fn changed(self: Rc<Self>, change: impl FnOnce(&mut Self)) -> Rc<Self> {
         let mut page = Self::clone(&self);
         page.revision += 1;

@@ -1,4 +1,9 @@
-//! Starts the tasks of `loading`, and shows their results.
+//! Starts the tasks of `loading`, which replay runs of a user's JavaScript program in a worker, and shows their
+//! results.
+//!
+//! A *document* is a program with its runs. The *settled* code is the code as of the last pause in typing.
+//! `before_edit` is the last version that passed the checks. A *pair* is two example programs that play the same script
+//! side by side.
 
 use std::rc::Rc;
 
@@ -38,6 +43,7 @@ impl Page {
             settled.clone(),
             self.editor.before_edit.clone(),
         );
+        // The code has changed, so replay the shown run with it.
         if *has_run && *self.program().source() != source {
             let (run, cursor) = (self.intended_run(), self.session.borrow().run().cursor());
             let catalog = self.editor.catalog.clone();
@@ -50,6 +56,7 @@ impl Page {
             runner.urgent.replace(Some(Box::pin(task)));
             return true;
         }
+        // Open the stored run to show first, and then the others one by one in the background.
         let (index, slot) = match has_run {
             false => (document.branch, &runner.urgent),
             true if document.runs.is_empty() || runner.background.borrow().is_some() => {
@@ -68,12 +75,14 @@ impl Page {
         true
     }
 
+    /// Pauses playback and starts a task for which all actions on the run wait.
     pub(super) fn run_urgently(&mut self, task: Task) {
         self.editor.runner.urgent.replace(Some(task));
         self.pause();
     }
 
-    /// Shows the counterexample of a stage of the checks, and then plays or `compares` it.
+    /// Loads the counterexample of the check with the index `stage`. Then plays it, or with `compares` shows it beside
+    /// the last code that passed.
     pub(super) fn load_counterexample(&mut self, stage: usize, compares: bool) {
         let Editor {
             runner,
@@ -125,6 +134,7 @@ impl Page {
         }
     }
 
+    /// Compares the shown run under the current code and under the last code that passed.
     fn compare_shown_run(&mut self) {
         let Some(passed) = self
             .editor
@@ -190,14 +200,14 @@ impl Page {
             }
         }
         self.forget_forecast();
-        // An embed checks only on request, because a post may have many.
+        // An embed checks only on request, because one article may embed many programs.
         if self.editor.checks.is_none() && self.embed.is_none() && !self.editor.is_typing {
             self.start_checks();
         }
     }
 
-    /// Returns the shown run with the commands and notes that earlier edits have left out, unless the user has changed
-    /// it since.
+    /// Returns the shown run with the commands and notes that earlier code edits have left out, unless the user has
+    /// changed it since.
     fn intended_run(&self) -> Run {
         let session = self.session.borrow();
         let shown = session.run();
@@ -213,13 +223,16 @@ impl Page {
         }
     }
 
+    /// Shows the run that was replayed with the edited code. If it has another id, the code needs other processes, and
+    /// the old run stays in the session.
     fn on_carried_over(&mut self, run: Run) {
         let whole = self.intended_run();
-        // The same processes are still there, so a card that was opened right after typing stays open.
+        // The same processes are still there, so a process that was selected right after typing stays selected.
         let selected = self.stage.selected;
         let card =
             selected.filter(|it| matches!(it, StageItem::Process(_)) && run.id() == whole.id());
         if run.id() == whole.id() {
+            // If the edit made some commands or notes impossible, remember the whole run for the next edit.
             let length = |it: &Run| {
                 let notes = it
                     .narration()
@@ -236,6 +249,7 @@ impl Page {
         } else {
             let mut session = self.session.borrow_mut();
             session.put(whole, false);
+            // Prefer an earlier run whose processes suit the new code.
             let suits = |it: &&Run| shares_cluster(program_of(it), program_of(&run));
             match session.runs().iter().rfind(suits).map(Run::id) {
                 Some(earlier) => drop(session.show(earlier)),
@@ -255,6 +269,8 @@ impl Page {
         self.stage.selected = card;
     }
 
+    /// Moves the document's stored run with this index into the session. `lost` says why it could not be restored, in
+    /// which case `run` is the code's default run.
     fn on_opened(&mut self, index: usize, mut run: Run, lost: Option<String>) {
         let document = Rc::make_mut(&mut self.editor.document);
         if index < document.runs.len() {
@@ -267,6 +283,7 @@ impl Page {
                 true,
             );
         }
+        // Every run but the first is added in the background.
         if std::mem::replace(&mut self.editor.has_run, true) {
             let mut session = self.session.borrow_mut();
             let shown = session.run().id();
@@ -276,6 +293,7 @@ impl Page {
             session.show(shown);
             return;
         }
+        // A share link with notes opens at its first note.
         if is_link && run.has_notes() {
             let first = run.beats().first().map(|it| Position {
                 steps: it.steps,

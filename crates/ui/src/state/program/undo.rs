@@ -16,7 +16,8 @@ impl Page {
         )
     }
 
-    /// Returns whether this is an Undo or Redo that the code editor must handle.
+    /// Returns whether this is an Undo or Redo that the code editor must handle: a code edit is next in order, or the
+    /// run has nothing to undo or redo.
     pub fn is_for_code(&self, action: &HistoryAction) -> bool {
         let (changes, for_run) = match action {
             HistoryAction::Undo => (&self.editor.order.done, self.undoable()),
@@ -46,6 +47,7 @@ impl Page {
     ) -> Rc<Self> {
         let after = self.undo_depth();
         let is_note = matches!(action, Action::Narrate(_)) && after != before;
+        // Playback may add commands, such as random faults or automatic deliveries. They are not changes by the user.
         if after == before
             || matches!(action, Action::Time(_) | Action::Lesson(_)) && after.0 == before.0
         {

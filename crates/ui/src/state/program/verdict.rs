@@ -1,4 +1,7 @@
-//! Puts the result of a program's checks into words, and grades exercises.
+//! Puts the result of the checks of a user's JavaScript program into words, and grades exercises.
+//!
+//! The checks are a list of `Stage`s, each an exhaustive search or a set of random runs. Their reports are JSON, with
+//! the fields in `www/program.d.ts`. A *famous bug* is an example with a known bug, and with a run that shows it.
 
 use paxos_program::playground::headline;
 use paxos_program::{Program, Property};
@@ -13,7 +16,8 @@ const ENDS_BADLY: &str = "This run ends in a violation.";
 /// The content of the panel below the code. In its texts, backticks surround code.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Verdict {
-    /// `none`, `checking`, `error`, `violated`, `contradicted`, `incomplete`, `holds`, `tested` or `passed`.
+    /// `none`, `checking`, `error`, `violated`, `incomplete`, `holds` (in every schedule), `tested` (only in random
+    /// runs), `passed` (an exercise) or `contradicted` (the checks pass, but the shown run has a violation).
     pub kind: &'static str,
     /// The result in a few words.
     pub headline: String,
@@ -59,6 +63,7 @@ pub fn sentence(clause: &str) -> String {
         }
 }
 
+/// Formats a count with thousands separators, followed by its noun.
 fn plural(count: u64, noun: &str) -> String {
     let mut digits = count.to_string();
     for at in (1..digits.len()).rev().skip(2).step_by(3) {
@@ -74,6 +79,7 @@ fn headline_of(property: &Value, program: &Program) -> &'static str {
         .map_or("", |it| headline(*it, program))
 }
 
+/// Returns a short name for the stage with these bounds.
 fn label(bounds: &Bounds) -> String {
     if let Some(label) = bounds.label() {
         return label.into();
@@ -140,8 +146,10 @@ impl Verdict {
         }
     }
 
+    /// Returns the verdict of the first stage that has not passed, or the overall verdict if all have.
     fn of(checks: &Checks, program: &Program, is_exercise: bool) -> Self {
-        // The background runs count once they have a result.
+        // The stage after the `graded` ones has further random runs in the background. It counts only once it has a
+        // result.
         let is_pending = |it: &Stage| it.report.is_none() && !it.progress["found"].is_string();
         let goes_on = checks.stages.get(checks.graded).is_some_and(is_pending);
         let stages = &checks.stages[..checks.stages.len() - usize::from(goes_on)];
@@ -203,6 +211,7 @@ impl Verdict {
         }
     }
 
+    /// Returns the verdict for code that has passed, but only in random runs. `goes_on` says that more are running.
     fn tested(checks: &Checks, last: &Stage, goes_on: bool) -> Self {
         let headline = match goes_on {
             true => "No random run has broken it so far.",
@@ -224,8 +233,10 @@ impl Verdict {
         }
     }
 
+    /// Returns the verdict for a stage that has found a violation.
     fn violation(stage: &Stage, report: &Value, program: &Program, is_exercise: bool) -> Self {
         let (property, scenario) = (text(&report["property"]), &report["counterexample"]);
+        // The process of the counterexample's first command of this kind.
         let first = |name: &str| {
             items(&scenario["script"])
                 .iter()
@@ -263,6 +274,7 @@ impl Verdict {
             };
         }
         let size = ["acceptors", "servers"].map(|it| (stage.bounds.count(it), it));
+        // Mention an added learner only if the counterexample involves it.
         let added = stage.added_learner.as_ref().filter(|name| {
             items(&scenario["script"])
                 .iter()
@@ -289,6 +301,7 @@ impl Verdict {
         }
     }
 
+    /// Returns the verdict for an answer that has passed its exercise. `next` is the entry that follows.
     fn passed(checks: &Checks, exercise: &Entry, next: Option<&Entry>) -> Self {
         let why = checks.is_only_tested().then(|| {
             why_only_tested(&checks.stages).unwrap_or("A rare bug could pass too.".into())
@@ -327,6 +340,7 @@ impl Verdict {
     }
 }
 
+/// Returns the value of `Verdict::stages`. Passed stages are green only if `is_green` is set.
 fn stage_items(checks: &Checks, is_green: bool) -> Vec<(&'static str, String, String)> {
     let item = |(index, stage): (usize, &Stage)| {
         let (is_background, progress) = (index == checks.graded, &stage.progress);
@@ -370,7 +384,7 @@ fn stage_items(checks: &Checks, is_green: bool) -> Vec<(&'static str, String, St
 }
 
 impl Page {
-    /// Returns the stage of the checks that has found a violation, unless the shown run already has one.
+    /// Returns the index of the stage that has found a violation, unless the shown run already has a violation.
     pub fn unshown_counterexample(&self) -> Option<usize> {
         let verdict = self.verdict();
         let is_shown =
@@ -393,6 +407,7 @@ impl Page {
                 ..Verdict::new("error", "", sentence(&problem.message))
             };
         }
+        // The violation in which the shown run ends, if any.
         let on_stage = self
             .is_current()
             .then(|| self.forecast().violation.clone())
@@ -408,7 +423,7 @@ impl Page {
             });
         };
         let mut verdict = self.verdict_of_checks(checks);
-        // Some exercises leave part of safety to later ones.
+        // Some exercises check a weaker safety property with these options, and leave the rest to later exercises.
         let is_partial = |it: &Entry| {
             it.checks
                 .iter()
@@ -432,7 +447,7 @@ impl Page {
         verdict
     }
 
-    /// Returns the verdict from the checks alone, without regard to the run on the stage.
+    /// Returns the verdict from the checks alone, without regard to the shown run.
     fn verdict_of_checks(&self, checks: &Checks) -> Verdict {
         let (editor, exercise) = (&self.editor, self.editor.exercise());
         let is_silent = checks.stages[0].passes()
