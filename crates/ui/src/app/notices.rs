@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::scenario::FIRST;
 
 use crate::app::browser::focus::focus_stage;
-use crate::app::specific::{reading, recovery_offer};
+use crate::app::specific::{progress_notice, recovery_offer};
 use crate::app::state::{
     Action, Dispatch, HistoryAction, Notice, NoticeAction, Offer, OpenAction, Page,
 };
@@ -38,7 +38,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
                 // The live region is always present, because some screen readers ignore one that is inserted together
                 // with its text.
                 <div aria-live="polite">
-                    { reading(page, dispatch) }
+                    { progress_notice(page, dispatch) }
                     { for page.feedback.notices.iter().filter(|it| !it.is_error).map(notice) }
                 </div>
                 { for page.feedback.notices.iter().filter(|it| it.is_error).map(notice) }
@@ -50,12 +50,12 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
 fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
     match notice.offers {
         Offer::Nothing => Html::default(),
-        Offer::StartFresh => does(
+        Offer::StartFresh => action_button(
             dispatch,
             "Start fresh",
             Action::Open(OpenAction::BuiltIn(FIRST)),
         ),
-        Offer::Replay(run) => does(
+        Offer::Replay(run) => action_button(
             dispatch,
             "Replay my actions",
             Action::History(HistoryAction::Replay(run)),
@@ -68,7 +68,7 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
 }
 
 /// Draws a button that dispatches this action.
-fn does(dispatch: &Dispatch, label: &'static str, action: Action) -> Html {
+fn action_button(dispatch: &Dispatch, label: &'static str, action: Action) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
         focus_stage();

@@ -123,7 +123,7 @@ pub enum ClusterAction {
     /// Applies a command from the user, and starts playback if the command sets something in motion.
     Do(Command),
     /// Applies a command from the host page of an embed, without starting or pausing playback.
-    Apply(Command),
+    DoForHost(Command),
     /// Adds a process, at the given place or else at a free one.
     Add(Roles, Option<Place>),
     /// Moves a process on the stage.
@@ -148,7 +148,7 @@ pub enum ClusterAction {
     SetQuorums(u16, u16),
     /// Sets custom quorums: the sizes for promises and for votes, if any, and the acceptors' weights or explicit quorum
     /// sets.
-    SetUneven(Option<u16>, Option<u16>, Uneven),
+    SetCustomQuorums(Option<u16>, Option<u16>, Uneven),
     /// Proposes the value typed on this process, together with those typed on other proposers.
     ProposeDraft(ProcessId),
     /// Starts or stops injecting random faults.
@@ -438,7 +438,7 @@ impl Action {
     }
 
     /// Returns whether the action needs the sandbox's tools, which only an embed with full controls offers.
-    pub(super) fn builds(&self) -> bool {
+    pub(super) fn needs_tools(&self) -> bool {
         matches!(
             self,
             Self::Cluster(
@@ -452,7 +452,7 @@ impl Action {
     }
 
     /// Returns whether the action interacts with the stage.
-    pub(super) fn touches(&self) -> bool {
+    pub(super) fn uses_stage(&self) -> bool {
         matches!(
             self,
             Self::Cluster(ClusterAction::Do(_) | ClusterAction::Move(..))

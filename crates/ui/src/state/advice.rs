@@ -11,7 +11,7 @@ use crate::view::log_status::stranded;
 use super::{Action, ClusterAction, Page, TimeAction};
 
 /// The most buttons that are offered at once.
-const MOST: usize = 3;
+const MAX_BUTTONS: usize = 3;
 
 /// Advice for the status line.
 #[derive(Clone, Debug, Default)]
@@ -27,7 +27,7 @@ pub struct Advice {
 impl Advice {
     /// Adds a button for the command, if there is room and the cluster would accept the command.
     fn offer(&mut self, cluster: &Cluster, label: String, command: Command) {
-        if self.moves.len() < MOST && cluster.check(&command).is_ok() {
+        if self.moves.len() < MAX_BUTTONS && cluster.check(&command).is_ok() {
             self.moves
                 .push((label, Action::Cluster(ClusterAction::Do(command))));
         }
@@ -124,7 +124,7 @@ impl Page {
             // A server that has lost its disk must not vote again under its old name.
             if its.has_lost_state() && cluster.membership().is_some() {
                 if self.is_sandbox()
-                    && advice.moves.len() < MOST
+                    && advice.moves.len() < MAX_BUTTONS
                     && needs_replacing(cluster, process)
                 {
                     let replace = Action::Cluster(ClusterAction::Replace(process));

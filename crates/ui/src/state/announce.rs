@@ -37,29 +37,29 @@ impl Page {
 
     /// Announces the events since `before`, or the new position after a seek. During playback, announces only important
     /// events. `by_clock` says that the action came from the clock, not from the user.
-    pub(super) fn announce(&mut self, before: Moment, by_itself: bool) {
+    pub(super) fn announce(&mut self, before: Moment, by_clock: bool) {
         let now = self.moment();
         if now == before || now.run != before.run {
             return;
         }
         // Rewinding produces no events, and the note that it leads to is read out anyway.
-        if by_itself && self.time.latest_mode.get() == Mode::Rewinding {
+        if by_clock && self.time.latest_mode.get() == Mode::Rewinding {
             return;
         }
         // When the user's Next has played up to a note, announce all events since the previous note. When the lesson
         // advances by itself, the notes are enough.
-        let arrived = by_itself && self.time.mode.is_still() && self.notes.shown.is_some();
-        let left = self
+        let arrived = by_clock && self.time.mode.is_still() && self.notes.shown.is_some();
+        let events_at_previous_note = self
             .notes
             .left_at
             .take_if(|_| arrived)
             .filter(|_| !self.notes.auto_advances);
-        let before = match left {
+        let before = match events_at_previous_note {
             Some(events) => Moment { events, ..before },
             None => before,
         };
         // If time has only advanced to a note, there is nothing to add: the note is read out.
-        if by_itself && (now.branch, now.events) == (before.branch, before.events) {
+        if by_clock && (now.branch, now.events) == (before.branch, before.events) {
             return;
         }
         let text = {
@@ -68,24 +68,27 @@ impl Page {
             let names = Names::new(&run.scenario().setup, run.cluster());
             // Use the mode before this action, because playback pauses by itself at the end of a run.
             let plays = matches!(self.time.latest_mode.get(), Mode::Playing | Mode::Reading);
-            let chatty = !(by_itself && plays) || left.is_some();
-            let on = now.branch == before.branch && now.events > before.events;
-            let on = on || now.cursor.steps > before.cursor.steps;
+            let announces_all = !(by_clock && plays) || events_at_previous_note.is_some();
+            let has_advanced = now.branch == before.branch && now.events > before.events;
+            let has_advanced = has_advanced || now.cursor.steps > before.cursor.steps;
             // After a seek backward nothing new has happened, so announce the last event before the new position.
-            let from = match on {
+            let from = match has_advanced {
                 true => before.events.min(now.events),
                 false => 0,
             };
             let events = run.events();
             let is_live = run.scenario().setup.workload.is_some();
-            let says =
-                |event: &Event| has_row(&event.fact) && (chatty || matters(&event.fact, is_live));
+            let is_announced = |event: &Event| {
+                has_row(&event.fact) && (announces_all || matters(&event.fact, is_live))
+            };
             let latest = events
                 .range(from..events.len())
                 .iter()
                 .rev()
-                .filter(|event| says(event));
-            let announced: Vec<&Event> = latest.take(if on { MAX_SENTENCES } else { 1 }).collect();
+                .filter(|event| is_announced(event));
+            let announced: Vec<&Event> = latest
+                .take(if has_advanced { MAX_SENTENCES } else { 1 })
+                .collect();
             let sentences = announced.iter().rev().map(|event| {
                 format!(
                     "{}. ",
@@ -95,7 +98,7 @@ impl Page {
                 )
             });
             let sentences: String = sentences.collect();
-            match on {
+            match has_advanced {
                 true => sentences,
                 false => format!("{}. {sentences}", run.cluster().moment(now.cursor.time)),
             }

@@ -18,9 +18,10 @@ pub(super) struct Bookmark {
 
 impl Bookmark {
     /// Returns whether `other` is the bookmarked lesson, unchanged. The processes' positions on screen are ignored.
-    pub(super) fn is_of(&self, other: &Scenario) -> bool {
-        let own = &*self.scenario;
-        std::ptr::eq(own, other)
-            || (&own.setup, &own.script, &own.notes) == (&other.setup, &other.script, &other.notes)
+    pub(super) fn is_unchanged_in(&self, other: &Scenario) -> bool {
+        let bookmarked = &*self.scenario;
+        std::ptr::eq(bookmarked, other)
+            || (&bookmarked.setup, &bookmarked.script, &bookmarked.notes)
+                == (&other.setup, &other.script, &other.notes)
     }
 }

@@ -116,8 +116,8 @@ impl Page {
         let run = session.run();
         let played = run.played().ok();
         let played = played.filter(|_| run.is_touched());
-        let own = || Scenario::clone(run.scenario());
-        let mut shown = played.map_or_else(own, |played| Scenario {
+        let unplayed = || Scenario::clone(run.scenario());
+        let mut shown = played.map_or_else(unplayed, |played| Scenario {
             until: run.scenario().until.max(run.end().time),
             // The original expectations need not hold after the user's commands.
             expect: Default::default(),
@@ -162,7 +162,7 @@ impl Page {
     /// Switches to a protocol: to the run that the user left there, or else to its starting cluster.
     pub(super) fn switch_protocol(&mut self, protocol: ProtocolName) {
         let profile = profile(protocol);
-        if self.returns_to_sandbox(profile.sandbox) {
+        if self.try_return_to_sandbox(profile.sandbox) {
             return;
         }
         let (old, is_edited) = (
@@ -183,7 +183,7 @@ impl Page {
 
     /// Shows the run that the user last left by switching protocols, if it belongs to the sandbox named `wanted`.
     /// Returns whether it did so. Also remembers the current run, for the switch back.
-    fn returns_to_sandbox(&mut self, wanted: &str) -> bool {
+    fn try_return_to_sandbox(&mut self, wanted: &str) -> bool {
         let shown = (self.session.borrow().run().id(), self.profile().sandbox);
         let left = std::mem::replace(
             &mut self.sandbox.left_by_switch,

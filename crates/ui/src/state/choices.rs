@@ -85,7 +85,7 @@ pub enum Tab {
     #[default]
     Events,
     /// The Rules tab: the pseudocode, the switches that break its rules, and the invariants.
-    Mutations,
+    Rules,
     /// The messages in flight.
     Messages,
     /// The state of every process, and the counters.

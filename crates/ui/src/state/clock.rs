@@ -10,7 +10,7 @@ use super::{Action, LessonAction, Mode, Page, SideBySide, TimeAction};
 /// How long a single step is animated, in real milliseconds.
 const STEP_TIME: f64 = 320.0;
 /// The time between events when nothing is animated, at speed 1, in real milliseconds.
-const STILL_TIME: f64 = 900.0;
+const JUMP_INTERVAL: f64 = 900.0;
 /// With many messages in flight, the events of this many real milliseconds are shown together. One rendering per event
 /// would mean one in nearly every frame.
 const BATCH: f64 = 150.0;
@@ -39,7 +39,7 @@ impl Page {
             Mode::Paused => Clock::Stopped,
             Mode::Reading => Clock::Timer(self.reading_time().unwrap_or_default()),
             Mode::Stepping if jumps() => Clock::Timer(0),
-            Mode::Playing if jumps() => Clock::Timer((STILL_TIME / self.time.speed) as u32),
+            Mode::Playing if jumps() => Clock::Timer((JUMP_INTERVAL / self.time.speed) as u32),
             Mode::Stepping | Mode::Playing | Mode::Rewinding => Clock::Frames,
         }
     }
@@ -85,7 +85,7 @@ impl Page {
                     let leap = self
                         .sandbox
                         .experiment_ahead(run)
-                        .map_or(0.0, |(_, pace)| pace * STILL_TIME);
+                        .map_or(0.0, |(_, pace)| pace * JUMP_INTERVAL);
                     let instant = (due.0 as f64).max(self.time.instant.get() + leap);
                     self.time
                         .instant

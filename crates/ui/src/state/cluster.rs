@@ -9,7 +9,7 @@ use crate::history::Run;
 use crate::simulation::{Command, Refusal, Uneven, refusal};
 
 use super::edition::has_tools;
-use super::undo_step::Target;
+use super::undo_step::SavedState;
 use super::{ClusterAction, Mode, NoticeAction, Page, Tool};
 
 /// Returns the command for a crash that keeps the disk.
@@ -27,7 +27,7 @@ impl Page {
                 self.drop_proposed_drafts();
             }
             ClusterAction::Do(command) => self.do_command(command),
-            ClusterAction::Apply(command) => self.run_to_command().apply(command),
+            ClusterAction::DoForHost(command) => self.run_to_command().apply(command),
             ClusterAction::Move(id, place) => {
                 self.rearrange("move", &|run| run.move_process(id, place))
             }
@@ -53,7 +53,7 @@ impl Page {
                 };
                 self.set_quorums(Some(phase1), Some(phase2), Uneven::default(), why);
             }
-            ClusterAction::SetUneven(phase1, phase2, uneven) => {
+            ClusterAction::SetCustomQuorums(phase1, phase2, uneven) => {
                 self.set_quorums(phase1, phase2, uneven, "Custom quorums.".into());
             }
             ClusterAction::SetChaos(on) => self.set_chaos(on),
@@ -66,11 +66,11 @@ impl Page {
 
     /// Moves processes with `change`, as one step for Undo. `what` is the label of that step.
     fn rearrange(&mut self, what: &str, change: &dyn Fn(&mut Run)) {
-        let before = self.scenario().places.clone();
+        let had_messages_in_flight = self.scenario().places.clone();
         change(self.session.borrow_mut().run_mut());
-        if self.scenario().places != before {
+        if self.scenario().places != had_messages_in_flight {
             let run = self.session.borrow().run().id();
-            self.record_edit(what.into(), Target::Placed(run, before));
+            self.record_edit(what.into(), SavedState::Placed(run, had_messages_in_flight));
         }
     }
 
@@ -94,14 +94,14 @@ impl Page {
         // Before anything has happened, a proposal or a cancellation edits the scenario's script instead. Each of these
         // calls returns `true` if it has dealt with the command.
         let is_manual = self.is_manual();
-        if !is_manual && self.propose_first(&command)
-            || self.cancel_first(&command)
+        if !is_manual && self.try_replace_scripted_proposal(&command)
+            || self.try_remove_from_script(&command)
             || self.is_full()
         {
             return;
         }
         let was_at_rest = self.is_at_rest();
-        let before = self.has_messages_in_flight();
+        let had_messages_in_flight = self.has_messages_in_flight();
         self.run_to_command().apply(command);
         // In manual delivery, the user's action stops automatic playback.
         if is_manual {
@@ -109,7 +109,7 @@ impl Page {
         }
         // Start playback only if the command woke an idle cluster, so that a user who is single-stepping is not
         // interrupted. In manual delivery no message is in flight, so the first condition does not hold there.
-        if !before && self.has_messages_in_flight()
+        if !had_messages_in_flight && self.has_messages_in_flight()
             || was_at_rest && !is_manual && !self.is_at_rest()
         {
             self.time.mode = Mode::Playing;

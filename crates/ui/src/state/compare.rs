@@ -24,7 +24,7 @@ use super::{
 };
 
 /// The number of other branches and runs that are tried in search of one that differs.
-const CANDIDATES: usize = 4;
+const MAX_CANDIDATES: usize = 4;
 
 impl SideBySide {
     /// Returns the outcome of each side at the displayed time.
@@ -153,7 +153,7 @@ impl Page {
                 ]))
             };
             others
-                .take(CANDIDATES)
+                .take(MAX_CANDIDATES)
                 .filter_map(compare)
                 .find(|both| both.parting.is_some())
         };
@@ -233,15 +233,15 @@ impl Page {
         };
         let plays = self.time.mode == Mode::Playing;
         // The side whose next event comes first.
-        let turn = usize::from(due(1) < due(0));
+        let next_side = usize::from(due(1) < due(0));
         // Playing again from the end rewinds both sides at once.
         let is_ahead = before
             .pages
             .iter()
             .any(|page| page.session.borrow().run().cluster().now() > now);
-        let follows = |side: usize| !plays || is_ahead || side == turn;
+        let is_updated = |side: usize| !plays || is_ahead || side == next_side;
         for (side, page) in before.pages.iter().enumerate() {
-            if follows(side) {
+            if is_updated(side) {
                 page.session.borrow_mut().run_mut().seek(now);
             }
         }
@@ -257,14 +257,14 @@ impl Page {
                 }
             }
             // While one side lags behind, highlighting differences would show false ones.
-            let is_level = (!plays || next > instant) && !self.compares_programs();
+            let are_in_step = (!plays || next > instant) && !self.compares_programs();
             let differs: Option<[Rc<[About]>; 2]> =
-                is_level.then(|| Self::differing(runs).map(Rc::from));
+                are_in_step.then(|| Self::differing(runs).map(Rc::from));
             for (side, page) in pages.iter_mut().enumerate() {
                 let differs = differs.as_ref().map(|sides| sides[side].clone());
                 let differs = differs.filter(|now| page.comparing.differing.as_ref() != Some(now));
                 // A side renders again only if its revision changes.
-                if follows(side) || differs.is_some() || page.time.mode != self.time.mode {
+                if is_updated(side) || differs.is_some() || page.time.mode != self.time.mode {
                     page.revision = self.revision;
                 }
                 page.comparing.differing = differs.or(page.comparing.differing.take());

@@ -15,8 +15,8 @@ impl Page {
     /// instead.
     pub(super) fn compare_any_rule(&mut self) {
         let compare = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
-        let own = compare(self.session.borrow().run());
-        match own {
+        let compared = compare(self.session.borrow().run());
+        match compared {
             Ok(same) if same.parting.is_none() => {
                 let example = built_in(self.profile().example)
                     .and_then(|scenario| Run::new(scenario.into()).ok());
@@ -74,8 +74,8 @@ impl Page {
     /// the host page, so they must be recorded to the end.
     fn adopt_played_run(&mut self, comparison: &Comparison) {
         let mut session = self.session.borrow_mut();
-        let own = session.run().id();
-        if let Some(side) = comparison.sides.iter().find(|side| side.run.id() == own) {
+        let shown = session.run().id();
+        if let Some(side) = comparison.sides.iter().find(|side| side.run.id() == shown) {
             *session.run_mut() = side.run.clone();
         }
     }
@@ -94,19 +94,19 @@ impl Page {
         }
         let branches = {
             let mut session = self.session.borrow_mut();
-            let own = shown_branch(session.run());
+            let first = shown_branch(session.run());
             // Links to two branches of one run have the same scenario and commands, and differ only in which branch is
             // shown.
             let is_branch = session.run().is_same_choice(&other);
-            let its = match is_branch {
-                true => (own.0, other.branch().id()),
+            let second = match is_branch {
+                true => (first.0, other.branch().id()),
                 false => shown_branch(&other),
             };
             if !is_branch {
                 session.add(other);
-                session.show(own.0);
+                session.show(first.0);
             }
-            [own, its]
+            [first, second]
         };
         self.compare_branches(branches);
         true

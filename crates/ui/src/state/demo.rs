@@ -36,7 +36,7 @@ impl Page {
         };
         let mut page = Self::new(&wanted, reduced_motion);
         page.screen = Screen::Front;
-        page.start_round(crashed);
+        page.restart_with_crashed(crashed);
         page.time.latest_mode.set(page.clock_mode());
         page.update_clock();
         page
@@ -71,12 +71,12 @@ impl Page {
         } else {
             crashed.push(process);
         }
-        self.start_round(crashed);
+        self.restart_with_crashed(crashed);
     }
 
     /// Plays the scenario from the start, with these processes crashed.
-    fn start_round(&mut self, crashed: Vec<ProcessId>) {
-        self.begin_and_keep(Scenario::clone(&self.scenario()), None, false);
+    fn restart_with_crashed(&mut self, crashed: Vec<ProcessId>) {
+        self.begin_keeping_if(Scenario::clone(&self.scenario()), None, false);
         for process in crashed {
             self.run_to_command().apply(crash(process));
         }

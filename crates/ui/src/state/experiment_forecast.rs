@@ -7,9 +7,9 @@ use crate::simulation::Millis;
 /// The real time in which an experiment reaches its result at speed 1, in milliseconds.
 const DURATION: f64 = 8_500.0;
 /// The forecast gives up after this many steps.
-const STEPS: usize = 5_000;
+const MAX_STEPS: usize = 5_000;
 /// The forecast gives up after this many election timeouts.
-const TIMEOUTS: u64 = 20;
+const MAX_TIMEOUTS: u64 = 20;
 
 /// A function that describes the result, if the run's latest step has reached it.
 type Describe = dyn Fn(&Run) -> Option<String>;
@@ -45,9 +45,9 @@ impl ExperimentForecast {
             .retry
             .timeout
             .0
-            .saturating_mul(TIMEOUTS);
+            .saturating_mul(MAX_TIMEOUTS);
         let (limit, mut result) = (start.time.after(Millis(patience)), None);
-        for _ in 0..STEPS {
+        for _ in 0..MAX_STEPS {
             if result.is_some() || ahead.cursor().time >= limit || !ahead.step() {
                 break;
             }
@@ -67,7 +67,7 @@ impl ExperimentForecast {
 
     /// Returns whether the forecast applies: this is the same run with as many commands, at or after the experiment's
     /// start.
-    fn is_about(&self, run: &Run) -> bool {
+    fn applies_to(&self, run: &Run) -> bool {
         (self.run, self.commands) == (run.id(), run.commands_done())
             && self.start.steps <= run.cursor().steps
     }
@@ -76,7 +76,7 @@ impl ExperimentForecast {
     /// no longer applies.
     pub(super) fn text(&self, run: &Run) -> Option<&str> {
         let is_over = run.cursor().steps >= self.end.steps;
-        self.is_about(run)
+        self.applies_to(run)
             .then_some(if is_over { &self.result } else { &self.intro })
     }
 
@@ -84,7 +84,7 @@ impl ExperimentForecast {
     /// pace is in virtual milliseconds per real millisecond.
     pub(super) fn ahead(&self, run: &Run) -> Option<(u64, f64)> {
         let pace = self.end.time.since(self.start.time).0 as f64 / DURATION;
-        (self.is_about(run) && run.cursor().steps < self.end.steps)
+        (self.applies_to(run) && run.cursor().steps < self.end.steps)
             .then_some((self.end.steps, pace))
     }
 }

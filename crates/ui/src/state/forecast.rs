@@ -16,11 +16,11 @@ use crate::view::frame::Frame;
 use crate::view::table::Tone;
 
 /// The forecast plays at most this many steps ahead.
-const STEPS_AHEAD: usize = 5_000;
+const MAX_STEPS_AHEAD: usize = 5_000;
 /// A run with more events is not scanned for marks: only the user's own faults get one.
-const SCANNED_EVENTS: usize = 20_000;
+const MAX_SCANNED_EVENTS: usize = 20_000;
 /// The most marks of one kind. More could not be told apart, so only the last ones are shown.
-const MARKS: usize = 40;
+const MAX_MARKS: usize = 40;
 
 /// A run that never terminates is shown for this many milliseconds after its last key moment, or for four timeouts if
 /// that is longer.
@@ -101,7 +101,7 @@ impl Forecast {
         // Users' programs are played ahead even in manual delivery, because their scripts often use it.
         if !is_endless && (crate::PROGRAMS || !run.cluster().is_in_hand()) {
             ahead.seek_to(run.end());
-            for _ in 0..STEPS_AHEAD {
+            for _ in 0..MAX_STEPS_AHEAD {
                 if ahead.next_due().is_none_or(|due| due > scenario.until) {
                     break;
                 }
@@ -113,7 +113,7 @@ impl Forecast {
         let mut marks: Vec<_> = timed_notes
             .map(|(_, timed_note)| (Mark::Note, timed_note.time))
             .collect();
-        if is_endless || ahead.recorded().len() > SCANNED_EVENTS {
+        if is_endless || ahead.recorded().len() > MAX_SCANNED_EVENTS {
             let faults = run.commands().filter(|(_, command)| is_fault(command));
             marks.extend(faults.map(|(at, _)| (Mark::Fault, at.time)));
         } else {
@@ -124,12 +124,12 @@ impl Forecast {
                     .filter_map(|its| Some((mark(&its.fact)?, its.at))),
             );
         }
-        // Keep only the last `MARKS` marks of each kind.
+        // Keep only the last `MAX_MARKS` marks of each kind.
         for kind in [Mark::Note, Mark::Fault, Mark::Choice] {
             let mut excess = marks.iter().filter(|(its, _)| *its == kind).count();
             marks.retain(|(its, _)| {
                 excess -= usize::from(*its == kind);
-                *its != kind || excess < MARKS
+                *its != kind || excess < MAX_MARKS
             });
         }
         let last_mark = marks.iter().map(|(_, at)| *at).max().unwrap_or_default();

@@ -15,7 +15,7 @@ use crate::base::ProcessId;
 use crate::history::{Run, RunId, Session};
 use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 
-use super::undo_step::{Renaming, Replaced, Target, UndoStep, last_possible};
+use super::undo_step::{Renaming, Replaced, SavedState, UndoStep, pop_last_possible};
 use super::{HistoryAction, Page};
 
 /// The undo label of a switch to another run. A switch with this label also switches to that run's drafts.
@@ -132,7 +132,7 @@ impl Page {
     }
 
     /// Makes the edit that was just made the next thing to undo.
-    pub(super) fn record_edit(&mut self, what: String, target: Target) {
+    pub(super) fn record_edit(&mut self, what: String, target: SavedState) {
         let step = UndoStep::new(what, target, self.session.borrow().run());
         self.history.undo_stack.push(step);
         self.history.redo_stack.clear();
@@ -146,7 +146,7 @@ impl Page {
             session.run().id() != left && session.get(left).is_some()
         };
         if is_saved {
-            self.record_edit(what.into(), Target::Run(left));
+            self.record_edit(what.into(), SavedState::Run(left));
         }
     }
 
@@ -202,7 +202,7 @@ impl Page {
             }
             return;
         }
-        let step = last_possible(&mut self.history.undo_stack, &self.session.borrow());
+        let step = pop_last_possible(&mut self.history.undo_stack, &self.session.borrow());
         if let Some(step) = step {
             let back = self.restore(step);
             self.history.redo_stack.extend(back);
@@ -214,12 +214,12 @@ impl Page {
             self.repeat_within_group(Run::redo);
             return self.drop_proposed_drafts();
         }
-        let step = last_possible(&mut self.history.redo_stack, &self.session.borrow());
+        let step = pop_last_possible(&mut self.history.redo_stack, &self.session.borrow());
         if let Some(step) = step {
             // Redoing a change of the cluster turns the proposed values into drafts again, as the change itself did.
             let next = match &step.target {
-                Target::Replaced(old) => Some(old.scenario.clone()),
-                Target::Run(run) => self
+                SavedState::Replaced(old) => Some(old.scenario.clone()),
+                SavedState::Run(run) => self
                     .session
                     .borrow()
                     .get(*run)
@@ -243,43 +243,43 @@ impl Page {
         }
         let narration = self.narration();
         let back = match target {
-            Target::Renamed(run, Renaming { id, is, was }) => {
+            SavedState::Renamed(run, Renaming { id, is, was }) => {
                 self.set_name(id, &was)?;
                 let (is, was) = (was, is);
-                Target::Renamed(run, Renaming { id, is, was })
+                SavedState::Renamed(run, Renaming { id, is, was })
             }
-            Target::Placed(run, places) => {
+            SavedState::Placed(run, places) => {
                 let now = self.scenario().places.clone();
                 for (id, place) in (0..).map(ProcessId).zip(places) {
                     self.session.borrow_mut().run_mut().move_process(id, place);
                 }
-                Target::Placed(run, now)
+                SavedState::Placed(run, now)
             }
-            Target::Narrated(run, narration) => {
+            SavedState::Narrated(run, narration) => {
                 let now = self.narration();
                 self.set_narration(*narration);
                 self.notes.is_editing = self.is_narrated();
-                Target::Narrated(run, now.into())
+                SavedState::Narrated(run, now.into())
             }
-            Target::Run(_) => {
+            SavedState::Run(_) => {
                 if what == OPEN {
                     self.switch_drafts(current);
                 }
-                Target::Run(current)
+                SavedState::Run(current)
             }
             // Something has happened in the replacing run since, so it stays in the session (`true`), and the old run
             // is added.
-            Target::Replaced(old) if !self.session.borrow().run().is_fresh() => {
+            SavedState::Replaced(old) if !self.session.borrow().run().is_fresh() => {
                 self.put_run(old.scenario, true).ok()?;
                 self.set_narration(narration);
                 self.substitute_run(old.was);
-                Target::Run(old.by)
+                SavedState::Run(old.by)
             }
-            Target::Replaced(old) => {
+            SavedState::Replaced(old) => {
                 let scenario = self.session.borrow().run().scenario().clone();
                 self.put_run(old.scenario, false).ok()?;
                 self.set_narration(narration);
-                Target::Replaced(Replaced {
+                SavedState::Replaced(Replaced {
                     was: old.by,
                     by: self.substitute_run(old.was),
                     scenario,
@@ -315,7 +315,7 @@ impl Page {
             let what = format!("{} is renamed to {}", show(&old), show(name));
             let (is, was) = (name.into(), old);
             let run = self.session.borrow().run().id();
-            let target = Target::Renamed(run, Renaming { id, is, was });
+            let target = SavedState::Renamed(run, Renaming { id, is, was });
             self.record_edit(what, target);
         }
     }

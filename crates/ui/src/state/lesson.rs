@@ -16,7 +16,7 @@ use super::capacity::room;
 use super::{LessonAction, Mode, Page, QuestionPhase, Screen};
 
 /// The duration of the animation that rewinds to a note, in real milliseconds.
-const REWINDING: f64 = 900.0;
+const REWIND_DURATION: f64 = 900.0;
 
 /// The destination of the Back button.
 pub enum Back {
@@ -132,7 +132,7 @@ impl Page {
     /// Moves between notes. `stop` is the note that playback was heading for.
     pub(super) fn reduce_lesson(&mut self, action: LessonAction, stop: Option<usize>) {
         // Pressing again during the animation skips it.
-        let hurried = stop.filter(|_| !self.time.mode.is_still());
+        let heading_for = stop.filter(|_| !self.time.mode.is_still());
         match action {
             LessonAction::Begin => {
                 let first = self.session.borrow().run().beat();
@@ -151,7 +151,7 @@ impl Page {
             }
             LessonAction::FinishReading => {}
             LessonAction::Next if self.time.mode == Mode::Reading => self.play_with_notes(),
-            LessonAction::Next => match hurried {
+            LessonAction::Next => match heading_for {
                 // Jump to the note, or to a question before it.
                 Some(note) if self.time.mode == Mode::Playing => {
                     self.notes.next_stop = stop;
@@ -166,7 +166,7 @@ impl Page {
                     next.into_iter().for_each(|note| self.play_to_note(note));
                 }
             },
-            LessonAction::Back => self.go_back(hurried),
+            LessonAction::Back => self.go_back(heading_for),
             LessonAction::Resume => self.resume_lesson(),
             LessonAction::GoTo(note) => {
                 let (now, next) = {
@@ -185,11 +185,11 @@ impl Page {
         }
     }
 
-    /// Handles the Back button. `hurried` is the note that an animation in progress is heading for.
-    fn go_back(&mut self, hurried: Option<usize>) {
+    /// Handles the Back button. `heading_for` is the note that an animation in progress is heading for.
+    fn go_back(&mut self, heading_for: Option<usize>) {
         let back = self.note_before(self.session.borrow().run());
         self.notes.auto_advances = false;
-        match (hurried, back) {
+        match (heading_for, back) {
             // During an animation, go back to the note before its destination.
             (Some(note), _) if note > 0 => self.rewind_to_note(note - 1),
             (Some(note), _) if self.time.mode == Mode::Rewinding => self.go_to_note(note),
@@ -244,16 +244,16 @@ impl Page {
                 .get(note)
                 .map(|timed_note| timed_note.time.0)
         };
-        let way = time.map_or(0.0, |time| self.time.instant.get() - time as f64);
+        let distance = time.map_or(0.0, |time| self.time.instant.get() - time as f64);
         // Several notes may belong to one instant, with no time between them to rewind through. A mere rounding error
         // would give a pace too small to move the clock.
-        if way < 1.0 || (self.time.reduced_motion)() {
+        if distance < 1.0 || (self.time.reduced_motion)() {
             return self.go_to_note(note);
         }
         self.notes.shown = None;
         self.notes.next_stop = Some(note);
         self.time.mode = Mode::Rewinding;
-        self.time.pace.set(-way / REWINDING);
+        self.time.pace.set(-distance / REWIND_DURATION);
     }
 
     /// Steps the run back to the displayed time while rewinding.

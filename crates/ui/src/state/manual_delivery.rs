@@ -16,7 +16,7 @@ use super::new_run::Change;
 use super::{DeliveryAction, Mode, Page};
 
 /// A run with more steps than this cannot switch to manual delivery, because switching replays all of them.
-const STEPS: u64 = 20_000;
+const MAX_STEPS: u64 = 20_000;
 /// The interval between the user's proposals when they are repeated in timed delivery, in milliseconds.
 const PROPOSAL_INTERVAL: u64 = 350;
 
@@ -97,7 +97,7 @@ impl Page {
         let (fresh, manual_run) = {
             let session = self.session.borrow();
             let run = session.run();
-            let short = run.cursor().steps <= STEPS;
+            let short = run.cursor().steps <= MAX_STEPS;
             (run.is_fresh(), short.then(|| run.in_hand()))
         };
         let Some(manual_run) = manual_run else {

@@ -72,14 +72,14 @@ impl Page {
 
     /// Starts a run of the edited cluster, and offers to replay the user's commands from the old run in it. `why` says
     /// what changed, and `because` why that needs a new run.
-    fn begin_own(&mut self, scenario: Scenario, why: String, because: &'static str) {
+    fn begin_edited_cluster(&mut self, scenario: Scenario, why: String, because: &'static str) {
         let old = self.session.borrow().run().id();
-        let done = !self.session.borrow().run().given_commands().is_empty();
+        let has_commands = !self.session.borrow().run().given_commands().is_empty();
         // Proposals of single values survive as typed text in the input fields. The rest of the script is lost.
         let is_carried = |(_, command): &(_, Command)| {
             matches!(command, Command::Propose { .. }) && !self.profile().input.is_sequence
         };
-        let planned = !self.scenario().script.iter().all(is_carried);
+        let loses_script = !self.scenario().script.iter().all(is_carried);
         self.draft_proposals(&scenario);
         // Read this before `begin`, which clears the notices.
         let offers = self.feedback.notices.iter().map(|notice| notice.offers);
@@ -93,9 +93,9 @@ impl Page {
                 self.notify(text.into(), false);
                 self.offer(offer);
             }
-            _ if is_saved && done => self.offer(Offer::Replay(old)),
+            _ if is_saved && has_commands => self.offer(Offer::Replay(old)),
             // If the old run stays in the session, its script is not lost.
-            _ if !is_saved && planned => {
+            _ if !is_saved && loses_script => {
                 let text = "This is your own cluster now, so the rest of the script was removed. Undo brings it back.";
                 self.notify(text.into(), false);
             }
@@ -170,7 +170,7 @@ impl Page {
         let mut scenario = self.own_cluster_scenario();
         let id = scenario.add(roles, place);
         let name = scenario.setup.spec(id).name.clone();
-        self.begin_own(scenario, format!("{name} joins."), because);
+        self.begin_edited_cluster(scenario, format!("{name} joins."), because);
     }
 
     /// Returns whether adding or removing a server is a command in the run. Before the run starts, it edits the
@@ -254,7 +254,7 @@ impl Page {
             scenario.places = tidy(&scenario.setup.processes);
         }
         self.stage.selected = None;
-        self.begin_own(scenario, format!("{name} is removed."), because);
+        self.begin_edited_cluster(scenario, format!("{name} is removed."), because);
     }
 
     /// Changes the roles of a process, in a new run.
@@ -269,7 +269,7 @@ impl Page {
             false => "Roles are fixed within a run",
         };
         scenario.set_roles(id, roles);
-        self.begin_own(scenario, format!("{name} changes roles."), because);
+        self.begin_edited_cluster(scenario, format!("{name} changes roles."), because);
         self.stage.selected = Some(StageItem::Process(id));
     }
 
@@ -280,7 +280,9 @@ impl Page {
         };
         let mut scenario = self.own_cluster_scenario();
         match scenario.rename(id, name) {
-            Ok(()) => self.begin_own(scenario, format!("{old} is renamed."), self.why_fixed()),
+            Ok(()) => {
+                self.begin_edited_cluster(scenario, format!("{old} is renamed."), self.why_fixed())
+            }
             Err(error) => self.notify(format!("Invalid name: {error}."), true),
         }
     }
@@ -293,34 +295,35 @@ impl Page {
     }
 
     /// Repeats the user's commands from another run in the shown one, and reports those that were not possible.
-    pub(super) fn replay(&mut self, of: RunId) {
-        let said = {
+    pub(super) fn replay(&mut self, source: RunId) {
+        let report = {
             let session = self.session.borrow();
-            let Some((number, other)) = session.number_of(of).zip(session.get(of).cloned()) else {
+            let Some((number, other)) = session.number_of(source).zip(session.get(source).cloned())
+            else {
                 return;
             };
             drop(session);
             let all = other.given_commands().len();
-            let undone = self.run_to_command().repeat(&other);
+            let refused = self.run_to_command().repeat(&other);
             let names = Names::new(&other.scenario().setup, other.cluster());
-            let mut said = match undone.len() {
+            let mut report = match refused.len() {
                 0 => format!("Replayed your actions from run {number}"),
                 count => format!("{count} of {all} actions could not be replayed"),
             };
-            for (index, (given, why)) in undone.iter().enumerate() {
+            for (index, (given, why)) in refused.iter().enumerate() {
                 if index == MAX_LISTED {
-                    said += "; and more";
+                    report += "; and more";
                     break;
                 }
                 let why = why.map_or("the run would be too long", refusal);
                 let what = names.command(&given.command);
-                said += &format!("{} {what} ({why})", if index == 0 { ":" } else { ";" });
+                report += &format!("{} {what} ({why})", if index == 0 { ":" } else { ";" });
             }
-            said + "."
+            report + "."
         };
         // The replay has proposed the values that were carried over.
         self.drop_proposed_drafts();
         self.pause();
-        self.notify(said, false);
+        self.notify(report, false);
     }
 }

@@ -6,7 +6,7 @@
 use crate::history::Run;
 use crate::scenario::{EventNote, Narration, limits};
 
-use super::undo_step::Target;
+use super::undo_step::SavedState;
 use super::{Mode, NarrateAction, Page};
 
 impl NarrateAction {
@@ -195,7 +195,7 @@ impl Page {
             return self.history.redo_stack.clear();
         }
         let run = self.session.borrow().run().id();
-        self.record_edit(what, Target::Narrated(run, before.into()));
+        self.record_edit(what, SavedState::Narrated(run, before.into()));
     }
 
     /// Gives a run without notes an automatic narration of its key events, if it has any. Returns whether the run now

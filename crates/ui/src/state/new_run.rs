@@ -16,7 +16,7 @@ use crate::scenario::Scenario;
 use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use super::history::OPEN;
-use super::undo_step::{Replaced, Target};
+use super::undo_step::{Replaced, SavedState};
 use super::{Mode, Page, Timing};
 
 /// The description of a change that needs a new run.
@@ -78,11 +78,11 @@ impl Page {
     /// a `change` if anything has happened in it. Returns whether the old run stays.
     pub(super) fn begin(&mut self, scenario: Scenario, change: Option<Change>) -> bool {
         let keep = change.is_some() && !self.session.borrow().run().is_fresh();
-        self.begin_and_keep(scenario, change, keep)
+        self.begin_keeping_if(scenario, change, keep)
     }
 
     /// Like [`Self::begin`], but `keep` says whether the old run stays even if the user has given no command in it.
-    pub(super) fn begin_and_keep(
+    pub(super) fn begin_keeping_if(
         &mut self,
         mut scenario: Scenario,
         change: Option<Change>,
@@ -136,7 +136,7 @@ impl Page {
             let session = self.session.borrow();
             (session.run().id(), session.run().scenario().clone())
         };
-        let anew = before.setup == scenario.setup;
+        let has_same_setup = before.setup == scenario.setup;
         // Playback continues if clients keep sending commands, or did so before this edit.
         let stays_live = self.time.mode == Mode::Playing
             && (scenario.setup.workload.is_some()
@@ -150,13 +150,13 @@ impl Page {
         self.feedback.live_region = edit.as_deref().unwrap_or_default().into();
         let by = self.session.borrow().run().id();
         match edit {
-            Some(what) if keep => self.record_edit(what, Target::Run(was)),
+            Some(what) if keep => self.record_edit(what, SavedState::Run(was)),
             Some(what) => {
                 let scenario = before;
-                self.record_edit(what, Target::Replaced(Replaced { was, by, scenario }));
+                self.record_edit(what, SavedState::Replaced(Replaced { was, by, scenario }));
             }
             // The cluster is unchanged, so edits to the old run, such as a rename, can still be undone in the new one.
-            None if anew && !keep => drop(self.substitute_run(was)),
+            None if has_same_setup && !keep => drop(self.substitute_run(was)),
             None => self.record_switch(OPEN, was),
         }
         // The notices were about the old run.
@@ -333,7 +333,7 @@ impl Page {
     }
 
     /// Handles a `Cancel` before anything has happened, by removing entries from the script. Returns whether it did so.
-    pub(super) fn cancel_first(&mut self, command: &Command) -> bool {
+    pub(super) fn try_remove_from_script(&mut self, command: &Command) -> bool {
         let &Command::Cancel { entry } = command else {
             return false;
         };
@@ -361,7 +361,7 @@ impl Page {
 
     /// Handles a `Propose` before anything has happened, by replacing that process's scripted proposal. Returns whether
     /// it did so.
-    pub(super) fn propose_first(&mut self, command: &Command) -> bool {
+    pub(super) fn try_replace_scripted_proposal(&mut self, command: &Command) -> bool {
         let Command::Propose { process, value } = command else {
             return false;
         };
@@ -371,11 +371,11 @@ impl Page {
         if !fresh || !scenario.script.iter().any(|(_, its)| planned(its)) {
             return false;
         }
-        let goes_on = scenario.propose_instead(*process, value);
+        let notes_still_apply = scenario.propose_instead(*process, value);
         scenario.summary = String::from("With your own value.");
         // If the new value invalidates the notes, keep the old run so that they are not lost. A built-in lesson can
         // simply be reopened.
-        let keep = !goes_on && self.is_own();
+        let keep = !notes_still_apply && self.is_own();
         let what = {
             let session = self.session.borrow();
             Names::new(&scenario.setup, session.run().cluster())

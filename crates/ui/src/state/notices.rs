@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::history::RunId;
 
 /// The most notices that are shown at once. Older ones are dropped.
-pub(super) const NOTICES: usize = 3;
+pub(super) const MAX_NOTICES: usize = 3;
 
 /// A message to the user, with an optional button.
 #[derive(Clone, Debug, PartialEq)]

@@ -16,7 +16,7 @@ use crate::view::frame::View;
 
 use super::edition::has_tools;
 use super::history::OPEN;
-use super::notices::NOTICES;
+use super::notices::MAX_NOTICES;
 use super::{
     ChallengeAction, HistoryEntry, LessonAction, Mode, Offer, OpenAction, Page, ReadError, Screen,
 };
@@ -54,8 +54,8 @@ impl Page {
         // Whether the link could be opened, or `None` if there is no link.
         let opened = wanted.link.as_ref().map(|link| {
             // Opening the link clears the notices, so save the errors about the rest of the URL.
-            let mut wrong = page.feedback.notices.clone();
-            wrong.retain(|notice| notice.is_error);
+            let mut errors = page.feedback.notices.clone();
+            errors.retain(|notice| notice.is_error);
             let opened = page.open_link(link);
             if opened {
                 // The link's run is an attempt at the challenge.
@@ -67,7 +67,7 @@ impl Page {
                         .goal
                         .map(|challenge| Rc::new(StartedGoal::begin(challenge).0));
                 }
-                page.feedback.notices.splice(..0, wrong);
+                page.feedback.notices.splice(..0, errors);
             }
             opened
         });
@@ -95,7 +95,7 @@ impl Page {
                 false => page.play_with_notes(),
             }
         }
-        page.find_lesson();
+        page.reset_bookmark();
         page.time.latest_mode.set(page.clock_mode());
         page.update_clock();
         page
@@ -218,8 +218,8 @@ impl Page {
                 self.challenge = None;
                 if let Some(scenario) = built_in(id) {
                     self.stage.selected = None;
-                    let own = self.is_own();
-                    self.begin_and_keep(scenario, None, own);
+                    let is_own = self.is_own();
+                    self.begin_keeping_if(scenario, None, is_own);
                     if id == LIVE {
                         self.play_with_notes();
                     }
@@ -241,14 +241,14 @@ impl Page {
                 self.dialog = None;
                 self.challenge = None;
                 self.stage.selected = None;
-                self.begin_and_keep(Scenario::clone(&scenario), None, true);
+                self.begin_keeping_if(Scenario::clone(&scenario), None, true);
                 self.set_narration(narration.map(|it| *it));
                 self.report_omitted_notes();
             }
             OpenAction::Counterexample(scenario) => self.open_counterexample(&scenario),
             OpenAction::Loop(scenario, cycle) => {
                 self.stage.selected = None;
-                self.begin_and_keep(Scenario::clone(&scenario), None, true);
+                self.begin_keeping_if(Scenario::clone(&scenario), None, true);
                 let run = self.session.borrow().run().id();
                 self.checks.cycle = Some((run, cycle));
                 self.time.mode = Mode::Playing;
@@ -267,7 +267,7 @@ impl Page {
         self.stage.selected = None;
         self.unavailable = None;
         self.feedback.notices.clear();
-        self.begin_and_keep(scenario.clone(), None, false);
+        self.begin_keeping_if(scenario.clone(), None, false);
         self.set_narration(narration);
         if has_tools() {
             self.compare_as_asked();
@@ -282,7 +282,7 @@ impl Page {
         let old = self.session.borrow().number();
         let checked = self.session.borrow().run().id();
         self.stage.selected = None;
-        self.begin_and_keep(scenario.clone(), None, true);
+        self.begin_keeping_if(scenario.clone(), None, true);
         self.checks.checked = Some((self.session.borrow().run().id(), checked));
         let text = format!("This is the shortest run that gets there. Run {old} is saved.");
         self.notify(text, false);
@@ -293,7 +293,7 @@ impl Page {
     fn report_omitted_notes(&mut self) {
         let run_notes = self.session.borrow().run().story().clone();
         // Leave room for one more notice, about the opening itself.
-        let sentences = run_notes.left_out.iter().take(NOTICES - 1);
+        let sentences = run_notes.left_out.iter().take(MAX_NOTICES - 1);
         for left_out in sentences {
             self.notify(format!("{left_out}."), true);
         }
@@ -313,8 +313,8 @@ impl Page {
     /// Returns whether a run is more than an unchanged built-in scenario.
     pub fn is_own_run(run: &Run) -> bool {
         let scenario = run.scenario();
-        let own = built_in(&scenario.id).is_none_or(|known| known != **scenario);
-        own || run.narration().is_some() || run.is_touched()
+        let differs_from_built_in = built_in(&scenario.id).is_none_or(|known| known != **scenario);
+        differs_from_built_in || run.narration().is_some() || run.is_touched()
     }
 
     /// Adds the run of a link to the session and shows it. It replaces a run that differs only in the shown moment or
@@ -387,7 +387,7 @@ impl Page {
         left: u32,
     ) {
         let count = files.len();
-        let mut wrong = Vec::new();
+        let mut errors = Vec::new();
         for (name, text) in files {
             let opened = match text {
                 Ok(text) => self.open_text(&text),
@@ -398,13 +398,13 @@ impl Page {
                 }
             };
             if let Err(why) = opened {
-                wrong.push(format!("{name} cannot be opened: {why}."));
+                errors.push(format!("{name} cannot be opened: {why}."));
             }
         }
         // Opening a file clears the notices, so report only after the last one.
-        if count > 1 && wrong.len() < count {
+        if count > 1 && errors.len() < count {
             let runs = self.session.borrow().runs().len();
-            let opened = count - wrong.len();
+            let opened = count - errors.len();
             self.notify(
                 format!(
                     "Opened {opened} of {count} files. This is run {runs}; the scenario menu lists the others."
@@ -413,13 +413,13 @@ impl Page {
             );
         }
         if left > 0 {
-            wrong.push(format!(
+            errors.push(format!(
                 "{left} more files were not opened: open at most {count} at a time."
             ));
         }
         // Merge the remaining errors into one notice, so that none is dropped by the limit on notices.
-        let rest = wrong.split_off(wrong.len().min(NOTICES - 2));
-        for text in wrong.into_iter().chain([rest.join(" ")]) {
+        let rest = errors.split_off(errors.len().min(MAX_NOTICES - 2));
+        for text in errors.into_iter().chain([rest.join(" ")]) {
             if !text.is_empty() {
                 self.notify(text, true);
             }
@@ -434,7 +434,7 @@ impl Page {
                 let narration = Narration::parse(text).map_err(|error| error.to_string())?;
                 self.challenge = None;
                 self.stage.selected = None;
-                self.begin_and_keep(scenario, None, true);
+                self.begin_keeping_if(scenario, None, true);
                 self.set_narration(narration);
                 self.report_omitted_notes();
                 return Ok(());

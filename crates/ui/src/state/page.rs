@@ -280,9 +280,9 @@ impl Page {
 
     /// Returns the process whose knowledge the stage shows of this run, or `None` if it shows everything.
     pub fn seen_as(&self, run: &Run) -> Option<ProcessId> {
-        let (of, id) = self.stage.seen_as.filter(|_| super::edition::has_tools())?;
+        let (chosen_in, id) = self.stage.seen_as.filter(|_| super::edition::has_tools())?;
         // In another run, the same id may mean another process.
-        let is_there = of == run.id() && run.cluster().process(id).is_some();
+        let is_there = chosen_in == run.id() && run.cluster().process(id).is_some();
         is_there.then_some(id)
     }
 

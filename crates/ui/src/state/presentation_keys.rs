@@ -66,7 +66,7 @@ impl Page {
         }
         let number: usize = key.parse().ok()?;
         let answer = number.checked_sub(1)?;
-        let is = asked.phase == QuestionPhase::Open && answer < asked.question.answers.len();
-        is.then_some(Action::Teach(TeachAction::Answer(Some(answer))))
+        let is_answer = asked.phase == QuestionPhase::Open && answer < asked.question.answers.len();
+        is_answer.then_some(Action::Teach(TeachAction::Answer(Some(answer))))
     }
 }

@@ -113,8 +113,8 @@ impl Page {
             return true;
         }
         self.notes.next_stop = next_note;
-        let way = (self.time.reduced_motion)();
-        way && self.skip_to_question()
+        let jumps = (self.time.reduced_motion)();
+        jumps && self.skip_to_question()
     }
 
     /// Jumps to the next question or answer, if one comes before the next note. Returns whether it got there.

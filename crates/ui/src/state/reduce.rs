@@ -13,7 +13,7 @@ use crate::goals::StartedGoal;
 use crate::view::address::Controls;
 
 use super::edition::has_tools;
-use super::notices::NOTICES;
+use super::notices::MAX_NOTICES;
 use super::{
     Action, ChallengeAction, ClusterAction, LessonAction, Mode, Notice, NoticeAction, Offer,
     OpenAction, Page, Screen, StageItem, TimeAction, Tool, ViewAction,
@@ -165,7 +165,7 @@ impl Page {
                 self.challenge = challenge.map(|challenge| {
                     let (started, scenario) = StartedGoal::begin(challenge);
                     self.stage.selected = None;
-                    self.begin_and_keep(scenario, None, true);
+                    self.begin_keeping_if(scenario, None, true);
                     Rc::new(started)
                 });
             }
@@ -260,8 +260,8 @@ impl Page {
         }
         match self.embed {
             None | Some(Controls::Full) => true,
-            Some(Controls::None) => !action.builds() && !action.touches(),
-            Some(Controls::Minimal) => !action.builds(),
+            Some(Controls::None) => !action.needs_tools() && !action.uses_stage(),
+            Some(Controls::Minimal) => !action.needs_tools(),
         }
     }
 
@@ -284,8 +284,8 @@ impl Page {
         // Show each text only once.
         self.feedback.notices.retain(|notice| *notice.text != text);
         // Drop the oldest notices to stay within the limit.
-        let many = (self.feedback.notices.len() + 1).saturating_sub(NOTICES);
-        self.feedback.notices.drain(..many);
+        let excess = (self.feedback.notices.len() + 1).saturating_sub(MAX_NOTICES);
+        self.feedback.notices.drain(..excess);
         self.feedback.notices.push(Notice {
             id: self.feedback.next_notice,
             text: text.into(),

@@ -74,12 +74,12 @@ impl Page {
         };
         if has_left {
             self.checks.visits += u32::from(matches!(departure, Departure::Navigation));
-            self.find_lesson();
+            self.reset_bookmark();
         }
     }
 
     /// Replaces the bookmark with one for the shown run's lesson, if it has one.
-    pub(super) fn find_lesson(&mut self) {
+    pub(super) fn reset_bookmark(&mut self) {
         let shown = self.scenario();
         // Editing a lesson's cluster drops its notes, which may be untrue, but keeps its id. So the original can be
         // found even for an edited run from a share link or a saved session.
@@ -109,10 +109,9 @@ impl Page {
     pub fn is_experiment(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();
-        self.notes
-            .bookmark
-            .as_ref()
-            .is_some_and(|its| run.commands().next().is_some() || !its.is_of(run.scenario()))
+        self.notes.bookmark.as_ref().is_some_and(|its| {
+            run.commands().next().is_some() || !its.is_unchanged_in(run.scenario())
+        })
     }
 
     /// Returns the lesson that is shown, or that the experiment began with.
@@ -136,7 +135,7 @@ impl Page {
             self.stage.tool,
             self.notes.auto_advances,
         ) = (None, Tool::Drag, false);
-        self.begin_and_keep(Scenario::clone(&scenario), None, is_changed);
+        self.begin_keeping_if(Scenario::clone(&scenario), None, is_changed);
         let last = self.session.borrow().run().beats().len().saturating_sub(1);
         self.go_to_note(if has_ended { last } else { step });
     }

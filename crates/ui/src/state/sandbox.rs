@@ -20,7 +20,7 @@ use super::features::Drafts;
 use super::{Page, Screen, StageItem, Tab};
 
 /// The height in pixels below which a portrait stage shows only the area of its processes.
-const LOW: f64 = 400.0;
+const CRAMPED_HEIGHT: f64 = 400.0;
 
 impl Page {
     /// Returns whether the page shows the tools for building a cluster.
@@ -54,8 +54,9 @@ impl Page {
         let session = self.session.borrow();
         // The sandbox normally shows the whole area in which processes can be placed. On a short portrait stage, its
         // margins would leave no room for messages.
-        let is_cramped =
-            size.upright() && size.height < LOW && !self.scenario().setup.processes.is_empty();
+        let is_cramped = size.upright()
+            && size.height < CRAMPED_HEIGHT
+            && !self.scenario().setup.processes.is_empty();
         let extent = match self.is_sandbox() && !is_cramped {
             true => Extent::Plane,
             false => Extent::Processes,
@@ -74,7 +75,7 @@ impl Page {
         setup.retry.backoff = Backoff::Random;
         (self.dialog, self.challenge, self.stage.selected) = (None, None, None);
         let keep = self.is_own();
-        self.begin_and_keep(Scenario::new(setup, Vec::new()), None, keep);
+        self.begin_keeping_if(Scenario::new(setup, Vec::new()), None, keep);
         if !blank {
             self.set_draft(ProcessId(0), "Hello".into());
         }

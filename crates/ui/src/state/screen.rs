@@ -64,10 +64,10 @@ impl Page {
             && let Some(scenario) = built_in(&entry.scenario)
         {
             // The run is gone, but the library still has its scenario.
-            let own = self.is_own();
+            let is_own = self.is_own();
             self.challenge = None;
             self.stage.selected = None;
-            self.begin_and_keep(scenario, None, own);
+            self.begin_keeping_if(scenario, None, is_own);
         }
     }
 }

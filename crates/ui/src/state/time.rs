@@ -13,11 +13,11 @@ use super::quiz::has_reached;
 use super::{Mode, Page, TimeAction};
 
 /// Playback pauses after each multiple of this many events, because every event stays in memory for seeking.
-const LONG: usize = 200_000;
+const EVENTS_PER_PAUSE: usize = 200_000;
 
-/// Returns the number of recorded events, in whole multiples of `LONG`.
+/// Returns the number of recorded events, in whole multiples of `EVENTS_PER_PAUSE`.
 fn length(run: &Run) -> usize {
-    run.recorded().len() / LONG
+    run.recorded().len() / EVENTS_PER_PAUSE
 }
 
 /// Simulates from the end of the branch up to `time`. Returns `false` if it stopped early because the run grew too
@@ -100,7 +100,7 @@ impl Page {
                     }
                 });
                 // Show a notice if either limit stopped the run early.
-                self.pause_if_long(before);
+                self.notify_if_long(before);
                 self.is_full();
             }
         }
@@ -154,9 +154,13 @@ impl Page {
                 Some(at) => inject(run, at),
                 None => drop(run.step()),
             }
-            let is_found = self.has_chaos(run) && violation(run).is_some();
+            let chaos_found_violation = self.has_chaos(run) && violation(run).is_some();
             let has_result = result == Some(run.cursor().steps);
-            if arrived(run) || is_at_question(run) || length(run) > before || is_found || has_result
+            if arrived(run)
+                || is_at_question(run)
+                || length(run) > before
+                || chaos_found_violation
+                || has_result
             {
                 self.time.mode = Mode::Paused;
             }
@@ -172,7 +176,7 @@ impl Page {
             let (arrived, is_at_question) = (arrived(run), is_at_question(run));
             // The calls below borrow the session themselves. Each reports one possible reason for the pause.
             drop(session);
-            self.pause_if_long(before);
+            self.notify_if_long(before);
             self.is_full();
             self.stop_chaos_at_violation();
             self.sync_clock();
@@ -203,8 +207,8 @@ impl Page {
         timed_note.map_or(time, |timed_note| time.min(timed_note.time))
     }
 
-    /// Shows a notice if the run has passed another multiple of `LONG` events since its `length` was `before`.
-    fn pause_if_long(&mut self, before: usize) {
+    /// Shows a notice if the run has passed another multiple of `EVENTS_PER_PAUSE` events since its `length` was `before`.
+    fn notify_if_long(&mut self, before: usize) {
         let events = {
             let session = self.session.borrow();
             let run = session.run();

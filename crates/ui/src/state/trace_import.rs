@@ -46,7 +46,7 @@ impl Page {
         let until = scenario.until;
         self.challenge = None;
         self.stage.selected = None;
-        self.begin_and_keep(scenario, None, true);
+        self.begin_keeping_if(scenario, None, true);
         self.reduce_time(TimeAction::RunTo(until));
         let wrong = self
             .session

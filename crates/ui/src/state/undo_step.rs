@@ -15,7 +15,7 @@ pub(super) struct UndoStep {
     /// The description of the edit, for the label of Undo or Redo.
     pub(super) what: String,
     /// The state to restore.
-    pub(super) target: Target,
+    pub(super) target: SavedState,
     /// The run that was shown after the edit.
     pub(super) shown: RunId,
     /// The number of commands that the run `shown` had at the time of the edit. Commands beyond these came after the
@@ -25,7 +25,7 @@ pub(super) struct UndoStep {
 
 /// The state that an undo step restores.
 #[derive(Clone)]
-pub(super) enum Target {
+pub(super) enum SavedState {
     /// Another run was shown.
     Run(RunId),
     /// A run in which nothing had happened was replaced by another one.
@@ -46,15 +46,15 @@ pub(super) struct Replaced {
     pub(super) scenario: Arc<Scenario>,
 }
 
-impl Target {
+impl SavedState {
     /// Returns the run that must be shown to apply the step.
     pub(super) fn run(&self) -> RunId {
         match *self {
-            Target::Run(run)
-            | Target::Renamed(run, _)
-            | Target::Placed(run, _)
-            | Target::Narrated(run, _)
-            | Target::Replaced(Replaced { by: run, .. }) => run,
+            SavedState::Run(run)
+            | SavedState::Renamed(run, _)
+            | SavedState::Placed(run, _)
+            | SavedState::Narrated(run, _)
+            | SavedState::Replaced(Replaced { by: run, .. }) => run,
         }
     }
 
@@ -66,11 +66,11 @@ impl Target {
             }
         };
         match self {
-            Target::Run(run)
-            | Target::Renamed(run, _)
-            | Target::Placed(run, _)
-            | Target::Narrated(run, _) => change(run),
-            Target::Replaced(Replaced { was, by, .. }) => {
+            SavedState::Run(run)
+            | SavedState::Renamed(run, _)
+            | SavedState::Placed(run, _)
+            | SavedState::Narrated(run, _) => change(run),
+            SavedState::Replaced(Replaced { was, by, .. }) => {
                 change(was);
                 change(by);
             }
@@ -88,7 +88,7 @@ pub(super) struct Renaming {
 
 impl UndoStep {
     /// Creates the step for an edit after which `run` is shown.
-    pub(super) fn new(what: String, target: Target, run: &Run) -> Self {
+    pub(super) fn new(what: String, target: SavedState, run: &Run) -> Self {
         let (shown, commands) = (run.id(), run.commands().count());
         Self {
             what,
@@ -103,7 +103,7 @@ impl UndoStep {
         let Some(run) = session.get(self.target.run()) else {
             return false;
         };
-        let Target::Renamed(_, Renaming { id, is, .. }) = &self.target else {
+        let SavedState::Renamed(_, Renaming { id, is, .. }) = &self.target else {
             return true;
         };
         let processes = &run.scenario().setup.processes;
@@ -113,7 +113,7 @@ impl UndoStep {
 }
 
 /// Pops the latest step that can still be applied, discarding any later ones.
-pub(super) fn last_possible(all: &mut Vec<UndoStep>, session: &Session) -> Option<UndoStep> {
+pub(super) fn pop_last_possible(all: &mut Vec<UndoStep>, session: &Session) -> Option<UndoStep> {
     while let Some(last) = all.pop() {
         if last.is_possible(session) {
             return Some(last);

@@ -36,7 +36,7 @@ impl Trail {
     }
 
     /// Returns the focus to the element that had it, or else to the nearest one that still exists.
-    fn pick_up(&self) {
+    fn restore_focus(&self) {
         // Do not take the focus back from the browser, or from a page that embeds this one.
         if !self.by_keys.get() || !is_document_focused() || has_focus() {
             return;
@@ -88,6 +88,6 @@ pub fn use_focus_recovery() {
     }
     use_effect(move || {
         rendered();
-        trail.pick_up();
+        trail.restore_focus();
     });
 }

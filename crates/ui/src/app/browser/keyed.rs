@@ -154,7 +154,7 @@ impl<S: PartialEq + Clone> Keyed<S> {
 pub struct Templates<S>(RefCell<Vec<(S, Element)>>);
 
 /// The capacity of the cache.
-const TEMPLATES: usize = 24;
+const MAX_TEMPLATES: usize = 24;
 
 impl<S: PartialEq + Clone> Templates<S> {
     /// Returns a copy of the node with this signature, which `make` builds if it is not cached.
@@ -166,7 +166,7 @@ impl<S: PartialEq + Clone> Templates<S> {
             None => (signature.clone(), make()?),
         };
         let copy = template.1.clone_node_with_deep(true).ok()?;
-        templates.truncate(TEMPLATES - 1);
+        templates.truncate(MAX_TEMPLATES - 1);
         // Keep the most recently used template first.
         templates.insert(0, template);
         copy.dyn_into().ok()
@@ -186,20 +186,24 @@ impl Child {
         if self.last.replace(Some(at)) == Some(at) {
             return;
         }
-        if let Some(slide) = self.slide.get_or_init(|| self.begin()) {
+        if let Some(slide) = self.slide.get_or_init(|| self.first_transform()) {
             let _ = slide.set_translate(at.x as f32, at.y as f32);
         }
     }
 
     /// Returns the first transform in the node's `transform` attribute.
-    fn begin(&self) -> Option<SvgTransform> {
-        let drawn = self.node.dyn_ref::<SvgGraphicsElement>()?;
-        drawn.transform().base_val().get_item(0).ok()
+    fn first_transform(&self) -> Option<SvgTransform> {
+        let svg_element = self.node.dyn_ref::<SvgGraphicsElement>()?;
+        svg_element.transform().base_val().get_item(0).ok()
     }
 }
 
 /// Creates an SVG element with these attributes.
-pub fn drawn(document: &Document, name: &str, attributes: &[(&str, &str)]) -> Option<Element> {
+pub fn svg_element(
+    document: &Document,
+    name: &str,
+    attributes: &[(&str, &str)],
+) -> Option<Element> {
     let space = Some("http://www.w3.org/2000/svg");
     let element = document.create_element_ns(space, name).ok()?;
     set_all(&element, attributes);

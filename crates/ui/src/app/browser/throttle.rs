@@ -7,9 +7,9 @@ use crate::app::state::{Mode, Playback};
 
 /// The minimum interval between updates during playback, in milliseconds. A busy cluster has an event in every frame,
 /// and nobody reads that fast.
-const PAUSE: f64 = 250.0;
+const INTERVAL: f64 = 250.0;
 
-/// Returns the latest `Playback`, or during playback one that is up to `PAUSE` milliseconds old.
+/// Returns the latest `Playback`, or during playback one that is up to `INTERVAL` milliseconds old.
 #[hook]
 pub fn use_throttled(latest: &Playback) -> Playback {
     let shown = use_mut_ref(|| (latest.clone(), f64::NEG_INFINITY));
@@ -17,7 +17,7 @@ pub fn use_throttled(latest: &Playback) -> Playback {
     let render = use_force_update();
     let now = js_sys::Date::now();
     let mut shown = shown.borrow_mut();
-    let left = shown.1 + PAUSE - now;
+    let left = shown.1 + INTERVAL - now;
     if latest.mode != Mode::Playing || left <= 0.0 {
         *shown = (latest.clone(), now);
         waiting.take();

@@ -25,7 +25,7 @@ impl WorkerHandle {
     ///
     /// # Errors
     /// If this browser does not support workers.
-    pub fn ask(
+    pub fn start(
         request: &JsValue,
         handler: impl Fn(JsValue) + 'static,
         failed: impl Fn() + 'static,

@@ -46,15 +46,15 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
     events
         .range(from..events.len())
         .iter()
-        .for_each(|it| happened(run, it, into));
+        .for_each(|it| report_event(run, it, into));
 }
 
 /// Adds the element's events for one event of the run. Each has the JavaScript module's record, plus the deprecated
 /// fields `time` and `kind`, and `process` even where the record has none.
-fn happened(run: &Run, event: &Event, into: &Array) {
+fn report_event(run: &Run, event: &Event, into: &Array) {
     let record = Record::of(&run.scenario().setup, run.cluster(), event);
     // Each of the element's events gets its own copy of the record.
-    let shape = || with(to_js(&record), &[("time", (event.at.0 as f64).into())]);
+    let new_record = || with(to_js(&record), &[("time", (event.at.0 as f64).into())]);
     let message = record.message.as_ref();
     let process = match event.fact {
         Fact::Sent(_) => message.map(|its| &its.from),
@@ -63,18 +63,18 @@ fn happened(run: &Run, event: &Event, into: &Array) {
     };
     let process = or_null(process.map(String::as_str));
     let kind = old_kind(&event.fact, record.event);
-    let all = with(shape(), &[("kind", kind.into()), ("process", process)]);
+    let all = with(new_record(), &[("kind", kind.into()), ("process", process)]);
     into.push(&element_event("event", all));
     match &event.fact {
         // Do not report a later ballot that chooses the same value again.
         Fact::Chosen { vote, before, .. } if before.is_none_or(|it| it.value != vote.value) => {
-            into.push(&element_event("chosen", shape()));
+            into.push(&element_event("chosen", new_record()));
         }
         Fact::Step { step, .. } if step.milestone() == Some(Milestone::Learned) => {
-            into.push(&element_event("learned", shape()));
+            into.push(&element_event("learned", new_record()));
         }
         Fact::Violated { invariant } => {
-            let all = with(shape(), &[("meaning", invariant.meaning().into())]);
+            let all = with(new_record(), &[("meaning", invariant.meaning().into())]);
             into.push(&element_event("violation", all));
         }
         _ => {}
@@ -135,7 +135,7 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
         ];
         with(shown, &deprecated);
     }
-    let of = object([
+    let scenario_info = object([
         ("id", (&*scenario.id).into()),
         ("title", (&*scenario.title).into()),
     ]);
@@ -143,7 +143,7 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
     let more = [
         ("playing", (page.time.mode.is_playing() || resumes).into()),
         ("over", state.next_due.is_none().into()),
-        ("scenario", of),
+        ("scenario", scenario_info),
         ("learned", or_null(learned.as_ref().map(|its| &*its.value))),
         ("violation", or_null(violation)),
     ];
@@ -176,7 +176,7 @@ pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> 
         .scenario()
         .command(name, fields)
         .map_err(|why| why.to_string())?;
-    Ok(Action::Cluster(ClusterAction::Apply(command)))
+    Ok(Action::Cluster(ClusterAction::DoForHost(command)))
 }
 
 /// Parses a scenario from JSON, or looks up a built-in one by name.

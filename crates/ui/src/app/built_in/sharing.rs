@@ -27,7 +27,7 @@ pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, Stri
     let link = run.to_link();
     // Test the link, so that the user is never given one that does not open.
     if let Err(why) = Run::from_link(&link) {
-        let (name, text) = of_run("paxos-scenario", run.alone(), run);
+        let (name, text) = file_of_run("paxos-scenario", run.alone(), run);
         return Err((why.to_string(), name, text));
     }
     let challenge = page
@@ -57,7 +57,7 @@ pub fn playground_url(page: &Page) -> String {
 
 /// Returns the name and text of a file that reopens this run. It is a scenario file if that can hold the run, and
 /// otherwise a session with only this run.
-pub fn of_run(name: &str, scenario: Option<Scenario>, run: Run) -> (String, String) {
+pub fn file_of_run(name: &str, scenario: Option<Scenario>, run: Run) -> (String, String) {
     let text = scenario.map(|scenario| to_json(&scenario, &run));
     // Test the file, so that the user is never given one that does not open.
     match text.filter(|text| Scenario::parse(text).is_ok()) {

@@ -33,7 +33,9 @@ pub(super) fn about(
     };
     let acceptors = if count == 1 { "acceptor" } else { "acceptors" };
     let details = match outline {
-        Ok(outline) if setup.protocol.has_ballots() => rules(outline) + &tries(outline, bounds),
+        Ok(outline) if setup.protocol.has_ballots() => {
+            rules(outline) + &describe_bounds(outline, bounds)
+        }
         Ok(outline) => rules(outline),
         Err(why) => format!(" {}", of_check(&why.to_string())),
     };
@@ -66,7 +68,7 @@ fn rules(outline: &Outline) -> String {
 }
 
 /// Says how many ballots are tried, and how many slots of a replicated log.
-fn tries(outline: &Outline, bounds: &Bounds) -> String {
+fn describe_bounds(outline: &Outline, bounds: &Bounds) -> String {
     if let Some(slots) = outline.slots {
         let (ballots, slots) = (
             bounds.ballots.unwrap_or(outline.ballots),

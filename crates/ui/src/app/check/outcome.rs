@@ -95,15 +95,15 @@ impl Outcome {
     /// Reads a worker's report on this cluster.
     pub(super) fn of(result: &JsValue, counterexample: Option<Scenario>, setup: Setup) -> Self {
         let about = get(result, "about");
-        let said = |name| text(result, name).unwrap_or_default();
+        let string_field = |name| text(result, name).unwrap_or_default();
         Self {
-            verdict: said("verdict"),
+            verdict: string_field("verdict"),
             vacuous: text(result, "vacuous"),
             says: list(&about, "says", JsValue::as_string),
             advice: list(result, "advice", JsValue::as_string),
-            property: said("property"),
+            property: string_field("property"),
             steps: number(result, "steps").unwrap_or_default(),
-            limit: said("limit"),
+            limit: string_field("limit"),
             statistics: Statistics::of(result),
             counterexample,
             // The check of two dueling proposers reports its steps as plain strings.
@@ -175,7 +175,7 @@ impl Outcome {
 
     /// Describes what was proved, if the property holds.
     pub(super) fn proof(&self) -> Option<String> {
-        let (states, bounds) = (grouped(self.statistics.distinct), &self.scope);
+        let (states, bounds) = (with_separators(self.statistics.distinct), &self.scope);
         (self.name() == "holds").then(|| {
             format!("It is impossible. The model checker tried every schedule of {bounds}, {states} states.")
         })
@@ -191,7 +191,7 @@ pub(super) fn hazards(scenario: &Scenario) -> usize {
 }
 
 /// Formats a number with thousands separators.
-fn grouped(number: f64) -> String {
+fn with_separators(number: f64) -> String {
     let digits = format!("{}", number as u64);
     let mut text = String::new();
     for (place, digit) in digits.chars().enumerate() {
@@ -209,23 +209,23 @@ fn rounded(number: f64) -> String {
     while number / unit >= 100.0 {
         unit *= 10.0;
     }
-    grouped((number / unit).round() * unit)
+    with_separators((number / unit).round() * unit)
 }
 
-fn figures(statistics: &Statistics) -> Html {
+fn draw_statistics(statistics: &Statistics) -> Html {
     let rate = statistics.distinct / statistics.seconds.max(0.001) / 1e6;
     let row =
         |name: &'static str, value: String| html! { <><dt>{ name }</dt><dd>{ value }</dd></> };
     html! {
         // The statistics change ten times a second, so keep screen readers from announcing them.
         <dl class="figures" aria-live="off">
-            { row("states", grouped(statistics.distinct)) }
+            { row("states", with_separators(statistics.distinct)) }
             { row("million/s", one_decimal(rate)) }
-            { row("depth", grouped(statistics.depth)) }
+            { row("depth", with_separators(statistics.depth)) }
             { row("seconds", one_decimal(statistics.seconds)) }
-            { row("MiB", grouped((statistics.bytes / 1_048_576.0).ceil())) }
+            { row("MiB", with_separators((statistics.bytes / 1_048_576.0).ceil())) }
             if statistics.threads > 0.0 {
-                { row("threads", grouped(statistics.threads)) }
+                { row("threads", with_separators(statistics.threads)) }
             }
         </dl>
     }
@@ -245,11 +245,11 @@ pub(super) fn progress(statistics: &Statistics) -> Html {
             format!(
                 "Trying every schedule: about {} states in total, {} s left.",
                 rounded(all),
-                grouped(left.ceil())
+                with_separators(left.ceil())
             )
         }
     };
-    html! { <>{ figures(statistics) }<p class="soft" aria-live="off">{ says }</p></> }
+    html! { <>{ draw_statistics(statistics) }<p class="soft" aria-live="off">{ says }</p></> }
 }
 
 /// Draws the result. `wider` checks again with the given number of ballots.
@@ -281,7 +281,7 @@ pub(super) fn result(
             { steps(&outcome.trace) }
             { steps(&outcome.stuck) }
             { sentences("What was checked:", &outcome.says) }
-            { figures(&outcome.statistics) }
+            { draw_statistics(&outcome.statistics) }
         </>
     }
 }
@@ -295,11 +295,11 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
         return html! { <p class="verdict">{ says }</p> };
     }
     let statistics = &outcome.statistics;
-    let states = grouped(statistics.distinct);
+    let states = with_separators(statistics.distinct);
     match outcome.name().as_str() {
         "holds" => holds(outcome, &states),
         "reachable" => html! {
-            <p class="verdict ok">{ format!("✓ Possible. The shortest run has {} steps.", grouped(outcome.steps)) }</p>
+            <p class="verdict ok">{ format!("✓ Possible. The shortest run has {} steps.", with_separators(outcome.steps)) }</p>
         },
         "unreachable" => html! {
             <p class="verdict bad">
@@ -315,7 +315,7 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
             html! {
                 <>
                     <p class="verdict bad">
-                        { format!("✗ Violated in {} steps: {}.", grouped(outcome.steps), outcome.property) }
+                        { format!("✗ Violated in {} steps: {}.", with_separators(outcome.steps), outcome.property) }
                     </p>
                     // The search is breadth-first, so the first counterexample is a shortest one.
                     <p>{ violation(&outcome.property) }{ broken.collect::<String>() }{ " No counterexample is shorter." }</p>
@@ -333,7 +333,7 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
             html! {
                 <>
                     <p class="verdict">
-                        { format!("{why}: no violation in the {states} states explored, which include all states within {} steps.", grouped(steps)) }
+                        { format!("{why}: no violation in the {states} states explored, which include all states within {} steps.", with_separators(steps)) }
                     </p>
                     { sentences("What to try:", &outcome.advice) }
                 </>
@@ -369,12 +369,12 @@ fn liveness_violation(outcome: &Outcome) -> Html {
     let says = match outcome.cycle {
         Some(cycle) => format!(
             "✗ Livelock: after {} steps, the same {} steps can repeat forever.",
-            grouped(outcome.steps),
-            grouped(cycle)
+            with_separators(outcome.steps),
+            with_separators(cycle)
         ),
         None => format!(
             "✗ After {} steps {}, and no fair process can take another step.",
-            grouped(outcome.steps),
+            with_separators(outcome.steps),
             match outcome.slots {
                 Some(_) => "the log is empty or has a gap",
                 None => "nothing is chosen",
@@ -411,9 +411,9 @@ fn check_wider(outcome: &Outcome, wider: &Callback<u32>) -> Option<Html> {
     Some(html! {
         <>
             if outcome.vacuous.is_none() {
-                <p>{ format!("The broken rule needs {} ballots to cause a violation.", grouped(more)) }</p>
+                <p>{ format!("The broken rule needs {} ballots to cause a violation.", with_separators(more)) }</p>
             }
-            <button type="button" {onclick}>{ format!("Check {} ballots", grouped(more)) }</button>
+            <button type="button" {onclick}>{ format!("Check {} ballots", with_separators(more)) }</button>
         </>
     })
 }

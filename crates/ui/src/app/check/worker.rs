@@ -49,7 +49,7 @@ pub(super) struct Running {
 
 /// The interval of the watchdog that detects a dead worker, in milliseconds. A live one reports progress much more
 /// often.
-const WATCH: u32 = 5_000;
+const WATCHDOG_INTERVAL: u32 = 5_000;
 
 /// The user's choices in the panel.
 #[derive(Clone, Default, PartialEq)]
@@ -93,7 +93,7 @@ pub(super) fn start(
     let silent = Rc::new(Cell::new(None));
     let watch = {
         let (report, silent) = (report.clone(), silent.clone());
-        Interval::new(WATCH, move || {
+        Interval::new(WATCHDOG_INTERVAL, move || {
             silent.set(silent.get().map(|times| times + 1));
             // Wait for several ticks, so that the worker has time to wake up after the page was suspended.
             if silent.get() == Some(3) {
@@ -107,12 +107,12 @@ pub(super) fn start(
         let hazards = hazards(scenario);
         move |data: JsValue| {
             silent.set(Some(0));
-            let said = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
+            let field_of = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
             if let Some(error) = text(&data, "error") {
                 report.emit(Status::Failed(of_check(&error).into()));
-            } else if let Some(progress) = said("progress") {
+            } else if let Some(progress) = field_of("progress") {
                 report.emit(Status::Running(Statistics::of(&progress)));
-            } else if let Some(result) = said("result") {
+            } else if let Some(result) = field_of("result") {
                 let found = text(&data, "counterexample");
                 let found = found.and_then(|found| Scenario::parse(&found).ok());
                 // For a livelock, `round` has the start and end of its cycle.
@@ -129,7 +129,7 @@ pub(super) fn start(
         report.emit(Status::Failed(why.into()));
     };
     Ok(Running {
-        _worker: WorkerHandle::ask(&request(scenario, bounds), handler, failed)?,
+        _worker: WorkerHandle::start(&request(scenario, bounds), handler, failed)?,
         setup: checked,
         _watch: watch,
     })

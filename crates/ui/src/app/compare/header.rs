@@ -34,7 +34,7 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
             <p class="crumb"><b>{ "Compare" }</b><span>{ about }</span></p>
             <Menu label="More" sign="⋯">
                 { button(dispatch, swap, None, "Swap sides".into(), None) }
-                if pair.is_none() { { other(&session, side_by_side, dispatch) } }
+                if pair.is_none() { { choose_other(&session, side_by_side, dispatch) } }
                 { share(page, dispatch) }
             </Menu>
             <button type="button" class="leave" onclick={to(Action::Compare(CompareAction::Close))}>{ "Close" }</button>
@@ -52,7 +52,7 @@ fn lower(label: &str) -> String {
 }
 
 /// Draws the dropdown that compares another rule, or the left run with another branch.
-fn other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatch) -> Html {
+fn choose_other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     if let Some(rule) = side_by_side.comparison.any_rule {
         let rules = session.run().scenario().setup.possible_rules().into_iter();
@@ -81,18 +81,18 @@ fn other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatch) -> H
     });
     let options: Vec<_> = branches
         .filter(|(branch, _)| *branch != left)
-        .map(|(branch, name)| (written(branch).into(), name.into()))
+        .map(|(branch, name)| (option_value(branch).into(), name.into()))
         .collect();
     let onchoose = Callback::from(move |text: String| {
         if let Some(branch) = read(&text) {
             dispatch.dispatch(Action::Compare(CompareAction::Branches([left, branch])));
         }
     });
-    html! { <Choice label="With" value={written(right)} {options} {onchoose} /> }
+    html! { <Choice label="With" value={option_value(right)} {options} {onchoose} /> }
 }
 
 /// Encodes a branch as the value of an option. `read` is the inverse.
-fn written((run, branch): BranchRef) -> String {
+fn option_value((run, branch): BranchRef) -> String {
     format!("{} {}", run.0, branch.0)
 }
 

@@ -102,7 +102,7 @@ pub fn Compare(props: &CompareProps) -> Html {
                 <div class="pair">{ for halves(props, &animator, &stages) }</div>
                 if shown {
                     { scrubber.draw(&rails, &drawing) }
-                    { pair_tools(page, side_by_side, dispatch).unwrap_or_else(|| parted(&side_by_side.comparison)) }
+                    { pair_tools(page, side_by_side, dispatch).unwrap_or_else(|| divergence(&side_by_side.comparison)) }
                     if embed.is_some() { { open_in_playground(&playground_url(page)) } }
                 }
             </main>
@@ -162,7 +162,7 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
 }
 
 /// Describes where the runs diverge.
-fn parted(comparison: &Comparison) -> Html {
+fn divergence(comparison: &Comparison) -> Html {
     let Some(Parting { at, says, .. }) = &comparison.parting else {
         return html! { <p class="parted"><b>{ "Both runs are the same." }</b></p> };
     };

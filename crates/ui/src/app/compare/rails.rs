@@ -28,11 +28,11 @@ const NAMED: f64 = 10.0;
 /// The width of a column of short names.
 const COLUMN: f64 = 30.0;
 /// The most characters of a name.
-const NAME: usize = 8;
+const MAX_NAME_CHARS: usize = 8;
 /// The most messages that are drawn: more could not be told apart.
-const MOST: usize = 3_000;
+const MAX_MESSAGES: usize = 3_000;
 /// The most marks that are drawn.
-const MARKS: usize = 150;
+const MAX_MARKS: usize = 150;
 
 /// Draws the diagram. It does not depend on the displayed time.
 pub fn draw(comparison: &Comparison, rails: &Rails) -> Html {
@@ -71,9 +71,9 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
         x: trunk.right,
         y: trunk.y(parting.process.map_or(0.0, lane)),
     };
-    let words = "runs diverge";
+    let label = "runs diverge";
     // If the trunk is too short, the label has no room before the fork. 13 is the label's font size.
-    let (class, x) = match trunk.right - trunk.left > width(words, 13.0) {
+    let (class, x) = match trunk.right - trunk.left > width(label, 13.0) {
         true => ("before", at.x + 4.0),
         false => ("after", trunk.left),
     };
@@ -82,7 +82,7 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
         <g class="fork">
             <path d={format!("M{} {}V{}", px(at.x), px(top + 6.0), px(at.y))} />
             <circle cx={px(at.x)} cy={px(at.y)} r="6" />
-            <text {class} x={px(x)} y={px(top)}>{ words }</text>
+            <text {class} x={px(x)} y={px(top)}>{ label }</text>
         </g>
     }
 }
@@ -118,10 +118,10 @@ impl Part<'_> {
         let strokes: Vec<&Stroke> = self.diagram.strokes().iter().filter(is_same).collect();
         // If the lanes are too close together, their names alternate between two columns.
         let name = |id: ProcessId| match scale.down >= NAMED {
-            true => lane_name(setup, scale, id, NAME),
+            true => lane_name(setup, scale, id, MAX_NAME_CHARS),
             false => {
                 let left = scale.left - f64::from(id.0 % 2) * COLUMN;
-                lane_name(setup, &TimeScale { left, ..*scale }, id, NAME / 2)
+                lane_name(setup, &TimeScale { left, ..*scale }, id, MAX_NAME_CHARS / 2)
             }
         };
         html! {
@@ -157,7 +157,7 @@ impl Part<'_> {
             <g class={classes!("future", wrong.then_some("wrong"))}>
                 <rect x={px(scale.left)} y={px(scale.top - 22.0)} width={px(scale.right - scale.left + 12.0)} height={px(high + 24.0)} rx="8" />
                 <path class="lanes" d={setup.ids().map(lane_of).collect::<String>()} />
-                { for new.map(|id| markup(&lane_name(setup, scale, id, NAME))) }
+                { for new.map(|id| markup(&lane_name(setup, scale, id, MAX_NAME_CHARS))) }
                 { markup(&self.draw(&strokes, scale, self.same..usize::MAX)) }
                 <text class="which" x={px(scale.left + 10.0)} y={px(scale.top - 6.0)}>{ &self.its().name }</text>
             </g>
@@ -168,7 +168,7 @@ impl Part<'_> {
     fn draw(&self, strokes: &[&Stroke], scale: &TimeScale, events: Range<usize>) -> Element {
         let run = &self.its().run;
         let (setup, recorded) = (&run.scenario().setup, run.recorded());
-        let mut lines = strokes.iter().take(MOST).map(|&stroke| {
+        let mut lines = strokes.iter().take(MAX_MESSAGES).map(|&stroke| {
             let known = self.known(stroke.from).unwrap_or_else(|| lane(stroke.from));
             let (start, end) = self.rails.ends(self.side, stroke, self.same, known);
             (stroke, Way { start, end })
@@ -176,7 +176,7 @@ impl Part<'_> {
         let marks = self.diagram.all_marks().iter();
         let marks = marks
             .filter(|mark| events.contains(&mark.event))
-            .take(MARKS);
+            .take(MAX_MARKS);
         let strip = Strip::new(
             Names::new(setup, run.cluster()).knowing(run.values()),
             // Widen the scale a little, so that a mark at the last instant survives rounding.

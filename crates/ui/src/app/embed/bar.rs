@@ -52,7 +52,7 @@ fn is_at_start(run: &Run) -> bool {
 }
 
 /// Returns why there is nothing to play, if that is so.
-fn over(run: &Run) -> Option<&'static str> {
+fn why_over(run: &Run) -> Option<&'static str> {
     is_at_rest(run, None).then_some("nothing is left to happen")
 }
 
@@ -74,7 +74,7 @@ fn from_note_to_note(page: &Page, run: &Run, dispatch: &Dispatch) -> (Html, Html
 /// Draws the buttons that step between events, for a run without notes.
 fn from_event_to_event(run: &Run, dispatch: &Dispatch) -> (Html, Html) {
     let first = is_at_start(run).then_some("this is the beginning");
-    let last = over(run);
+    let last = why_over(run);
     let back = press(dispatch, Action::Time(TimeAction::StepBack), first);
     let next = press(dispatch, Action::Time(TimeAction::Step), last);
     (
@@ -101,11 +101,11 @@ fn sign(
 fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let start = is_at_start(run);
     // A run may have nothing to play at its start, if its author left the first move to the reader.
-    let dead = over(run).filter(|_| start);
+    let why_disabled = why_over(run).filter(|_| start);
     let send = |action, off| press(dispatch, Action::Time(action), off);
     let (word, onclick, d) = match page.time.mode {
         mode if mode.is_playing() => ("Pause", send(TimeAction::Pause, None), "M6 4v12M14 4v12"),
-        _ if over(run).is_some() && !start && page.teaching.asked.is_none() => {
+        _ if why_over(run).is_some() && !start && page.teaching.asked.is_none() => {
             let dispatch = dispatch.clone();
             let again = Callback::from(move |_: MouseEvent| {
                 dispatch.dispatch(Action::Time(TimeAction::Restart));
@@ -113,7 +113,11 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             });
             ("Replay", again, AGAIN)
         }
-        _ => ("Play", send(TimeAction::Play, dead), "M6 4l10 6-10 6z"),
+        _ => (
+            "Play",
+            send(TimeAction::Play, why_disabled),
+            "M6 4l10 6-10 6z",
+        ),
     };
     let class = if word == "Replay" {
         "icon line"
@@ -121,7 +125,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         "icon"
     };
     html! {
-        <button type="button" class="primary" aria-label={word} title={dead} aria-disabled={dead.is_some().to_string()} {onclick}>
+        <button type="button" class="primary" aria-label={word} title={why_disabled} aria-disabled={why_disabled.is_some().to_string()} {onclick}>
             <svg {class} viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
             <span>{ word }</span>
         </button>

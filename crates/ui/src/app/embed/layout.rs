@@ -52,7 +52,7 @@ pub fn embedded(
     let hidden = kind == Controls::None;
     let title = page.session.borrow().run().title().to_owned();
     html! {
-        <main class={look(kind)}>
+        <main class={embed_classes(kind)}>
             <h1 class="unseen">{ title }</h1>
             if full { { build_tools(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
@@ -81,7 +81,7 @@ pub fn embedded(
 }
 
 /// Returns the CSS classes of an embed with these controls.
-fn look(kind: Controls) -> &'static str {
+fn embed_classes(kind: Controls) -> &'static str {
     match kind {
         Controls::Full => "figure full",
         Controls::Minimal => "figure",

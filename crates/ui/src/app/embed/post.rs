@@ -251,11 +251,11 @@ impl Host {
             }
             let session = page.session.borrow();
             let run = session.run();
-            let (reported, of) = self.reported.get();
+            let (reported, reported_run) = self.reported.get();
             let this = Some(run.id());
             let seen = run.events();
             // After a seek backward, events are reported again as they recur.
-            let from = if of == this {
+            let from = if reported_run == this {
                 reported.min(seen.len())
             } else {
                 0

@@ -12,9 +12,9 @@ use crate::conform::is_log;
 use crate::scenario::limits;
 
 /// The most files that are opened at once, not counting traces.
-const FILES: u32 = 20;
+const MAX_FILES: u32 = 20;
 /// The number of bytes that are read of a large file to decide whether it is a trace.
-const BEGIN: f64 = 100_000.0;
+const PREFIX_BYTES: f64 = 100_000.0;
 
 /// A list of files that are being read one after another.
 struct Reading {
@@ -60,7 +60,7 @@ impl Reading {
         if let Some(file) = self
             .files
             .get(count)
-            .filter(|_| self.read.len() < FILES as usize)
+            .filter(|_| self.read.len() < MAX_FILES as usize)
         {
             return self.read(file);
         }
@@ -82,7 +82,7 @@ impl Reading {
     fn read(self, file: File) {
         // Only a trace may be this large, so read just enough to tell whether the file is one.
         let is_large = file.size() > limits::KEPT as f64;
-        let begin = is_large.then(|| file.slice_with_f64_and_f64(0.0, BEGIN).ok());
+        let begin = is_large.then(|| file.slice_with_f64_and_f64(0.0, PREFIX_BYTES).ok());
         let blob = match begin.flatten() {
             Some(begin) => begin,
             None if is_large => return self.take(file, Err(ReadError::TooLarge)),

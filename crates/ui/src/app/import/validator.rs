@@ -76,22 +76,22 @@ pub fn validate(source: Source, dispatch: &Dispatch) {
         }
     };
     let handler = move |data: JsValue| {
-        let said = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
+        let field = |name| Some(get(&data, name)).filter(|value| !value.is_undefined());
         if let Some(why) = text(&data, "error") {
             let why = format!("{} cannot be read: {why}.", source.name);
             end(TraceAction::Failed(why));
-        } else if let Some(progress) = said("progress") {
+        } else if let Some(progress) = field("progress") {
             let lines = number(&progress, "lines").unwrap_or_default();
             if let Some(shown) = find::<Element>(".notice .lines") {
                 shown.set_text_content(Some(&format!("{} lines", lines as u64)));
             }
-        } else if let Some(answer) = said("answer") {
+        } else if let Some(answer) = field("answer") {
             let validation = validation(source.name.clone(), &answer, &flags);
             focus_soon("[data-log] .verdict");
             end(TraceAction::Validated(Rc::new(validation)));
         }
     };
-    match WorkerHandle::ask(&request, handler, failed) {
+    match WorkerHandle::start(&request, handler, failed) {
         Ok(worker) => RUNNING.set(Some(worker)),
         Err(_) => {
             let why = "This browser does not support workers.".into();
@@ -102,22 +102,23 @@ pub fn validate(source: Source, dispatch: &Dispatch) {
 
 /// Converts the worker's answer. `flags` are the options that the trace was validated with.
 fn validation(name: Rc<str>, answer: &JsValue, flags: &str) -> Validation {
-    let said = |name| text(answer, name).unwrap_or_default();
+    let field = |name| text(answer, name).unwrap_or_default();
     let list = |name| js_sys::Array::from(&get(answer, name));
     let related = |it: JsValue| Some(format!("{}: {}", place(&it)?, text(&it, "says")?));
     let options = (!flags.trim().is_empty()).then(|| format!("options: {flags}"));
     let counterexample = get(answer, "harm");
-    let worst = text(&counterexample, "link").and_then(|link| Run::from_link(&link).ok());
+    let counterexample_run =
+        text(&counterexample, "link").and_then(|link| Run::from_link(&link).ok());
     let scenario = text(answer, "scenario");
     Validation {
         name,
-        verdict: said("verdict"),
+        verdict: field("verdict"),
         place: place(answer),
-        says: said("says"),
+        says: field("says"),
         rule: text(answer, "rule"),
         cause: text(answer, "explained"),
         counterexample: number(&counterexample, "steps")
-            .zip(worst.map(|run| Scenario::clone(run.scenario()).into())),
+            .zip(counterexample_run.map(|run| Scenario::clone(run.scenario()).into())),
         left_out: number(answer, "leftOut").unwrap_or_default(),
         related: list("related").iter().filter_map(related).collect(),
         remarks: list("remarks")

@@ -137,7 +137,7 @@ fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Option<Html> {
     let onclick = Callback::from(move |_| {
         dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
         if needs_rules {
-            dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
+            dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Rules)));
             focus_soon(".switch.suggested input");
         }
     });

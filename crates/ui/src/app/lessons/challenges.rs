@@ -48,7 +48,7 @@ fn moves(page: &Page) -> usize {
 
 /// Returns the saved record of solved challenges, each with its fewest moves, such as `overtake:5 unheard:1`. Entries
 /// from earlier versions have no number.
-fn reached() -> String {
+fn solved_record() -> String {
     read(STORAGE_KEY).unwrap_or_default()
 }
 
@@ -73,7 +73,7 @@ struct ReachedProps {
 #[component]
 fn Reached(props: &ReachedProps) -> Html {
     use_effect_with((props.id, props.moves), |&(id, moves)| {
-        let record = reached();
+        let record = solved_record();
         let before = fewest(&record, id);
         // 0 is from a version that did not count, so any number is better.
         if before.is_some_and(|before| before != 0 && before <= moves) {
@@ -178,7 +178,7 @@ pub fn challenges_dialog(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Draws the list of all challenges.
 pub fn challenge_list(page: &Page, dispatch: &Dispatch) -> Html {
-    let record = reached();
+    let record = solved_record();
     let entry = |challenge: &'static Goal| {
         let dispatch = dispatch.clone();
         let onclick = Callback::from(move |_: MouseEvent| {

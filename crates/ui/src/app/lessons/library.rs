@@ -10,7 +10,7 @@ use crate::scenario::{BUILT_IN, COURSE, GROUPS, Narration, Scenario, built_in};
 use super::scenario_list::ScenarioList;
 use crate::app::browser::dom::{find, on_typed};
 use crate::app::browser::storage;
-use crate::app::built_in::{of_run, to_json};
+use crate::app::built_in::{file_of_run, to_json};
 use crate::app::import::file_picker::OpenFiles;
 use crate::app::session::file::save;
 use crate::app::session::storage::recovered_sessions;
@@ -224,7 +224,7 @@ fn save_scenario(page: &Page, dispatch: &Dispatch) {
         id => id.to_owned(),
     };
     let run = page.session.borrow().run().clone();
-    let (file, text) = of_run(&name, Some(scenario), run);
+    let (file, text) = file_of_run(&name, Some(scenario), run);
     let saved = save(&file, "application/json", &text);
     dispatch.dispatch(Action::Notice(match saved {
         true => NoticeAction::Announce(format!("Saved {file}.")),

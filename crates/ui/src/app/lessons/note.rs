@@ -49,12 +49,12 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     }
     let timed_notes = run.beats();
     // After the user has changed the run, the notes no longer apply.
-    let is_own = if timed_notes.is_empty() {
+    let is_changed_by_user = if timed_notes.is_empty() {
         page.is_experiment()
     } else {
         run.is_changed()
     };
-    if is_own {
+    if is_changed_by_user {
         let mut text = narrate(run);
         if page.time.mode.is_playing() {
             text.truncate(text.trim_end_matches(PRESS_PLAY).len());
@@ -100,7 +100,7 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     let Some(shown) = current(page, run, true) else {
         return Html::default();
     };
-    let words = |(title, text): Caption| {
+    let draw = |(title, text): Caption| {
         html! { <> if !title.is_empty() { <h2 dir="auto">{ title }</h2> } <p dir="auto">{ text }</p> </> }
     };
     let mut notes: Vec<&Beat> = run.beats().iter().collect();
@@ -128,8 +128,8 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     let is_moving = step.is_some() && page.shown_note(run).is_none();
     html! {
         <div class={classes!("telling", is_moving.then_some("past"))}>
-            <div class="now"><div key={step.map_or(-1, |step| step as i64)} class="note">{ words(shown) }</div></div>
-            { for reserved.into_iter().map(|its| html! { <div class="room" aria-hidden="true">{ words(its) }</div> }) }
+            <div class="now"><div key={step.map_or(-1, |step| step as i64)} class="note">{ draw(shown) }</div></div>
+            { for reserved.into_iter().map(|its| html! { <div class="room" aria-hidden="true">{ draw(its) }</div> }) }
         </div>
     }
 }

@@ -26,11 +26,11 @@ const EDGE: f64 = 16.0;
 /// The number of slots shown of a replicated log.
 const SLOTS: usize = 4;
 /// The most events that are played, for a run that never ends.
-const EVENTS: u64 = 3_000;
+const MAX_EVENTS: u64 = 3_000;
 
 /// Draws the processes, the acceptors' promises and votes, and the quorums that chose a value.
 pub fn picture(scenario: &Scenario) -> Html {
-    let played = scenario.play_within(Limit::of_events(EVENTS), |_, _| {});
+    let played = scenario.play_within(Limit::of_events(MAX_EVENTS), |_, _| {});
     let Ok((cluster, _)) = played else {
         return Html::default();
     };

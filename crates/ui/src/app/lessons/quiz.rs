@@ -41,12 +41,12 @@ pub fn answers(page: &Page, dispatch: &Dispatch) -> Option<Html> {
         QuestionPhase::Decided => Some("the answer is already shown"),
     };
     let answer = |(index, answer): (usize, &crate::prediction::Answer)| {
-        let said = asked.given_answer == Some(index);
+        let is_given = asked.given_answer == Some(index);
         let right = decided && answer.right;
-        let class = classes!(said.then_some("said"), right.then_some("right"));
+        let class = classes!(is_given.then_some("said"), right.then_some("right"));
         let action = Action::Teach(TeachAction::Answer(Some(index)));
         html! {
-            <button type="button" key={index} {class} aria-pressed={said.to_string()}
+            <button type="button" key={index} {class} aria-pressed={is_given.to_string()}
                 aria-disabled={off.is_some().to_string()} onclick={press(dispatch, action, off)}>
                 <kbd>{ index + 1 }</kbd>
                 <span>{ visible(&answer.text) }</span>

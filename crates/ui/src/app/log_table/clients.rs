@@ -14,9 +14,9 @@ use crate::view::ledger::{Ledger, Operation, window_of};
 use crate::view::letters::width;
 
 /// The most operations that are described in words, per client or per conflict.
-const DESCRIBED: usize = 4;
+const MAX_DESCRIBED: usize = 4;
 /// The most operations that are drawn.
-const DRAWN: usize = 300;
+const MAX_DRAWN: usize = 300;
 /// The width of the clients' names, in pixels.
 const NAMES: f64 = 64.0;
 
@@ -48,7 +48,7 @@ fn has_clients(run: &Run) -> bool {
 /// attempts that timed out.
 pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     let (setup, cluster, window) = (&run.scenario().setup, run.cluster(), window_of(run));
-    let latest = ledger.operations.iter().enumerate().rev().take(DRAWN);
+    let latest = ledger.operations.iter().enumerate().rev().take(MAX_DRAWN);
     let is_shown = |its: &Operation| its.ended.is_none_or(|ended| ended.0 > window.start);
     // An operation of the conflict that is older than the shown time window is drawn at the window's left edge.
     let shown = latest.filter(|(index, its)| is_shown(its) || ledger.conflict.contains(index));
@@ -69,16 +69,16 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
         operation_bar(run, ledger, index, is_latest, &window, room)
     };
     let lane = |&client: &ProcessId| {
-        let own = || shown.iter().filter(|(_, its)| its.client == client);
-        let described: Vec<String> = own()
-            .take(DESCRIBED)
+        let of_client = || shown.iter().filter(|(_, its)| its.client == client);
+        let described: Vec<String> = of_client()
+            .take(MAX_DESCRIBED)
             .map(|(_, its)| describe(run, its))
             .collect();
         let name = &setup.spec(client).name;
         html! {
             <li data-client={name.to_string()}>
                 <b>{ shorten_name(name, 6) }</b>
-                <svg role="img" aria-label={format!("Operations, latest first: {}", described.join("; "))}>{ for own().map(bar) }</svg>
+                <svg role="img" aria-label={format!("Operations, latest first: {}", described.join("; "))}>{ for of_client().map(bar) }</svg>
             </li>
         }
     };
@@ -160,7 +160,7 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
     let (linearizable, mut says) = match ledger.verdict {
         Linearizability::Violated => {
             let wrong = conflict.next().unwrap_or_default();
-            let others: Vec<String> = conflict.take(DESCRIBED).collect();
+            let others: Vec<String> = conflict.take(MAX_DESCRIBED).collect();
             let says = match others.is_empty() {
                 true => format!("✗ Not linearizable: no order of the commands explains {wrong}."),
                 false => format!(
@@ -195,7 +195,7 @@ pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>
     if ledger.verdict != Linearizability::Violated && ledger.has_bare_replies && has_clients(run) {
         says += " Replies that say only “done” have no result to check.";
     }
-    for command in ledger.overflows.iter().rev().take(DESCRIBED) {
+    for command in ledger.overflows.iter().rev().take(MAX_DESCRIBED) {
         says += &format!(
             " “{}” overflowed and had no effect.",
             shorten(run.cluster().text(*command), 60)

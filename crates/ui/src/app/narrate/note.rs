@@ -13,7 +13,7 @@ use crate::scenario::{EventNote, Subject};
 use crate::simulation::{Names, shorten};
 
 /// The most messages in flight that a note can choose to point at.
-const MESSAGES: usize = 50;
+const MAX_MESSAGES: usize = 50;
 
 pub(super) fn narrate(dispatch: &Dispatch, action: NarrateAction) -> Callback<MouseEvent> {
     press(dispatch, Action::Narrate(action), None)
@@ -91,7 +91,7 @@ fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_he
         .filter(|it| is_here && !it.is_own());
     let mut subjects: Vec<Subject> = processes
         .map(|spec| Subject::Process(spec.name.clone()))
-        .chain(messages.take(MESSAGES).map(|it| run.subject_of(it)))
+        .chain(messages.take(MAX_MESSAGES).map(|it| run.subject_of(it)))
         .collect();
     let current = note.about.first();
     subjects.extend(current.filter(|it| !subjects.contains(it)).cloned());

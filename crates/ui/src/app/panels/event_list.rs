@@ -18,13 +18,13 @@ use crate::app::look::Look;
 use crate::app::state::{Action, Dispatch, Mode, Playback, TimeAction};
 
 /// The number of past rows that are shown, unless the user asks for all.
-const SHOWN: usize = 300;
+const PAST_ROWS: usize = 300;
 /// The minimum height of a row, in pixels. During playback, only as many rows are rendered as can be visible.
-const LOWEST: i32 = 36;
+const MIN_ROW_HEIGHT: i32 = 36;
 /// The number of rows that are rendered during playback in addition to the visible ones.
-const FEW: usize = 4;
+const EXTRA_ROWS: usize = 4;
 /// The number of future rows that are shown.
-const AHEAD: usize = 40;
+const FUTURE_ROWS: usize = 40;
 /// The list keeps following the current row while that is at most this many pixels below the visible part.
 const FOLLOW: i32 = 80;
 
@@ -66,7 +66,7 @@ fn Drawn(props: &EventListProps) -> Html {
     // Take the events that have a row, apply the filter, and keep those near the current moment.
     let listed = run.recorded().iter().enumerate();
     let listed: Vec<Entry> = listed.filter(|(_, event)| has_row(&event.fact)).collect();
-    let of = listed.len();
+    let total = listed.len();
     let meets = |event: &RunEvent| {
         let text = sentence(&look.names, run, event).to_string();
         lowercase(&text).contains(&wanted)
@@ -79,7 +79,7 @@ fn Drawn(props: &EventListProps) -> Html {
         true => 0..rows.len(),
         false => {
             let first = here.saturating_sub(rows_back(props.playback.mode, height));
-            first..rows.len().min(here + AHEAD)
+            first..rows.len().min(here + FUTURE_ROWS)
         }
     };
     let (before, after) = (part.start, rows.len() - part.end);
@@ -103,11 +103,11 @@ fn Drawn(props: &EventListProps) -> Html {
                 <h2 id="log-title" class="unseen">{ "Events" }</h2>
                 { filter(&word) }
                 if !wanted.is_empty() {
-                    <span class="count" role="status">{ format!("{} of {of}", rows.len()) }</span>
+                    <span class="count" role="status">{ format!("{} of {total}", rows.len()) }</span>
                 }
             </header>
             if rows.is_empty() {
-                <p class="nothing">{ why_empty(run, of) }</p>
+                <p class="nothing">{ why_empty(run, total) }</p>
             }
             { more(before, &onmore) }
             <ol ref={list} {onscroll} aria-label="Events">{ drawn.draw(&rows[part]) }</ol>
@@ -124,10 +124,10 @@ fn use_follow<T: PartialEq + 'static>(list: &NodeRef, changes: T) -> (Callback<E
     let following = use_mut_ref(|| None);
     let height = use_mut_ref(|| 900);
     // Whether the next scroll event comes from this hook and not from the user.
-    let own = use_mut_ref(|| false);
+    let is_own_scroll = use_mut_ref(|| false);
     {
         let (list, follows, height) = (list.clone(), follows.clone(), height.clone());
-        let own = own.clone();
+        let is_own_scroll = is_own_scroll.clone();
         use_effect_with(changes, move |_| {
             // Wait until the browser has done its own layout. Measuring earlier would force a layout of the whole page
             // within the frame.
@@ -138,7 +138,7 @@ fn use_follow<T: PartialEq + 'static>(list: &NodeRef, changes: T) -> (Callback<E
                     let seen = list.client_height();
                     let before = list.scroll_top();
                     list.set_scroll_top(below - seen);
-                    own.replace(list.scroll_top() != before);
+                    is_own_scroll.replace(list.scroll_top() != before);
                     height.replace(seen);
                 }
             });
@@ -147,7 +147,7 @@ fn use_follow<T: PartialEq + 'static>(list: &NodeRef, changes: T) -> (Callback<E
     }
     let list = list.clone();
     let onscroll = Callback::from(move |_: Event| {
-        if let (false, Some(list)) = (own.replace(false), list.cast::<Element>()) {
+        if let (false, Some(list)) = (is_own_scroll.replace(false), list.cast::<Element>()) {
             let seen = list.scroll_top() + list.client_height();
             *follows.borrow_mut() = bottom(&list).unwrap_or_default() - seen < FOLLOW;
         }
@@ -166,14 +166,14 @@ fn filter(word: &UseStateHandle<String>) -> Html {
 fn rows_back(mode: Mode, height: i32) -> usize {
     match mode {
         // Every row is rendered again for every event, and nobody reads far back during playback.
-        Mode::Playing => (height / LOWEST).unsigned_abs() as usize + FEW,
-        _ => SHOWN,
+        Mode::Playing => (height / MIN_ROW_HEIGHT).unsigned_abs() as usize + EXTRA_ROWS,
+        _ => PAST_ROWS,
     }
 }
 
-/// Explains why the list is empty. `of` is the number of rows without the filter.
-fn why_empty(run: &Run, of: usize) -> &'static str {
-    if of > 0 {
+/// Explains why the list is empty. `total` is the number of rows without the filter.
+fn why_empty(run: &Run, total: usize) -> &'static str {
+    if total > 0 {
         return "No event matches.";
     }
     match run.next_due() {

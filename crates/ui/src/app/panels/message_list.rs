@@ -11,7 +11,7 @@ use crate::app::browser::identity::ByScenario;
 use crate::app::browser::keyed::set_all;
 use crate::app::look::Look;
 use crate::app::sandbox::cards::message_actions;
-use crate::app::stage::flights::MOST;
+use crate::app::stage::flights::MAX_DRAWN_MESSAGES;
 use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 
 /// Draws the list for the Messages tab.
@@ -21,15 +21,15 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let look = Look::new(setup, cluster);
     let name = |id| setup.spec(id).name.to_string();
-    let messages = cluster.under_way().take(MOST);
+    let messages = cluster.under_way().take(MAX_DRAWN_MESSAGES);
     let count = cluster.count_under_way();
     html! {
         <section class="in-flight" aria-labelledby="in-flight-title">
             <h2 id="in-flight-title">{ format!("In flight: {count}") }</h2>
             if count == 0 {
                 <p class="nothing">{ "No message is in flight." }</p>
-            } else if count > MOST {
-                <p class="nothing">{ format!("Showing the next {MOST} to arrive.") }</p>
+            } else if count > MAX_DRAWN_MESSAGES {
+                <p class="nothing">{ format!("Showing the next {MAX_DRAWN_MESSAGES} to arrive.") }</p>
             }
             // The list is focusable so that it can be scrolled with the keyboard.
             <ul aria-label="Messages in flight" tabindex="0">
@@ -38,7 +38,7 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
                     html! {
                         // The key includes the description, so that the focus does not pass to another message with the
                         // same id.
-                        <li key={format!("{} {}", envelope.id.0, called(&look, envelope))}
+                        <li key={format!("{} {}", envelope.id.0, describe(&look, envelope))}
                             data-message={look.names.kind(message.kind()).to_owned()}
                             data-from={name(envelope.from)}
                             data-to={name(envelope.to)}>
@@ -63,7 +63,7 @@ pub fn in_flight(page: &Page, dispatch: &Dispatch) -> Html {
 pub fn sync(run: &Run, list: &Element, entries: &Entries) {
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
     let look = Look::new(setup, cluster);
-    let messages = cluster.by_number(MOST);
+    let messages = cluster.by_number(MAX_DRAWN_MESSAGES);
     let of = Some((run.line_id(), ByScenario(run.scenario().clone())));
     if *entries.of.borrow() != of {
         entries.nodes.forget();
@@ -94,7 +94,7 @@ pub fn sync(run: &Run, list: &Element, entries: &Entries) {
 }
 
 /// Describes a message with its sender and recipient.
-fn called(look: &Look, envelope: &Envelope) -> Phrase {
+fn describe(look: &Look, envelope: &Envelope) -> Phrase {
     let name = |id| look.names.process(id);
     Phrase(vec![
         look.names.message(&envelope.message),
@@ -123,7 +123,7 @@ fn more(
     };
     html! {
         <>
-            <button type="button" aria-label={format!("Actions for {}", called(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ "Actions" }</button>
+            <button type="button" aria-label={format!("Actions for {}", describe(look, envelope))} aria-expanded={open.to_string()} {onclick}>{ "Actions" }</button>
             if open {
                 { message_actions(cluster, dispatch, envelope) }
             }

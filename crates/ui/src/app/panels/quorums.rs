@@ -20,7 +20,7 @@ pub fn quorums(cluster: &Cluster, setup: &Setup, dispatch: &Dispatch) -> Html {
         Quorum::Size(size) => Some(*size),
         Quorum::Weight { .. } | Quorum::Sets(_) => None,
     });
-    let (meet, says) = meets(quorums, setup);
+    let (meet, says) = intersection_verdict(quorums, setup);
     html! {
         <>
             <h3>{ "Quorums" }</h3>
@@ -64,7 +64,7 @@ fn size(
 }
 
 /// Returns whether all quorums that must intersect do, and a sentence that says so or gives a counterexample.
-fn meets(quorums: &Quorums, setup: &Setup) -> (bool, String) {
+fn intersection_verdict(quorums: &Quorums, setup: &Setup) -> (bool, String) {
     let list = |set: &ProcessSet| {
         let names: Vec<String> = set.iter().map(|id| setup.spec(id).shown()).collect();
         names.join(", ")
@@ -269,7 +269,7 @@ fn read(setup: &Setup, texts: &[String; 3]) -> Result<ClusterAction, String> {
     (wanted.phase1, wanted.phase2) = (phase1, phase2);
     wanted.uneven = uneven.clone();
     match wanted.quorums() {
-        Ok(_) => Ok(ClusterAction::SetUneven(phase1, phase2, uneven)),
+        Ok(_) => Ok(ClusterAction::SetCustomQuorums(phase1, phase2, uneven)),
         Err(why) => Err(format!("{why}.")),
     }
 }

@@ -237,7 +237,7 @@ pub fn badge(page: &Page, dispatch: &Dispatch) -> Html {
     };
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
+        dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Rules)));
         // Wait until the tab is rendered, and then scroll to the invariants at its end.
         gloo_timers::callback::Timeout::new(0, || {
             if let Some(list) = find::<web_sys::Element>(".invariants") {

@@ -37,7 +37,7 @@ pub fn settings(page: &Page, dispatch: &Dispatch, onclose: &Callback<()>) -> Htm
 
 /// Draws the dropdown of one setting. It includes the current value, even if that is not among the offered ones.
 fn choice(setting: Setting, setup: &Setup, dispatch: &Dispatch) -> Html {
-    let own = setting.value.filter(|it| !setting.offered.contains(it));
+    let unlisted = setting.value.filter(|it| !setting.offered.contains(it));
     let option = |number: &u32| {
         (
             number.to_string().into(),
@@ -45,7 +45,7 @@ fn choice(setting: Setting, setup: &Setup, dispatch: &Dispatch) -> Html {
         )
     };
     let off = setting.off.map(|off| ("".into(), off.into()));
-    let numbers = own.iter().chain(setting.offered).map(option);
+    let numbers = unlisted.iter().chain(setting.offered).map(option);
     let options: Vec<_> = off.into_iter().chain(numbers).collect();
     let (dispatch, before) = (dispatch.clone(), (Timing::of(setup), setup.extensions));
     let onchoose = Callback::from(move |chosen: String| {

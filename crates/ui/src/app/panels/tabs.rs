@@ -16,7 +16,7 @@ use crate::app::widgets::buttons::press;
 /// All tabs, with their names.
 pub const TABS: [(Tab, &str); 4] = [
     (Tab::Events, "Events"),
-    (Tab::Mutations, "Rules"),
+    (Tab::Rules, "Rules"),
     (Tab::Messages, "Messages"),
     (Tab::State, "State"),
 ];
@@ -75,7 +75,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
                 { match page.panels.tab {
                     Tab::Events => html! { <EventList playback={page.playback()} dispatch={dispatch.clone()} /> },
-                    Tab::Mutations => rules(page, dispatch),
+                    Tab::Rules => rules(page, dispatch),
                     Tab::State => process_states(page),
                     Tab::Messages => html! { <>{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</> },
                 } }

@@ -69,8 +69,8 @@ pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
     );
     html! {
         <span class={history}>
-            { act_icon(undo, "Undo", dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
-            { act_icon(redo, "Redo", dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
+            { history_button(undo, "Undo", dispatch, Action::History(HistoryAction::Undo), "M8 5L4 9l4 4M4 9h7a4 4 0 0 1 0 8h-2") }
+            { history_button(redo, "Redo", dispatch, Action::History(HistoryAction::Redo), "M12 5l4 4-4 4M16 9H9a4 4 0 0 0 0 8h2") }
         </span>
     }
 }
@@ -121,7 +121,7 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Draws the Undo or Redo button, with the SVG path `d`. `what` describes the change; without one, the button is
 /// disabled.
-fn act_icon(
+fn history_button(
     what: Option<String>,
     verb: &'static str,
     dispatch: &Dispatch,

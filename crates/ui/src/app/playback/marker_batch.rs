@@ -16,7 +16,7 @@ use crate::view::hues::CLASSES;
 use crate::view::marker::{Heading, heading, marker};
 use crate::view::style::{Outline, Style};
 
-use crate::app::browser::keyed::drawn;
+use crate::app::browser::keyed::svg_element;
 
 /// The markers and their paths.
 #[derive(Default)]
@@ -104,8 +104,8 @@ fn path(layer: &Element, style: Style) -> Option<Element> {
     let document = layer.owner_document()?;
     let fill = if style.is_filled { "filled" } else { "" };
     let class = format!("flight {} {} {fill}", style.kind, CLASSES[style.hue]);
-    let group = drawn(&document, "g", &[("class", &class)])?;
-    let path = drawn(&document, "path", &[("class", "body")])?;
+    let group = svg_element(&document, "g", &[("class", &class)])?;
+    let path = svg_element(&document, "path", &[("class", "body")])?;
     group.append_child(&path).ok()?;
     layer.append_child(&group).ok()?;
     Some(path)

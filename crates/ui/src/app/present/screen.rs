@@ -14,11 +14,11 @@ fn document() -> Option<Document> {
 
 /// Calls a method of the Fullscreen API by name, if the browser has it. A refusal is ignored: the page then just fills
 /// its window.
-fn ask(of: &JsValue, what: &str) {
-    let Some(method) = get(of, what).dyn_ref::<js_sys::Function>().cloned() else {
+fn call_method(target: &JsValue, what: &str) {
+    let Some(method) = get(target, what).dyn_ref::<js_sys::Function>().cloned() else {
         return;
     };
-    let promise = method.call0(of).ok();
+    let promise = method.call0(target).ok();
     if let Some(promise) = promise.and_then(|it| it.dyn_into::<js_sys::Promise>().ok()) {
         let refused = Closure::once(|_: JsValue| ());
         drop(promise.catch(&refused));
@@ -33,7 +33,7 @@ fn is_full_screen() -> bool {
 /// Requests full screen. Browsers allow that only right after a key press or a click.
 pub fn enter_full_screen() {
     if let Some(root) = root().filter(|_| !is_full_screen()) {
-        ask(&root, "requestFullscreen");
+        call_method(&root, "requestFullscreen");
     }
 }
 
@@ -62,7 +62,7 @@ pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
             true => enter_full_screen(),
             false if is_full_screen() => {
                 if let Some(document) = document() {
-                    ask(&document, "exitFullscreen");
+                    call_method(&document, "exitFullscreen");
                 }
             }
             false => {}

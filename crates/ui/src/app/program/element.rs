@@ -167,5 +167,5 @@ pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> 
         .cluster()
         .check(&command)
         .map_err(|why| format!("do: {}", refusal(why)))?;
-    Ok(Action::Cluster(ClusterAction::Apply(command)))
+    Ok(Action::Cluster(ClusterAction::DoForHost(command)))
 }

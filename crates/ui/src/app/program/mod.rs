@@ -22,7 +22,7 @@ mod verdict;
 pub use crate::app::log_table::log_stage::stage_of;
 pub use absent::{
     cards, checker, nothing as badge, nothing as experiments, nothing as more_tools,
-    nothing as reading, recovery_offer,
+    nothing as progress_notice, recovery_offer,
 };
 pub use glue::send_batch;
 pub use help::{checks_help, explanation, rules};

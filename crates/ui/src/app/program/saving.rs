@@ -190,10 +190,10 @@ pub fn use_saving(page: &Page, dispatch: &Dispatch) -> Html {
 }
 
 /// A callback that calls a method of the `Saver`, and dispatches the actions that it returns.
-type Run = Callback<fn(&mut Saver) -> Vec<Action>>;
+type SaverCall = Callback<fn(&mut Saver) -> Vec<Action>>;
 
 /// Compares the latest page with the previous one, and saves what has changed.
-fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
+fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &SaverCall) {
     let before = saver.borrow().page.clone();
     let Some(before) = before.filter(|it| it.editor.opened == page.editor.opened) else {
         // The previous document may have unsaved changes. Its URL is gone, and so is its session.
@@ -236,7 +236,7 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &Run) {
 
 /// Adds the window's listeners that load another tab's changes, save before the page goes away, and warn of unsaved
 /// work.
-fn listen(run: &Run) {
+fn listen(run: &SaverCall) {
     // A page in the back/forward cache gets no storage events, and a phone may kill a hidden page without warning.
     for name in ["storage", "pageshow", "visibilitychange"] {
         let run = run.clone();

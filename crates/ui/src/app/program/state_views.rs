@@ -14,7 +14,7 @@ use crate::view::acts::just_done;
 use crate::view::table::Tone;
 
 /// The most characters of a value that are shown without expanding it.
-const SHORT: usize = 32;
+const MAX_INLINE_CHARS: usize = 32;
 
 /// Draws a banner if the shown run is not from the code in the editor. A presentation has no status line, so there it
 /// also names a violation.
@@ -76,10 +76,10 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
 
 /// Draws the variables of a process. Those that it does not use are collapsed.
 pub fn condition(_: &Setup, cluster: &Cluster, id: ProcessId, process: &Process) -> Html {
-    let item = |name: &str, text: &str| match text.chars().count() > SHORT {
+    let item = |name: &str, text: &str| match text.chars().count() > MAX_INLINE_CHARS {
         true => html! {
             <li><details>
-                <summary><code>{ format!("{name} = {}", shorten(text, SHORT / 2)) }</code></summary>
+                <summary><code>{ format!("{name} = {}", shorten(text, MAX_INLINE_CHARS / 2)) }</code></summary>
                 <code>{ text.to_owned() }</code>
             </details></li>
         },

@@ -23,11 +23,11 @@ use crate::app::widgets::buttons::{button, command_button, press};
 const LATER: u32 = 50;
 
 /// How many characters of a process's name are shown on its card.
-const NAME: usize = 18;
+const MAX_NAME_CHARS: usize = 18;
 
 /// Returns the name of a process, shortened for its card.
 pub fn card_name(setup: &Setup, process: ProcessId) -> String {
-    shorten_name(&setup.spec(process).name, NAME)
+    shorten_name(&setup.spec(process).name, MAX_NAME_CHARS)
 }
 
 /// Draws the buttons for one process, except the crashes with amnesia.

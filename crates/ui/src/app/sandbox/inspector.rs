@@ -20,7 +20,7 @@ use crate::app::widgets::buttons::{button, command_button, press};
 use crate::view::barriers::talk;
 
 /// The most network links that are listed.
-const PEERS: usize = 24;
+const MAX_PEERS: usize = 24;
 
 /// Draws the card. An embedded page with minimal controls omits everything that edits the cluster.
 pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
@@ -34,7 +34,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let name = &card_name(setup, id);
     let close = press(dispatch, Action::View(ViewAction::Select(None)), None);
     let remove = Action::Cluster(ClusterAction::Remove(id));
-    let is_full = has_tools() && (page.embed.is_none() || page.is_sandbox());
+    let can_edit = has_tools() && (page.embed.is_none() || page.is_sandbox());
     let is_server = spec.roles.acceptor && page.changes_through_log();
     // A program's servers have every role.
     let has_fixed_roles = PROGRAMS && !page.profile().offers(Roles::ACCEPTOR);
@@ -52,13 +52,13 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
             <div class="actions">
                 { process_actions(setup, cluster, dispatch, id) }
                 if page.embed.is_none() && !PROGRAMS { { see_as_button(page, run, dispatch, id) } }
-                if is_full && is_server { { membership_actions(cluster, dispatch, id, name) } }
-                else if is_full { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
+                if can_edit && is_server { { membership_actions(cluster, dispatch, id, name) } }
+                else if can_edit { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
             </div>
-            if is_full && is_server && process.has_lost_state() && cluster.quorums().is_acceptor(id) {
+            if can_edit && is_server && process.has_lost_state() && cluster.quorums().is_acceptor(id) {
                 <p class="nothing">{ "It has lost promises or votes, so it is unsafe under this name. Replace it with a new server." }</p>
             }
-            if is_full {
+            if can_edit {
                 // A client is not a server, and cannot become one.
                 if !spec.roles.client && !has_fixed_roles { { roles(dispatch, id, spec.roles) } }
                 if spec.roles.acceptor && !PROGRAMS {
@@ -103,14 +103,14 @@ fn membership_actions(cluster: &Cluster, dispatch: &Dispatch, id: ProcessId, nam
     }
 }
 
-/// Returns the processes that this one exchanges messages with, up to `PEERS`.
+/// Returns the processes that this one exchanges messages with, up to `MAX_PEERS`.
 fn peers(setup: &Setup, cluster: &Cluster, id: ProcessId) -> Vec<ProcessId> {
     let roles = |id| setup.spec(id).roles;
     let peers = setup
         .ids()
         .filter(|&other| other != id && (crate::PROGRAMS || talk(roles(id), roles(other))))
         .filter(|&other| cluster.process(other).is_some());
-    peers.take(PEERS).collect()
+    peers.take(MAX_PEERS).collect()
 }
 
 /// Draws a checkbox for each role.

@@ -26,7 +26,7 @@ use crate::app::widgets::buttons::button;
 type NextAction = Act<<Active as Protocol>::Message>;
 
 /// The most actions that are listed. The stage and the Messages tab have all of them.
-const MOST: usize = 60;
+const MAX_LISTED: usize = 60;
 
 /// The hint that is shown before anything has happened.
 const HINT: &str = "Click an action here or on the stage. Flick a message off its link to drop it.";
@@ -101,7 +101,7 @@ pub fn NextActions(props: &NextActionsProps) -> Html {
                     count => format!("{count} options"),
                 } }</p>
             </header>
-            <ul ref={list}>{ for all.iter().take(MOST).enumerate().map(chip) }</ul>
+            <ul ref={list}>{ for all.iter().take(MAX_LISTED).enumerate().map(chip) }</ul>
             <div class="ways">
                 { held }
                 <button type="button" onclick={surprise} aria-disabled={off.is_some().to_string()} title="Pick one at random">{ "Surprise me" }</button>

@@ -146,8 +146,8 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
         .map_or(0.0, |bar| bar.get_bounding_client_rect().bottom())
         + GAP;
     set_lengths(card, &[("max-height", height - ceiling - GAP)]);
-    let own = on_screen(card);
-    let (wide, high) = (2.0 * own.w, 2.0 * own.h);
+    let card_area = on_screen(card);
+    let (wide, high) = (2.0 * card_area.w, 2.0 * card_area.h);
     let (right, left) = (at.x + w + GAP, at.x - w - GAP - wide);
     let (below, above) = (at.y + h + GAP, at.y - h - GAP - high);
     // Keep the card above the playback controls below the stage, if it fits there.
@@ -156,8 +156,8 @@ fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
     let (x, y) = match () {
         () if right + wide < width => (right, at.y - 40.0),
         () if left > 0.0 => (left, at.y - 40.0),
-        () if below + high < floor || above < ceiling => (at.x - own.w, below),
-        () => (at.x - own.w, above),
+        () if below + high < floor || above < ceiling => (at.x - card_area.w, below),
+        () => (at.x - card_area.w, above),
     };
     let lengths = [
         ("left", within(x, GAP, width - wide - GAP)),

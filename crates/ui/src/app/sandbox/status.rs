@@ -15,17 +15,17 @@ use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction
 use crate::app::widgets::buttons::button;
 
 /// The most characters of a value that the status line shows.
-const SHOWN: usize = 60;
+const MAX_VALUE_CHARS: usize = 60;
 
 /// Draws the status line.
 pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
     if let Some(id) = page.seen_as(run) {
-        return knowledge_of(run, id, dispatch);
+        return process_view_line(run, id, dispatch);
     }
     let cluster = run.cluster();
-    let look = Look::new(&run.scenario().setup, cluster).shortened(SHOWN);
+    let look = Look::new(&run.scenario().setup, cluster).shortened(MAX_VALUE_CHARS);
     let is_log = run.scenario().setup.protocol.has_log();
     let Advice {
         obstacle,
@@ -33,9 +33,9 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         moves,
     } = page.advice();
     let obstacle = obstacle.map(|obstacle| obstacle_line(page, run, obstacle));
-    let others = match is_log {
+    let conflicts = match is_log {
         true => Vec::new(),
-        false => others(cluster, &look),
+        false => conflicts(cluster, &look),
     };
     let line = match cluster.chosen() {
         None if !why.is_empty() => {
@@ -44,11 +44,11 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         None if obstacle.is_some() => Html::default(),
         _ if is_log => log_progress(page, run, &look, obstacle.is_some()),
         None => html! { <p class="open">{ "Nothing is chosen yet." }</p> },
-        Some(vote) => chosen_line(cluster, &look, vote, !others.is_empty()),
+        Some(vote) => chosen_line(cluster, &look, vote, !conflicts.is_empty()),
     };
-    let mut others = others.into_iter().peekable();
-    let broken = match others.peek() {
-        Some(_) => Some(html! { <p class="obstacle">{ for others }</p> }),
+    let mut conflicts = conflicts.into_iter().peekable();
+    let broken = match conflicts.peek() {
+        Some(_) => Some(html! { <p class="obstacle">{ for conflicts }</p> }),
         // Other violations are shown only in the sandbox, because a lesson's notes explain them.
         None if page.follows_notes() => None,
         None => cluster.invariants().find_map(|(invariant, failure)| {
@@ -149,13 +149,13 @@ fn chosen_line(cluster: &Cluster, look: &Look, vote: Vote, has_conflict: bool) -
             { again.map(|ballot| look.phrase(&Phrase(vec!["; ".into(), ballot, " carries the same value".into()]))) }
             { ". " }
             // Leave out the learners if a conflict needs the room.
-            if !has_conflict { { knowledge(cluster, look, vote.value) } }
+            if !has_conflict { { who_has_learned(cluster, look, vote.value) } }
         </p>
     }
 }
 
 /// Draws the banner that lists the broken rules and the safe variants in use, if any.
-pub fn rules_off(page: &Page) -> Html {
+pub fn changed_rules_banner(page: &Page) -> Html {
     let setup = &page.scenario().setup;
     let list = |class: &'static str, are_variants: bool| {
         let (heading, labels) = changed_rules(setup, are_variants)?;
@@ -170,7 +170,7 @@ pub fn rules_off(page: &Page) -> Html {
 
 /// Draws the status line while the page shows only what one process knows. For a single value, it says whether the
 /// process can tell that one is chosen.
-fn knowledge_of(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
+fn process_view_line(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
     if setup.protocol.has_log() {
         let says = format!(
@@ -209,12 +209,12 @@ fn voted(look: &Look, ballot: Ballot) -> Vec<Token> {
 }
 
 /// Describes each chosen value that conflicts with the first one, with its voters.
-fn others(cluster: &Cluster, look: &Look) -> Vec<Html> {
+fn conflicts(cluster: &Cluster, look: &Look) -> Vec<Html> {
     let first = cluster.chosen().map(|vote| vote.value);
     let quorum = cluster.quorums().votes();
     let tallies = cluster.votes_cast().iter();
     // The same value may be chosen again in a later ballot, which contradicts nothing.
-    let others = tallies
+    let conflicts = tallies
         .filter(|tally| quorum.is_filled_by(&tally.voted_by) && Some(tally.vote.value) != first);
     let says = |tally: &Tally| {
         let mut phrase = vec![look.names.value(tally.vote.value)];
@@ -224,11 +224,11 @@ fn others(cluster: &Cluster, look: &Look) -> Vec<Html> {
         phrase.push(". ".into());
         look.phrase(&Phrase(phrase))
     };
-    others.map(says).collect()
+    conflicts.map(says).collect()
 }
 
 /// Says which learners know that this value is chosen.
-fn knowledge(cluster: &Cluster, look: &Look, value: Value) -> Html {
+fn who_has_learned(cluster: &Cluster, look: &Look, value: Value) -> Html {
     let learners = || {
         cluster
             .processes()

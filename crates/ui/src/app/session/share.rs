@@ -115,7 +115,10 @@ pub fn Share(props: &ShareProps) -> Html {
                     field.select();
                 }
                 let copied = copied.clone();
-                copy(link, Callback::from(move |well| copied.set(Some(well))));
+                copy(
+                    link,
+                    Callback::from(move |is_copied| copied.set(Some(is_copied))),
+                );
             }
         })
     };
@@ -174,7 +177,7 @@ fn link_section(
     again: &Callback<()>,
 ) -> Html {
     let length = link.len();
-    let said = match copied {
+    let copy_status = match copied {
         None => "",
         Some(true) => "Link copied.",
         Some(false) => {
@@ -192,7 +195,7 @@ fn link_section(
                 <input ref={field} type="text" readonly=true aria-label="Link" value={link.to_owned()} />
                 <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>
             </p>
-            <p role="status">{ said }</p>
+            <p role="status">{ copy_status }</p>
             if length > COMFORTABLE {
                 <p>{ format!("The link has {length} characters. Some email and chat apps cut off links longer than {COMFORTABLE}, so check that it arrives intact.") }</p>
             }

@@ -90,7 +90,7 @@ fn Header(props: &HeaderProps) -> Html {
     // These are in both the toolbar and the menu, and the style sheet shows the copy that has room.
     let panels = html! {
         <div class="panels">
-            { tab("Rules", Tab::Mutations) }
+            { tab("Rules", Tab::Rules) }
             { opens(Panel::Settings, "Settings") }
             if !PROGRAMS {
             <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"

@@ -225,7 +225,7 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         // A late or repeated answer to a quiz question must not open a panel.
         "1" | "2" | "3" | "4" if page.teaching.asked.is_some() => return None,
         "1" => Action::View(ViewAction::ShowTab(Tab::Events)),
-        "2" => Action::View(ViewAction::ShowTab(Tab::Mutations)),
+        "2" => Action::View(ViewAction::ShowTab(Tab::Rules)),
         "3" => Action::View(ViewAction::ShowTab(Tab::Messages)),
         "4" => Action::View(ViewAction::ShowTab(Tab::State)),
         "?" => dialog::open(Dialog::Help),

@@ -26,7 +26,7 @@ use super::background::message;
 
 /// The most messages that are drawn and listed; those that arrive next are preferred. With more nodes the page barely
 /// moves. The limit is lower for users' programs, which can flood the network by mistake and would stall the editor.
-pub const MOST: usize = if crate::PROGRAMS { 200 } else { 2_000 };
+pub const MAX_DRAWN_MESSAGES: usize = if crate::PROGRAMS { 200 } else { 2_000 };
 
 /// Adds the page's selection, dimming and accessible names to the messages of a scene, which are sorted by id.
 pub fn on_page(
@@ -46,7 +46,11 @@ pub fn on_page(
     // The full messages, also sorted by id, so that one pass finds them all. Skip them if they are not needed.
     let mut envelopes = moment
         .cluster
-        .by_number(if is_offered || is_manual { MOST } else { 0 })
+        .by_number(if is_offered || is_manual {
+            MAX_DRAWN_MESSAGES
+        } else {
+            0
+        })
         .into_iter();
     let dress = |trajectory: flights::Flight<Style>| {
         let id = trajectory.envelope.id;

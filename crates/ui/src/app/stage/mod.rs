@@ -47,7 +47,7 @@ use background::use_background;
 use canvas::{Listeners, Motion, stage_classes, use_layers};
 use drag::use_drag;
 pub use drag::{Positions, on_stage};
-use flights::MOST;
+use flights::MAX_DRAWN_MESSAGES;
 
 /// How far an arrow key moves a process, in pixels.
 const NUDGE: f64 = 16.0;
@@ -164,7 +164,7 @@ fn motion(
     let flights = flights::on_page(
         page,
         moment,
-        scene.flights(moment, placement, MOST, is_still),
+        scene.flights(moment, placement, MAX_DRAWN_MESSAGES, is_still),
     );
     Motion {
         flights,
@@ -250,7 +250,7 @@ fn manually_delivered(run: &Run) -> Vec<MessageId> {
 fn hints(cluster: &Cluster, setup: &Setup) -> Html {
     let left_out = if has_too_many_links(setup) {
         Some("Too many links to draw. Select a process to see its links.")
-    } else if cluster.count_under_way() > MOST {
+    } else if cluster.count_under_way() > MAX_DRAWN_MESSAGES {
         Some("Too many messages to draw. Showing the next ones to arrive.")
     } else {
         None

@@ -24,7 +24,7 @@ const HALF: f64 = 13.0;
 const ENDS: f64 = 10.0;
 
 /// Returns the action that cancels an entry of the script, or with `None` all of it.
-fn drops(entry: Option<u32>) -> Action {
+fn cancel_action(entry: Option<u32>) -> Action {
     Action::Cluster(ClusterAction::Do(Command::Cancel { entry }))
 }
 
@@ -106,7 +106,7 @@ pub fn plans(
             },
             action: match is_manual {
                 true => Action::Cluster(ClusterAction::Do(command.clone())),
-                false => drops(entry),
+                false => cancel_action(entry),
             },
             process,
             area,
@@ -172,7 +172,7 @@ pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
             <li>
                 <span class="route">{ says }</span>
                 if entry.is_some() {
-                    { button(dispatch, drops(entry), None, "Remove".into(), Some(name.into())) }
+                    { button(dispatch, cancel_action(entry), None, "Remove".into(), Some(name.into())) }
                 }
             </li>
         }
@@ -181,7 +181,7 @@ pub fn plan_list(page: &Page, dispatch: &Dispatch) -> Html {
         <section class="in-flight" aria-labelledby="planned-title">
             <h2 id="planned-title">{ format!("Still in the script: {}", planned.len()) }</h2>
             <ul aria-label="Scripted actions">{ for planned.iter().map(row) }</ul>
-            <div class="actions">{ button(dispatch, drops(None), None, "Remove all scripted actions".into(), None) }</div>
+            <div class="actions">{ button(dispatch, cancel_action(None), None, "Remove all scripted actions".into(), None) }</div>
         </section>
     }
 }

@@ -27,7 +27,7 @@ use crate::view::scene::{self, Extent, Focus, Layout};
 
 use super::canvas::{Listeners, Motion, stage_classes, use_layers};
 use super::drag::Gestures;
-use super::flights::MOST;
+use super::flights::MAX_DRAWN_MESSAGES;
 
 /// Shows a run from its start, with controls to play, step and seek. Selecting a process offers to crash or restart it,
 /// and Reset takes such changes back. The player goes into the element with the id `stage`, or else at the end of the
@@ -136,7 +136,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     };
     let scene = stage.borrow_mut().scene(&moment, placement, focus);
     let is_still = !shown.is_playing.get() || prefers_reduced_motion();
-    let flights = scene.flights(&moment, placement, MOST, is_still);
+    let flights = scene.flights(&moment, placement, MAX_DRAWN_MESSAGES, is_still);
     let is_crowded = flights.len() > CROWD;
     let flights = flights.into_iter().map(|trajectory| Flight {
         appearance: Appearance::of(&trajectory, trajectory.labelled || !is_crowded),

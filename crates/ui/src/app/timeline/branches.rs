@@ -15,13 +15,13 @@ use crate::view::title::of_branch as name;
 /// The height of a branch in the tree, in pixels.
 pub const ROW: f64 = 6.0;
 /// The most branches that the tree draws. The others still have buttons.
-pub const DRAWN: usize = 6;
+pub const MAX_DRAWN: usize = 6;
 
 /// Returns the number of rows that the tree needs.
 pub fn rows(run: &Run) -> usize {
     match run.branches().len() {
         1 => 0,
-        count => count.min(DRAWN),
+        count => count.min(MAX_DRAWN),
     }
 }
 

@@ -17,7 +17,7 @@ use crate::view::geometry::px;
 use crate::view::time_scale::TimeScale;
 
 /// The most chunks with messages still in flight that are drawn. They cannot be cached.
-const OPEN: usize = 50;
+const MAX_UNSETTLED_CHUNKS: usize = 50;
 
 /// A cache for the diagram's message lines, which are drawn in chunks. A chunk is *settled* once it can no longer
 /// change.
@@ -42,7 +42,7 @@ impl Chunks {
             }
             let is_settled = diagram.is_settled(index);
             open += usize::from(!is_settled);
-            (open <= OPEN).then_some(())?;
+            (open <= MAX_UNSETTLED_CHUNKS).then_some(())?;
             let mut lines = diagram.chunk(index, filter).map(|it| (it, unscaled(it)));
             let drawing = Rc::new(strokes::<Active>(setup, &mut lines));
             *settled = is_settled.then(|| drawing.clone());

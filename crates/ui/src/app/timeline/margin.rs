@@ -15,7 +15,7 @@ use crate::view::registry::profile;
 use crate::view::time_scale::TimeScale;
 
 /// The most processes that the filter offers.
-const LISTED: usize = 40;
+const MAX_LISTED: usize = 40;
 
 /// The number of slots of a replicated log that the filter offers.
 const SLOTS: u32 = 12;
@@ -32,7 +32,7 @@ pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
     }
     match (kind, setup.id_of(name)) {
         ("b", Some(id)) if setup.spec(id).roles.proposer => Filter::Ballots(id),
-        ("p", Some(id)) if usize::from(id.0) < LISTED => Filter::Process(id),
+        ("p", Some(id)) if usize::from(id.0) < MAX_LISTED => Filter::Process(id),
         _ => Filter::All,
     }
 }
@@ -58,7 +58,7 @@ impl Margin {
             false => "proposals",
         };
         let ballots = proposers.map(|id| option("b", id, what));
-        let messages = setup.ids().take(LISTED);
+        let messages = setup.ids().take(MAX_LISTED);
         let messages = messages.map(|id| option("p", id, "messages"));
         let all = std::iter::once((ALL.into(), "all messages".into()));
         let slots = (1..=SLOTS).filter(|_| profile(setup.protocol).bounds.contains(&Bound::Slots));

@@ -230,7 +230,7 @@ fn zoom_buttons(window: &Rc<RefCell<TimeWindow>>, render: &UseForceUpdateHandle,
 }
 
 /// The minimum width of a livelock's cycle for its label to fit.
-const WORDS: f64 = 190.0;
+const CYCLE_LABEL_WIDTH: f64 = 190.0;
 
 /// Marks the cycle of a livelock.
 fn cycle_marker((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize) -> Html {
@@ -243,7 +243,7 @@ fn cycle_marker((begin, end): (Millis, Millis), scale: &TimeScale, lanes: usize)
     html! {
         <g class="round">
             <rect x={px(from)} y={px(top)} width={px(to - from)} height={px(height)} rx="7" />
-            if to - from > WORDS {
+            if to - from > CYCLE_LABEL_WIDTH {
                 <text x={px((from + to) / 2.0)} y={px(top + height - 5.0)}>{ "↻ repeats forever" }</text>
             }
         </g>

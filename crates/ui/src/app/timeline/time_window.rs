@@ -12,9 +12,9 @@ use super::drawing::Chunks;
 /// The initial span of a run without notes, in milliseconds.
 const SPAN: f64 = 600.0;
 /// The shortest initial span of a run with notes.
-const LEAST: f64 = 240.0;
+const MIN_NOTES_SPAN: f64 = 240.0;
 /// The longest initial span of a run with notes.
-const MOST: f64 = 900.0;
+const MAX_NOTES_SPAN: f64 = 900.0;
 /// The shortest and longest span to which the user can zoom.
 const SPANS: (f64, f64) = (8.0, 1e7);
 
@@ -127,16 +127,24 @@ impl TimeWindow {
 }
 
 /// The minimum number of actions that are visible in manual delivery.
-const ACTS: f64 = 12.0;
+const MIN_VISIBLE_ACTIONS: f64 = 12.0;
 
 /// Returns the default span of a run: up to its last note, as far as that stays readable.
 fn span(run: &Run) -> f64 {
     if run.cluster().is_in_hand() {
         // In manual delivery, time counts the actions. Leave room for the next one.
-        return within(run.end().time.0 as f64 + 2.0, ACTS, 3.0 * ACTS);
+        return within(
+            run.end().time.0 as f64 + 2.0,
+            MIN_VISIBLE_ACTIONS,
+            3.0 * MIN_VISIBLE_ACTIONS,
+        );
     }
     let last = run.beats().last();
     last.map_or(SPAN, |timed_note| {
-        within(timed_note.time.0 as f64 * 1.1, LEAST, MOST)
+        within(
+            timed_note.time.0 as f64 * 1.1,
+            MIN_NOTES_SPAN,
+            MAX_NOTES_SPAN,
+        )
     })
 }

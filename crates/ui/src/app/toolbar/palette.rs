@@ -87,7 +87,7 @@ impl Handlers {
         }
         self.dropped.set(true);
         let place = self.props.svg.cast::<Element>();
-        let place = place.and_then(|svg| over(&svg, &self.props.page, drag.roles, now));
+        let place = place.and_then(|svg| landing_place(&svg, &self.props.page, drag.roles, now));
         // A drop outside the stage cancels the drag.
         if place.is_some() {
             self.add(drag.roles, place);
@@ -172,7 +172,7 @@ fn screen(event: &PointerEvent) -> (f64, f64) {
 }
 
 /// Returns the place where a process dropped at this screen position lands, if that is on the stage.
-fn over(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<Place> {
+fn landing_place(svg: &Element, page: &Page, roles: Roles, (x, y): (f64, f64)) -> Option<Place> {
     let area = svg.get_bounding_client_rect();
     let inside =
         (area.left()..=area.right()).contains(&x) && (area.top()..=area.bottom()).contains(&y);

@@ -30,7 +30,7 @@ fn close(dispatch: &Dispatch) -> Callback<MouseEvent> {
 }
 
 /// Draws the progress notice, with a Stop button, while a trace is being read.
-pub fn reading(page: &Page, dispatch: &Dispatch) -> Html {
+pub fn progress_notice(page: &Page, dispatch: &Dispatch) -> Html {
     let Some(TraceState::Reading(name)) = &page.imports.trace else {
         return Html::default();
     };
@@ -62,7 +62,7 @@ pub fn trace_card(page: &Page, dispatch: &Dispatch) -> Html {
                 <button type="button" class="icon" aria-label="Close the result" onclick={close(dispatch)}>{ "×" }</button>
             </header>
             <p class={classes!("verdict", class)} tabindex="-1">{ format!("{sign} {}: {}{says}.", validation.verdict, place.unwrap_or_default()) }</p>
-            { why(validation, dispatch) }
+            { explanation(validation, dispatch) }
             { what_is_played(validation) }
             <div class="actions">{ for actions(validation, dispatch) }</div>
         </section>
@@ -81,12 +81,12 @@ fn back_to_trace(page: &Page, dispatch: &Dispatch) -> Html {
 }
 
 /// Draws the violated rule, its likely cause, and the related lines of the trace.
-fn why(validation: &Validation, dispatch: &Dispatch) -> Html {
-    let is_one = validation.scenario.is_some();
+fn explanation(validation: &Validation, dispatch: &Dispatch) -> Html {
+    let has_replay = validation.scenario.is_some();
     let roles = pseudocode::of(ProtocolName::Paxos).into_iter();
     let mut lines = roles.flat_map(|(_, lines)| lines);
     // Like the Rules tab, name the violated line of the pseudocode only for a trace that can be replayed.
-    let rule = validation.rule.as_deref().filter(|_| is_one);
+    let rule = validation.rule.as_deref().filter(|_| has_replay);
     let line = rule.and_then(|rule| lines.find(|line| line.id == rule));
     let soft = |text: &String| html! { <p class="soft">{ visible(text) }</p> };
     html! {
@@ -107,7 +107,7 @@ fn why(validation: &Validation, dispatch: &Dispatch) -> Html {
 fn show_rule(id: &'static str, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |_: MouseEvent| {
-        dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Mutations)));
+        dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Rules)));
         // Wait until the tab is rendered.
         gloo_timers::callback::Timeout::new(0, move || {
             if let Some(line) = find::<Element>(&format!("[data-line={id}]")) {
@@ -151,10 +151,10 @@ fn actions(validation: &Validation, dispatch: &Dispatch) -> Vec<Html> {
             html! { <button type="button" class="primary" {onclick}>{ "Play the trace" }</button> },
         );
     }
-    if let Some((steps, worst)) = &validation.counterexample {
-        let worst = Action::Open(OpenAction::Counterexample(worst.clone()));
+    if let Some((steps, counterexample)) = &validation.counterexample {
+        let counterexample = Action::Open(OpenAction::Counterexample(counterexample.clone()));
         let label = format!("Shortest counterexample: {} steps", *steps as u32);
-        actions.push(button(dispatch, worst, None, label.into(), None));
+        actions.push(button(dispatch, counterexample, None, label.into(), None));
     }
     let options = dialog::open(Dialog::Trace);
     actions.push(button(

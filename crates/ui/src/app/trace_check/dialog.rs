@@ -16,7 +16,7 @@ const SAMPLE: &str = include_str!("../../../samples/hidden-vote.jsonl");
 
 /// Draws the dialog, which has no button of its own.
 pub fn trace_dialog(page: &Page, dispatch: &Dispatch) -> Html {
-    hidden_dialog(Dialog::Trace, page, dispatch, || place(page, dispatch))
+    hidden_dialog(Dialog::Trace, page, dispatch, || content(page, dispatch))
 }
 
 /// Validates a trace that is given as text.
@@ -31,10 +31,10 @@ fn check(name: &'static str, text: &str, dispatch: &Dispatch) {
 }
 
 /// Draws the content of the dialog.
-fn place(page: &Page, dispatch: &Dispatch) -> Html {
+fn content(page: &Page, dispatch: &Dispatch) -> Html {
     // Files cannot be shown in the field, but they can be checked again with other options.
     let again = last().filter(|source| !source.trace.is_string());
-    let own = {
+    let check_own = {
         let (dispatch, again) = (dispatch.clone(), again.clone());
         Callback::from(move |_: MouseEvent| {
             let text = find::<HtmlTextAreaElement>(".your-trace textarea")
@@ -70,7 +70,7 @@ fn place(page: &Page, dispatch: &Dispatch) -> Html {
                     value={FLAGS.with_borrow(String::clone)} oninput={on_typed(|typed| FLAGS.set(typed))} />
             </label>
             <div class="actions">
-                <button type="button" class="primary" onclick={own}>{ "Check this trace" }</button>
+                <button type="button" class="primary" onclick={check_own}>{ "Check this trace" }</button>
                 <OpenFiles label="Choose files" dispatch={dispatch.clone()} />
                 <button type="button" onclick={sample}>{ "Try the sample" }</button>
             </div>

@@ -4,5 +4,5 @@
 mod card;
 mod dialog;
 
-pub use card::{reading, trace_card};
+pub use card::{progress_notice, trace_card};
 pub use dialog::trace_dialog;

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
 use crate::app::browser::identity::ByAddress;
-use crate::app::browser::keyed::drawn;
+use crate::app::browser::keyed::svg_element;
 use crate::view::element::Element;
 
 /// Converts an element to Yew markup.
@@ -72,7 +72,7 @@ pub fn append(document: &Document, parent: &Node, element: &Element) -> Option<(
             .iter()
             .map(|(name, value)| (*name, &**value));
         node = parent
-            .append_child(&drawn(document, element.tag, &Vec::from_iter(attributes))?.into())
+            .append_child(&svg_element(document, element.tag, &Vec::from_iter(attributes))?.into())
             .ok()?;
     } else if !element.text.is_empty() {
         parent

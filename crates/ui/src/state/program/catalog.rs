@@ -122,7 +122,7 @@ impl Catalog {
             let previous = catalog.course.last();
             let is_puzzle = exercise.start.is_some() && previous.is_some();
             let start = exercise.start.take();
-            let start = start.or(previous.map(|it| exercise.continuing(&it.solution)));
+            let start = start.or(previous.map(|it| exercise.with_additions(&it.solution)));
             exercise.solution = std::mem::replace(&mut exercise.source, start.unwrap_or_default());
             match is_puzzle {
                 true => catalog.puzzles.push(exercise),
@@ -184,7 +184,7 @@ impl Catalog {
     pub fn start_of(&self, exercise: &Entry, saved: impl Fn(&str) -> Option<Document>) -> Rc<str> {
         let answer = self.before(exercise).and_then(|it| saved(&it.id)?.passed);
         answer.map_or(exercise.source.as_str().into(), |it| {
-            exercise.continuing(&it).into()
+            exercise.with_additions(&it).into()
         })
     }
 
@@ -225,7 +225,7 @@ impl Entry {
     }
 
     /// Returns the previous answer with this exercise's additions appended.
-    fn continuing(&self, answer: &str) -> String {
+    fn with_additions(&self, answer: &str) -> String {
         match self.adds.trim() {
             "" => answer.into(),
             added => format!("{}\n\n{added}\n", answer.trim_end()),

@@ -11,7 +11,7 @@ use serde_json::{Map, Value, json};
 use crate::simulation::{ProcessSpec, Roles};
 
 /// The limit on a check's memory, in MiB.
-const MEMORY: u32 = 512;
+const MAX_MEMORY: u32 = 512;
 
 /// The step budget of a stage's random runs.
 const STEPS: u32 = 60_000;
@@ -207,7 +207,7 @@ impl Checks {
             options["property"] = "all".into();
         }
         if is_check {
-            (options["maxMemory"], options["shortest"]) = (MEMORY.into(), is_small.into());
+            (options["maxMemory"], options["shortest"]) = (MAX_MEMORY.into(), is_small.into());
         }
         let (kind, text) = (
             if is_check { "check" } else { "test" },

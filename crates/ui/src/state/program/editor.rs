@@ -218,7 +218,7 @@ impl Page {
                 let mut scenario = Scenario::new(self.scenario().setup.clone(), Vec::new());
                 (scenario.setup.network, scenario.places) =
                     (Default::default(), self.scenario().places.clone());
-                self.begin_and_keep(scenario, None, true);
+                self.begin_keeping_if(scenario, None, true);
             }
             CodeAction::Seek(steps) => self.seek_step(steps),
             CodeAction::SetCrash(has_crash) => {

@@ -23,7 +23,7 @@ use crate::state::forecast::violation;
 use crate::state::message_limit::exceeds_message_limit;
 
 /// The budget for replaying a stored run, in events.
-const WORK: u64 = 200_000;
+const MAX_WORK: u64 = 200_000;
 
 /// The most steps of a script that are played to explain it.
 const SCRIPT: u64 = 2_000;
@@ -83,7 +83,7 @@ async fn reach(remote: &Remote, run: &mut Run, at: Position) -> bool {
         // cursor no longer moves.
         let mut before = None;
         while !exceeds_message_limit(run) && before.replace(run.cursor()) != Some(run.cursor()) {
-            run.reach(at, WORK.min(run.work() + 1));
+            run.reach(at, MAX_WORK.min(run.work() + 1));
         }
         !exceeds_message_limit(run)
     })
@@ -103,7 +103,7 @@ async fn follow(
         if !reach(remote, &mut run, at).await {
             break;
         }
-        retry(remote, || run.follow(at, command.clone(), WORK)).await;
+        retry(remote, || run.follow(at, command.clone(), MAX_WORK)).await;
         if run.commands_done() > followed.len() {
             followed.push(index);
         }
@@ -153,7 +153,7 @@ async fn find_stops(remote: &Remote, run: &mut Run) {
     .await;
 }
 
-/// Replays the run of a share link with this code, within the budget `WORK`.
+/// Replays the run of a share link with this code, within the budget `MAX_WORK`.
 async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run, ProgramError> {
     let link = Unplayed::of(link).map_err(invalid)?;
     // Merge the commands of all branches into one script, only to check that programs support them.
@@ -174,11 +174,11 @@ async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run,
             .await
             .0
             .work();
-        if work > WORK {
-            return Err(invalid(format!("it has more than {WORK} events")));
+        if work > MAX_WORK {
+            return Err(invalid(format!("it has more than {MAX_WORK} events")));
         }
     }
-    retry(remote, || link.clone().play(&start, WORK))
+    retry(remote, || link.clone().play(&start, MAX_WORK))
         .await
         .map_err(invalid)
 }

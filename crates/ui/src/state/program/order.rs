@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hasher};
 use serde::{Deserialize, Serialize};
 
 /// The most changes that are saved with a document.
-const SAVED: usize = 200;
+const MAX_SAVED: usize = 200;
 
 /// Returns a hash of a text. Another build may compute a different one.
 pub fn fingerprint(text: &str) -> u32 {
@@ -85,7 +85,7 @@ impl Order {
     /// Returns the changes that can still be undone or redone after a reload.
     pub fn lasting(&self) -> Self {
         let [done, undone] = [&self.done, &self.undone].map(|all| {
-            let latest = all[all.len().saturating_sub(SAVED)..].iter().copied();
+            let latest = all[all.len().saturating_sub(MAX_SAVED)..].iter().copied();
             latest.filter(|it| *it != Change::Setup).collect()
         });
         Self { done, undone }

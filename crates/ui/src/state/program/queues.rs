@@ -37,7 +37,7 @@ pub(super) struct Runner {
 
 impl Runner {
     /// Requests the missing step from the worker. Returns `false` if no step is missing.
-    pub fn ask(&self) -> bool {
+    pub fn request_missing(&self) -> bool {
         let Some(request) = self.remote.take_missing() else {
             return false;
         };
@@ -56,7 +56,7 @@ impl Runner {
         let result = task.as_mut().poll(&mut Context::from_waker(Waker::noop()));
         if result.is_pending() {
             slot.replace(Some(task));
-            self.ask();
+            self.request_missing();
         }
         result.map(Some)
     }

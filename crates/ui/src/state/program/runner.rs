@@ -14,10 +14,10 @@ use super::queues::{Runner, Task};
 use crate::state::{Action, Page};
 
 /// How many steps of a run's future are computed in the background, for the time slider and for exports.
-const FORECAST: u64 = 400;
+const FORECAST_STEPS: u64 = 400;
 
 /// If an action has played this many new steps before it stalls, a task fetches the next ones in advance.
-const LONG: u64 = 16;
+const PREFETCH_AFTER_STEPS: u64 = 16;
 
 impl Page {
     /// Returns the page after an action. If the action has to wait for the worker, the page stays unchanged until then.
@@ -112,7 +112,7 @@ impl Page {
         };
         // Drawing needs the moments of the notes, which may lie ahead.
         page.session.borrow().run().stops();
-        if !runner.ask() {
+        if !runner.request_missing() {
             return Some(page.after_action(&action, before));
         }
         let (run, recorded) = (
@@ -120,7 +120,7 @@ impl Page {
             session.run().end().steps,
         );
         let gain = run.end().steps.saturating_sub(recorded);
-        if gain >= LONG && !action.is_by_clock() {
+        if gain >= PREFETCH_AFTER_STEPS && !action.is_by_clock() {
             runner
                 .urgent
                 .replace(Some(Box::pin(play_on(runner.remote.clone(), run, gain))));
@@ -140,10 +140,11 @@ impl Page {
         let session = self.session.borrow();
         let run = session.run();
         let subject = Some((run.line_id(), run.commands().last().map(|(at, _)| at)));
-        let is_long = run.end().steps > FORECAST && !self.is_manual();
+        let is_long = run.end().steps > FORECAST_STEPS && !self.is_manual();
         let is_endless = self.has_chaos(run) || is_long && self.program().uses_timers();
         if runner.forecast_of.replace(subject) != subject {
-            let task = (!is_endless).then(|| play_on(runner.remote.clone(), run.clone(), FORECAST));
+            let task =
+                (!is_endless).then(|| play_on(runner.remote.clone(), run.clone(), FORECAST_STEPS));
             runner.forecast.replace(task.map(|it| Box::pin(it) as Task));
         }
     }

@@ -151,8 +151,8 @@ impl Verdict {
         // The stage after the `graded` ones has further random runs in the background. It counts only once it has a
         // result.
         let is_pending = |it: &Stage| it.report.is_none() && !it.progress["found"].is_string();
-        let goes_on = checks.stages.get(checks.graded).is_some_and(is_pending);
-        let stages = &checks.stages[..checks.stages.len() - usize::from(goes_on)];
+        let is_still_testing = checks.stages.get(checks.graded).is_some_and(is_pending);
+        let stages = &checks.stages[..checks.stages.len() - usize::from(is_still_testing)];
         let Some((index, stage)) = stages.iter().enumerate().find(|(_, it)| !it.passes()) else {
             let (about, last) = (
                 stages[0].checked().map_or(&Value::Null, |it| &it["about"]),
@@ -164,7 +164,7 @@ impl Verdict {
                 "no crash"
             };
             return match checks.is_only_tested() {
-                true => Self::tested(checks, last, goes_on),
+                true => Self::tested(checks, last, is_still_testing),
                 false => {
                     let scope = text(&about["scope"]);
                     let text = format!(
@@ -211,15 +211,15 @@ impl Verdict {
         }
     }
 
-    /// Returns the verdict for code that has passed, but only in random runs. `goes_on` says that more are running.
-    fn tested(checks: &Checks, last: &Stage, goes_on: bool) -> Self {
-        let headline = match goes_on {
+    /// Returns the verdict for code that has passed, but only in random runs. `is_still_testing` says that more are running.
+    fn tested(checks: &Checks, last: &Stage, is_still_testing: bool) -> Self {
+        let headline = match is_still_testing {
             true => "No random run has broken it so far.",
             false => "No random run breaks it.",
         };
         let why = why_only_tested(&checks.stages).unwrap_or_default();
         let remark = match last.bounds.count("servers") {
-            _ if goes_on => String::new(),
+            _ if is_still_testing => String::new(),
             0 => "A rare bug can still hide.".into(),
             count => format!("Those runs have {count} servers. A rare bug can still hide."),
         };
@@ -408,17 +408,18 @@ impl Page {
             };
         }
         // The violation in which the shown run ends, if any.
-        let on_stage = self
+        let shown_violation = self
             .is_current()
             .then(|| self.forecast().violation.clone())
             .flatten();
-        let mut on_stage = on_stage.map(|it| format!("{}.", it.trim_start_matches("✗ ")));
+        let mut shown_violation =
+            shown_violation.map(|it| format!("{}.", it.trim_start_matches("✗ ")));
         let Some(checks) = &editor.checks else {
             let idle = match self.embed {
                 Some(_) => "Edit the code, or press Check to look for a run that breaks it.",
                 None => "The check starts when you pause.",
             };
-            return on_stage.map_or(Verdict::new("none", "", idle), |it| {
+            return shown_violation.map_or(Verdict::new("none", "", idle), |it| {
                 Verdict::new("violated", ENDS_BADLY, it)
             });
         };
@@ -429,15 +430,17 @@ impl Page {
                 .iter()
                 .any(|it| it.has("agreement") || it.has("distinctCommands"))
         };
-        if verdict.kind == "passed" && exercise.is_some_and(is_partial) && on_stage.take().is_some()
+        if verdict.kind == "passed"
+            && exercise.is_some_and(is_partial)
+            && shown_violation.take().is_some()
         {
             verdict.remark =
                 "The run on the stage ends in a violation, which a later exercise deals with."
                     .into();
         }
         let has_passed = matches!(verdict.kind, "holds" | "tested" | "passed");
-        verdict.stages = stage_items(checks, has_passed && on_stage.is_none());
-        if let Some(violation) = on_stage.filter(|_| has_passed) {
+        verdict.stages = stage_items(checks, has_passed && shown_violation.is_none());
+        if let Some(violation) = shown_violation.filter(|_| has_passed) {
             verdict.text = format!(
                 "{violation} The run goes beyond what was checked: {} {}",
                 verdict.headline, verdict.text
