@@ -9,7 +9,7 @@
 //!
 //! Start with [`protocol::single`], which explains Paxos. Then read [`protocol::multi`] and [`simulation`].
 //!
-//! Comments in this crate cite Leslie Lamport's *Paxos Made Simple* (2001) as "PMS", with a section number.
+//! Comments in this crate often cite sections of Leslie Lamport's *Paxos Made Simple* (2001).
 //!
 //! The `paxos-playground` crate re-exports these modules at their stable paths.
 

@@ -1,7 +1,7 @@
 //! The nemesis: a seeded generator of random proposals and faults, for tests and benchmarks.
 //!
-//! The randomized tests, the search for the invariants that a broken rule violates, and the benchmarks all use it. It
-//! is public only for them, and is not a stable interface.
+//! The randomized tests, the search for the invariants that a deliberately broken rule of Paxos violates, and the
+//! benchmarks all use it. It is public only for them, and is not a stable interface.
 
 use std::sync::Arc;
 
@@ -17,7 +17,8 @@ use rand_pcg::Pcg32;
 /// A source of random commands. The same seed and the same cluster give the same commands.
 ///
 /// [`Nemesis::new`] enables only a random subset of the fault kinds, because one kind of fault often hides the bugs
-/// that another would expose: a held message cannot arrive late. [`Nemesis::with_every_fault`] enables all of them.
+/// that another would expose: a message that is held (paused in the network) cannot arrive late.
+/// [`Nemesis::with_every_fault`] enables all of them.
 #[derive(Clone, Debug)]
 pub struct Nemesis {
     random: Pcg32,
@@ -46,7 +47,7 @@ impl Nemesis {
         }
     }
 
-    /// Replaces the values that it proposes.
+    /// Replaces the values that the nemesis proposes.
     #[doc(hidden)]
     pub fn proposing(mut self, values: [&str; 4]) -> Self {
         self.values = values.map(Arc::from);
@@ -83,6 +84,7 @@ impl Nemesis {
     /// Returns a random number in `low..=high`.
     pub fn between(&mut self, low: u32, high: u32) -> u32 {
         let outcomes = u64::from(high - low) + 1;
+        // Scale a 32-bit draw to the number of outcomes.
         low + ((u64::from(self.random.next_u32()) * outcomes) >> 32) as u32
     }
 
@@ -148,12 +150,14 @@ impl Nemesis {
             }
             match cluster.check(&command) {
                 Ok(()) => return command,
+                // Such a command may wait forever, so allow only a few at a time.
                 Err(Refusal::MessageNotSent) if cluster.waiting().len() < 5 => return command,
                 Err(_) => {}
             }
         }
     }
 
+    /// Draws a command, which the cluster may refuse. The width of each range below is its probability in percent.
     fn any_command(&mut self, cluster: &Cluster) -> Command {
         let process = self.process(cluster);
         match self.between(0, 99) {
@@ -248,7 +252,8 @@ impl Nemesis {
     }
 
     /// Runs the simulator's benchmark: 5 acceptors, 2 proposers and 1 learner under every fault, for `at_least` events.
-    /// Returns the number of events, and how many times a ballot chose a value.
+    /// The invariants are checked only if `watched` is true. Returns the number of events, and how many times a ballot
+    /// chose a value.
     pub fn run(seed: u64, at_least: u64, watched: bool) -> (u64, u64) {
         let setup = Self::setup(seed, 2, 5, 1);
         let cluster = Cluster::new(&setup).expect("the benchmark setup is valid");
@@ -297,6 +302,8 @@ impl Nemesis {
         }
     }
 
+    /// Draws a partition into two groups. A process is in the first with probability 1/2, in the second with 1/3, and
+    /// otherwise isolated.
     fn partition(&mut self, cluster: &Cluster) -> Command {
         let mut groups = vec![Vec::new(), Vec::new(), Vec::new()];
         for (id, _) in cluster.processes() {
@@ -311,6 +318,7 @@ impl Nemesis {
     fn message(&mut self, cluster: &Cluster) -> Selector {
         let count = cluster.under_way().count();
         if count == 0 || self.between(0, 9) == 0 {
+            // The first five kinds are the messages of single-decree Paxos.
             let kind = self.between(0, 4) as usize;
             return Selector::Nth(Nth {
                 kind: Kind::ALL[kind],

@@ -1,6 +1,7 @@
 //! Storage faults: which parts of an acceptor's durable state a crash erases.
 
-/// The parts of an acceptor's durable state that a crash erases. Paxos requires that a crash erases nothing (PMS §2.5).
+/// The parts of an acceptor's durable state that a crash erases. Paxos requires that a crash erases nothing (*Paxos
+/// Made Simple*, §2.5).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Amnesia {
     /// Whether the promise is lost. It then falls back to the ballot of the stored vote, if there is one.

@@ -1,4 +1,6 @@
 //! The basic types of Paxos: process ids, rounds, ballots, values and votes.
+//!
+//! A *ballot* is a proposal number, and a *vote* is a proposal that an acceptor has accepted.
 
 /// A process's index in the cluster's list of processes, from 0. The cluster's setup maps ids to names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -19,7 +21,7 @@ impl Round {
 /// A proposal number.
 ///
 /// Ballots are ordered by round, then by the proposer's place in the list of processes. All ballots are therefore
-/// totally ordered, and no two proposers share one (PMS §2.5, disjoint sets of numbers).
+/// totally ordered, and no two proposers share one (*Paxos Made Simple*, §2.5, disjoint sets of numbers).
 ///
 /// ```
 /// # use paxos_sim::base::*;

@@ -10,6 +10,7 @@ pub fn decimal(text: &str) -> Option<f64> {
     let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let unsigned = digits.strip_prefix(['-', '+']).unwrap_or(digits);
     let (whole, fraction) = unsigned.split_once('.').unwrap_or((unsigned, ""));
+    // The number is `mantissa * 10^power`. Digits that no longer fit in the mantissa are dropped, and raise the power.
     let (mut mantissa, mut power) = (
         0_u64,
         i64::from(exponent.parse::<i32>().ok()?) - fraction.len() as i64,
@@ -21,6 +22,7 @@ pub fn decimal(text: &str) -> Option<f64> {
             false => power += 1,
         }
     }
+    // 10^308 is the largest power of ten that an `f64` can hold.
     let scale = (0..power.unsigned_abs().min(308)).fold(1.0, |scale, _| scale * 10.0);
     let size = if power < 0 {
         mantissa as f64 / scale

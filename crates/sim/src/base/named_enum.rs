@@ -1,4 +1,4 @@
-//! A macro for enums whose variants have names in files, links and commands.
+//! A macro for enums whose variants have names in files, share links and commands.
 
 /// Declares an enum together with a table: each variant is followed by a row with its name and any other static data.
 ///

@@ -32,6 +32,7 @@ impl ProcessSet {
         Self::default()
     }
 
+    /// Returns the bits of the 64 ids from `64 * index` on. They are 0 beyond the allocated words.
     fn word(&self, index: usize) -> u64 {
         match index.checked_sub(1) {
             None => self.first,
@@ -39,6 +40,7 @@ impl ProcessSet {
         }
     }
 
+    /// Like `word`, but grows the set if it does not have that word yet.
     fn word_mut(&mut self, index: usize) -> &mut u64 {
         let Some(index) = index.checked_sub(1) else {
             return &mut self.first;

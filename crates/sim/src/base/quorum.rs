@@ -31,6 +31,7 @@ impl Quorum {
         match self {
             Quorum::Size(need) => (members.len(), *need),
             Quorum::Weight { need, weights } => {
+                // Every member counts once, and a listed member adds its weight in excess of 1.
                 let heavy = weights.iter().filter(|(id, _)| members.contains(*id));
                 let more: u16 = heavy.map(|(_, weight)| weight - 1).sum();
                 (members.len() + more, *need)
@@ -308,7 +309,7 @@ impl Quorums {
     }
 
     /// Finds disjoint quorums when acceptors have weights. For each total weight that suffices for phase 1, it checks
-    /// whether the remaining acceptors form a phase-2 quorum.
+    /// whether the remaining acceptors form a phase-2 quorum. `others` returns the acceptors that are not in a set.
     fn disjoint_by_weight(
         &self,
         promises: &Quorum,
@@ -321,6 +322,7 @@ impl Quorums {
         weighing[0] = Some(ProcessSet::new());
         for id in self.acceptors.iter() {
             let own = promises.count(&[id].into_iter().collect()).0;
+            // Go from heavy to light, so that this acceptor is not added to a set that already has it.
             for weight in (own..=all).rev() {
                 if weighing[usize::from(weight)].is_none()
                     && let Some(mut set) = weighing[usize::from(weight - own)].clone()

@@ -86,6 +86,7 @@ fn is_invisible(c: char) -> bool {
 fn is_needed_modifier(before: Option<char>, c: char) -> bool {
     // These characters only modify the preceding one. Anywhere else they would be invisible.
     let form = matches!(c, '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}');
+    // Latin letters end at U+024F. U+200D is the zero-width joiner, and U+FE0F selects the emoji form of a character.
     form && before.is_some_and(|before| before > '\u{24f}' && !is_invisible(before))
         || c == '\u{200d}' && matches!(before, Some('\u{fe0f}'))
         || c == '\u{fe0f}' && matches!(before, Some('0'..='9' | '#' | '*' | '©' | '®'))
@@ -111,8 +112,8 @@ pub fn is_showable(text: &str) -> bool {
 /// Returns whether a text consists only of whitespace, control characters and zero-width marks.
 #[doc(hidden)]
 pub fn is_blank(text: &str) -> bool {
-    // This list is shorter than that of `is_invisible`, because existing links and saved sessions contain some of the
-    // other characters and must still open.
+    // This list is shorter than that of `is_invisible`, because existing share links and saved sessions contain some of
+    // the other characters and must still open.
     let is_mark = |c| matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}');
     text.chars()
         .all(|c| c.is_whitespace() || c.is_control() || is_mark(c))
@@ -121,6 +122,7 @@ pub fn is_blank(text: &str) -> bool {
 /// Rounds a number to two decimal places for display. Negative zero and numbers that are not finite become 0.
 pub fn hundredths(number: f64) -> f64 {
     if number.is_finite() {
+        // Adding 0.0 turns negative zero into zero.
         (number * 100.0).round() / 100.0 + 0.0
     } else {
         0.0

@@ -15,7 +15,8 @@
 //! linearizable. If the two commands overlap, the `get` may return either 1 or nothing.
 //!
 //! The verdict depends only on requests and replies, so it covers the whole system from outside. A stale read, a lost
-//! update and a command that is executed twice all show up here, if a client can notice them at all.
+//! update and a command that is executed twice all violate linearizability, but only if some client's reply reveals
+//! them.
 //!
 //! # The search
 //!
@@ -29,9 +30,9 @@
 //!
 //! # Limits
 //!
-//! The search is exponential in the number of concurrent commands, so it has a fixed budget. If that runs out, the
-//! verdict is [`Linearizability::Unknown`]. A reply without a result ([`Answer::Done`]) constrains only the order. A
-//! proposed text that is not a store command is ignored.
+//! In the worst case, the search is exponential in the number of concurrent commands, so it has a fixed budget. If that
+//! runs out, the verdict is [`Linearizability::Unknown`]. A reply without a result ([`Answer::Done`]) constrains only
+//! the order. A proposed text that is not a store command is ignored.
 //!
 //! # Sources
 //!
@@ -105,16 +106,20 @@ impl History {
                 let result = cluster.result(told.by, its.command, told.after);
                 result.map_or(Answer::Done, Answer::Number)
             });
-            // A leaseholder's read has no slot. It sees the state of its server at the time of the reply.
+            // With leases, the leader answers a read from its own state, so the read has no slot. It takes the even
+            // position after the commands that its server had executed; see `ranks`.
             let is_read = has_leases && matches!(request, Ok(Request::Get(_)));
             let read_at = its.told.filter(|_| is_read).map(|told| 2 * told.after);
             let rank = ranks[its.command.0 as usize].take();
             // A text that is not a store command has no effect and no result, so the check skips it.
             if let Ok(request) = request {
-                // A server handles many commands at once, so each command that was proposed directly to a server is a
-                // session of its own. That includes a command that was still queued at its client.
+                // A server handles many commands at once, so each command that was proposed directly to a server,
+                // rather than sent by a client process, is a session of its own. That includes a command that was
+                // proposed to a server while it was still queued at its client. `direct` is the logical time of such a
+                // proposal.
                 let direct =
                     Some(cluster.issued_at(its.command)).filter(|at| (1..=its.asked).contains(at));
+                // Count down from the top, to stay clear of the clients' session numbers.
                 let own_session = u32::MAX as usize - commands.len();
                 operations.push(Operation {
                     session: direct.map_or_else(
@@ -159,6 +164,7 @@ pub fn unanswered(cluster: &Cluster) -> usize {
     let clients = cluster
         .processes()
         .filter_map(|(_, process)| process.node.multi()?.client.as_ref());
+    // Skip each client's current command, which was sent and so is among the operations.
     let queued: usize = clients.map(|client| client.wanted().skip(1).count()).sum();
     queued
         + cluster
@@ -168,7 +174,7 @@ pub fn unanswered(cluster: &Cluster) -> usize {
             .count()
 }
 
-/// Returns the command that is chosen in each slot, up to the last chosen one; `None` in a gap.
+/// Returns the command that is chosen in each slot of the replicated log, up to the last chosen one; `None` in a gap.
 pub fn chosen_log(cluster: &Cluster) -> Vec<Option<Arc<str>>> {
     let chosen = |slot| Some(cluster.text(cluster.chosen_in(slot)?.value).clone());
     let last = (1..=cluster.voted_slots()).rfind(|slot| cluster.chosen_in(*slot).is_some());
@@ -190,8 +196,8 @@ pub fn longest_log(cluster: &Cluster) -> &[Value] {
         .unwrap_or_default()
 }
 
-/// Returns, for each value, the position at which a replica executed it. Replicas agree on this unless a rule is
-/// broken. Positions are odd, which leaves the even ones for reads between two commands.
+/// Returns, for each value, the position at which a replica executed it. Replicas agree on this unless a rule of the
+/// protocol is deliberately broken. Positions are odd, which leaves the even ones for reads between two commands.
 fn ranks(cluster: &Cluster) -> Vec<Option<u32>> {
     let mut ranks = vec![None; cluster.values().len()];
     for log in logs(cluster) {
@@ -222,6 +228,7 @@ pub fn overflows(cluster: &Cluster) -> Vec<Arc<str>> {
 struct Sessions {
     /// For each process, the session of its latest command, if that command was answered.
     open: Vec<Option<usize>>,
+    /// The number of sessions so far.
     count: usize,
 }
 

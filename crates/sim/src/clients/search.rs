@@ -7,8 +7,9 @@
 //! session's commands in sequence. A search state is therefore small: the number of commands taken from each session,
 //! and the key's value after them.
 //!
-//! The search is exponential in the number of concurrent commands. A correct run never needs it, because the log's own
-//! order is a witness that one pass verifies. Other runs are searched key by key, within a budget.
+//! In the worst case, the search is exponential in the number of concurrent commands. A correct run never needs it,
+//! because the order of the replicated log explains all replies, which one pass verifies. Other runs are searched key
+//! by key, within a budget.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -17,7 +18,8 @@ use crate::protocol::multi::Request;
 use super::answer::Answer;
 use super::verdict::Linearizability::{self, Holds, Unchecked, Unknown, Violated};
 
-/// The search budget that all keys share, in words of state read or stored. It bounds both time and memory.
+/// The search budget that all keys share, in units of about one word of state that is read or stored. It bounds both
+/// time and memory.
 const BUDGET: usize = 2_000_000;
 /// The extra budget per operation, so that long histories with little concurrency are decided too.
 const BUDGET_PER_OPERATION: usize = 1_000;
@@ -31,13 +33,13 @@ pub struct Operation {
     pub session: usize,
     /// The parsed command.
     pub request: Request,
-    /// The logical time of the request.
+    /// The logical time of the request. Logical times only order the requests and replies.
     pub asked: u32,
     /// The logical time and content of the reply, if there was one.
     pub answered: Option<(u32, Answer)>,
     /// Its index in the history.
     pub place: usize,
-    /// Its position in the log, if a replica has executed it.
+    /// Its position in the replicated log, if a replica has executed it.
     pub rank: Option<u32>,
 }
 
@@ -77,6 +79,7 @@ pub fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
             Some(true) => {}
             Some(false) => {
                 let found = first_wrong(of_key, &mut budget);
+                // Of the violations on different keys, keep the one with the earliest reply.
                 wrong = wrong
                     .filter(|known| known.end() < found.end())
                     .or(Some(found));
@@ -118,7 +121,8 @@ fn first_wrong<'a>(operations: &[&'a Operation], budget: &mut usize) -> &'a Oper
     answered[high]
 }
 
-/// Returns whether the log's order respects real time and explains all replies up to the time `until`.
+/// Returns whether the order of the replicated log respects real time and explains all replies up to the time `until`.
+/// Real time is respected if no command gets its reply before an earlier command in that order was requested.
 fn log_explains(operations: &[&Operation], until: u32) -> bool {
     let (mut number, mut latest_start) = (None, 0);
     let order = sorted(operations, |its| (its.rank.unwrap_or(u32::MAX), its.asked));

@@ -9,7 +9,8 @@ pub enum Linearizability {
     Holds,
     /// No order explains the answers.
     Violated,
-    /// The log's own order does not explain the answers, and the search for another order ran out of budget.
+    /// The order of the replicated log does not explain the answers, and the search for another order ran out of
+    /// budget.
     Unknown,
 }
 

@@ -2,6 +2,9 @@
 //!
 //! All values in one run have the same variant. The types cannot enforce this, so a node ignores a message of another
 //! protocol.
+//!
+//! A *node* is the protocol state of one process. A *step* records what one handler did, and why. The *observer* sees
+//! every step of every process, so it knows which values are chosen and which invariants hold.
 
 use crate::base::{Ballot, Durable, Value, Vote};
 

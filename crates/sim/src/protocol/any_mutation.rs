@@ -51,7 +51,7 @@ impl AnyMutation {
         label -> &'static str;
         /// Returns an explanation in a sentence or two.
         meaning -> &'static str;
-        /// Returns the pseudocode line that it changes, such as `A5`.
+        /// Returns the label of the line that it changes in the page's pseudocode, such as `A5`.
         line -> &'static str;
         /// Returns where the literature states the rule.
         source -> &'static str;

@@ -1,4 +1,4 @@
-//! Maps the name of a protocol to its type, so that each layer can reach its own trait for it.
+//! Maps the name of a protocol to its type, so that other crates can call their own traits' methods for that protocol.
 
 /// Evaluates an expression with a type alias for the named protocol: `with_protocol!(name, P => P::function())`.
 #[doc(hidden)]

@@ -2,6 +2,8 @@
 //!
 //! A [`Context`] only collects effects. The simulator applies them in order after the handler returns, so handlers
 //! remain pure functions.
+//!
+//! A *node* is the protocol state of one process. A *step* records what one handler did, and why.
 
 use crate::base::{Ballot, ProcessId};
 
@@ -10,7 +12,8 @@ use crate::base::{Ballot, ProcessId};
 pub struct TimerName(pub &'static str);
 
 impl TimerName {
-    /// The timer that [`Context::retry`] controls. The `timeout` command fires it, whether or not it is running.
+    /// The timer that [`Context::retry`] controls. The simulator's `timeout` command fires it, whether or not it is
+    /// running.
     pub const RETRY: Self = Self("retry");
 }
 
@@ -78,7 +81,7 @@ impl<'a, M> Context<'a, M> {
         self.effects
     }
 
-    /// Returns the process's local time.
+    /// Returns the virtual time of the simulation.
     pub fn now(&self) -> u64 {
         self.now
     }
@@ -93,7 +96,8 @@ impl<'a, M> Context<'a, M> {
         self.effects.push(Effect::Send(to, message));
     }
 
-    /// Starts or restarts a timer. In manual delivery, timers do not run.
+    /// Starts or restarts a timer. Timers do not run under manual delivery, where the user picks each message to
+    /// deliver.
     pub fn set_timer(&mut self, name: TimerName, after: u64) {
         self.effects.push(Effect::SetTimer(name, after));
     }
@@ -125,7 +129,7 @@ impl<'a, M> Context<'a, M> {
         self.effects.push(Effect::ResetBackoff);
     }
 
-    /// Records that the process timed out, which doubles the range of its next random backoff.
+    /// Records that the process timed out while waiting for `left`, which doubles the range of its next random backoff.
     pub fn timed_out(&mut self, left: Unfinished) {
         self.effects.push(Effect::TimedOut(left));
     }

@@ -22,7 +22,7 @@ pub enum Pulse {
     Stops,
 }
 
-/// Starts the first timer of a process that has just come up.
+/// Starts the first timer of a process that has just come up, if leaders send heartbeats in this run.
 pub(super) fn start<M>(waits_for: Option<Unfinished>, context: &mut Context<M>) {
     match waits_for.filter(|_| context.heartbeat().is_some()) {
         None => {}
@@ -50,7 +50,8 @@ pub(super) fn after_step<M>(pulse: Pulse, context: &mut Context<M>) {
     }
 }
 
-/// Handles a timer that has fired: it was either a leader's heartbeat or a real timeout.
+/// Handles a timer that has fired while the server was waiting for `left`: it was either a leader's heartbeat or a real
+/// timeout.
 pub(super) fn after_timer<M>(left: Unfinished, context: &mut Context<M>) {
     match (left, context.heartbeat()) {
         (Unfinished::Heartbeat, Some(every)) => schedule_heartbeat(every, context),

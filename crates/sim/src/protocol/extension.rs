@@ -1,6 +1,14 @@
 //! The settings and broken rules of the two optional parts of Multi-Paxos: membership changes and leases.
 //!
-//! `multi/member.rs` and `multi/lease.rs` explain how they work.
+//! A *broken rule* is a deliberate bug that can be switched on, to show why the rule is needed.
+//!
+//! A *configuration* is the set of acceptors that decides a range of slots. A change that is chosen in one slot takes
+//! effect a fixed number of slots later; that number is the *window*. `multi/member.rs` explains how that works.
+//!
+//! A *lease* lets the leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge
+//! to serve no other leader for a fixed time. `multi/lease.rs` explains how that works.
+//!
+//! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
 use crate::base::{ProcessSet, Value, named_enum};
 
@@ -37,7 +45,8 @@ pub enum Notice {
     Text(Value, std::sync::Arc<str>),
     /// This command changes the membership.
     Change(Value, Change),
-    /// These are the members from now on, as a name service would list them.
+    /// These servers are the members from now on. This stands in for a name service, which would tell clients where to
+    /// send.
     Members(ProcessSet),
 }
 
@@ -132,7 +141,7 @@ impl ExtensionRule {
         self.row().label
     }
 
-    /// Returns the pseudocode line that it changes, such as `R3`.
+    /// Returns the label of the line that it changes in the page's pseudocode, such as `R3`.
     pub fn line(self) -> &'static str {
         self.row().line
     }
@@ -144,6 +153,7 @@ impl ExtensionRule {
 
     /// Returns whether it is a rule of leases rather than of membership changes.
     pub fn is_of_lease(self) -> bool {
+        // The rules of leases are declared last.
         self as u8 >= Self::ReadsWithoutLease as u8
     }
 
@@ -155,7 +165,7 @@ impl ExtensionRule {
         }
     }
 
-    /// Returns `false`, because none of these rules is a safe variant.
+    /// Returns `false`, because each of these is a broken rule, and none is a safe alternative to a rule.
     pub(super) fn is_variant(self) -> bool {
         false
     }

@@ -1,7 +1,12 @@
 //! The safety invariants of all protocols, with their names, explanations and sources.
 //!
-//! Each protocol's observer checks them after every step. For single-decree Paxos, [`Monitor`](super::single::Monitor)
-//! does the checking.
+//! Each protocol's observer, which sees the steps of all processes, checks them after every step. For single-decree
+//! Paxos, [`Monitor`](super::single::Monitor) does the checking.
+//!
+//! A *ballot* is a proposal number, and a *vote* is a proposal that an acceptor has accepted. A *mutation* is a switch
+//! that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
+//!
+//! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
 use crate::base::named_enum;
 
@@ -63,12 +68,12 @@ named_enum! {
         },
         /// No `Accept` contradicts a value that a lower ballot has chosen or can still choose.
         ///
-        /// This is Lamport's `SafeAt`, the core of the proof. The monitor, the model checker and the TLA+ export all
-        /// use the following definition.
+        /// This is the core of the proof. It adapts Lamport's `SafeAt`, which assumes that every lower ballot may still
+        /// propose any value. The monitor, the model checker and the TLA+ export all use the following definition.
         ///
         /// A ballot is *undecided* if an `Accept` may still be sent in it. In a run, that is the case while its
-        /// proposer is in its phase 1 or has not reached it yet; an abandoned or skipped ballot is not undecided. In a
-        /// model, every ballot without an `Accept` is undecided, and with
+        /// proposer is in its phase 1 or has not reached it yet; an abandoned or skipped ballot is not undecided. In
+        /// the model checker, every ballot without an `Accept` is undecided, and with
         /// [`Mutation::SharedBallots`](super::single::Mutation::SharedBallots) every ballot is.
         ///
         /// A ballot *can still choose* a value if both of these hold:
@@ -125,8 +130,8 @@ named_enum! {
             violation: "A command stands in the log before one that was answered before it was issued.",
             source: "PMS §3: no-ops let commands keep their order",
         },
-        /// Multi-Paxos with leases: a local read is never stale. A read that goes through the log is covered by
-        /// [`Invariant::RealTimeOrder`].
+        /// Multi-Paxos with leases: a read that the leader answers from its own state is never stale. A read that goes
+        /// through the replicated log is covered by [`Invariant::RealTimeOrder`].
         FreshReads = Row {
             name: "fresh-reads",
             meaning: "A read sees every write that was acknowledged before it.",

@@ -21,9 +21,9 @@ named_enum! {
         Accepted = Row { name: "accepted" },
         /// Either phase, acceptor to proposer.
         Nack = Row { name: "nack" },
-        /// First-vote protocol, proposer to acceptors.
+        /// First-vote protocol (which has no ballots), proposer to acceptors: asks for a vote.
         Suggest = Row { name: "suggest" },
-        /// First-vote protocol, acceptor to learners.
+        /// First-vote protocol, acceptor to learners: announces a vote.
         Voted = Row { name: "voted" },
         /// Multi-Paxos: a replica asks another for slots that it is missing.
         Ask = Row { name: "ask" },
@@ -35,7 +35,7 @@ named_enum! {
         Reply = Row { name: "reply" },
         /// Multi-Paxos: the leader tells the other servers that it is still alive.
         Heartbeat = Row { name: "heartbeat" },
-        /// Multi-Paxos with leases: an acceptor's answer to a heartbeat.
+        /// Multi-Paxos with leases: an acceptor answers a heartbeat, and pledges to serve no other leader for a while.
         Grant = Row { name: "grant" },
     }
 }

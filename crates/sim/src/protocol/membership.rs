@@ -1,7 +1,8 @@
 //! Which acceptors decide each slot of a replicated log (*Paxos Made Simple*, section 3).
 //!
-//! A change of configuration is a command. If it is chosen in slot `s`, the new configuration governs the slots from
-//! `s + window` on, so the chosen slots up to `s` determine the configuration of every slot up to `s + window`.
+//! A *configuration* is a set of acceptors, and a change of configuration is a command in the log. If it is chosen in
+//! slot `s`, the new configuration governs the slots from `s + window` on, so the chosen slots up to `s` determine the
+//! configuration of every slot up to `s + window`.
 
 use crate::base::{ProcessId, ProcessSet, Quorums, Value};
 
@@ -56,6 +57,7 @@ impl Membership {
         self.scanned.saturating_add(self.window)
     }
 
+    /// Returns the index of the configuration that governs a slot.
     fn index_of(&self, slot: u32) -> usize {
         let place = self.configurations.iter().rposition(|its| its.from <= slot);
         place.unwrap_or(0)
@@ -113,12 +115,14 @@ impl Membership {
         changes.flat_map(|(_, its)| its.add.iter().copied().zip(its.remove.iter().copied()))
     }
 
+    /// Records that a command stands for this change. It has no effect until the command is chosen.
     pub(super) fn define(&mut self, command: Value, change: Change) {
         self.changes.push((command, change));
     }
 
     /// Returns the members after a change. A former member never returns, because it may have lost its disk.
     pub(crate) fn members_after(&self, change: &Change) -> ProcessSet {
+        // Slot `u32::MAX` selects the latest configuration.
         let mut members = self.at(u32::MAX).quorums.acceptors().clone();
         for &server in change
             .add
@@ -133,7 +137,8 @@ impl Membership {
         members
     }
 
-    /// If `command` changes the members, adds the resulting configuration, starting at slot `from`.
+    /// If `command` changes the members and leaves at least one, adds the resulting configuration, starting at slot
+    /// `from`.
     pub(super) fn apply(&mut self, command: Value, from: u32) {
         let Some((_, change)) = self.changes.iter().find(|(known, _)| *known == command) else {
             return;
@@ -145,7 +150,8 @@ impl Membership {
         }
     }
 
-    /// Scans the newly chosen slots for changes, up to the first gap.
+    /// Scans the newly chosen slots for changes, up to the first gap. `chosen` returns the command that is chosen in a
+    /// slot.
     pub(super) fn scan_chosen(&mut self, chosen: &dyn Fn(u32) -> Option<Value>) {
         while let Some(command) = chosen(self.scanned + 1) {
             self.scanned += 1;

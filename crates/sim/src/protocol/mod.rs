@@ -17,8 +17,10 @@
 //! - The *observer* sees every step of every process as it happens. Unlike any process, it therefore knows which values
 //!   are chosen and which invariants hold. The protocol's handlers never read it.
 //! - A *mutation* is a switch that breaks one rule of a protocol, or replaces it with a safe variant.
+//! - Under *manual delivery*, the user picks each message to deliver, and no timer runs.
+//! - A *held* message is paused in the network until a command releases or delivers it.
 //!
-//! For local time, further messages and timers, [`Protocol::on_start`], [`Protocol::on_step`] and
+//! To read the time, send further messages and set timers, [`Protocol::on_start`], [`Protocol::on_step`] and
 //! [`Protocol::on_timer`] get a [`Context`].
 
 pub mod actor;
@@ -149,7 +151,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         true
     }
 
-    /// Builds the shared settings for another run of the same processes.
+    /// Builds the shared settings for another run of the same processes, given the settings of this run.
     #[doc(hidden)]
     fn config_again(_: &Self::Config, parameters: Parameters) -> Self::Config {
         Self::config(parameters)
@@ -161,15 +163,15 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         true
     }
 
-    /// Returns whether a step is still missing, if steps are computed on another thread, and otherwise `None`. A run
-    /// records nothing until the step has arrived.
+    /// For a protocol whose steps are computed on another thread, returns whether a step is still missing. A run
+    /// records nothing until that step has arrived. Returns `None` for any other protocol.
     #[doc(hidden)]
     fn is_waiting(_: &Self::Config) -> Option<bool> {
         None
     }
 
-    /// Returns the handler, sender and effects of a step. They identify the step in another version of the protocol's
-    /// code.
+    /// Returns the handler, sender and effects of a step, for a protocol whose code the user can edit. They identify
+    /// the step in another version of that code.
     #[doc(hidden)]
     fn step_key(_: &Self::Step) -> Option<(String, Option<ProcessId>, String)> {
         None
@@ -208,8 +210,9 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         turn: usize,
     ) -> Option<Received<Self::Step>>;
 
-    /// Updates a model of a message's sender with what the message reveals about it. This builds one process's view of
-    /// the others. If the message reports a vote, returns the step that cast it.
+    /// Updates `node`, which stands for the sender of `message`, with what the message reveals about that sender. This
+    /// reconstructs what one process can know about the others. If the message reports a vote, returns the step that
+    /// cast it.
     fn hear(node: &mut Self::Node, message: &Self::Message) -> Option<Self::Step>;
 
     /// Crashes a node, which erases its volatile state and the `lost` parts of its durable state. For an acceptor,
@@ -244,7 +247,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
     /// Gives the observer information that does not come in a step.
     fn saw_notice(_: &mut Self::Observer, _: &Notice) {}
 
-    /// Returns the configurations of a log whose membership can change.
+    /// Returns which acceptors decide each slot, for a replicated log whose membership can change.
     fn membership(_: &Self::Observer) -> Option<&Membership> {
         None
     }
@@ -254,7 +257,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         false
     }
 
-    /// Creates an observer that starts from what one node knows about the membership.
+    /// Creates an observer that knows no steps yet, and only as much about the membership as this node does.
     fn observer_at(config: &Self::Config, _: &Self::Node) -> Self::Observer {
         Self::observer(config)
     }
@@ -388,7 +391,7 @@ pub trait HasKind {
     /// Returns the message's kind.
     fn kind(&self) -> Kind;
 
-    /// Returns the value that the message refers to by its number, if any.
+    /// Returns the [`Value`] in the message, if any. That is a number, which has a meaning only within one run.
     #[doc(hidden)]
     fn numbered_value(&self) -> Option<Value> {
         None
@@ -416,7 +419,8 @@ pub enum CannotTry {
 pub struct Received<Step> {
     /// The step that the node took.
     pub step: Step,
-    /// The number of entries that the handler had to examine or move. The simulator adds this to the run's cost.
+    /// The number of entries that the handler had to examine or move. The simulator adds this to the run's cost, which
+    /// estimates how long a replay takes.
     pub looks: usize,
 }
 
@@ -430,7 +434,7 @@ pub struct Seen {
     /// The number of entries that the observer examined, first for the vote or promise and then for the acceptor's new
     /// state. The simulator adds both to the run's cost.
     pub looks: [usize; 2],
-    /// The configurations that this step has determined.
+    /// The new sets of acceptors that this step has determined, by completing the choice of a membership change.
     pub configurations: Vec<Configuration>,
 }
 

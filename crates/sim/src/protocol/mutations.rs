@@ -5,6 +5,8 @@
 //! rule can be changed.
 //!
 //! A [variant](Mutation::is_variant) is a mutation that implements a rule differently and is just as safe.
+//!
+//! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
 use crate::base::{Amnesia, named_enum};
 
@@ -22,7 +24,7 @@ struct Row {
 named_enum! {
     /// A broken rule or safe variant of single-decree Paxos.
     ///
-    /// Links encode a mutation by its position in this enum, so add new ones at the end.
+    /// Share links encode a mutation by its position in this enum, so add new ones at the end.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     pub enum Mutation: Row {
         /// Breaks the rule that no two proposers use the same ballot.
@@ -262,7 +264,8 @@ impl Mutation {
         self.row().meaning
     }
 
-    /// Returns the pseudocode line that it changes: the role's initial and a number, such as `A5`.
+    /// Returns the label of the line that it changes in the page's pseudocode: the role's initial and a number, such as
+    /// `A5`.
     pub fn line(self) -> &'static str {
         self.row().line
     }

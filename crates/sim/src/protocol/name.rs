@@ -2,6 +2,8 @@
 //!
 //! Other code never compares a [`ProtocolName`] with a constant. It calls one of the methods here, or reaches the
 //! protocol's implementation of a trait through [`with_protocol`](crate::with_protocol).
+//!
+//! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
 
 use std::fmt;
 
@@ -62,8 +64,8 @@ impl ProtocolName {
         }
     }
 
-    /// Returns the table that this protocol's mutations come from, in the order that links rely on. The protocol may
-    /// support only some of them: see [`ProtocolName::has`].
+    /// Returns the table that this protocol's mutations come from, in the order that share links rely on. The protocol
+    /// may support only some of them: see [`ProtocolName::has`].
     pub fn mutations(self) -> Vec<AnyMutation> {
         match self {
             ProtocolName::Paxos | ProtocolName::FirstVote => {
@@ -73,7 +75,8 @@ impl ProtocolName {
         }
     }
 
-    /// Returns [`ProtocolName::mutations`], followed by the rules of the protocol's [extensions](super::Extensions).
+    /// Returns [`ProtocolName::mutations`], followed by the rules of the protocol's [extensions](super::Extensions):
+    /// membership changes and leases.
     pub fn all_rules(self) -> Vec<AnyMutation> {
         let mut rules = self.mutations();
         if self.has_log() {

@@ -1,4 +1,7 @@
 //! Read-only access to all nodes of a run, for a protocol's observer.
+//!
+//! A *node* is the protocol state of one process. The *observer* sees every step of every process, so it knows which
+//! values are chosen and which invariants hold.
 
 use crate::base::ProcessId;
 

@@ -22,7 +22,8 @@ pub enum Obstacle {
         /// The total number of acceptors.
         of: u16,
     },
-    /// The votes are split so that no value can reach a quorum. This happens only in a protocol without ballots.
+    /// The votes are split so that no value can reach a quorum. This happens only in a protocol without ballots, where
+    /// an acceptor votes only once.
     SplitVote {
         /// The most votes that any value can still reach.
         most: u16,
@@ -37,10 +38,10 @@ impl Obstacle {
         nodes: &dyn Nodes<Node>,
         proposes: impl Fn(&Node) -> bool,
     ) -> Option<Self> {
+        // A proposer that has not joined may never do so, so it does not count.
         let proposers = || {
             nodes
                 .all()
-                // A proposer that has not joined may never do so, so it does not count.
                 .filter(|(_, one)| one.joined && proposes(one.node))
         };
         if proposers().next().is_none() {

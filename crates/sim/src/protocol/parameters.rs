@@ -1,4 +1,6 @@
 //! The part of a run's setup that protocols need.
+//!
+//! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
 
 use crate::base::{Quorums, Roles};
 

@@ -1,4 +1,6 @@
 //! Protocol-independent summaries of steps and proposers, for code that works with every protocol.
+//!
+//! A *step* records what one handler did, and why.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value};
 
@@ -32,7 +34,8 @@ pub struct StepSummary<'a> {
     pub value: Option<Value>,
     /// The acceptors that promised or voted, if the step completed a quorum.
     pub quorum: Option<&'a ProcessSet>,
-    /// The members of `quorum` that voted in a different ballot, with that ballot. Empty unless a rule is broken.
+    /// The members of `quorum` that voted in a different ballot, with that ballot. Empty unless a learner's rule is
+    /// deliberately broken.
     pub elsewhere: &'a [(ProcessId, Ballot)],
     /// The promises or votes so far and the number needed, as `(have, need)`.
     pub counted: Option<(u16, u16)>,

@@ -4,8 +4,8 @@ use crate::base::{Ballot, ProcessId, ProcessSet, Vote};
 
 /// The known votes for one value in one ballot.
 ///
-/// Under [`Mutation::LearnerAddsBallots`](super::Mutation::LearnerAddsBallots), a tally has the votes for one value in
-/// all ballots, and `vote` is the first of them.
+/// Under the deliberately broken rule [`Mutation::LearnerAddsBallots`](super::Mutation::LearnerAddsBallots), a tally
+/// has the votes for one value in all ballots, and `vote` is the first of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tally {
     /// The ballot and its value.

@@ -1,4 +1,7 @@
 //! The event loop: picks the next delivery, command or timer, and advances virtual time to it.
+//!
+//! The *script* is the list of commands that are scheduled for later. Each item is due at a time and has an *order*,
+//! which breaks ties within that instant.
 
 use crate::protocol::Protocol;
 
@@ -10,7 +13,7 @@ use super::{Cluster, Command, Envelope, Event, Fact, LossReason, Millis, Refusal
 enum Next {
     Delivery,
     Command,
-    /// A command from `schedule_after`.
+    /// A command from `schedule_after`, which replays a user's command after a given number of events.
     Asked,
     Timer,
 }
@@ -156,7 +159,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Delivers a message and runs the receiver's handlers, unless the link is cut or the receiver is down.
+    /// Delivers a message and runs the receiver's handlers, unless the network link is cut or the receiver is down.
     pub(super) fn deliver(&mut self, envelope: Envelope<P::Message>, events: &mut Vec<Event<P>>) {
         let (from, to) = (envelope.from, envelope.to);
         // The link is checked again on arrival, so a cut also loses the messages in flight.

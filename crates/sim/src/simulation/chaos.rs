@@ -1,8 +1,8 @@
 //! Chaos mode: seeded random faults, at a pace that a viewer can follow.
 //!
 //! A fault depends only on the seed and the cluster's state, and is an ordinary [`Command`]. A run with chaos can
-//! therefore be rewound, saved and shared like any other. Unlike the nemesis of the tests, chaos keeps few faults
-//! active at a time and repairs them soon, so the cluster makes progress in between.
+//! therefore be rewound, saved and shared like any other. Unlike the fault generator that the tests use (`nemesis`),
+//! chaos keeps few faults active at a time and repairs them soon, so the cluster makes progress in between.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::protocol::Protocol;
@@ -16,24 +16,29 @@ const DRAWS: usize = 32;
 const VALUES: [&str; 3] = ["red", "green", "blue"];
 
 impl<P: Protocol + 'static> Cluster<P> {
-    /// Returns the next instant at which chaos acts, about one round trip after the previous one.
+    /// Returns the next instant at which chaos acts, a little more than one round trip after the previous one.
     pub fn next_fault_at(&self) -> Millis {
         let period = u64::from(self.fault_period());
         Millis((self.now.0 / period + 1) * period)
     }
 
+    /// Returns the milliseconds between two faults: three times the longest message delay, but at least 30.
     fn fault_period(&self) -> u32 {
         self.network.delay.longest().max(10).saturating_mul(3)
     }
 
-    /// Returns a random command that the cluster can execute now, if one is found. No crash loses stored state unless a
-    /// rule is broken.
+    /// Returns a random command that the cluster can execute now, if one is found. No crash loses stored state unless
+    /// the run deliberately breaks a storage rule.
     pub fn fault(&self, seed: u64) -> Option<Command> {
+        // Mix the time into the seed, so that each instant has its own draws. The multiplier is 2^64 divided by the
+        // golden ratio.
         let mut rng = Rng::new(seed ^ self.now.0.wrapping_mul(0x9e37_79b9_7f4a_7c15));
         let mut drawn = (0..DRAWS).filter_map(|_| self.draw_fault(&mut rng));
         drawn.find(|command| self.check(command).is_ok())
     }
 
+    /// Draws a command, or `None` if the drawn kind does not apply now. The width of each range below is its
+    /// probability in percent.
     fn draw_fault(&self, rng: &mut Rng) -> Option<Command> {
         let all = self
             .processes()
@@ -70,6 +75,7 @@ impl<P: Protocol + 'static> Cluster<P> {
                 by: self.fault_period().saturating_mul(3),
             },
             82..88 => Command::Timeout { process },
+            // Clients with a workload already send commands by themselves.
             88.. if self.setup.workload.is_none() || clients.is_empty() => {
                 let process = pick(rng, &clients).copied().unwrap_or(process);
                 let value = match P::takes_commands(self.config()) {

@@ -1,4 +1,4 @@
-//! A process's local clock, which can run slow. Only leases read it.
+//! A process's local clock, which can run slow. Only leader leases read it, because they expire after a fixed time.
 
 use super::Millis;
 
@@ -7,9 +7,9 @@ use super::Millis;
 pub(super) struct Clock {
     /// Its speed, as a percentage of real time.
     pub(super) speed: u8,
-    /// The real time at which the speed was set. `hundredths` is the reading at that time, in hundredths of a
-    /// millisecond.
+    /// The real time at which the speed was set.
     since: Millis,
+    /// The reading at the time `since`, in hundredths of a millisecond.
     hundredths: u64,
 }
 
@@ -24,6 +24,7 @@ impl Clock {
         self.hundredths + (now.0 - self.since.0) * u64::from(self.speed)
     }
 
+    /// Returns the clock's reading at the real time `now`, in milliseconds.
     pub(super) fn read(self, now: Millis) -> u64 {
         self.hundredths(now) / 100
     }

@@ -1,6 +1,10 @@
 //! The [`Cluster`] type, which holds all state of a simulation: its construction and its accessors.
 //!
 //! The other files of this module add its behavior. `advance.rs` has the event loop.
+//!
+//! The *script* is the list of commands that are scheduled for later. A *held* message is paused in the network until a
+//! command releases or delivers it. A *mutation* is a switch that deliberately breaks one rule of the protocol, or
+//! replaces it with a safe variant.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,7 +23,7 @@ use super::violations::Violations;
 use super::waiting::Waiting;
 use super::{Asked, Command, Envelope, Event, Fact, Millis, Network, Process, Setup, SetupError};
 
-/// The number of small operations, such as examining one tally, that cost as much as one event.
+/// The number of *looks* (small operations, such as examining one tally of votes) that cost as much as one event.
 const LOOKS_PER_EVENT: u64 = 256;
 
 /// A simulated cluster: its processes, network, timers and virtual time. A clone continues independently.
@@ -32,17 +36,19 @@ pub struct Cluster<P: Protocol = Any> {
     pub(super) processes: Vec<Process<P>>,
     /// The text of each value. A `Value` is an index into this list.
     values: Vec<Arc<str>>,
-    /// The indexes of `values`, sorted by text. A log adds a value for every command, so lookups use binary search.
+    /// The indexes of `values`, sorted by text. A replicated log adds a value for every command, so lookups use binary
+    /// search.
     by_text: Vec<u32>,
     /// The protocol's global view. It sees every step as it happens, and so knows what is chosen.
     pub(super) observer: P::Observer,
     /// The violations so far, or `None` if the invariants are not checked.
     pub(super) violations: Option<Violations>,
     pub(super) rng: Rng,
+    /// The messages that are in flight or held.
     pub(super) transit: Transit<P::Message>,
     /// The commands that are scheduled for a time.
     pub(super) script: SharedQueue<Scheduled>,
-    /// The commands that are scheduled after a number of events, in order.
+    /// The commands that replay what a user did, each after a given number of events, in order.
     pub(super) asked: SharedQueue<Asked>,
     /// The running timers, ordered by when they fire.
     pub(super) timers: BTreeMap<Due, (ProcessId, TimerName)>,
@@ -50,9 +56,11 @@ pub struct Cluster<P: Protocol = Any> {
     pub(super) waiting: Waiting,
     /// The counter that orders things that are due at the same instant.
     next_order: u64,
-    /// The number of timers that were started before the script was scheduled.
+    /// The number of timers that were started before the script was scheduled. Timers and script entries take their
+    /// orders from one counter, so this converts an entry's order to its number.
     #[doc(hidden)]
     pub initial_timers: u32,
+    /// The id of the next message.
     pub(super) next_message: u64,
     /// The number of events so far.
     pub(super) recorded: u64,
@@ -75,7 +83,8 @@ pub(super) struct Config<P: Protocol> {
     /// The pause between a client's commands, if clients keep sending them.
     pub(super) workload: Option<Millis>,
     pub(super) extensions: Extensions,
-    /// The names that membership changes use in the log. Empty if the membership is fixed.
+    /// The process names, for the texts of membership changes such as "replace A with D". Empty if the membership is
+    /// fixed.
     pub(super) names: Vec<Arc<str>>,
     /// The protocol's own settings.
     pub(super) protocol: P::Config,
@@ -107,7 +116,8 @@ impl<P: Protocol + 'static> Cluster<P> {
             .built_in()
             .and_then(|cluster| cluster.process(process))
             .and_then(|process| process.node.multi()?.replica.as_ref());
-        // The simulator cannot see what a program has executed.
+        // The simulator cannot see what a protocol that is not built in has executed, so it assumes that the command
+        // was.
         let is_opaque = self.built_in().is_none() && P::takes_commands(self.config());
         let is_done = is_opaque
             || known
@@ -228,7 +238,7 @@ impl<P: Protocol> Cluster<P> {
         self.now
     }
 
-    /// Returns the acceptors and quorums of the current configuration.
+    /// Returns the current acceptors and their quorums.
     pub fn quorums(&self) -> &Quorums {
         self.membership()
             .map_or(&self.setup.quorums, |all| &all.current().quorums)
@@ -255,7 +265,7 @@ impl<P: Protocol> Cluster<P> {
         self.network
     }
 
-    /// Returns whether the link from `from` to `to` is cut.
+    /// Returns whether the network link from `from` to `to` is cut.
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         self.links.is_cut(from, to)
     }
@@ -331,8 +341,8 @@ impl<P: Protocol> Cluster<P> {
         self.in_flight().chain(self.held())
     }
 
-    /// Returns the first `most` messages of [`Cluster::under_way`], sorted by id. The limit matters because there can
-    /// be a million.
+    /// Returns the first `most` messages of [`Cluster::under_way`], sorted by id. The limit matters because a large run
+    /// can have a million messages.
     pub fn by_number(&self, most: usize) -> Vec<&Envelope<P::Message>> {
         let mut all: Vec<&Envelope<P::Message>> = self.under_way().take(most).collect();
         all.sort_by_cached_key(|envelope| envelope.id.0);

@@ -1,4 +1,7 @@
 //! The commands that a user or a scenario can give a cluster, and the reasons for refusing one.
+//!
+//! The *script* is the list of commands that are scheduled for later. A *held* message is paused in the network until a
+//! command releases or delivers it. Under *manual delivery*, the user picks each message to deliver, and no timer runs.
 
 use std::sync::Arc;
 
@@ -23,7 +26,7 @@ pub enum Command {
     Crash {
         /// The process to crash.
         process: ProcessId,
-        /// The durable state to erase as well. Broken rules may add to this.
+        /// The durable state to erase as well. A run that deliberately breaks a storage rule may erase more.
         amnesia: Amnesia,
     },
     /// Restarts a crashed process from its durable state.
@@ -44,7 +47,8 @@ pub enum Command {
         /// The process that joins. An acceptor is not a member until [`Command::Reconfigure`] adds it.
         process: ProcessId,
     },
-    /// Asks a server to change the membership through the log. New servers that have not joined yet join now.
+    /// Asks a server to change the set of acceptors through the replicated log. New servers that have not joined yet
+    /// join now.
     Reconfigure {
         /// The server to ask, or `None` for the leader.
         process: Option<ProcessId>,
@@ -63,7 +67,7 @@ pub enum Command {
         /// The index of the script entry, from 0. `None` removes all remaining commands.
         entry: Option<u32>,
     },
-    /// Cuts a link, so that it loses all messages.
+    /// Cuts a network link, so that it loses all messages.
     Cut {
         /// The link, in one or both directions.
         link: Link,
@@ -286,6 +290,7 @@ impl Command {
         whole
     }
 
+    /// Calls `each` on every process id in the command.
     fn each_process(&mut self, mut each: impl FnMut(&mut ProcessId)) {
         match self {
             Command::Propose { process, .. }
@@ -385,9 +390,9 @@ pub enum Refusal {
     EmptyConfiguration,
     /// The server was removed earlier.
     ReusedName,
-    /// The server is not in the configuration.
+    /// The server is not one of the current acceptors.
     NotAMember,
-    /// The server is already in the configuration.
+    /// The server is already one of the current acceptors.
     AlreadyAMember,
     /// The process has no acceptor role.
     NotAnAcceptor,

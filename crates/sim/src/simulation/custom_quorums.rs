@@ -7,7 +7,8 @@ pub const WEIGHT_LIMIT: u16 = 100;
 /// The maximum number of explicit quorum sets per phase.
 pub const SET_LIMIT: usize = 256;
 
-/// The weights and explicit quorum sets of a setup. By default there are none, and any acceptors count equally.
+/// The weights and explicit quorum sets of a setup. They make quorums *uneven*: by default there are none, and all
+/// acceptors count equally.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Uneven {
     /// The weights of individual acceptors. An acceptor that is not listed has weight 1. With weights, a quorum size is

@@ -1,4 +1,6 @@
 //! A message in the network with its addresses and timing, and the type of virtual time.
+//!
+//! A *held* message is paused in the network until a command releases or delivers it.
 
 use std::fmt;
 
@@ -67,7 +69,7 @@ impl<M> Envelope<M> {
 
     /// Returns the part of its journey that the message has completed at the time `now`, in parts per million.
     pub fn progress(&self, now: Millis) -> u32 {
-        // `u128`, so that multiplying it by any `u64` time cannot overflow.
+        // One million parts. This is a `u128`, so that multiplying it by any `u64` time cannot overflow.
         const WHOLE: u128 = 1_000_000;
         let total = u128::from(self.arrives.since(self.since).0);
         if self.held {

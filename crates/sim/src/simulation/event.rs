@@ -1,4 +1,7 @@
 //! The events of a run. Each records what happened, with the data that explains why.
+//!
+//! The *script* is the list of commands that are scheduled for later. A *held* message is paused in the network until a
+//! command releases or delivers it. A *link* is the network connection between two processes.
 
 use crate::base::{Amnesia, Ballot, Durable, ProcessId, ProcessSet, Vote};
 use crate::protocol::{Any, Invariant, Protocol, Unfinished};
@@ -116,12 +119,12 @@ pub enum Fact<P: Protocol = Any> {
         /// The process that joined.
         process: ProcessId,
     },
-    /// A membership change is chosen, and so is every slot before it. As with [`Fact::Chosen`], it is possible that no
-    /// process knows yet.
+    /// A change to the set of acceptors is chosen, and so is every slot of the replicated log before it. As with
+    /// [`Fact::Chosen`], it is possible that no process knows yet.
     Reconfigured {
-        /// The first slot of the new configuration.
+        /// The first slot that the new acceptors decide.
         from: u32,
-        /// Its acceptors.
+        /// The new acceptors.
         members: ProcessSet,
     },
     /// The speed of a process's clock changed.

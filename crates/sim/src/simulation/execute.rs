@@ -1,4 +1,8 @@
 //! Validates and executes each kind of [`Command`].
+//!
+//! A *held* message is paused in the network until a command releases or delivers it. Under *manual delivery*, the user
+//! picks each message to deliver, and no timer runs. That mode is `network.hand` in the code. To *charge* for work is
+//! to add it to the run's estimated cost of a replay.
 
 use std::sync::Arc;
 
@@ -97,7 +101,7 @@ impl<P: Protocol> Cluster<P> {
         // Charge for the lookup before the check, because it costs the same if the message is not found.
         if command.message().is_some() {
             let looks = self.transit.enable_index();
-            // Indexing a message takes much longer than scanning it.
+            // Indexing a message takes much longer than scanning it, so it is charged 64 times as much.
             self.charge(looks * 64);
         }
         // Check everything first, so that a refused command leaves the processes and the network unchanged.
@@ -189,8 +193,8 @@ impl<P: Protocol> Cluster<P> {
     ) -> Result<(), Refusal> {
         let is_read = P::is_local_read(&self.setup.protocol, value);
         let value = match is_read || self.roles(process).client {
-            // A client's command is always new, even if its text equals an earlier one. So is a read that may get no
-            // slot.
+            // A client's command is always new, even if its text equals an earlier one, so `numbered` adds a tag such
+            // as `#2`. The same goes for a read that the leader may answer from its own state.
             true => self.intern(&self.numbered(value)),
             false => self.intern(value),
         };
@@ -323,13 +327,15 @@ impl<P: Protocol> Cluster<P> {
         self.record(events, Fact::LinkChanged { link, delay });
     }
 
-    /// Charges the cost of a partition: a pass over all processes, and one set operation per group and member.
+    /// Charges the cost of a partition: a pass over all processes, and one set operation per group and member. The
+    /// constants are rough weights, in the small operations that `charge` counts.
     fn charge_partition(&mut self, groups: &[Vec<ProcessId>]) {
         let (all, members) = (self.processes.len(), groups.iter().map(Vec::len));
         self.charge(16 * all + (16 + all / 8) * (groups.len() + members.sum::<usize>()));
     }
 
     fn check_timeout(&self, process: ProcessId) -> Result<(), Refusal> {
+        // Timers do not run under manual delivery, so this command fires the process's own timer instead.
         if self.network.hand && P::has_timer(&self.joined_process(process)?.node) {
             return Ok(());
         }
@@ -431,6 +437,7 @@ fn changes_timing(command: &Command) -> bool {
     )
 }
 
+/// Returns the refusal `otherwise` unless the condition holds.
 pub(super) fn require(holds: bool, otherwise: Refusal) -> Result<(), Refusal> {
     holds.then_some(()).ok_or(otherwise)
 }

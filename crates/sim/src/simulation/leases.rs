@@ -1,4 +1,7 @@
 //! Passes each process its local time, and reports the running leases and grants.
+//!
+//! A *lease* lets the leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge
+//! to serve no other leader for a fixed time.
 
 use crate::base::ProcessId;
 use crate::protocol::{Countdown, Notice, Protocol};
@@ -13,7 +16,8 @@ impl<P: Protocol> Cluster<P> {
             .map_or(Clock::EXACT.speed, |process| process.clock.speed)
     }
 
-    /// Tells a process the time, before one of its handlers runs.
+    /// Tells a process the time, before one of its handlers runs. There is no time under manual delivery
+    /// (`network.hand`).
     pub(super) fn update_clock(&mut self, id: ProcessId) {
         let process = &mut self.processes[usize::from(id.0)];
         let now = (!self.network.hand).then_some(self.now.0);

@@ -1,4 +1,4 @@
-//! The state of the links between processes: which are cut, and which have their own delay.
+//! The state of the network links between processes: which are cut, and which have their own delay.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -56,8 +56,8 @@ impl Links {
         self.cut.clear();
     }
 
-    /// Returns the links after a partition, which replaces all earlier cuts. Two of the joined processes can
-    /// communicate only if they share a group.
+    /// Returns the links after a partition, which replaces all earlier cuts. `there` lists the processes that have
+    /// joined, in id order. Two of them can communicate only if they share a group.
     pub(super) fn partition(&self, groups: &[Vec<ProcessId>], there: &[ProcessId]) -> Self {
         let all: ProcessSet = there.iter().copied().collect();
         let all = Arc::new(all);

@@ -1,4 +1,4 @@
-//! Builds the view that one process has of the cluster, from its own steps and the messages that it has received.
+//! Reconstructs what one process knows about the cluster, from its own steps and the messages that it has received.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -44,7 +44,8 @@ impl<P: Protocol> Cluster<P> {
                     steps.extend(vote.map(|step| (envelope.from, step)));
                 }
                 Fact::Step { process, step } if *process == id => steps.push((id, step.clone())),
-                // A crash erases what the process had heard from others. Its own steps are reflected in its storage.
+                // A crash erases what the process had heard from others. Its own steps still count, because its storage
+                // reflects them.
                 Fact::Crashed { process, .. } if *process == id => {
                     known.processes.clone_from(&blank_processes);
                     steps.retain(|(process, _)| *process == id);
@@ -52,6 +53,7 @@ impl<P: Protocol> Cluster<P> {
                 _ => {}
             }
         }
+        // The observer decides what is chosen. Start a new one, and show it only the steps that this process knows of.
         known.observer = match self.processes.get(usize::from(id.0)) {
             Some(process) => P::observer_at(&config.protocol, &process.node),
             None => P::observer(&config.protocol),
@@ -69,7 +71,7 @@ impl<P: Protocol> Cluster<P> {
             );
         }
         known.transit.retain_sent_by(id);
-        // No process knows the state of the links or the script.
+        // No process knows the state of the network links, or the commands that are scheduled for later.
         known.links = Links::default();
         known.script = SharedQueue::default();
         known.asked = SharedQueue::default();

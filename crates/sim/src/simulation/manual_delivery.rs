@@ -1,6 +1,9 @@
 //! Manual delivery, in which the user decides which message arrives next.
 //!
 //! Time is logical in this mode: nothing happens by itself, and each action takes one unit.
+//!
+//! The public API calls this mode `hand` or `in_hand`. The *script* is the list of commands that are scheduled for
+//! later.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -19,10 +22,10 @@ impl<P: Protocol> Cluster<P> {
         self.network.moment(at)
     }
 
-    /// Returns every action that can come next without a fault: delivering a message, firing a process's timeout, or
-    /// executing a scripted command. Messages come first, in sending order.
+    /// Returns every action that can come next, apart from a new fault: delivering a message, firing a process's
+    /// timeout, or executing any scripted command, which may itself be a fault. Messages come first, in sending order.
     ///
-    /// Every schedule without faults is a sequence of such actions.
+    /// Every schedule without other faults is a sequence of such actions.
     pub fn possible(&self) -> Vec<Command> {
         let mut messages: Vec<MessageId> = self.under_way().map(|envelope| envelope.id).collect();
         messages.sort_by_cached_key(|id| id.0);
@@ -69,6 +72,7 @@ impl<P: Protocol> Cluster<P> {
     /// Returns when a script entry actually runs. Under manual delivery no two actions share a time, so an overdue
     /// entry runs one unit after the latest action.
     pub(super) fn script_due(&self, (at, order): Due) -> Due {
+        // Before the first event there has been no action, so an entry may still run at time 0.
         let earliest = match self.network.hand && self.recorded > 0 {
             true => self.now.after(Millis(1)),
             false => Millis(0),
@@ -77,7 +81,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Under manual delivery, delivers the messages that processes have sent to themselves, as part of the current
-    /// action.
+    /// action. These are the only messages in flight, because all others are held at their sender.
     pub(super) fn deliver_loopback(&mut self, events: &mut Vec<Event<P>>) {
         while self.network.hand
             && let Some(envelope) = self.transit.pop_next()

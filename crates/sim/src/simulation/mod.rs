@@ -21,9 +21,9 @@
 //! # Time
 //!
 //! Time is virtual, in whole milliseconds, and handlers take none. A message's delay is drawn uniformly from the range
-//! of its link or of the network. A message from a process to itself bypasses the network: it arrives in the same
-//! instant, and is lost only if the process crashes first. Things that are due at the same instant happen in the order
-//! in which they were sent or scheduled.
+//! of its network link, or else from the default range. A message from a process to itself bypasses the network: it
+//! arrives in the same instant, and is lost only if the process crashes first. Things that are due at the same instant
+//! happen in the order in which they were sent or scheduled.
 //!
 //! Under *manual delivery* ([`Network::hand`]), nothing happens by itself and each action takes one unit of time.
 //! [`Cluster::possible`] lists the actions that can come next.
@@ -31,7 +31,7 @@
 //! # Faults
 //!
 //! - The network loses and duplicates messages at random, and its random delays reorder them.
-//! - A command can drop, duplicate, delay, hold, release or deliver one message.
+//! - A command can drop, duplicate, delay or deliver one message, or *hold* it in the network until it is released.
 //! - A link can be cut in one or both directions. A message is lost if its link is cut when it is sent or when it
 //!   arrives, or if its receiver is down when it arrives.
 //! - A process can crash and restart. It keeps its durable state, unless the crash includes a storage fault.
@@ -42,14 +42,15 @@
 //! # Why it is deterministic
 //!
 //! All randomness comes from one seeded generator. The simulator reads no real clock, and never iterates over a hash
-//! map. Every message between two processes uses the same number of random draws, whatever happens to it, so changing
-//! one setting does not shift the draws for the others.
+//! map. Sending a message takes the same number of random draws whatever happens to it. Changing the loss rate, for
+//! example, therefore leaves the delays unchanged until the runs send different messages.
 //!
 //! # Observing a run
 //!
-//! The protocol's observer sees each step as it happens. It reports [`Fact::Chosen`] at the instant of the deciding
-//! vote, before any process knows, and [`Fact::Violated`] when an invariant first fails. [`Cluster::invariants`] lists
-//! the state of each. A run follows only one schedule; the model checker explores all of them.
+//! The protocol's *observer* sees each step of each process as it happens. It reports [`Fact::Chosen`] at the instant
+//! of the deciding vote, before any process knows, and [`Fact::Violated`] when an invariant first fails.
+//! [`Cluster::invariants`] lists the state of each. A run follows only one schedule; the model checker explores all
+//! schedules of a small, bounded model.
 
 mod advance;
 mod chaos;

@@ -1,4 +1,4 @@
-//! The network's settings (delay, loss and duplication), and the type that names a link.
+//! The network's settings (delay, loss and duplication), and the type that names a network link.
 
 use crate::base::ProcessId;
 
@@ -75,7 +75,7 @@ pub struct Network {
     pub loss: Chance,
     /// The probability that a message is duplicated. The copy then travels independently.
     pub duplicate: Chance,
-    /// Whether every message is held as soon as it is sent, until a command releases it.
+    /// Whether every message is held (paused in the network) as soon as it is sent, until a command releases it.
     pub hold: bool,
     /// Whether the whole run uses manual delivery. No message arrives or is lost and no timer fires without a command,
     /// and each action takes one unit of logical time. The other settings then have no effect.

@@ -1,7 +1,8 @@
 //! Passes each step to the protocol's observer, and records chosen values and violated invariants as events.
 //!
-//! Checking a step costs the same however long the run is, and little compared with the step itself:
-//! `examples/throughput.rs` measures both. [`Cluster::unwatched`] turns the checks off.
+//! The *observer* sees every step of every process, and so knows what is chosen. Checking a step usually costs the same
+//! however long the run is, and little compared with the step itself: `examples/throughput.rs` measures both.
+//! [`Cluster::unwatched`] turns the checks off.
 
 use crate::base::ProcessId;
 use crate::protocol::{Invariant, InvariantSet, Protocol, Seen};
@@ -56,7 +57,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Records the observer's findings as events.
     pub(super) fn record_findings(&mut self, seen: Seen, events: &mut Vec<Event<P>>) {
-        // The observer's work counts toward the cost of the run.
+        // The observer's work counts toward the run's estimated cost of a replay.
         seen.looks.into_iter().for_each(|looks| self.charge(looks));
         if let Some(choice) = seen.chosen {
             let chosen = Fact::Chosen {
@@ -67,8 +68,8 @@ impl<P: Protocol> Cluster<P> {
             };
             self.record(events, chosen);
         }
-        // This follows the choice, because the latest event counts as the cause of a violation, and the choice may be
-        // it.
+        // Record violations after the choice. The latest event counts as the cause of a violation, and the choice may
+        // be that cause.
         self.record_violations(seen.broken, events);
         for configuration in seen.configurations {
             self.announce(configuration, events);

@@ -65,14 +65,15 @@ impl<P: Protocol> Process<P> {
 }
 
 impl<P: Protocol> Process<P> {
-    /// Returns whether it makes sense to fire the process's retry timer now.
+    /// Returns whether the process is up and has something to retry or a timer of its own, so that a `timeout` command
+    /// makes sense.
     #[doc(hidden)]
     pub fn may_retry(&self) -> bool {
         self.up && (P::unfinished(&self.node).is_some() || P::has_timer(&self.node))
     }
 }
 
-/// Presents a cluster's processes to the observer as [`Nodes`].
+/// Presents a cluster's processes as [`Nodes`] to the protocol's observer, which checks the invariants.
 pub(super) struct AllNodes<'a, P: Protocol>(pub(super) &'a [Process<P>]);
 
 impl<P: Protocol> Nodes<P::Node> for AllNodes<'_, P> {

@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::transit::Due;
 use super::{Command, Millis};
 
-/// A queue that is consumed from the front. Clones share its storage, so cloning a cluster does not copy a long script.
+/// A queue that is consumed from the front. Clones share its storage, so cloning a cluster does not copy a long list of
+/// commands.
 #[derive(Clone, Debug)]
 pub(super) struct SharedQueue<T> {
     all: Arc<Vec<T>>,
@@ -13,14 +14,14 @@ pub(super) struct SharedQueue<T> {
     consumed: usize,
 }
 
-/// A script entry: a command and when it is due.
+/// A scheduled command, with its due time and its order within that instant.
 pub(super) type Scheduled = (Due, Command);
 
 /// A command that a user gave during a run, with the exact moment at which to replay it.
 ///
 /// The time alone is not enough, because several things can happen in one millisecond. The moment is a count of events,
-/// because files and their readers see events. In contrast, `history::Position` counts steps, each of which can produce
-/// several events.
+/// because files and their readers see events. In contrast, `history::Position` in the scenario crate counts steps,
+/// each of which can produce several events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
     /// The time at which the command was given.

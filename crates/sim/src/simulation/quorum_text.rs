@@ -23,6 +23,8 @@ pub fn read_quorums(text: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
         let mut some = vec![ProcessSet::new()];
         for part in alternative.split('+') {
             let parts = parse_group(part.trim(), find)?;
+            // Combine each set so far with each set of this group. One set above the limit is enough to report the
+            // error.
             let both = some.iter().flat_map(|one| {
                 parts
                     .iter()
@@ -67,7 +69,7 @@ fn parse_group(part: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
     Ok(subsets(&members, size))
 }
 
-/// Returns the subsets of `members` that have this size. It stops just above `SET_LIMIT`.
+/// Returns the subsets of `members` that have this size, but at most `SET_LIMIT + 1` of them.
 fn subsets(members: &[ProcessId], size: usize) -> Vec<ProcessSet> {
     let mut sets = vec![Vec::new()];
     for place in 0..size {

@@ -1,6 +1,9 @@
 //! Submits a membership change, as an operator would.
 //!
 //! The protocol is safe with any sequence of changes. The checks here only refuse those that make no sense.
+//!
+//! A *configuration* is the set of acceptors that decides a range of slots. A change is a command in the replicated
+//! log, and takes effect a fixed number of slots after its own.
 
 use crate::base::{ProcessId, Quorums};
 use crate::protocol::{Change, Configuration, Membership, Notice, Protocol};
@@ -37,8 +40,8 @@ impl<P: Protocol> Cluster<P> {
     /// Checks that no other change is in progress, and that these servers are members.
     fn check_removal(&self, servers: &[ProcessId]) -> Result<&Membership, Refusal> {
         let all = self.membership().ok_or(Refusal::FixedMembership)?;
-        // A change that is stuck behind a partition must not block the rest of the cluster from changing the
-        // membership.
+        // Consider only the running servers that can reach the leader. A change that is stuck behind a partition must
+        // not block the rest of the cluster from changing the membership.
         let leader = self.server_for_change(None).ok();
         let mut running = self.processes().filter(|&(id, process)| {
             process.up && leader.is_none_or(|leader| !self.is_cut(id, leader))
@@ -90,6 +93,7 @@ impl<P: Protocol> Cluster<P> {
             self.proposer_up(asked)?;
             return may_lead(asked).then_some(asked).ok_or(Refusal::NotAMember);
         }
+        // The leader is the server with the highest ballot in phase 2.
         let ballot = |id: ProcessId| {
             let attempt = P::attempt(&self.processes[usize::from(id.0)].node)?;
             attempt.ballot.filter(|_| attempt.phase == "accepting")
@@ -139,6 +143,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Gives a notice to the observer and to every process, including those that have not joined yet.
     pub(super) fn notify_all(&mut self, notice: &Notice) {
+        // Add this work to the run's estimated cost of a replay.
         self.charge(16 * self.processes.len());
         P::saw_notice(&mut self.observer, notice);
         for process in &mut self.processes {
@@ -159,6 +164,7 @@ impl Cluster {
             .iter()
             .filter(|its| its.from <= all.current().from);
         let mut successors = in_force.filter(|its| all.has_left(id, its.from)).peekable();
+        // The last slot of the last configuration that had this server.
         let end = successors.peek().map_or(0, |its| its.from - 1);
         !successors.any(|successor| {
             let (mut servers, mut informed) = (0, 0);

@@ -1,4 +1,6 @@
 //! Accessors for what the observer of a Multi-Paxos run knows. For other protocols they return nothing.
+//!
+//! The *observer* sees every step of every process, so it knows which values are chosen and which invariants hold.
 
 use crate::base::{Ballot, ProcessId, Quorums, Value};
 use crate::protocol::AnyObserver;
@@ -53,8 +55,8 @@ impl Cluster {
             .is_some_and(|observer| observer.is_request(command))
     }
 
-    /// Returns the acceptors whose votes decide a slot in a ballot. Under a broken rule, they may differ from the
-    /// slot's configuration.
+    /// Returns the acceptors whose votes decide a slot in a ballot. They differ from those of [`Cluster::quorums_in`]
+    /// only if a rule of membership changes is deliberately broken.
     pub(crate) fn voters_in(&self, slot: u32, ballot: Ballot) -> &Quorums {
         let voter_override = self
             .log_observer()

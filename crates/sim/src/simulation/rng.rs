@@ -5,7 +5,7 @@ use rand_pcg::Pcg32;
 
 use super::Chance;
 
-/// A PCG-XSH-RR 64/32 generator. Links and files store seeds, so its output must never change. A test pins it.
+/// A PCG-XSH-RR 64/32 generator. Share links and files store seeds, so its output must never change. A test pins it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rng(Pcg32);
 

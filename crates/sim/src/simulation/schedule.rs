@@ -1,4 +1,6 @@
 //! Schedules commands for later, either at a time or after a number of events.
+//!
+//! The *script* is the list of commands that are scheduled for later.
 
 use crate::protocol::Protocol;
 

@@ -1,12 +1,17 @@
 //! Processes a step: records it, shows it to the observer, and sends its messages into the network.
+//!
+//! A *step* records what one handler did, and why. The *observer* sees every step of every process, so it knows which
+//! values are chosen and which invariants hold. A *held* message is paused in the network until a command releases or
+//! delivers it. Under *manual delivery*, the user picks each message to deliver, and no timer runs. That mode is
+//! `network.hand` in the code.
 
 use crate::base::ProcessId;
 use crate::protocol::{HasKind as _, Protocol};
 
 use super::{Cluster, Envelope, Event, Fact, LossReason, MessageId, Millis};
 
-/// The random outcome of sending one message. It always takes four draws, so that changing one setting does not shift
-/// the draws for the others.
+/// The random outcome of sending one message. It always takes four draws, so that changing one setting does not change
+/// what is drawn for the other settings.
 struct Outcome {
     delay: Millis,
     lost: bool,
@@ -23,6 +28,7 @@ impl<P: Protocol> Cluster<P> {
         events: &mut Vec<Event<P>>,
     ) {
         let message = P::message(&self.setup.protocol, &step);
+        // The effects are the timers and extra messages that the protocol requests after this step.
         let ((), effects) = self.call_handler(process, |config, node, context| {
             P::on_step(config, node, &step, context)
         });
@@ -80,7 +86,8 @@ impl<P: Protocol> Cluster<P> {
         } else {
             self.draw_outcome(from, to)
         };
-        // Lost messages count too, because a script cannot know which messages will arrive.
+        // Number the message among those of its kind between these processes. Lost messages count too, because a
+        // scheduled command cannot know which messages will arrive.
         let nth = self.transit.count(kind, from, to);
         // A command may be waiting for this message.
         self.waiting.sent(from, to, kind, nth);
@@ -166,7 +173,7 @@ impl<P: Protocol> Cluster<P> {
 
     fn draw_outcome(&mut self, from: ProcessId, to: ProcessId) -> Outcome {
         Outcome {
-            // Never reorder these draws: a seed in a saved link or file would then give a different run.
+            // Never reorder these draws: a seed in a share link or file would then give a different run.
             delay: self.draw_delay(from, to),
             lost: self.rng.happens(self.network.loss),
             duplicated: self.rng.happens(self.network.duplicate),
@@ -183,6 +190,7 @@ impl<P: Protocol> Cluster<P> {
 }
 
 impl Outcome {
+    /// Returns the outcome without any delay or fault.
     fn own() -> Self {
         Self {
             delay: Millis(0),

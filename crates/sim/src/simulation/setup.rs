@@ -1,4 +1,6 @@
 //! The setup of a run: its protocol, processes, quorums, network and rules, and their validation.
+//!
+//! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
 
 use std::sync::Arc;
 
@@ -102,7 +104,7 @@ pub enum Backoff {
     #[default]
     None,
     /// Retry exactly one timeout after the previous ballot started, regardless of any refusals. Two proposers can then
-    /// interrupt each other forever (PMS §2.4).
+    /// interrupt each other forever (*Paxos Made Simple*, §2.4).
     Fixed,
     /// Retry after the timeout plus a random delay, so that one of two competing proposers eventually finishes.
     ///
@@ -140,8 +142,8 @@ pub fn as_read(name: &str) -> String {
     words.join(" ")
 }
 
-/// Returns whether a setup may contain this name. This is more lenient than `is_name`, so that existing links and saved
-/// sessions still open. Invisible characters are escaped for display.
+/// Returns whether a setup may contain this name. This is more lenient than `is_name`, so that existing share links and
+/// saved sessions still open. Invisible characters are escaped for display.
 fn is_allowed_stored_name(name: &str) -> bool {
     let length = name.chars().count();
     !is_blank(name) && length <= NAME_LIMIT && !name.chars().any(char::is_control)
@@ -277,7 +279,7 @@ impl Setup {
         }
         let mut names = std::collections::BTreeSet::new();
         for (index, ProcessSpec { name, roles }) in self.processes.iter().enumerate() {
-            // Use the lenient check, because existing links and files have names that `is_name` rejects.
+            // Use the lenient check, because existing share links and files have names that `is_name` rejects.
             if !is_allowed_stored_name(name) {
                 return Err(SetupError::Name { index });
             }
@@ -296,7 +298,8 @@ impl Setup {
             }
         }
         let late = |id: &ProcessId| self.late.contains(*id) && self.spec(*id).roles.acceptor;
-        // Majorities of different sets need not intersect, so an acceptor can only join through the log.
+        // Majorities of different sets need not intersect, so an acceptor can only join through a membership change in
+        // the replicated log.
         if let Some(ProcessId(index)) = self
             .ids()
             .find(late)

@@ -1,4 +1,8 @@
 //! The limits on a setup, and the errors for an invalid one.
+//!
+//! A change that is chosen in one slot takes effect a fixed number of slots later; that number is the *window*. A
+//! *lease* lets the leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge to
+//! serve no other leader for a fixed time.
 
 use std::fmt;
 use std::sync::Arc;
@@ -55,7 +59,7 @@ pub enum SetupError {
         /// The index of the process.
         index: usize,
     },
-    /// The protocol does not support one of the single-decree mutations.
+    /// The protocol does not support one of the selected broken rules or variants of single-decree Paxos.
     NoSuchRule(NoSuchRule),
     /// The quorums do not fit the acceptors.
     Quorum(QuorumError),
@@ -63,9 +67,9 @@ pub enum SetupError {
     RetryTimeout,
     /// Heartbeats are on, but the protocol has no leaders.
     NoLeaders,
-    /// A Multi-Paxos mutation is on in another protocol.
+    /// A broken rule or variant of Multi-Paxos is on in another protocol.
     LogRule(crate::protocol::multi::Mutation),
-    /// The workload's pause is 0, or the protocol has no clients.
+    /// The pause between a client's commands is 0, or the protocol has no clients.
     Workload,
     /// The settings for membership changes or leases are unusable.
     Extension(ExtensionError),
@@ -148,19 +152,19 @@ impl std::error::Error for SetupError {}
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum ExtensionError {
-    /// The protocol has no log.
+    /// The protocol has no replicated log.
     Protocol,
     /// The window is 0 or above [`WINDOW_LIMIT`].
     Window(u32),
-    /// The quorums are not majorities, so they would not fit the next configuration.
+    /// The quorums are not majorities, so they would not fit a changed set of acceptors.
     Quorums,
     /// The clock error is at least as long as the lease.
     ClockError(LeaseTerms),
     /// Leases are on without heartbeats, which request and renew them.
     NoHeartbeat,
-    /// Leases are on under manual delivery, where they would never expire.
+    /// Leases are on under manual delivery, where the user picks each message to deliver and leases would never expire.
     NoClocks,
-    /// A broken rule belongs to an extension that is off.
+    /// A broken rule of membership changes or leases is on, although that feature is off.
     Rule(ExtensionRule),
 }
 

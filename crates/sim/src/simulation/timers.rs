@@ -1,6 +1,6 @@
 //! Runs handlers with a [`Context`] and applies their effects: timers, backoff and extra messages.
 //!
-//! Safety never depends on timers (PMS §2.4): a retry is just one more ballot.
+//! Safety never depends on timers (*Paxos Made Simple*, §2.4): a retry is just one more ballot.
 
 use crate::base::{Ballot, ProcessId};
 use crate::protocol::{CannotTry, Context, Effect, Protocol, TimerName, Timing};
@@ -25,7 +25,8 @@ impl<P: Protocol> Cluster<P> {
         (result, context.into_effects())
     }
 
-    /// Applies a handler's effects in order. `by_command` says that a command fired the timer, if one fired.
+    /// Applies a handler's effects in order. `by_command` is true if the handler ran for a `timeout` command, rather
+    /// than for an expired timer or a step.
     pub(super) fn apply_effects(
         &mut self,
         process: ProcessId,
@@ -126,6 +127,7 @@ impl<P: Protocol> Cluster<P> {
 
     fn cancel_timer(&mut self, process: ProcessId, name: TimerName) {
         let machine = self.process_mut(process);
+        // A shortened retry timer is gone once it is canceled.
         machine.backs_off &= name != TimerName::RETRY;
         if let Some(place) = machine.timers.iter().position(|(its, _)| *its == name) {
             let (_, (at, order)) = machine.timers.remove(place);
@@ -133,6 +135,8 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
+    /// Starts or restarts a timer. No timer runs under manual delivery (`network.hand`), where the user picks each
+    /// action.
     pub(super) fn set_timer(&mut self, process: ProcessId, name: TimerName, after: Millis) {
         self.cancel_timer(process, name);
         if !self.network.hand {

@@ -1,4 +1,7 @@
 //! The messages that are in flight or held, ordered by arrival, with an optional index for finding one.
+//!
+//! A *held* message is paused in the network until a command releases or delivers it. An [`Nth`] names a message by its
+//! kind, sender, receiver and count.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -290,7 +293,8 @@ mod tests {
                 let command = nemesis.command(&cluster);
                 cluster.apply(command, &mut events);
                 cluster.step(&mut events);
-                // The comparison is quadratic, and an error in the index outlasts a few steps.
+                // Compare only at every eighth step: the comparison is quadratic, and an error in the index outlasts a
+                // few steps.
                 assert!(step % 8 != 0 || finds_all(&cluster), "{seed}");
                 if let Some(index) = &cluster.transit.index {
                     looked += cluster.transit.len();

@@ -13,6 +13,7 @@ type Key = (ProcessId, ProcessId, Kind, u32);
 /// The waiting commands. They are indexed by message, so that sending stays fast however many commands wait.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Waiting {
+    /// The commands that wait for each message, each with a number that orders them by age.
     by_message: BTreeMap<Key, Vec<(u64, Command)>>,
     /// The commands whose message has just been sent.
     ready: VecDeque<Command>,

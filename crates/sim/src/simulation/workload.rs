@@ -8,7 +8,7 @@ use super::{Cluster, Command, Event};
 /// The timer for the pause between a client's reply and its next command.
 pub(super) const PAUSE: TimerName = TimerName("workload");
 
-/// The commands that clients send. Every reply reports the counter, so a lost or repeated command shows up as a
+/// The commands that clients send. Every reply reports the value of `x`, so a lost or repeated `add` shows up as a
 /// linearizability violation.
 const COMMANDS: [&str; 4] = ["get x", "add x 1", "add x 1", "add x 1"];
 
@@ -24,6 +24,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Makes a client send the workload's next command.
     pub(super) fn send_workload(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
+        // Each command adds a value to the run, so this cycles through the list without a random draw.
         let value = COMMANDS[self.values().len() % COMMANDS.len()].into();
         let command = Command::Propose { process, value };
         if let Err(why) = self.execute(&command, events) {

@@ -8,7 +8,8 @@ use super::super::verdict::Linearizability::{Holds, Unchecked, Unknown, Violated
 use super::{Operation, check};
 use crate::protocol::multi::{Request, Store};
 
-/// Tries every order on a whole store, without splitting by key, pruning or caching.
+/// Returns whether some order of the `left` operations explains all replies up to the time `until`. It tries every
+/// order on a whole store, without splitting by key or caching.
 fn brute_force(left: &[&Operation], store: &Store, until: u32) -> bool {
     let answer = |its: &Operation| its.answered.filter(|(at, _)| *at <= until);
     left.iter().all(|its| answer(its).is_none())

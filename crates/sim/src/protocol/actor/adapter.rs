@@ -1,4 +1,7 @@
 //! Runs an [`Actor`] as a [`Protocol`].
+//!
+//! A *node* is the protocol state of one process. A *step* records what one handler did, and why. An actor has no
+//! observer, so no invariants are checked.
 
 use std::marker::PhantomData;
 use std::sync::Arc;
@@ -14,7 +17,8 @@ use crate::protocol::{
 
 use super::handlers::{Actor, Step};
 
-/// The timer that calls [`Actor::on_start`]. No events are recorded while a cluster is created.
+/// The timer that calls [`Actor::on_start`]. The call is deferred because no events are recorded while a cluster is
+/// created.
 const START: TimerName = TimerName("start of the actor");
 
 /// The protocol in which every process runs the actor `A`. The node of a process is its id and its state.
@@ -32,6 +36,7 @@ impl<M> HasKind for ActorMessage<M> {
     }
 }
 
+/// Runs one handler of a node's actor, and returns the effects that it requested.
 fn call<A: Actor>(
     roles: &Arc<[Roles]>,
     (id, actor): &mut (ProcessId, A),

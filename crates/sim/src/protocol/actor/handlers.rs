@@ -15,7 +15,8 @@ pub trait Actor: Clone + Debug + Eq {
     /// Creates the initial state of a process.
     fn new(roles: Roles) -> Self;
 
-    /// Runs when the process starts or restarts. It runs from a timer, so manual delivery skips it.
+    /// Runs when the process starts or restarts. It runs from a timer, so it is skipped under manual delivery, where
+    /// the user picks each message to deliver and no timer runs.
     fn on_start(&mut self, _: &mut Step<Self::Message>) {}
 
     /// Runs when a `propose` command gives the process a value. Only proposers and clients get one.
@@ -35,7 +36,7 @@ pub trait Actor: Clone + Debug + Eq {
     /// Runs when the process crashes, which also cancels its timers. Discard all volatile state here.
     fn on_crash(&mut self) {}
 
-    /// Returns the named fields that are drawn on the process, with `None` for an empty field.
+    /// Returns the named fields that are drawn on the process in an animation, with `None` for an empty field.
     ///
     /// There is room for two fields on an acceptor, and one for each other role. A process that is only a learner shows
     /// its first field that is not empty. Long names and values are shortened.
@@ -50,8 +51,10 @@ pub trait Actor: Clone + Debug + Eq {
 pub struct Step<M> {
     me: ProcessId,
     roles: Arc<[Roles]>,
+    /// The description from [`Step::say`], and the source line of that call.
     pub(super) sentence: Option<(String, &'static Location<'static>)>,
     pub(super) messages: Vec<(ProcessId, M)>,
+    /// The timers to set, with their delay in milliseconds, or to cancel (`None`).
     pub(super) timers: Vec<(TimerName, Option<u64>)>,
 }
 

@@ -1,4 +1,4 @@
-//! A small interface for a protocol of your own: four handlers and a description of the state.
+//! A small interface for a protocol of your own: a few handlers and a description of the state.
 //!
 //! Implement [`Actor`] for the state of one process. [`Actors`] adapts it to [`Protocol`](super::Protocol), so the
 //! simulator, the history and the animated export work with it. The simulator checks no invariant of such a protocol,

@@ -1,6 +1,10 @@
 //! The Multi-Paxos acceptor, which stores one promise for all slots and one vote per slot.
 //!
 //! It applies the rules of the single-decree acceptor to each slot.
+//!
+//! A *slot* is a position in the replicated log, counted from 1. A *broken rule* is a deliberate bug that can be
+//! switched on, to show why the rule is needed. A *safe variant* is an optional, equally safe way to implement a rule.
+//! Both are called *mutations*.
 
 use std::sync::Arc;
 
@@ -175,6 +179,7 @@ impl Acceptor {
         let slots = (1..).zip(&self.votes).skip(from.saturating_sub(1) as usize);
         let votes = slots.filter_map(|(slot, vote)| vote.map(|vote| SlotVote { slot, vote }));
         let mut votes: Vec<SlotVote> = votes.collect();
+        // The ballot that a broken rule reports for every vote, instead of the vote's own.
         let says = if mutations.has(Mutation::PromiseReportsLastSlot) {
             votes.drain(..votes.len().saturating_sub(1));
             None
@@ -200,6 +205,8 @@ impl Acceptor {
         mutations: Mutations,
     ) -> AcceptorStep {
         let before = self.promised;
+        // Two broken rules allow a vote below the promise: in every slot, or in every slot but the first. The second
+        // rule still never replaces a higher vote.
         let is_late = mutations.has(Mutation::AcceptIgnoresPromise)
             || mutations.has(Mutation::PromiseForFirstSlotOnly)
                 && slot > 1
@@ -241,7 +248,7 @@ impl Acceptor {
         if lost.vote {
             self.votes.clear();
         }
-        // Any remaining votes imply a promise of at least their highest ballot.
+        // The promise falls back to the highest ballot among the remaining votes, because a vote implies a promise.
         if lost.promise {
             self.promised = self.votes.iter().flatten().map(|vote| vote.ballot).max();
         }

@@ -89,7 +89,7 @@ impl Client {
         self.wanted.iter().copied()
     }
 
-    /// Queues a command, and sends it unless an earlier one awaits its reply. Returns `None` if there is no server.
+    /// Queues a command, and sends it unless an earlier one awaits its reply. Returns `None` if `servers` is empty.
     pub fn want(&mut self, command: Value, servers: &[ProcessId]) -> Option<ClientStep> {
         if servers.is_empty() {
             return None;
@@ -126,7 +126,7 @@ impl Client {
         })
     }
 
-    /// Handles a server's reply to a command.
+    /// Handles the reply to a command from the server `by`, which had executed `after` commands.
     pub fn on_reply(
         &mut self,
         by: ProcessId,

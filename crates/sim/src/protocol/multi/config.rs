@@ -11,7 +11,9 @@ use super::Mutations;
 pub struct Config {
     pub(super) quorums: Quorums,
     pub(super) mutations: Mutations,
+    /// Whether an acceptor sends a `Nack` when it refuses a ballot.
     pub(super) nack: bool,
+    /// The processes in each role.
     pub(super) audiences: Audiences,
     /// The processes that execute the log: all proposers and learners, lowest id first.
     pub(super) replicas: Vec<ProcessId>,
@@ -21,6 +23,7 @@ pub struct Config {
 }
 
 impl Config {
+    /// Returns whether this run deliberately breaks a rule of membership changes or leases.
     pub(super) fn breaks(&self, rule: ExtensionRule) -> bool {
         self.extensions.broken.has(rule)
     }

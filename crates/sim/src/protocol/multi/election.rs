@@ -3,19 +3,19 @@
 //! # The problem
 //!
 //! Any proposer may start a ballot, but each new ballot interrupts the previous one. To make progress, the cluster
-//! needs one server to lead for a while, and another to take over when it fails (PMS §2.4). Without heartbeats, a
-//! server starts a ballot only when it has a command to get chosen. With them, the cluster also keeps a leader while it
-//! is idle.
+//! needs one server to lead for a while, and another to take over when it fails (*Paxos Made Simple*, §2.4). Without
+//! heartbeats, a server starts a ballot only when it has a command to get chosen. With them, the cluster also keeps a
+//! leader while it is idle.
 //!
 //! # The rules
 //!
 //! 1. The leader sends a `Heartbeat` at a fixed interval, with its ballot and the length of the chosen prefix of the
-//!    log.
+//!    replicated log.
 //! 2. A server follows the sender of a heartbeat, unless it knows of a higher ballot. A follower forwards commands to
 //!    its leader, and asks it for any slots that it is missing.
 //! 3. A server that hears from no leader for an election timeout starts a new ballot. Phase 1 is the election: the
-//!    server leads once a quorum has promised. The timeout is random and its range grows with each failed attempt, so
-//!    that two candidates do not keep interrupting each other.
+//!    server leads once a quorum has promised. The timeout is random and its range grows with each failed attempt, up
+//!    to a limit, so that two candidates are unlikely to keep interrupting each other.
 //! 4. A leader that hears of a higher ballot steps down.
 //!
 //! Messages can be lost, so two more rules repeat work that has stalled for a whole timeout:
@@ -69,7 +69,7 @@ impl Leader {
     }
 
     /// Handles a timeout. A leader sends a heartbeat, unless its log has stalled for too long. In every other case, the
-    /// server starts a new ballot.
+    /// server starts a new ballot. `chosen` is the last slot up to which it knows the log to be chosen.
     pub(super) fn on_timeout(&mut self, chosen: u32, mutations: Mutations) -> Option<LeaderStep> {
         match (&self.phase, &mut self.heartbeats) {
             (
@@ -78,6 +78,7 @@ impl Leader {
                 },
                 Some(heartbeats),
             ) if !heartbeats.has_stalled() => {
+                // The log has stalled if a proposed slot is not chosen, and none was chosen since the last heartbeat.
                 let is_open = first + log.len() as u32 > chosen + 1;
                 let is_stalled = is_open && heartbeats.chosen == chosen;
                 heartbeats.without_progress = if is_stalled {

@@ -2,6 +2,9 @@
 //!
 //! Proposals are pipelined: the leader does not wait for a slot to be chosen before it proposes the next one. In this
 //! file, a `chosen` parameter is the last slot up to which this server knows the log to be chosen.
+//!
+//! A *slot* is a position in the replicated log, counted from 1. A *broken rule* is a deliberate bug that can be
+//! switched on, to show why the rule is needed. A server is *outdone* once it has heard of a ballot above its own.
 
 mod heartbeat;
 mod plan;
@@ -24,7 +27,7 @@ pub struct Leader {
     pub(super) id: ProcessId,
     /// The last round that it started. This is durable, so that no ballot is used twice.
     last_round: Round,
-    /// The highest ballot that it has heard of.
+    /// The highest ballot that this server has heard of.
     pub(super) heard_of: Option<Ballot>,
     pub(super) phase: Phase,
     /// The commands that await a reply, in order of arrival.
@@ -33,7 +36,7 @@ pub struct Leader {
     pub(super) clients: Vec<(Value, ProcessId)>,
     /// The election state, if leaders send heartbeats.
     pub(super) heartbeats: Option<Box<Heartbeats>>,
-    /// The last slot in which it may currently propose. There is a limit only if the membership can change.
+    /// The last slot in which this server may currently propose. There is a limit only if the membership can change.
     pub(super) limit: Option<u32>,
 }
 
@@ -178,8 +181,8 @@ impl Leader {
             Phase::Leading {
                 first, log, sent, ..
             } => {
-                // Search only the open slots. A command in the chosen prefix is already executed, and is answered
-                // before it gets here.
+                // Search only the slots after the chosen prefix. A command in that prefix is already executed, and is
+                // answered before it gets here.
                 let open = (chosen + 1).saturating_sub(*first) as usize;
                 let mut behind = log.iter().skip(open);
                 let known = behind.position(|entry| entry.value == Some(command));
@@ -294,8 +297,8 @@ impl Leader {
                 promised_by,
                 ..
             } => (*ballot, *from, promises, promised_by, Vec::new()),
-            // Normally one quorum of promises decides all slots. Under this broken rule, a late promise changes the
-            // plan for the slots that have not been proposed yet.
+            // Normally one quorum of promises decides all slots. Under this broken rule (a *view* is such a quorum), a
+            // late promise changes the plan for the slots that have not been proposed yet.
             Phase::Leading {
                 ballot,
                 promised_by,
@@ -351,7 +354,7 @@ impl Leader {
         else {
             return None;
         };
-        // Skip the gaps that a broken rule leaves open.
+        // Skip the gaps that a broken rule leaves without a proposal.
         let open = |entry: &&Entry| entry.value.is_none();
         *sent += log[(*sent).min(log.len())..]
             .iter()

@@ -4,11 +4,12 @@
 //!
 //! A read that goes through the log costs a slot and a round trip to a quorum. The leader cannot simply answer from its
 //! own state instead: another server may have become leader without its knowledge and acknowledged newer writes, so the
-//! answer could be stale. A lease is a period during which no other leader can get anything chosen.
+//! answer could be stale. A lease is a period during which no other server can become leader in a higher ballot.
 //!
 //! # The rules
 //!
-//! The labels are those of the page's pseudocode.
+//! The labels are those of the pseudocode on the playground's web page. Most rules can be *broken* on purpose, to show
+//! why they are needed.
 //!
 //! - **R1.** Each heartbeat asks the acceptors for a *grant*, and carries the time on the leader's clock. An acceptor
 //!   that has promised no higher ballot stores the grant durably and answers with `Grant`.
@@ -23,16 +24,19 @@
 //!
 //! # Why it is safe
 //!
-//! A grant starts after the request was sent, so the lease ends before any of its grants does. Until then, another
-//! server cannot complete phase 1, because each phase-1 quorum includes a granter. Writes that earlier leaders
-//! acknowledged are among the reported slots, which the holder has executed. Its state therefore contains every
-//! acknowledged write.
+//! A grant starts after the request was sent, so within the allowed clock error the lease ends before any of its grants
+//! does. Each phase-1 quorum includes a granter, which had promised no higher ballot when it granted, and promises none
+//! for another server while its grant runs. So no other server leads in a higher ballot during the lease.
+//!
+//! Whatever a lower ballot chooses is in a slot that the holder already knew or that its promises reported, and the
+//! holder has executed those slots. It acknowledges its own writes only after executing them. Its state therefore
+//! contains every acknowledged write.
 //!
 //! # Limits
 //!
 //! Unlike the rest of Paxos, this depends on clocks. If the holder's clock falls behind by more than
 //! [`LeaseTerms::clock_error`] during a lease, it can serve a stale read. The log itself stays safe. After a leader
-//! fails, no successor can be elected until the grants have expired. Followers never answer reads.
+//! fails, no successor can be elected until enough grants have expired. Followers never answer reads.
 
 mod sentences;
 
@@ -187,6 +191,7 @@ impl Lease {
         (self.received.ballot == Some(ballot) && left > 0).then_some(left)
     }
 
+    /// Records that a command only reads. Protocols see commands as numbers, so the simulator has to say so.
     pub(super) fn define_read(&mut self, command: Value) {
         if let Err(place) = self.reads.binary_search(&command) {
             self.reads.insert(place, command);
@@ -261,6 +266,7 @@ impl Lease {
         let had_lease = self.left(ballot, self.clock).is_some();
         let received = &mut self.received;
         if received.ballot == Some(ballot) && quorums.is_acceptor(from) {
+            // Keep one entry per granter, for the latest request that it has granted.
             received
                 .grants
                 .retain(|&(granter, earlier)| granter != from || earlier > asked);

@@ -1,4 +1,4 @@
-//! Membership changes, which add and remove servers while the log keeps running (PMS §3).
+//! Membership changes, which add and remove servers while the replicated log keeps running (*Paxos Made Simple*, §3).
 //!
 //! # The problem
 //!
@@ -8,10 +8,11 @@
 //!
 //! # The rules
 //!
-//! The labels are those of the page's pseudocode.
+//! The labels are those of the pseudocode on the playground's web page. Most rules can be *broken* on purpose, to show
+//! why they are needed.
 //!
 //! - **M1.** A change is a command in the log. If it is chosen in slot `s`, the new configuration governs the slots
-//!   from `s + window` on. Lamport calls the window α.
+//!   from `s + window` on. The *window* is a fixed number of slots, which Lamport calls α.
 //! - **M2.** A leader proposes in a slot, and a replica counts votes in it, only once it knows the slot's
 //!   configuration. That limits the pipeline to `window` slots beyond the chosen prefix.
 //! - **M3.** A ballot belongs to the configuration of its first slot. Its leader proposes only in slots of that
@@ -47,7 +48,8 @@ use super::{Config, Leader};
 pub struct Member {
     pub(super) id: ProcessId,
     pub(super) membership: Membership,
-    /// The servers that accept commands, as last announced.
+    /// The servers that accept commands, as the simulator last announced them. The announcements stand in for a name
+    /// service.
     pub(super) servers: Vec<ProcessId>,
     /// The servers that were announced earlier and no longer are. One of them may be the only one that has the log.
     pub(super) former: Vec<ProcessId>,
@@ -117,7 +119,8 @@ impl Member {
         old
     }
 
-    /// Returns the acceptors whose promises count for a ballot that starts at slot `first`.
+    /// Returns the acceptors whose promises count for a ballot that starts at slot `first`. `member` is `None` if the
+    /// membership is fixed.
     pub(super) fn promisers<'a>(
         member: &'a Option<Box<Self>>,
         config: &'a Config,
@@ -132,7 +135,8 @@ impl Member {
         }
     }
 
-    /// Returns the acceptors whose votes count in a slot and ballot, if the server knows them.
+    /// Returns the acceptors whose votes count in a slot and ballot, if the server knows them. `member` is `None` if
+    /// the membership is fixed.
     pub(super) fn voters<'a>(
         member: &'a Option<Box<Self>>,
         leader: &Option<Leader>,
@@ -148,7 +152,9 @@ impl Member {
             .as_ref()
             .filter(|leader| leader.ballot() == Some(ballot))
             .and_then(Leader::first_slot);
-        // A leader that switches late counts the extra slot in its ballot's configuration.
+        // Normally this is `slot` itself. But under the broken rule `OldConfigForOneMoreSlot`, a leader's last slot
+        // lies in the next configuration, and the leader counts its votes in the configuration of the ballot's first
+        // slot.
         let slot_of_configuration = own
             .filter(|first| slot == last_slot(config, all, *first))
             .unwrap_or(slot);
@@ -157,7 +163,8 @@ impl Member {
     }
 }
 
-/// Returns the last slot that a ballot may use if it starts at `first`.
+/// Returns the last slot that a ballot may use if it starts at `first`: the end of that slot's configuration, or
+/// `u32::MAX` if no end is known. One broken rule ignores the end, and another adds a slot to it.
 pub(super) fn last_slot(config: &Config, all: &Membership, first: u32) -> u32 {
     match all
         .end_of(first)

@@ -1,4 +1,8 @@
 //! The messages of Multi-Paxos.
+//!
+//! A *ballot* is a proposal number, and a *vote* is a proposal that an acceptor has accepted. A *lease* lets the leader
+//! answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge to serve no other leader
+//! for a fixed time.
 
 use std::sync::Arc;
 

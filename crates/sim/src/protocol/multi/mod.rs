@@ -18,12 +18,14 @@
 //!
 //! 1. To become leader, a server sends `Prepare` with a new ballot and the first slot that it does not know to be
 //!    chosen.
-//! 2. An acceptor that has promised only lower ballots sends a `Promise` with its latest vote in each of those slots.
+//! 2. An acceptor that has promised only lower ballots sends a `Promise` with its latest vote in each slot from that
+//!    one on.
 //! 3. With promises from a quorum, the leader sends one `Accept` per slot, without waiting for earlier slots:
 //!     - A slot with reported votes gets the value of the vote with the highest ballot.
 //!     - A slot without one, but below a slot that has one, is a *gap* and gets the [`NOOP`].
 //!     - The following slots get the clients' commands.
-//! 4. An acceptor votes unless it has promised a higher ballot, and sends `Accepted` to every replica.
+//! 4. An acceptor votes unless it has promised a higher ballot. It raises its promise to the vote's ballot, and sends
+//!    `Accepted` to every replica.
 //! 5. A replica executes a slot once it is chosen and all earlier slots are executed. A retried command can be chosen
 //!    in two slots, so the replica skips a command that it has already executed.
 //! 6. The server sends the client a `Reply` after it has executed the command.
@@ -44,7 +46,7 @@
 //! - **Leases** (`lease.rs`): the leader answers reads from its own state, without using a slot.
 //! - **Membership changes** (`member.rs`): a command in the log adds or removes servers.
 //!
-//! A [`Mutation`] breaks one of the rules, to show why it is needed.
+//! A [`Mutation`] breaks one of the rules, to show why it is needed, or replaces it with a safe variant.
 //!
 //! # Not implemented
 //!
@@ -104,8 +106,8 @@ struct Row {
 }
 
 named_enum! {
-    /// How strictly the model checker's leaders follow a real implementation. Every style guarantees agreement in each
-    /// slot.
+    /// How closely the model checker's leaders follow a real implementation. With correct rules, every style guarantees
+    /// agreement in each slot.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
     pub enum Style: Row {
         /// Slots are independent: a leader may propose any command in a slot without reported votes.
@@ -118,7 +120,8 @@ named_enum! {
             name: "log",
             meaning: "a leader proposes commands in slot order, each once per ballot, and fills gaps with no-ops",
         },
-        /// Like [`Style::Log`], but a leader uses one quorum of promises for all slots, as implementations do.
+        /// Like [`Style::Log`], but a leader uses one quorum of promises for all slots, as implementations do. That
+        /// quorum is called the leader's *view*.
         #[default]
         View = Row {
             name: "view",

@@ -1,16 +1,23 @@
 //! The mutations of Multi-Paxos: switches that each break one rule, or replace it with a safe variant.
+//!
+//! Every broken rule but one violates a property on its own. [`Mutation::GapGetsCommand`] is harmless alone, but does
+//! not count as a safe variant, because it makes another broken rule fail sooner.
+//!
+//! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
 use crate::base::{Amnesia, named_enum};
 use crate::protocol::Mutation as Single;
 
 use super::Property;
 
+/// The texts and facts that describe a mutation.
 struct Row {
     name: &'static str,
     label: &'static str,
     line: &'static str,
     meaning: &'static str,
-    /// The property that this mutation violates on its own, and the ballots and slots that a counterexample needs.
+    /// The property that this mutation violates on its own, and the numbers of ballots and slots that a counterexample
+    /// needs. It is `None` for a safe variant, and for the two rules whose effect depends on each other.
     breaks: Option<(Property, u32, u32)>,
     source: &'static str,
 }
@@ -67,7 +74,7 @@ named_enum! {
             breaks: Some((Agreement, 2, 2)),
             source: "PMS §3; compare Raft §5.4.1",
         },
-        /// Breaks the rule that one quorum of promises decides all slots.
+        /// Breaks the rule that one quorum of promises, called the leader's *view*, decides all slots.
         LeaderMixesViews = Row {
             name: "leader-mixes-views",
             label: "Leaders mix promises from several quorums",
@@ -139,7 +146,8 @@ named_enum! {
             breaks: Some((PrefixConsistency, 1, 2)),
             source: "PMS §3: a server executes command i after all earlier ones",
         },
-        /// Breaks the rule that a command that was already executed is skipped.
+        /// Breaks the rule that a command that was already executed is skipped. Real systems track such commands in
+        /// client *sessions*.
         NoSessions = Row {
             name: "no-sessions",
             label: "Servers do not detect retried commands",
@@ -166,7 +174,8 @@ named_enum! {
             breaks: Some((Decides, 2, 2)),
             source: "PMS §3: no-ops fill the gap",
         },
-        /// Breaks the rule that gaps are filled with no-ops.
+        /// Breaks the rule that gaps are filled with no-ops. This is harmless alone, but lets
+        /// [`Mutation::AckWhenChosen`] violate real-time order with only two ballots.
         GapGetsCommand = Row {
             name: "gap-gets-command",
             label: "Leaders fill gaps with commands",
@@ -175,7 +184,9 @@ named_enum! {
             breaks: None,
             source: "PMS §3: it could, but no-ops let commands keep their order",
         },
-        /// Breaks the rule that a client gets a reply only after its command is executed.
+        /// Breaks the rule that a client gets a reply only after its command is executed. This violates real-time order
+        /// with three ballots, or with two under [`Mutation::GapGetsCommand`]. Because the number depends on that rule,
+        /// the model checker computes it, and [`Mutation::breaks`] returns `None`.
         AckWhenChosen = Row {
             name: "ack-when-chosen",
             label: "Leaders reply before executing",
@@ -265,7 +276,7 @@ impl Mutation {
         self.row().label
     }
 
-    /// Returns the pseudocode line that it changes, such as `A5`.
+    /// Returns the label of the line that it changes in the page's pseudocode, such as `A5`.
     pub fn line(self) -> &'static str {
         self.row().line
     }
@@ -275,8 +286,8 @@ impl Mutation {
         self.in_one_slot().is_some_and(Single::is_variant)
     }
 
-    /// Returns the equivalent single-decree mutation, for a variant or storage rule that an acceptor applies to each
-    /// slot.
+    /// Returns the single-decree mutation that an acceptor applies to each slot in place of this one. Only the three
+    /// amnesia mutations and the safe variants have one.
     fn in_one_slot(self) -> Option<Single> {
         Some(match self {
             Mutation::Amnesia => Single::Amnesia,
@@ -302,7 +313,8 @@ impl Mutation {
     }
 
     /// Returns the property that this mutation violates on its own, as `(property, ballots, slots)` with the size of
-    /// the smallest model that shows it.
+    /// the smallest model that shows it. Returns `None` for a safe variant, for [`Mutation::GapGetsCommand`] and for
+    /// [`Mutation::AckWhenChosen`].
     pub fn breaks(self) -> Option<(Property, u32, u32)> {
         self.row().breaks
     }
@@ -334,7 +346,8 @@ impl Mutations {
         Self(self.0 | 1 << mutation as u32)
     }
 
-    /// Returns the set's variants and storage rules as single-decree mutations, which apply to each slot.
+    /// Returns the set's amnesia mutations and safe variants as single-decree mutations, which an acceptor applies to
+    /// each slot.
     pub fn in_one_slot(self) -> crate::protocol::Mutations {
         // This runs for every message, and most runs have no mutation.
         if self.0 == 0 {

@@ -1,4 +1,9 @@
 //! One Multi-Paxos process: dispatches messages and timeouts to its roles, and passes information between them.
+//!
+//! A *step* records what one handler did, and why. A *lease* lets the leader answer reads from its own state. It needs
+//! a quorum of *grants*, in which acceptors pledge to serve no other leader for a fixed time. A *configuration* is the
+//! set of acceptors that decides a range of slots. A *broken rule* is a deliberate bug that can be switched on, to show
+//! why the rule is needed.
 
 mod changes;
 mod reads;
@@ -65,7 +70,8 @@ impl Node {
         size_of_val(votes) + size_of_val(known) + size_of_val(asked) + 5 * known.len()
     }
 
-    /// Returns the acceptor's promise and its vote in the last slot, if the process is an acceptor.
+    /// Returns the acceptor's promise and its vote in the highest slot in which it has voted, if the process is an
+    /// acceptor.
     pub fn stored(&self) -> Option<Durable> {
         let acceptor = self.acceptor.as_ref()?;
         let last = acceptor.votes().iter().rev().flatten().next();
@@ -83,6 +89,7 @@ impl Node {
             }
             let replica = self.replica.as_ref()?;
             let is_done = |command| replica.may_answer(command, config.mutations);
+            // With leases, only the leader replies. Any other server just stops waiting for finished commands.
             if !may_reply {
                 leader.stop_waiting(&is_done);
             } else if let Some(step) = leader.answer(replica.done().len() as u32, is_done) {
@@ -109,6 +116,7 @@ impl Node {
         let (chosen, may_reply) = (self.chosen(), self.may_reply(config));
         let may_lead = self.may_lead() || self.leader.as_ref().is_some_and(Leader::leads);
         let leader = self.leader.as_mut().ok_or(CannotTry::NotAProposer)?;
+        // A server that is not a member can only forward the command.
         if !may_lead {
             return Ok(match leader.other_leader() {
                 Some(to) => Step::Leader(LeaderStep::PassedOn {
@@ -141,8 +149,8 @@ impl Node {
         step.map(Step::Leader).ok_or(CannotTry::OutOfRounds)
     }
 
-    /// Handles a `Request` message. A follower forwards it to the leader. Without heartbeats, a retry may mean that the
-    /// leader has failed, so the server then tries to lead.
+    /// Handles a `Request` message, which is a retry if `again` is true. A follower forwards it to the leader. Without
+    /// heartbeats, a retry may mean that the leader has failed, so the server then tries to lead.
     fn on_client_request(
         &mut self,
         config: &Config,
@@ -308,6 +316,7 @@ impl Node {
             false if leader.waiting().is_empty() => return Err(CannotTry::NothingToTry),
             false => leader.retry(chosen, config.mutations),
         };
+        // With leases, each heartbeat (`Beat`) also asks for grants.
         Ok(match (step.ok_or(CannotTry::OutOfRounds)?, &self.lease) {
             (LeaderStep::Beat { ballot, chosen }, Some(lease)) => Step::Lease(LeaseStep::Asked {
                 ballot,
@@ -318,8 +327,8 @@ impl Node {
         })
     }
 
-    /// Handles a heartbeat that asks for a lease, one step per `turn`. The acceptor answers first, and the rest is an
-    /// ordinary heartbeat.
+    /// Handles a heartbeat that asks for a lease. The simulator calls this with `turn` = 0, 1, 2 and so on, for one
+    /// step each, until it returns `None`. The acceptor answers first, and the rest is an ordinary heartbeat.
     pub(super) fn on_renewal(
         &mut self,
         config: &Config,
@@ -336,6 +345,7 @@ impl Node {
                 acceptor.promised(),
             )));
         }
+        // The leader receives its own request, for the grant of its own acceptor, but must not follow itself.
         if self
             .leader
             .as_ref()
@@ -365,7 +375,8 @@ impl Node {
                 return Some(Step::Leader(leader.forward(command, ballot.proposer)));
             }
             turn -= commands.len();
-            // The leader may answer a read without the log, and then this server would wait forever.
+            // Stop waiting for the forwarded reads. The leader may answer them without the log, and then this server
+            // would never see them executed.
             if let Some(lease) = self.lease.as_ref().filter(|_| !commands.is_empty()) {
                 leader.stop_waiting(&|command| lease.is_read(command));
             }

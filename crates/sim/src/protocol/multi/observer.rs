@@ -2,6 +2,10 @@
 //!
 //! The observer sees every step as it happens. From that it determines which slots are chosen, checks the invariants,
 //! and records the clients' requests and replies for the linearizability check.
+//!
+//! A *step* records what one handler did, and why. A *slot* is a position in the replicated log, counted from 1. A
+//! *configuration* is the set of acceptors that decides a range of slots. A *broken rule* is a deliberate bug that can
+//! be switched on, to show why the rule is needed.
 
 use crate::base::{Ballot, ProcessId, Quorums, Value, Vote};
 use crate::protocol::single::Choices;
@@ -29,6 +33,7 @@ pub struct Observer {
     direct: Vec<Operation>,
     /// The command that the next step proposes, and whether this is its first proposal.
     issuing: Option<(Value, bool)>,
+    /// The result of each executed command.
     pub(super) results: Results,
     /// A logical clock that orders requests and replies.
     clock: u32,
@@ -136,6 +141,7 @@ impl Observer {
     }
 
     pub(super) fn saw_step(&mut self, config: &Config, process: ProcessId, step: &Step) -> Seen {
+        // A proposal whose first step is not a client's was made directly to this server. Record its logical time.
         if let Some((command, is_new)) = self.issuing.take()
             && !matches!(step, Step::Client(_))
         {
@@ -174,6 +180,7 @@ impl Observer {
                 ..
             }) => {
                 self.saw_answer(process, command, after);
+                // The read must see every slot that had a reply when the read was first proposed.
                 let is_fresh = executed >= self.known(command).must_follow;
                 broken(InvariantSet::unless(is_fresh, Invariant::FreshReads))
             }
@@ -224,7 +231,8 @@ impl Observer {
         &self.direct
     }
 
-    /// Returns the result in a server's reply, if it has one. The inner `None` is a key that is not set.
+    /// Returns the result in the reply of the server `by`, which had executed `after` commands. The outer `None` is a
+    /// reply without a result, and the inner `None` is a key that is not set.
     pub(crate) fn result(
         &self,
         by: ProcessId,
@@ -292,6 +300,7 @@ impl Observer {
         }
     }
 
+    /// Returns the facts about a command, and creates them if necessary.
     fn known(&mut self, command: Value) -> &mut CommandFacts {
         let place = command.0 as usize;
         if self.commands.len() <= place {
@@ -300,8 +309,8 @@ impl Observer {
         &mut self.commands[place]
     }
 
-    /// Records which acceptors a leader asks to vote. It acts on their votes, so they decide whether the proposal is
-    /// chosen.
+    /// Records which acceptors a leader asks to vote, if they may differ from the slot's configuration. The leader acts
+    /// on their votes, so they decide whether the proposal is chosen.
     pub(super) fn saw_voters(&mut self, slot: u32, ballot: Ballot, voters: &Quorums) {
         if self
             .membership
@@ -385,6 +394,7 @@ impl Observer {
     }
 }
 
+/// Returns the latest override that was recorded for a slot and ballot.
 fn voter_override(
     voter_overrides: &[(u32, Ballot, Quorums)],
     slot: u32,
@@ -396,6 +406,7 @@ fn voter_override(
     found.map(|(.., voters)| voters)
 }
 
+/// Returns findings that consist only of these violated invariants.
 fn broken(broken: InvariantSet) -> Seen {
     Seen {
         broken,

@@ -42,13 +42,14 @@ named_enum! {
             name: "commands-once",
             meaning: "No command is chosen in two slots.",
         },
-        /// Liveness: in every terminal state, slot 1 is chosen and the log has no gap.
+        /// Liveness: in every terminal state (one with no further step), slot 1 is chosen and the replicated log has no
+        /// gap.
         Decides = Row {
             name: "decides",
             meaning: "Eventually slot 1 is chosen and every gap is filled, if the fair processes keep running.",
         },
-        /// The five safety properties above. It excludes `commands-once`, which correct Multi-Paxos violates with three
-        /// ballots.
+        /// Agreement, prefix consistency, exactly-once, acked-is-chosen and real-time order together. This excludes
+        /// `commands-once`, which correct Multi-Paxos violates with three ballots.
         All = Row {
             name: "all",
             meaning: "Agreement, prefix consistency, exactly-once execution, acked-is-chosen and real-time order all hold.",
@@ -58,8 +59,8 @@ named_enum! {
             name: "reach",
             meaning: "A given state can be reached.",
         },
-        /// A leaseholder's local read is never stale. The last ballot's leader holds the lease. Queries reach this
-        /// through the lease model.
+        /// A read that a leader answers from its own state, under a lease, is never stale. In the model, the last
+        /// ballot's leader holds the lease. Users cannot select this directly, only through a check of leases.
         FreshReads = Row {
             name: "fresh-reads",
             meaning: "A read sees every write that was acknowledged before it.",
@@ -73,7 +74,7 @@ impl Property {
         self.row().meaning
     }
 
-    /// Returns whether a user can select this property in a Multi-Paxos query.
+    /// Returns whether a user can select this property for a check of Multi-Paxos.
     pub fn is_offered(self) -> bool {
         !matches!(self, Property::Reach | Property::FreshReads)
     }

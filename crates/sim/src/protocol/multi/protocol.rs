@@ -1,5 +1,10 @@
 //! Implements [`Protocol`] for Multi-Paxos: which handler takes a message, who receives it, and how steps affect
 //! timers.
+//!
+//! A *node* is the protocol state of one process. A *step* records what one handler did, and why. The *observer* sees
+//! every step of every process, so it knows which values are chosen and which invariants hold. A *lease* lets the
+//! leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge to serve no other
+//! leader for a fixed time.
 
 use crate::base::{Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote};
 use crate::protocol::audiences::Audiences;
@@ -101,6 +106,7 @@ impl Protocol for Multi {
         turn: usize,
     ) -> Option<Received<Step>> {
         let step = match *message {
+            // Each turn sends one more chosen slot.
             Message::Ask { from: first, .. } => {
                 let slot = first.checked_add(u32::try_from(turn).ok()?)?;
                 node.replica.as_ref()?.tell(from, slot).map(Step::Replica)
@@ -111,6 +117,7 @@ impl Protocol for Multi {
                 chosen,
                 asked,
             } => node.on_renewal(config, ballot, chosen, asked, turn),
+            // The sender has missed a membership change, so it gets the slots up to that change instead of a promise.
             Message::Prepare { from: first, .. } if node.is_superseded(first) => {
                 let slot = Some(first + turn as u32).filter(|slot| node.is_superseded(*slot))?;
                 node.replica.as_ref()?.tell(from, slot).map(Step::Replica)
@@ -148,6 +155,7 @@ impl Protocol for Multi {
         let acceptor = node.acceptor.as_mut()?;
         match *message {
             Message::Promise { ballot, .. } => {
+                // Only the promise matters here, so ask for the votes of no slot.
                 acceptor.on_prepare(ballot, u32::MAX, Mutations::default());
                 None
             }
@@ -203,6 +211,7 @@ impl Protocol for Multi {
             }
             Message::Accepted { .. } => config.replicas.get(index).copied(),
             Message::Heartbeat { ballot, .. } => {
+                // A heartbeat goes to every replica except the leader itself.
                 let own = config.replicas.binary_search(&ballot.proposer);
                 let skips = own.is_ok_and(|own| own <= index);
                 config.replicas.get(index + usize::from(skips)).copied()
@@ -296,13 +305,13 @@ impl Protocol for Multi {
             return Some(Pulse::Stops);
         }
         if matches!(step, Step::Replica(ReplicaStep::Asked { .. })) && node.is_catching_up() {
-            // Restart the timeout, after which it asks the next server.
+            // Restart the timeout, so that this server tries again if the request gets no answer.
             return Some(Pulse::Hears);
         }
         let leader = node.leader.as_ref().filter(|its| its.has_heartbeats())?;
         Some(match step {
             _ if leader.leads() => Pulse::Leads,
-            // A server that is not a member, or is bound by its grant, checks again after a timeout.
+            // A server that is not a member, or that has granted a lease to another, tries again after a full timeout.
             Step::Replica(ReplicaStep::Asked { .. }) if !node.may_lead() => Pulse::Hears,
             Step::Lease(LeaseStep::Bound { ballot: None, .. })
             | Step::Leader(LeaderStep::Heard { .. })
@@ -334,6 +343,7 @@ impl Protocol for Multi {
         process: ProcessId,
         step: &Step,
     ) -> Seen {
+        // Under a broken rule of membership changes, a leader may count the votes of the wrong acceptors.
         if let (Step::Leader(LeaderStep::Asked { ballot, slot, .. }), true) =
             (step, config.extensions.broken != Default::default())
             && let Some(leader) = nodes.get(usize::from(process.0))
@@ -420,6 +430,7 @@ impl Protocol for Multi {
         if of == 0 {
             return Some(Obstacle::NoAcceptor);
         }
+        // Only the phase-2 quorum is checked, which is all that an established leader needs.
         let up = quorums.acceptors().iter().filter(|id| nodes.is_up(*id));
         let up = up.collect();
         if quorums.votes().is_filled_by(&up) {

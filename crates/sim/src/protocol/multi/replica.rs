@@ -1,4 +1,7 @@
 //! The Multi-Paxos replica, which learns the log slot by slot, catches up on missing slots, and executes them in order.
+//!
+//! A *slot* is a position in the replicated log, counted from 1. A *broken rule* is a deliberate bug that can be
+//! switched on, to show why the rule is needed.
 
 use crate::base::{ProcessId, ProcessSet, Quorums, Value, Vote};
 use crate::protocol::single::{self, Learner, LearnerStep};
@@ -20,7 +23,8 @@ pub struct Replica {
     commands: Vec<Progress>,
     /// The first slot of its latest catch-up request, or 0.
     asked: u32,
-    /// The first slot that it lacked at the last heartbeat, or 0 if it sent a catch-up request then.
+    /// The first slot that the replica lacked at the last heartbeat, if it sent no catch-up request then, and otherwise
+    /// 0.
     lacked: u32,
 }
 
@@ -258,6 +262,8 @@ impl Replica {
         *done = true;
         let (slot, command) = (place as u32 + 1, vote.value);
         let done = |slot: &Slot| matches!(slot, Slot::Chosen(_, true));
+        // Extend the executed prefix. It can grow by more or less than one slot only if slots are executed out of
+        // order.
         let whole = self.slots[self.executed as usize..]
             .iter()
             .take_while(|it| done(it));
@@ -267,7 +273,7 @@ impl Replica {
         }
         let before = self.has_executed(command);
         self.advance(command, Progress::Executed);
-        // This check is the session table: a retried command that was chosen twice is executed only once.
+        // A retried command that was chosen twice is executed only once.
         if before && !mutations.has(Mutation::NoSessions) {
             return Some(ReplicaStep::Skipped { slot, command });
         }
@@ -310,6 +316,7 @@ impl Replica {
         self.lacked = 0;
     }
 
+    /// Marks a slot as chosen, and extends the chosen prefix as far as possible.
     fn learn(&mut self, slot: u32, vote: Vote) {
         *self.slot_mut(slot) = Slot::Chosen(vote, false);
         self.advance(vote.value, Progress::Chosen);

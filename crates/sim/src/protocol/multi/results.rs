@@ -1,4 +1,4 @@
-//! The results that replicas have computed, as the observer tracks them.
+//! The results that replicas have computed, as tracked by the observer, which sees the steps of all processes.
 //!
 //! A `Reply` carries only the number of commands that its server had executed. The command's result is looked up here.
 
@@ -33,6 +33,7 @@ impl Results {
         }
     }
 
+    /// Parses and stores the text of a command.
     pub(super) fn define(&mut self, command: Value, text: &str) {
         let place = command.0 as usize;
         self.requests
@@ -44,6 +45,7 @@ impl Results {
         self.requests.get(command.0 as usize)?.as_deref()
     }
 
+    /// Applies a command to a server's store, and records its result.
     pub(super) fn execute(&mut self, server: ProcessId, command: Value) {
         let request = self
             .requests
@@ -55,7 +57,8 @@ impl Results {
     }
 
     /// Returns the result of `command` on a server that had executed `after` commands, if it had one. The inner `None`
-    /// is a key that is not set. With leases, a read needs no slot, and returns the latest value of its key.
+    /// is a key that is not set. With leases, the leader answers a read without putting it in the log, so the read
+    /// returns the latest value of its key.
     pub(super) fn of(
         &self,
         server: ProcessId,

@@ -1,4 +1,6 @@
 //! The step of a Multi-Paxos process, which wraps the step of one of its roles.
+//!
+//! A *step* records what one handler did, and why.
 
 use super::{AcceptorStep, ClientStep, LeaderStep, LeaseStep, MemberStep, Message, ReplicaStep};
 
@@ -15,7 +17,7 @@ pub enum Step {
     Client(ClientStep),
     /// A step that occurs only when the membership can change.
     Member(MemberStep),
-    /// A step of a leaseholder or a granter.
+    /// A step of a leader that holds or requests a lease, or of an acceptor that is asked to grant one.
     Lease(LeaseStep),
 }
 

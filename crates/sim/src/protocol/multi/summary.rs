@@ -1,4 +1,6 @@
 //! Converts the steps of Multi-Paxos to protocol-independent summaries.
+//!
+//! A *step* records what one handler did, and why.
 
 use crate::base::Vote;
 use crate::protocol::{Milestone, StepSummary};

@@ -3,8 +3,8 @@
 //! # The problem
 //!
 //! Several processes propose values, and exactly one of them should be chosen, even if some processes crash. This is
-//! the problem that [Paxos](super::single) solves. *Paxos Made Simple* (PMS, §2.2) arrives at Paxos by starting from
-//! this simpler protocol and fixing it.
+//! the problem that [Paxos](super::single) solves. *Paxos Made Simple* (§2.2) arrives at Paxos by starting from this
+//! simpler protocol and fixing it.
 //!
 //! # The rules
 //!
@@ -15,7 +15,8 @@
 //!
 //! # Why it is safe
 //!
-//! Any two majorities share an acceptor, and an acceptor votes only once. So two different values are never chosen.
+//! A quorum is a majority by default. Any two majorities share an acceptor, and an acceptor votes only once. So two
+//! different values are never chosen.
 //!
 //! # Why it is not enough
 //!

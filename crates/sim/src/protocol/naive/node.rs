@@ -1,4 +1,7 @@
 //! One process of the first-vote protocol, its observer, and the [`Protocol`] implementation that connects them.
+//!
+//! In that protocol, which has no ballots, each acceptor votes once, for the first value that it receives. The
+//! *observer* sees every step of every process, so it knows which values are chosen and which invariants hold.
 
 use crate::base::{
     Amnesia, Ballot, Durable, Phrase, ProcessId, Quorums, Roles, Token, Value, Vocabulary, Vote,
@@ -320,7 +323,7 @@ impl Node {
         let learner = self.learner.as_mut()?;
         let (ballot, quorums) = (Ballot::NONE, &config.quorums);
         Some(
-            // The learner's mutations do not exist in this protocol.
+            // This protocol has none of the deliberately broken rules that change a learner.
             match learner.on_accepted(from, ballot, value, quorums, Mutations::NONE) {
                 LearnerStep::Counted { have, need, .. } => Step::Counted {
                     value,
@@ -379,6 +382,7 @@ impl Observer {
         }
     }
 
+    /// Returns these violations, or none if the invariants are not checked.
     fn watched(&self, broken: InvariantSet) -> InvariantSet {
         match self.checks_invariants {
             true => broken,

@@ -1,10 +1,13 @@
 //! The sentences that describe the steps of the first-vote protocol, and the labels of its messages.
+//!
+//! In that protocol, which has no ballots, each acceptor votes once, for the first value that it receives. A *step*
+//! records what one handler did, and why.
 
 use crate::base::{Phrase, ProcessId, Token, Value, Vocabulary, phrase};
 
 use super::step::{Message, Step};
 
-/// Describes a step and its reason in a sentence.
+/// Describes a step and its reason in a sentence. `acceptors` is the number of acceptors.
 pub(super) fn step(
     names: &dyn Vocabulary,
     acceptors: usize,

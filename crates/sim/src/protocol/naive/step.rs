@@ -1,4 +1,6 @@
 //! The messages and steps of the first-vote protocol.
+//!
+//! In that protocol, which has no ballots, each acceptor votes once, for the first value that it receives.
 
 use crate::base::{ProcessId, ProcessSet, Value};
 

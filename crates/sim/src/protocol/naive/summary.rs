@@ -1,4 +1,6 @@
 //! Converts the steps of the first-vote protocol to protocol-independent summaries.
+//!
+//! In that protocol, which has no ballots, each acceptor votes once, for the first value that it receives.
 
 use crate::base::Ballot;
 use crate::protocol::{Milestone, StepSummary};
@@ -15,7 +17,8 @@ pub(super) fn step(step: &Step) -> StepSummary<'_> {
         Step::Contradicted { value, .. } => ("learner-contradicted", "learner", value),
         Step::Unneeded { value, .. } => ("learner-ignored", "learner", value),
     };
-    // Readers of a summary expect every vote to have a ballot. A suggestion is not a vote, so it gets none.
+    // Readers of a summary expect a step that concerns a vote to have a ballot, so such a step gets the placeholder
+    // `Ballot::NONE`. A suggestion does not concern a vote, and gets `None`.
     let is_vote = !matches!(step, Step::Suggested { .. });
     StepSummary {
         slot: None,
@@ -37,6 +40,7 @@ pub(super) fn step(step: &Step) -> StepSummary<'_> {
             Step::Counted { have, need, .. } => Some((*have, *need)),
             _ => None,
         },
+        // No vote can be from a different ballot.
         elsewhere: &[],
     }
 }

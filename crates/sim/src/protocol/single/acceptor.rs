@@ -1,10 +1,14 @@
 //! The single-decree acceptor, which promises ballots and votes in them. Its stored state is what makes Paxos safe.
+//!
+//! A *ballot* is a proposal number, and a *vote* is a proposal that an acceptor has accepted. A *mutation* is a switch
+//! that deliberately breaks one rule of the protocol, or replaces it with a safe variant. Names such as `maxBal` and
+//! `Phase1b` are from Lamport's TLA+ specification.
 
 use super::{Amnesia, Message, Mutation, Mutations};
 use crate::base::{Ballot, Durable, Value, Vote};
 
 /// The state of an acceptor. Both fields are durable: they reach the disk before the message that reports them is sent
-/// (PMS §2.5), so a crash and restart changes nothing.
+/// (*Paxos Made Simple*, §2.5), so a crash and restart changes nothing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {
     promised: Option<Ballot>,
@@ -217,7 +221,7 @@ impl Acceptor {
         value: Value,
         mutations: Mutations,
     ) -> AcceptorStep {
-        // Keep the promise. The higher ballot's proposer relies on having heard of every vote that this acceptor will
+        // Honor the promise. The higher ballot's proposer relies on having heard of every vote that this acceptor will
         // ever cast below it.
         let before = self.promised;
         if let Some(promised) = before
@@ -237,11 +241,12 @@ impl Acceptor {
             self.promised = Some(ballot);
         }
         // A repeated vote only repeats the answer, which is harmless because quorums count acceptors. But if a broken
-        // rule has just lowered the promise, the step must be `Voted`, so that the monitor sees the change.
+        // rule has just lowered the promise, the step must be `Voted`, so that the invariant monitor sees the change.
         if self.vote == Some(vote) && self.promised == before {
             return AcceptorStep::VotedAgain { vote };
         }
-        // The earlier vote can be overwritten: this one is higher, and only the highest has to be reported (PMS §2.2).
+        // The earlier vote can be overwritten, because this one is higher and only the highest has to be reported
+        // (*Paxos Made Simple*, §2.2). Under `KeepsHighestVote` this one may be lower, and then the earlier vote stays.
         let kept = self
             .vote
             .filter(|known| keeps_highest && known.ballot > ballot);

@@ -2,6 +2,8 @@
 //!
 //! The *owner* of a ballot is the process id in it. That is the proposer that started the ballot, except under
 //! [`Mutation::SharedBallots`], where all proposers use the first proposer's id.
+//!
+//! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorum, Quorums, Roles};
 use crate::protocol::Parameters;
@@ -31,7 +33,8 @@ impl Config {
         // With shared ballots, every proposer uses the first proposer's id.
         let first = audiences.proposers.first().copied();
         let owner_of = |id| first.filter(|_| shared).unwrap_or(id);
-        // A process that owns no ballots gets an empty list.
+        // Builds one list per process. The list of a ballot owner has each process for which `is_in(owner, process,
+        // roles)` holds. A process that owns no ballots gets an empty list.
         let lists = |is_in: &dyn Fn(ProcessId, ProcessId, Roles) -> bool| {
             let ids = || (0..).map(ProcessId).zip(audiences.roles.iter().copied());
             let list = |of: ProcessId| ids().filter(move |&(id, roles)| is_in(of, id, roles));
@@ -43,6 +46,7 @@ impl Config {
                 })
                 .collect()
         };
+        // Whether the process `id` starts ballots that this owner owns.
         let starts = |of, id, roles: Roles| roles.proposer && owner_of(id) == of;
         Self {
             proposers: lists(&starts),

@@ -1,10 +1,14 @@
 //! The single-decree learner, which counts votes and learns the value once a quorum has voted in one ballot.
+//!
+//! A *ballot* is a proposal number, and a *vote* is a proposal that an acceptor has accepted. A *tally* is the set of
+//! voters for one value in one ballot. A *mutation* is a switch that deliberately breaks one rule of the protocol, or
+//! replaces it with a safe variant.
 
 use super::{Mutation, Mutations, Tally};
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Value, Vote};
 
 /// The state of a learner. It counts each ballot separately, because a value is chosen only by votes in a single ballot
-/// (PMS §2.2, §2.3).
+/// (*Paxos Made Simple*, §2.2, §2.3).
 ///
 /// All of it is volatile: after a crash, a learner can learn the value again from any later ballot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -162,7 +166,8 @@ impl Learner {
                 counted_in: Some(counted).filter(|&counted| counted != ballot),
             };
         }
-        // Only `LearnerAddsBallots` gets here. Record the vote's real ballot, so that the step can cite it.
+        // Under `LearnerAddsBallots`, the tally may be that of another ballot. Record the vote's real ballot, so that
+        // the step can cite it.
         if tally.vote.ballot != ballot {
             tally.elsewhere.push((from, ballot));
         }
@@ -175,7 +180,7 @@ impl Learner {
                 need,
             };
         }
-        // The quorum was already complete, so this vote adds nothing.
+        // If the quorum was already complete, this vote adds nothing.
         if knew {
             return LearnerStep::Unneeded {
                 vote,
@@ -183,8 +188,8 @@ impl Learner {
                 counted_in: None,
             };
         }
-        // A phase-2 quorum has voted for this value in one ballot, which is the definition of chosen (PMS §2.2). Only a
-        // broken rule gets here with votes from several ballots.
+        // A phase-2 quorum has voted for this value in one ballot, which is the definition of chosen (*Paxos Made
+        // Simple*, §2.2). Only a broken rule gets here with votes from several ballots.
         let (voted_by, elsewhere) = (tally.voted_by.clone(), tally.outside(ballot));
         match learned {
             None => {
@@ -235,6 +240,7 @@ mod tests {
     const HELLO: Value = Value(0);
     const WORLD: Value = Value(1);
 
+    /// Returns a ballot of this round.
     fn n(round: u32) -> Ballot {
         Ballot {
             round: Round(round),

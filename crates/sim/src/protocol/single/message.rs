@@ -6,7 +6,7 @@ use crate::base::{Ballot, ProcessId, Value, Vote};
 /// A message of single-decree Paxos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Phase 1a: asks an acceptor to promise to reject all lower ballots (PMS §2.2).
+    /// Phase 1a: asks an acceptor to promise to reject all lower ballots (*Paxos Made Simple*, §2.2).
     Prepare {
         /// The new ballot.
         ballot: Ballot,
@@ -16,7 +16,7 @@ pub enum Message {
     Promise {
         /// The promised ballot.
         ballot: Ballot,
-        /// The acceptor's latest vote, or `None` if it has never voted. Without mutations, it is in a lower ballot.
+        /// The acceptor's latest vote, or `None` if it has never voted. In standard Paxos, it is in a lower ballot.
         vote: Option<Vote>,
     },
     /// Phase 2a: asks an acceptor to vote for a value in this ballot.

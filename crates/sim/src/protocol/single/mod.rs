@@ -23,7 +23,7 @@
 //! | 1a | proposer | Pick a new ballot `n`, and send `Prepare(n)`. | [`Proposer::propose`] |
 //! | 1b | acceptor | If `n` is above every earlier promise, promise to reject lower ballots, and report the latest vote. | [`Acceptor::on_prepare`] |
 //! | 2a | proposer | With promises from a quorum, send `Accept(n, v)`. `v` is the value of the highest reported vote, or the proposer's own if there is none. | [`Proposer::on_promise`] |
-//! | 2b | acceptor | Unless a higher ballot was promised, vote, and send `Accepted(n, v)`. | [`Acceptor::on_accept`] |
+//! | 2b | acceptor | Unless a higher ballot was promised, vote, raise the promise to `n`, and send `Accepted(n, v)`. | [`Acceptor::on_accept`] |
 //!
 //! A value is chosen at the instant at which a quorum has voted for it in one ballot, even if no process knows this
 //! yet.
@@ -32,11 +32,12 @@
 //!
 //! Suppose that ballot `m` chooses `v`, and a higher ballot `n` reaches phase 2. The quorum that voted in `m` and the
 //! quorum that promised `n` share an acceptor. That acceptor voted in `m` before it promised `n`, because afterward it
-//! would have refused. So the highest vote that `n` hears of is from `m` or from a ballot between the two. By
-//! induction, all of those ballots proposed `v`, and therefore `n` proposes `v` too.
+//! would have refused. So the highest vote that `n` hears of is from `m` or from a ballot between the two. Each ballot
+//! proposes only one value, and by induction it is `v` in all of those. Therefore `n` proposes `v` too.
 //!
-//! Progress is not guaranteed: two proposers can keep interrupting each other with higher ballots (PMS §2.4). Random
-//! [backoff](crate::simulation::Backoff) makes such a livelock end with high probability.
+//! Progress is not guaranteed: two proposers can keep interrupting each other with higher ballots (*Paxos Made Simple*,
+//! §2.4). Random [backoff](crate::simulation::Backoff) makes such a livelock end with high probability, as long as a
+//! quorum is reachable and answers within the timeout.
 //!
 //! # Implementation choices
 //!
@@ -45,7 +46,8 @@
 //! - Acceptors send `Accepted` to the learners *and* to the ballot's proposer, so that the proposer knows when to stop.
 //!   The paper leaves this open (§2.3).
 //! - The two phases can have different [quorums](crate::base::Quorums), as in *Flexible Paxos*.
-//! - A [`Mutation`] breaks one rule, to show why it is needed. [`Mutations::NONE`] is correct Paxos.
+//! - A [`Mutation`] breaks one rule, to show why it is needed, or replaces it with a safe variant. [`Mutations::NONE`]
+//!   is correct Paxos.
 //! - The handlers have no clock and no network. Each takes a message, changes one process, and returns a [`Step`] that
 //!   says what it did and why. The outgoing message follows from the step.
 //!
@@ -54,7 +56,7 @@
 //!
 //! # Sources
 //!
-//! - L. Lamport, *Paxos Made Simple* (2001), cited in this crate as PMS.
+//! - L. Lamport, *Paxos Made Simple* (2001).
 //! - The TLA+ module `Paxos` in tlaplus/Examples. Its actions `Phase1a` to `Phase2b` are the four rules above. Its
 //!   variable `maxBal` is [`Acceptor::promised`], and `maxVBal` and `maxVal` together are [`Acceptor::vote`].
 //! - H. Howard, D. Malkhi and A. Spiegelman, *Flexible Paxos* (2016).

@@ -4,8 +4,9 @@
 //! which needs to know whether a lower ballot can still choose a different value. For that it tracks the *open*
 //! proposals: each ballot and value that is not chosen, but for which a quorum has voted or still could.
 //!
-//! A step costs about the same however long the run is. A proposal is dropped once it is closed, and each acceptor's
-//! promise passes a ballot only once.
+//! In correct Paxos, a step usually costs about the same however long the run is. A proposal is dropped once it is
+//! *closed*, which means that it can no longer get a quorum, and each acceptor's promise passes a ballot only once.
+//! That changes only under a *mutation*: a rule that is broken on purpose or replaced with a variant.
 
 use super::{Acceptor, Invariant, InvariantSet, Learner};
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Value, Vote};
@@ -31,8 +32,9 @@ pub struct Monitor {
     /// The `Accept`s that have no vote, sorted by ballot and value. Below the lowest undecided ballot, only the highest
     /// for each value is retained: an acceptor that could vote for a lower one could vote for that one too.
     unvoted: Vec<(Ballot, Value)>,
-    /// The `Accept` with the highest ballot. `highest_rival` is the highest one for any other value.
+    /// The `Accept` with the highest ballot.
     highest: Option<Vote>,
+    /// The highest `Accept` for a different value than that of `highest`.
     highest_rival: Option<Vote>,
     /// The number of entries in `open` for each value.
     open_values: Vec<(Value, u32)>,
@@ -103,7 +105,8 @@ impl Monitor {
         reported: Option<Vote>,
         votes: &Learner,
     ) -> InvariantSet {
-        // Lamport's invariant has two conditions for a 1b message. First, the reported vote, if any, was really cast.
+        // Lamport's invariant has two conditions for a promise (his 1b message). First, the reported vote, if any, was
+        // really cast.
         let cast = reported.is_none_or(|vote| {
             let tally = votes.tally(vote);
             tally.is_some_and(|tally| tally.voted_by.contains(from))
@@ -232,6 +235,7 @@ impl Monitor {
         ))
     }
 
+    /// Records a chosen proposal, and checks agreement and validity.
     fn saw_chosen(&mut self, vote: Vote) -> InvariantSet {
         match self.chosen.iter_mut().find(|old| old.value == vote.value) {
             // Keep the lowest ballot, because the choice constrains every `Accept` above it.
@@ -250,7 +254,8 @@ impl Monitor {
         self.proposed.get(value.0 as usize).is_some_and(|&yes| yes)
     }
 
-    /// Removes each entry of `unvoted` that is redundant because of a higher one for the same value.
+    /// Removes each entry of `unvoted` that is redundant because of a higher one for the same value. `lowest` is the
+    /// lowest undecided ballot.
     fn forget_unvoted(&mut self, lowest: Option<Ballot>) {
         // Ballots from `lowest` up may still be checked individually. Below that, an acceptor that can vote for a lower
         // `Accept` can also vote for a higher one, so the highest for each value is enough.
@@ -309,6 +314,7 @@ impl Monitor {
         self.highest.is_some_and(higher) || self.highest_rival.is_some_and(higher)
     }
 
+    /// Updates `highest` and `highest_rival` with a new `Accept`.
     fn note_highest(&mut self, vote: Vote) {
         let Some(highest) = self.highest else {
             self.highest = Some(vote);
@@ -404,7 +410,8 @@ impl Monitor {
             (!quorums.votes().is_filled_by(&open.voted_by)).then_some(open)
         });
         let mut again: Vec<OpenProposal> = again.collect();
-        // `again` is two sorted lists, one after the other.
+        // `again` is two sorted lists, one after the other. Sort it by ballot, packed into one number, and then by
+        // value.
         again.sort_by_cached_key(|open| {
             let Vote { ballot, value } = open.vote;
             (

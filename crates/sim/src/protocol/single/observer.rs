@@ -2,6 +2,8 @@
 //!
 //! The observer sees every vote as it is cast, so it knows that a value is chosen before any process does. It also
 //! passes each step to the [`Monitor`], which checks the invariants.
+//!
+//! A *step* records what one handler did, and why.
 
 use crate::base::{Ballot, ProcessId, Quorums, Round, Value, Vote};
 use crate::protocol::{Choice, InvariantSet, Nodes, Seen};
@@ -40,7 +42,7 @@ impl Choices {
     ) -> (Option<Choice>, usize) {
         let first = self.votes.learned();
         let Vote { ballot, value } = vote;
-        // The definition of chosen does not depend on the run's broken rules.
+        // The definition of chosen stays the same even if the run deliberately breaks a rule of Paxos.
         let mutations = Mutations::NONE;
         let known = self.votes.tallies().len();
         let step = self
@@ -228,7 +230,7 @@ impl Observer {
 }
 
 /// Finds the undecided ballots, in which an `Accept` may still be sent because their proposer is in their phase 1 or
-/// has not reached them yet.
+/// has not reached them yet. Returns the lowest of them, and the highest below `ballot`.
 fn undecided(nodes: &dyn Nodes<Node>, ballot: Ballot) -> Undecided {
     let Undecided {
         mut below,

@@ -1,4 +1,6 @@
 //! Decides whether a single-decree cluster is blocked, taking the messages in flight into account.
+//!
+//! A *held* message is paused in the network until a command releases or delivers it. Such a message counts too.
 
 use crate::base::{Ballot, ProcessSet, Quorums, Vote};
 use crate::protocol::{Nodes, Obstacle, Sent};
@@ -18,10 +20,10 @@ pub(super) fn obstacle(
     if of == 0 {
         return Some(Obstacle::NoAcceptor);
     }
-    // A new ballot needs both phases.
+    // A new ballot needs a quorum that is up for each of its phases.
     let up = quorums.acceptors().iter().filter(|&id| nodes.is_up(id));
     let up: ProcessSet = up.collect();
-    // Under these mutations, old or duplicated promises can complete phase 1 without a quorum being up.
+    // Under these deliberately broken rules, old or duplicated promises can complete phase 1 without a quorum being up.
     let lenient = [Mutation::StalePromise, Mutation::CountsMessages];
     let lenient = lenient.iter().any(|rule| config.mutations.has(*rule));
     let may_prepare = lenient || quorums.promises().is_filled_by(&up);

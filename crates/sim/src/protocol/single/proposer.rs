@@ -1,4 +1,10 @@
 //! The single-decree proposer, which starts ballots and picks each ballot's value from the votes that acceptors report.
+//!
+//! A *ballot* is a proposal number, and a *vote* is a proposal that an acceptor has accepted. A *mutation* is a switch
+//! that deliberately breaks one rule of the protocol, or replaces it with a safe variant. Names such as `Phase1a` are
+//! from Lamport's TLA+ specification.
+//!
+//! "PMS" is Leslie Lamport's paper *Paxos Made Simple* (2001).
 
 use super::{Message, Mutation, Mutations};
 use crate::base::{Ballot, ProcessId, ProcessSet, Quorums, Round, Value, Vote};
@@ -374,10 +380,10 @@ impl Proposer {
                 need,
             };
         }
-        // This is the key rule of Paxos (P2c). If a lower ballot chooses a value, its phase-2 quorum shares an acceptor
-        // with this phase-1 quorum. That acceptor has reported its vote from that ballot or from a later one, which by
-        // the same argument has the same value. So the highest reported vote is for the only value that a lower ballot
-        // can ever choose.
+        // This is the key rule of Paxos (P2c in PMS). If a lower ballot chooses a value, its phase-2 quorum shares an
+        // acceptor with this phase-1 quorum. That acceptor has reported its vote from that ballot or from a later one,
+        // which by the same argument has the same value. So the highest reported vote is for the only value that a
+        // lower ballot can ever choose.
         let own_value = self
             .own_value
             .expect("`propose` sets the value whenever it starts a ballot");
@@ -428,7 +434,8 @@ impl Proposer {
             Phase::Accepting {
                 value, voted_by, ..
             } => (value, voted_by),
-            // A vote for another value in this ballot is possible only if a broken rule lets the ballot be used twice.
+            // The ballot is finished. A vote for another value in it is possible only if a broken rule lets the ballot
+            // be used twice.
             Phase::Done { value, .. } if *value == voted => return ignored(Ignored::PhaseOver),
             Phase::Done { .. } => return ignored(Ignored::OtherValue),
             Phase::Idle | Phase::Preparing { .. } => return ignored(Ignored::PhaseToCome),
@@ -500,9 +507,9 @@ impl Proposer {
             Phase::Accepting { voted_by, .. } => (voted_by, quorums.votes(), quorums.acceptors()),
             Phase::Idle | Phase::Done { .. } => return false,
         };
+        // An acceptor that answered before it refused still counts.
         let left = asked
             .iter()
-            // An acceptor that answered before it refused still counts.
             .filter(|&id| counted.contains(id) || !self.refused_by.contains(id));
         !quorum.is_filled_by(&left.collect())
     }
@@ -540,8 +547,8 @@ fn value_of_ballot(
     mutations: Mutations,
 ) -> (Value, ValueSource) {
     let reports = || promises.iter().filter_map(|promise| promise.vote);
-    // No acceptor in the quorum has voted in a lower ballot, and none ever will. So no lower ballot can choose a value,
-    // and any value is safe.
+    // If no vote is reported, no acceptor in the quorum has voted in a lower ballot, and none ever will. So no lower
+    // ballot can choose a value, and any value is safe.
     let Some(highest) = reports().reduce(higher) else {
         return (own_value, ValueSource::Own);
     };

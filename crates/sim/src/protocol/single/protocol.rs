@@ -1,5 +1,8 @@
 //! Implements [`Protocol`] for single-decree Paxos: which handler takes a message, who receives it, and how steps
 //! affect the retry timer.
+//!
+//! A *node* is the protocol state of one process. A *step* records what one handler did, and why. The *observer* sees
+//! every step of every process, so it knows which values are chosen and which invariants hold.
 
 use crate::base::{Amnesia, Durable, Phrase, ProcessId, Roles, Token, Value, Vocabulary, Vote};
 use crate::protocol::{
@@ -62,7 +65,7 @@ impl Protocol for Single {
         turn: usize,
     ) -> Option<Received<Step>> {
         match *message {
-            // A vote goes first to the ballot's proposer and then to the learner.
+            // A vote goes first to the ballot's proposer (turn 0) and then to the learner.
             Message::Accepted { ballot, value } => {
                 let vote = Vote { ballot, value };
                 let proposes = node.proposer.as_ref();
@@ -262,7 +265,8 @@ impl Node {
         vote: Vote,
     ) -> Option<Received<Step>> {
         let (learner, mutations) = (self.learner.as_mut()?, config.mutations);
-        // Counting a vote can cost more as the number of ballots grows, and the run is charged for that.
+        // Counting a vote can cost more as the number of ballots grows. `looks` adds that to the run's estimated cost
+        // of a replay.
         let before = learner.tallies().len();
         let step = learner.on_accepted(from, vote.ballot, vote.value, &config.quorums, mutations);
         Some(Received {

@@ -1,4 +1,7 @@
 //! The sentences that describe the steps of single-decree Paxos, and the labels of its messages.
+//!
+//! A *step* records what one handler did, and why. A *broken rule* is a deliberate bug that can be switched on, to show
+//! why the rule is needed. In this file, `me` is the name of the process that took the step.
 
 use std::cmp::Ordering;
 
@@ -247,7 +250,7 @@ impl Sentences<'_> {
                     must.and(phrase![" instead of ", self.names.value(instead_of)])
                 }
             }
-            // The broken rule made no difference here.
+            // The proposer ignored the reported vote, but that vote is for its own value anyway.
             ValueSource::Insisted { highest } if highest.value == value => {
                 highest_is(highest).and(phrase![", which is also its own value: it sends ", sends])
             }
@@ -261,6 +264,7 @@ impl Sentences<'_> {
         }
     }
 
+    /// Returns whether a crash erases a proposer's last round, so that it can reuse a ballot.
     fn forgets(&self) -> bool {
         self.config.mutations.has(Mutation::ForgetfulProposer)
     }
@@ -509,7 +513,8 @@ impl Sentences<'_> {
         }
     }
 
-    /// Lists the voters by ballot, such as "A and B voted in ballot 2.P" or "A voted in 1.P, B in 2.P".
+    /// Lists the voters by ballot, such as "A and B voted in ballot 2.P" or "A voted in 1.P, B in 2.P". `elsewhere` has
+    /// the voters whose ballot differs from that of `vote`.
     fn voters(
         &self,
         vote: Vote,

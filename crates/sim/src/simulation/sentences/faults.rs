@@ -1,4 +1,7 @@
 //! The sentences that describe faults, commands and refusals.
+//!
+//! The *script* is the list of commands that are scheduled for later. A *link* is the network connection between two
+//! processes.
 
 use crate::base::{
     Amnesia, Durable, Phrase, ProcessId, ProcessSet, Token, Vocabulary as _, phrase, shorten,
@@ -12,6 +15,7 @@ use crate::simulation::{
 };
 
 fn ordinal_suffix(number: u32) -> &'static str {
+    // Numbers that end in 11, 12 or 13 take "th".
     match (number % 100 / 10 == 1, number % 10) {
         (false, 1) => "st",
         (false, 2) => "nd",

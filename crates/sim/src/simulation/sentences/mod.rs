@@ -2,6 +2,8 @@
 //!
 //! A sentence is a [`Phrase`], a list of tokens, so that the page can color a ballot while a terminal prints plain
 //! text. Values and process names are untrusted input: they remain plain text, and long values are shortened.
+//!
+//! A `by_hand` field means that a command caused the event, rather than a timer or chance.
 
 mod faults;
 mod names;
@@ -181,6 +183,7 @@ impl<P: Protocol> Names<'_, P> {
         voted_by: &ProcessSet,
         before: Option<Vote>,
     ) -> Phrase {
+        // The number of acceptors can differ from slot to slot, if the membership can change.
         let voters = self
             .built_in
             .map(|cluster| cluster.voters_in(slot.unwrap_or(1), vote.ballot));

@@ -59,7 +59,7 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         let Some(text) = text else {
             return format!("value {}", value.0);
         };
-        // A membership change gets more room, so that its server names are not cut off.
+        // A membership change, such as "replace A with D", gets more room so that its server names are not cut off.
         let changes = self.cluster.membership();
         if self.value_limit == VALUE_SHOWN && changes.is_some_and(|all| all.is_change(value)) {
             return shorten(text, 3 * VALUE_SHOWN);
@@ -67,7 +67,8 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         let short = shorten(text, self.value_limit);
         let is_alike =
             |other: &Arc<str>| other != text && shorten(other, self.value_limit) == short;
-        // Values with a common prefix also show their ends. A log has too many values to compare.
+        // If two values would look the same when cut off, show their ends too. Skip this with many values, as in a
+        // replicated log, where comparing them would be too slow.
         match short.ends_with('…') && self.values.len() <= 16 && self.values.iter().any(is_alike)
         {
             true => shorten_name(text, self.value_limit),
@@ -77,12 +78,13 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
 
     fn result_text(&self, by: Option<ProcessId>, command: Value, after: u32) -> Option<String> {
         let cluster = self.built_in.filter(|its| its.is_request(command))?;
-        // If the sender is not given, the result is shown only if all servers agree on it.
+        // If the replying server is not given, the result is shown only if all servers that have one agree on it.
         let servers = self.setup.ids().filter(|id| by.is_none_or(|by| by == *id));
         let mut results = servers.filter_map(|id| cluster.result(id, command, after));
         let result = results.next()?;
-        // A repeated text is the same command, so it gets the earlier result. A leaseholder's read is not a repeat: it
-        // is never logged.
+        // If this command is not the last one that the server had executed, its text was proposed again and it gets its
+        // earlier result. A read that the leader answers from its own state is never in the log, and so is not such a
+        // repeat.
         let replica = by.and_then(|by| cluster.process(by)?.node.multi()?.replica.as_ref());
         let latest = replica.and_then(|its| its.done().get(after.checked_sub(1)? as usize));
         let is_repeat = latest.is_some_and(|latest| *latest != command);
@@ -208,6 +210,7 @@ impl<'a, P: Protocol> Names<'a, P> {
         let spec = self.setup.processes.get(usize::from(id.0));
         let roles: Vec<&str> = spec.map_or_else(Vec::new, |spec| spec.roles.names().collect());
         match roles.len() {
+            // A server is a proposer, an acceptor and a learner.
             3 => "as a server".into(),
             _ => format!("as {}", roles.join(" and ")),
         }

@@ -1,4 +1,4 @@
-//! Tests the handler [`Context`] with a protocol that uses local time, extra messages and its own timers.
+//! Tests the handler [`Context`] with a protocol that uses the time, extra messages and its own timers.
 
 use crate::base::{Amnesia, Durable, Phrase, ProcessId, Token, Value, Vocabulary, Vote};
 use crate::protocol::naive::{Config, Message, Naive, Node, Observer, Step};
@@ -8,7 +8,8 @@ use crate::protocol::*;
 use super::super::{Cluster, Command, Event, Fact, Millis};
 use super::sim;
 
-/// The first-vote protocol, except that P proposes on a timer and also sends its value straight to the learner.
+/// The first-vote protocol (each acceptor votes once, without ballots), except that P proposes on a timer and also
+/// sends its value straight to the learner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Timed;
 
@@ -17,6 +18,7 @@ const NEVER: TimerName = TimerName("never");
 const P: ProcessId = ProcessId(0);
 const L: ProcessId = ProcessId(2);
 
+/// Implements each listed method by calling that of [`Naive`], the first-vote protocol.
 macro_rules! like_naive {
     ($($name:ident($($arg:ident: $type:ty),*) $(-> $result:ty)?;)+) => {$(
         fn $name($($arg: $type),*) $(-> $result)? { Naive::$name($($arg),*) }

@@ -1,4 +1,7 @@
-//! Tests manual delivery, in which each action takes one unit of time.
+//! Tests manual delivery, in which the user picks each message to deliver and each action takes one unit of time.
+//!
+//! `manual("PABCL")` has one process per letter: P and Q are proposers, L is a learner, and the others are acceptors.
+//! The *script* is the list of commands that are scheduled for later.
 
 use super::*;
 

@@ -1,4 +1,7 @@
 //! Tests the commands that act on a single message: drop, duplicate, hold, release, deliver and delay.
+//!
+//! `sim("PABCL")` has one process per letter: P is a proposer, L is a learner, and the others are acceptors. Every
+//! message takes 50 ms. A *held* message is paused in the network until a command releases or delivers it.
 
 use super::*;
 

@@ -24,6 +24,7 @@ pub(super) struct Sim {
     pub(super) events: Vec<Event>,
 }
 
+/// Creates a cluster with one process for each letter of `names`.
 pub(super) fn sim(names: &str) -> Sim {
     sim_with(names, |_| {})
 }
@@ -51,6 +52,7 @@ pub(super) fn sim_with(names: &str, change: impl FnOnce(&mut Setup)) -> Sim {
     }
 }
 
+/// Returns a change to the setup that deliberately breaks this rule of Paxos.
 pub(super) fn breaking(mutation: Mutation) -> impl FnOnce(&mut Setup) {
     move |setup| setup.mutations = Mutations::of([mutation])
 }
@@ -60,6 +62,7 @@ impl Sim {
         self.setup.id_of(&name.to_string()).unwrap()
     }
 
+    /// Selects the `nth` message of a kind between two processes, counted from 1.
     pub(super) fn nth(&self, kind: Kind, from: char, to: char, nth: u32) -> Selector {
         let (from, to) = (self.id(from), self.id(to));
         Selector::Nth(Nth {

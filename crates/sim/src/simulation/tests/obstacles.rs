@@ -1,4 +1,7 @@
 //! Tests when a cluster reports that it cannot choose a value, and that messages in flight count as a way forward.
+//!
+//! `sim("PABCL")` has one process per letter: P and Q are proposers, L is a learner, and the others are acceptors.
+//! Every message takes 50 ms.
 
 use super::*;
 
@@ -168,7 +171,8 @@ fn a_split_vote_says_how_many_votes_are_within_reach() {
     for name in acceptors {
         sim.crash(name);
     }
-    // The first five acceptors vote for five different values, and two have not voted.
+    // In the first-vote protocol, each acceptor votes only once. The first five vote for five different values, and two
+    // have not voted.
     for (index, name) in acceptors.into_iter().take(5).enumerate() {
         assert!(!matches!(
             sim.cluster.obstacle(),

@@ -1,4 +1,7 @@
 //! Tests progress: retries, dueling proposers, `Nack`s and the recipients of a `Prepare`.
+//!
+//! `sim("PABCL")` has one process per letter: P and Q are proposers, L is a learner, and the others are acceptors.
+//! Every message takes 50 ms by default. A ballot is *hopeless* once refusals leave too few acceptors for a quorum.
 
 use super::*;
 

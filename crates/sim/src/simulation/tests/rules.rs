@@ -1,5 +1,8 @@
 //! Tests that each broken rule violates invariants in a running cluster, and that the same commands are safe without
 //! it.
+//!
+//! A broken rule, or *mutation*, is a deliberate bug. `sim("PABCL")` has one process per letter: P, Q and R are
+//! proposers, L is a learner, and the others are acceptors. Every message takes 50 ms by default.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Tests the texts that only the page uses: descriptions of commands, and shortened names.
+//! Tests the texts that only the web page uses: descriptions of commands, and shortened names.
 
 use super::*;
 use crate::base::{Ballot, Round, Value};

@@ -9,10 +9,11 @@ pub struct Heartbeats {
     pub patience: u32,
     /// The ballot of the leader that it follows.
     pub follows: Option<Ballot>,
-    /// The number of heartbeats without progress. A leader counts its own since the chosen prefix last grew. A follower
-    /// counts those received since it last forwarded its commands.
+    /// The number of heartbeats without progress. A leader counts those that it has sent while a proposed slot stayed
+    /// unchosen and the chosen prefix did not grow. A follower counts those that it has received since it last
+    /// forwarded its commands.
     pub without_progress: u32,
-    /// The end of the chosen prefix when this server last sent a heartbeat.
+    /// The last slot up to which the replicated log was known to be chosen when this server last sent a heartbeat.
     pub chosen: u32,
     /// Whether this server forwards its waiting commands in response to the latest heartbeat.
     pub must_forward: bool,

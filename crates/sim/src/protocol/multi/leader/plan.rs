@@ -1,7 +1,8 @@
 //! Decides what a new leader proposes in each slot, given the votes that its promises report.
 //!
-//! This is the rule that makes Multi-Paxos safe (PMS §3). A slot with reported votes gets the value of the highest one.
-//! A gap below such a slot gets a no-op. The waiting commands follow. Every other branch here implements a broken rule.
+//! This is the rule that makes Multi-Paxos safe (*Paxos Made Simple*, §3). A slot with reported votes gets the value of
+//! the highest one. A gap below such a slot gets a no-op. The waiting commands follow. Every other branch here
+//! implements a *broken rule*: a deliberate bug that can be switched on, to show why the rule is needed.
 
 use std::sync::Arc;
 
@@ -29,7 +30,8 @@ pub enum Source {
     Gap,
     /// A broken rule made the leader ignore this reported vote.
     InsteadOf(Vote),
-    /// A no-op that uses up the window of a chosen membership change, so that the change takes effect.
+    /// A no-op after a chosen membership change. A change takes effect only a fixed number of slots later, so the
+    /// leader fills the slots in between.
     Padding,
 }
 
@@ -51,8 +53,8 @@ impl Entry {
 /// The promises of a quorum, each with its sender and the votes that it reports.
 type Promises = [(ProcessId, Arc<[SlotVote]>)];
 
-/// Returns the last slot with a reported vote, and the proposal for each slot starting at `from`. `log` holds the
-/// entries that were already proposed, which stay as they are.
+/// Returns the last slot with a reported vote (at least `from - 1`), and the proposal for each slot starting at `from`.
+/// `log` holds the entries that were already proposed, which stay as they are.
 pub(super) fn plan(
     from: u32,
     mut log: Vec<Entry>,
@@ -108,6 +110,7 @@ pub(super) fn plan(
         });
     }
     while let Some(command) = next(&log) {
+        // Only a broken rule leaves a reported vote in these slots.
         let overlooked = highest(from + log.len() as u32);
         log.push(Entry {
             value: Some(command),

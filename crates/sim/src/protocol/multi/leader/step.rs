@@ -1,4 +1,4 @@
-//! The steps of a leader, and the message that each sends.
+//! The steps of a Multi-Paxos leader, and the message that each sends. A step records what one handler did, and why.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value};
 use crate::protocol::multi::Message;
@@ -66,7 +66,7 @@ pub enum LeaderStep {
         /// The last slot up to which the leader knows the log to be chosen.
         chosen: u32,
     },
-    /// The leader held a command back, because it may not use the command's slot yet.
+    /// The leader held a command back, because a possible membership change keeps it from using the command's slot yet.
     Deferred {
         /// The slot.
         slot: u32,

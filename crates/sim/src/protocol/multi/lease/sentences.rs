@@ -1,4 +1,7 @@
 //! Sentences and summaries for the steps of leases.
+//!
+//! A *lease* lets the leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge
+//! to serve no other leader for a fixed time. A *step* records what one handler did, and why.
 
 use crate::base::{Phrase, Token, Vocabulary, phrase};
 use crate::protocol::StepSummary;
@@ -6,6 +9,7 @@ use crate::protocol::StepSummary;
 use super::LeaseStep;
 
 impl LeaseStep {
+    /// Describes the step in a sentence whose subject is `me`.
     pub(in super::super) fn describe(&self, names: &dyn Vocabulary, me: Token) -> Phrase {
         let (does, last, why): (_, Token, String) = match *self {
             LeaseStep::Asked { ballot, .. } => (

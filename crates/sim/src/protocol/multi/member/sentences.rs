@@ -1,4 +1,7 @@
 //! Sentences and summaries for the steps of membership changes.
+//!
+//! A *configuration* is the set of acceptors that decides a range of slots. A *step* records what one handler did, and
+//! why.
 
 use crate::base::{Phrase, Token, Vocabulary, phrase};
 use crate::protocol::StepSummary;
@@ -6,6 +9,7 @@ use crate::protocol::StepSummary;
 use super::MemberStep;
 
 impl MemberStep {
+    /// Describes the step in a sentence whose subject is `me`.
     pub(in super::super) fn describe(&self, names: &dyn Vocabulary, me: Token) -> Phrase {
         match *self {
             MemberStep::Uncounted {

@@ -1,4 +1,8 @@
 //! The handlers that a server needs when the membership can change. `multi/member.rs` explains the rules.
+//!
+//! A *configuration* is the set of acceptors that decides a range of slots. A change that is chosen in one slot takes
+//! effect a fixed number of slots later; that number is the *window*. A *broken rule* is a deliberate bug that can be
+//! switched on, to show why the rule is needed.
 
 use crate::base::ProcessId;
 use crate::protocol::{ExtensionRule, Membership};
@@ -58,6 +62,7 @@ impl Node {
         };
         let learned = |slot: &Slot| slot.learned().map(|vote| vote.value);
         let all = &mut member.membership;
+        // Under this broken rule, a change applies from slot 1 as soon as the replica has learned it.
         if config.breaks(ExtensionRule::TakesEffectAtOnce) {
             let unread = replica.slots().iter().skip(replica.executed() as usize);
             unread
@@ -70,6 +75,7 @@ impl Node {
         } else {
             all.horizon()
         };
+        // If the current configuration is about to end, the leader fills its remaining slots with no-ops.
         let padding = all.end_of(replica.chosen() + 1);
         let last = self.last_slot(config);
         if let Some(leader) = &mut self.leader {
@@ -78,12 +84,14 @@ impl Node {
         }
     }
 
-    /// Ends a ballot whose configuration has no slots left, and then starts the next one or leaves the cluster.
+    /// Ends a ballot whose configuration has no slots left. The next call then starts a ballot in the new
+    /// configuration. A server that is not in it leaves the cluster instead.
     pub(in super::super) fn switch_configuration(&mut self, config: &Config) -> Option<Step> {
         let (chosen, last) = (self.chosen(), self.last_slot(config));
         let member = self.member.as_mut()?;
         let is_removed = member.membership.is_removed(member.id);
-        // Under a broken rule, a removed leader still has a slot to use.
+        // A removed leader leaves only once its last slot is chosen. That is later than its removal only under a broken
+        // rule.
         let lingers = last < u32::MAX && chosen < last;
         if is_removed && !member.has_left && !lingers {
             member.has_left = true;
@@ -108,8 +116,9 @@ impl Node {
         }))
     }
 
-    /// Sends a catch-up request instead of every second retry, if there are no heartbeats and the announced servers
-    /// differ from those in this server's log. The servers that it knows may have been switched off.
+    /// Replaces every second retry with a catch-up request, if there are no heartbeats and the servers that the
+    /// simulator has announced differ from those in this server's log. A retry alone might never succeed, because the
+    /// servers in that log may have been switched off.
     pub(in super::super) fn catch_up_instead_of_retry(&mut self, config: &Config) -> Option<Step> {
         let member = self.member.as_mut()?;
         let leader = self.leader.as_ref().filter(|its| !its.has_heartbeats())?;

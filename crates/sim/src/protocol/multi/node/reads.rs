@@ -1,4 +1,7 @@
 //! The handlers that a server needs for leases and local reads. `multi/lease.rs` explains the rules.
+//!
+//! A *lease* lets the leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge
+//! to serve no other leader for a fixed time. A *configuration* is the set of acceptors that decides a range of slots.
 
 use crate::base::{Ballot, ProcessId, Value};
 use crate::protocol::ExtensionRule;

@@ -1,8 +1,11 @@
 //! Tests the single-decree acceptor, with correct rules and with each mutation that affects it.
+//!
+//! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
 
 use super::*;
 use crate::base::{ProcessId, Round};
 
+/// Returns a ballot of this round.
 fn n(round: u32) -> Ballot {
     Ballot {
         round: Round(round),

@@ -1,4 +1,6 @@
 //! Tests the invariant monitor on fixed schedules, and against a direct translation of Lamport's `SafeAt`.
+//!
+//! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
 
 use super::*;
 use crate::base::Round;
@@ -8,6 +10,7 @@ const HELLO: Value = Value(0);
 const WORLD: Value = Value(1);
 const SAFE: InvariantSet = InvariantSet::EMPTY;
 
+/// Returns a ballot of this round.
 fn n(round: u32) -> Ballot {
     Ballot {
         round: Round(round),
@@ -15,6 +18,7 @@ fn n(round: u32) -> Ballot {
     }
 }
 
+/// Returns the set that contains only this invariant.
 fn only(invariant: Invariant) -> InvariantSet {
     InvariantSet::unless(false, invariant)
 }
@@ -54,6 +58,7 @@ impl World {
             .saw_acceptor(ProcessId(who), acceptor, votes, quorums)
     }
 
+    /// Makes the acceptor `who` handle a `Prepare`, and returns the violated invariants.
     fn promise(&mut self, who: u16, round: u32) -> InvariantSet {
         let acceptor = &mut self.acceptors[usize::from(who)];
         acceptor.on_prepare(n(round), Mutations::NONE);
@@ -63,6 +68,7 @@ impl World {
         said.union(self.check_acceptor(who))
     }
 
+    /// Makes the acceptor `who` handle an `Accept`, counts its vote, and returns the violated invariants.
     fn vote(&mut self, who: u16, round: u32, value: Value) -> InvariantSet {
         let id = ProcessId(who);
         let ballot = n(round);
@@ -90,7 +96,8 @@ impl World {
         monitor.saw_accept(n(round), value, undecided, votes, quorums)
     }
 
-    /// Records and checks an `Accept`. `undecided` is the round of the only undecided lower ballot, if any.
+    /// Records and checks an `Accept`. `undecided` is the round of the only lower ballot that may still send an
+    /// `Accept`, if any.
     fn send(&mut self, round: u32, value: Value, undecided: Option<u32>) -> InvariantSet {
         let Self { votes, quorums, .. } = self;
         let undecided = Undecided {
@@ -266,6 +273,7 @@ fn lost_promise_is_detected_and_reopens_a_closed_ballot() {
 /// voted for this value or will never vote.
 fn safe_at(world: &World, round: u32, value: Value) -> bool {
     let all = world.quorums.acceptors();
+    // This many acceptors intersect every phase-2 quorum.
     let enough = all.len() - world.quorums.phase2() + 1;
     (1..round).all(|lower| {
         let voted = |who: ProcessId, vote: &Tally| {
@@ -297,8 +305,8 @@ fn maintained_and_recomputed(world: &World) -> [OpenProposals; 2] {
 
 #[test]
 fn monitor_agrees_with_safe_at_on_random_schedules() {
-    // A small generator draws each schedule: promises and votes in any ballot, and an occasional lost promise. Only
-    // even rounds are used, and each round has one value.
+    // A linear congruential generator draws each schedule: promises and votes in any ballot, and an occasional lost
+    // promise. Only even rounds are used, and each round has one value.
     let mut state = 1_u64;
     let mut draw = |sides: u64| {
         state = state

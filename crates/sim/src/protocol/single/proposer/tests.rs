@@ -1,4 +1,6 @@
 //! Tests the single-decree proposer, with correct rules and with each mutation that affects it.
+//!
+//! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
 
 use super::*;
 
@@ -9,6 +11,7 @@ const C: ProcessId = ProcessId(3);
 const HELLO: Value = Value(0);
 const WORLD: Value = Value(1);
 
+/// Returns P's ballot of this round.
 fn n(round: u32) -> Ballot {
     Ballot {
         round: Round(round),
@@ -38,6 +41,7 @@ fn preparing(own_value: Value) -> Proposer {
     proposer
 }
 
+/// Returns a proposer that is in phase 2 of its first ballot, with the value `HELLO`.
 fn accepting() -> Proposer {
     let mut proposer = preparing(HELLO);
     for from in [A, B] {
@@ -103,11 +107,12 @@ fn highest_reported_vote_is_adopted_in_any_order_of_promises() {
     let mine = Value(7);
     for order in [[A, B, C], [C, B, A], [B, C, A]] {
         let mut proposer = preparing(mine);
-        // Two votes for WORLD in a low ballot, one for HELLO in a higher one.
+        // This refusal moves the next ballot to round 6, above all the reported votes.
         proposer.on_nack(A, n(1), other(5), &quorums, quorums.acceptors());
         proposer.propose(mine).unwrap();
         let mut last = None;
         for from in order {
+            // Two votes for WORLD in a low ballot, and one for HELLO in a higher one.
             let report = match from {
                 A => vote(other(2), WORLD),
                 B => vote(other(2), WORLD),
@@ -354,7 +359,7 @@ fn broken_rule_picks_the_wrong_value_and_records_the_highest_vote() {
 
 #[test]
 fn first_of_two_votes_in_the_same_ballot_is_adopted() {
-    // This needs shared ballots. Either vote would do, but the choice must be deterministic.
+    // Two such votes exist only if proposers share ballots. Either vote would do, but the choice must be deterministic.
     for broken in [Mutation::SharedBallots, Mutation::LowestVote] {
         let mutations = Mutations::of([broken]);
         let mut proposer = preparing(Value(7));
