@@ -1,4 +1,4 @@
-//! The steps of the single-decree models: Paxos, and the naive protocol in which the first vote wins.
+//! The steps of the single-decree models: Paxos, and the naive protocol in which each acceptor votes only once.
 
 use crate::base::Amnesia;
 
@@ -50,8 +50,8 @@ pub enum Action {
         /// The value.
         value: u32,
     },
-    /// An acceptor crashes and restarts without part of its durable state. This needs a broken storage rule, such as
-    /// [`Mutation::Amnesia`](crate::protocol::Mutation::Amnesia).
+    /// An acceptor crashes and restarts without part of its durable state. This needs a deliberately broken storage
+    /// rule, such as [`Mutation::Amnesia`](crate::protocol::Mutation::Amnesia).
     Forget {
         /// The acceptor that crashes.
         acceptor: u32,

@@ -1,5 +1,9 @@
 //! Starts a search of a model: picks the smallest state encoding and key type that fit, and hands the resulting state
 //! space to a single-threaded search, a multithreaded search, a worker or a coordinator.
+//!
+//! A *key* is a state packed into an integer. The *message encoding* of a state stores only which messages were sent,
+//! and the *full encoding* also stores each acceptor's variables. A worker ([`Part`]) and its coordinator ([`Lead`])
+//! run a parallel search without shared memory.
 
 use crate::protocol::Invariant;
 
@@ -115,6 +119,7 @@ impl<A: 'static> Begin<A> for ManyThreads {
     }
 }
 
+/// Creates a worker from the limits, its own number and the number of workers.
 struct AsWorker(Limits, usize, usize);
 
 impl<A: 'static> Begin<A> for AsWorker {
@@ -125,6 +130,7 @@ impl<A: 'static> Begin<A> for AsWorker {
     }
 }
 
+/// Creates a coordinator from the limits and the number of workers.
 struct AsCoordinator(Limits, usize);
 
 impl<A: 'static> Begin<A> for AsCoordinator {
@@ -146,7 +152,7 @@ impl Model {
                 .or_else(|_| Naive::<u128>::new(self).map(|space| how.begin(space)))
                 .or_else(|_| Naive::<Wide>::new(self).map(|space| how.begin(space)));
         }
-        // The message encoding cannot represent a violation of any invariant but agreement.
+        // The message encoding checks no invariant but agreement.
         let fits_message_encoding = matches!(
             self.property,
             Property::One(Invariant::Agreement) | Property::Reach | Property::Decides

@@ -8,16 +8,18 @@
 //!    successors of) some of its own states.
 //! 3. Each worker returns its status for the coordinator, and one batch of successors for each worker.
 //!
-//! The coordinator starts the next level of the breadth-first search only when no worker has a state of the current
-//! level left, so counterexamples are as short as with one thread. Successors arrive one round after they are
-//! generated. A violation in an inserted state therefore belongs to the previous round, and takes precedence over a
-//! violation by a step of this round.
+//! The coordinator starts the next level of the breadth-first search (the states at the next distance from the initial
+//! state) only when no worker has a state of the current level left, so counterexamples are as short as with one
+//! thread. Successors arrive one round after they are generated. A violation in an inserted state therefore belongs to
+//! the previous round, and takes precedence over a violation by a step of this round.
 //!
 //! The search ends when a new level is empty, a worker reports a violation, or a limit is reached.
 //!
 //! The states on the path to a violation are spread over the workers. A state's *number* identifies its owner and its
 //! index there, and the owner stores the number of its parent. The coordinator asks for one state per round until it
 //! reaches the initial state, which has number 0, and then reconstructs the steps between them.
+//!
+//! A *terminal* state has no step that must be taken. It is *stuck* if nothing is chosen in it.
 
 use crate::protocol::Invariant;
 
@@ -48,20 +50,27 @@ pub(super) struct Coordinator<S: Space> {
     depth: u32,
     /// The size of each level that is completely known.
     levels: Vec<u64>,
+    /// The counts at the start of the current level.
     level: Level,
     /// Whether the last order told the workers to start a new level.
     began: bool,
+    /// The number of distinct states so far.
     found: u64,
+    /// The number of states that are not yet expanded.
     left: u64,
+    /// The number of states in the current level that are not yet expanded.
     waiting: u64,
     generated: u64,
+    /// The most bytes that the workers have used together.
     peak: u64,
     /// The number of the first terminal state found in which nothing is chosen.
     stuck: Option<u64>,
     /// The paths that are still being fetched from the workers. The last one is fetched first.
     pending_paths: Vec<PendingPath<S::Key>>,
+    /// The final statistics, if the search has ended early.
     ended: Option<Progress>,
     verdict: Option<Verdict<S::Action>>,
+    /// The steps that lead to the state `stuck`, once they are fetched.
     to_stuck: Option<Vec<S::Action>>,
 }
 
@@ -74,6 +83,7 @@ struct PendingPath<K> {
     to: PathEnd,
 }
 
+/// The kind of state at which a path ends.
 enum PathEnd {
     /// A violation of this invariant, or the target state if there is no invariant.
     Violation(Option<Invariant>),
@@ -157,8 +167,8 @@ impl<S: Space> Coordinator<S> {
     }
 
     /// Starts fetching the path to a violation and returns `true`, if a worker reports one. `in_received` selects
-    /// violations in inserted states rather than by this round's steps. The lowest key wins, so that the order of the
-    /// workers does not matter.
+    /// violations in inserted states rather than by this round's steps. The lowest packed state wins, so that the order
+    /// of the workers does not matter.
     fn fetch_violation(&mut self, statuses: &[Status<S::Key>], in_received: bool) -> bool {
         let statuses = statuses
             .iter()

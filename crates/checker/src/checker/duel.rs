@@ -22,8 +22,8 @@
 //! # The search
 //!
 //! A counterexample is a *lasso*: a path from the initial state (the *stem*), followed by a cycle in which nothing is
-//! chosen. The cycle must be *fair*: each proposer takes a step in it, or is unable to in one of its states. Otherwise
-//! the counterexample could simply starve a proposer.
+//! chosen. The cycle must be *fair*: each proposer takes a step in it, or has no possible step in at least one of the
+//! cycle's states. Otherwise the counterexample could simply starve a proposer.
 //!
 //! 1. Build the whole state graph, breadth-first.
 //! 2. Discard the states in which a value is chosen. Then repeatedly discard those without a remaining predecessor or
@@ -34,7 +34,7 @@
 //! # Not modeled
 //!
 //! A request and its reply are one atomic step, so no message is in flight, lost or duplicated. There are no crashes,
-//! timers or mutations, and safety is not checked.
+//! timers or deliberately broken rules, and safety is not checked.
 
 use std::collections::{HashMap, VecDeque};
 
@@ -140,6 +140,7 @@ struct Proposer {
     /// The ballot and value of the highest vote that a promise has reported.
     reported: (u8, u8),
     voted_by: u8,
+    /// Whether it has ever started a ballot. This is recorded only under [`Patience::OneLeader`], which needs it.
     has_tried: bool,
 }
 
@@ -166,6 +167,7 @@ impl State {
     /// Renumbers the ballots by rank, which preserves their order.
     fn ranked(mut self) -> Self {
         let mut known: Vec<u8> = self.ballots().map(|ballot| *ballot).collect();
+        // 0 means no ballot, and must keep rank 0.
         known.push(0);
         known.sort_unstable();
         known.dedup();
@@ -175,6 +177,7 @@ impl State {
         self
     }
 
+    /// Returns whether a value is chosen.
     fn is_done(&self) -> bool {
         self.proposers.iter().any(|its| its.phase == Phase::Done)
     }
@@ -264,6 +267,7 @@ impl Rules {
         if me.voted_by & bit != 0 {
             return None;
         }
+        // Adopt the reported value, or use the proposer's own if no vote was reported.
         let value = match me.reported {
             (0, _) => proposer as u8 + 1,
             (_, value) => value,
@@ -408,6 +412,7 @@ pub fn duel(acceptors: u32, patience: Patience) -> Duel {
     // The states are in breadth-first order, so shorter stems come first.
     for state in (0..graph.states.len()).filter(|&state| cycle_candidates[state]) {
         let stem = graph.depths[state] - 1;
+        // The longest cycle that would still make this lasso shorter than the best so far.
         let most = match &shortest {
             Some((known, cycle)) => {
                 (graph.depths[*known] - 1 + cycle.len()).saturating_sub(stem + 1)

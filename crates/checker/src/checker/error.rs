@@ -1,4 +1,7 @@
 //! The reasons why a model cannot be checked, and their messages.
+//!
+//! A *scenario* is a file that describes a simulated cluster, from which a model can be derived. A *broken rule* is a
+//! deliberate bug that can be switched on, to show why the rule is needed.
 
 use std::fmt;
 
@@ -19,7 +22,7 @@ pub enum ModelError {
         /// The maximum. The minimum is 1.
         most: u32,
     },
-    /// A state does not fit the widest key.
+    /// A state needs more bits than the widest integer that the search packs states into.
     TooWide {
         /// The number of bits that a state needs.
         bits: u32,
@@ -45,7 +48,8 @@ pub enum ModelError {
     NoSuchRule(NoSuchRule),
     /// `forgets` limits how often acceptors lose their storage, but no storage rule is broken.
     NobodyForgets,
-    /// Quorums, or another setting, that the model cannot represent.
+    /// Quorums, or another setting, that the model cannot represent. The lease and reconfiguration models report their
+    /// invalid settings this way too.
     Quorums {
         /// The command-line option, or the field of the scenario file.
         field: &'static str,
@@ -62,7 +66,8 @@ pub enum ModelError {
         /// The unknown name.
         name: String,
     },
-    /// `decides` is checked in terminal states, but a broken rule lets a run loop forever without reaching one.
+    /// The liveness property `decides` is checked in terminal states, which have no further step. But a broken rule
+    /// lets a run loop forever without reaching one.
     NeverRests {
         /// The name of that rule.
         mutation: &'static str,

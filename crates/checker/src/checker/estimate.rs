@@ -7,7 +7,8 @@ const MIN_LEVELS: usize = 9;
 /// Estimates the number of states in all future levels, given the sizes of the known levels.
 ///
 /// Level sizes rise and then fall, and their logarithms are close to a parabola. This extrapolates the parabola from
-/// the last six levels. Halfway through a search, the total is usually right within a factor of two.
+/// the last six levels. It is only a heuristic: in the test below, the total is right within a factor of two from
+/// halfway on.
 pub(super) fn remaining_states(levels: &[u64]) -> Option<u64> {
     if levels.len() < MIN_LEVELS {
         return None;
@@ -17,12 +18,14 @@ pub(super) fn remaining_states(levels: &[u64]) -> Option<u64> {
         .map(|&size| (size.max(1) as f64).ln())
         .collect();
     let (first, last) = (logs[1] - logs[0], logs[5] - logs[4]);
+    // The change of the slope per level. `first` and `last` are slopes, four levels apart.
     let bend = (last - first) / 4.0;
     // There is nothing to extrapolate until the growth starts to slow down.
     if bend > -0.02 {
         return None;
     }
     let (mut slope, mut size, mut rest) = (last + bend, logs[5] + last + bend, 0.0);
+    // `size` is a logarithm, so this adds levels until one would have at most one state.
     while size > 0.0 {
         rest += size.exp();
         slope += bend;

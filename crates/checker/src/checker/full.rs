@@ -2,7 +2,8 @@
 //! every invariant.
 //!
 //! A state stores all variables of Lamport's specification: each acceptor's `maxBal`, `maxVBal` and `maxVal`, and the
-//! set of sent messages with their contents. From the lowest bit up, the key holds:
+//! set of sent messages with their contents. They are packed into one integer, the *key*. From the lowest bit up, it
+//! holds:
 //!
 //! 1. One *block* per acceptor: its promise, its last vote, the promises and votes that it has sent in each ballot, and
 //!    how often it has lost its storage.
@@ -11,6 +12,8 @@
 //!
 //! A promise carries a *report*: the acceptor's last vote, if any. The acceptors' steps come from a table that is built
 //! by calling the simulator's own [`Acceptor`]. See `messages` for the smaller, faster encoding.
+//!
+//! *Symmetry reduction* treats states that differ only in the names of acceptors or values as one *canonical* state.
 
 mod invariants;
 mod moves;
@@ -35,24 +38,29 @@ use numbers::{ballot, index, report, vote};
 /// The state space of a [`Model`] in the full encoding, with keys of type `K`.
 pub(super) struct Full<K> {
     model: Model,
+    /// The rule by which a proposer picks among the reported votes.
     choice: Choice,
+    /// Each kind of storage loss that a crash can cause.
     crashes: Vec<Amnesia>,
     /// The invariants to check.
     checked: InvariantSet,
     promise_width: u32,
     vote_width: u32,
-    /// For each ballot, two fields of a block: the set of reports that the acceptor has sent in promises, and the set
-    /// of values that it has voted for.
+    /// For each ballot, the field of a block with the set of reports that the acceptor has sent in promises.
     promises: Vec<Field>,
+    /// For each ballot, the field of a block with the set of values that the acceptor has voted for.
     votes: Vec<Field>,
     /// The field that counts the acceptor's storage losses. Its width is 0 unless they are limited.
     forgotten: Field,
+    /// The width of one acceptor's block.
     block: u32,
     /// The groups of interchangeable acceptors: those with the same limit on storage losses.
     acceptor_groups: Vec<Vec<u32>>,
     /// The offset of the `Prepare` bits, which follow the blocks.
     prepared: u32,
+    /// The offset of the `Accept` bits, which follow the `Prepare` bits.
     values: u32,
+    /// All renamings of the values. Empty without symmetry reduction of values.
     permutations: Vec<Vec<u32>>,
     /// The possible moves of an acceptor, indexed by the bits of its promise and last vote.
     moves: Vec<Vec<PackedMove>>,
@@ -61,7 +69,7 @@ pub(super) struct Full<K> {
     key: std::marker::PhantomData<K>,
 }
 
-/// A [`Move`] in terms of a packed state.
+/// A [`Move`] (an acceptor's answer to one message) in terms of a packed state.
 struct PackedMove {
     ballot: u32,
     answer: Answer,
@@ -74,6 +82,7 @@ struct PackedMove {
     broken: InvariantSet,
 }
 
+/// The offset and width of some bits within a block.
 #[derive(Clone, Copy)]
 struct Field {
     at: u32,
@@ -106,6 +115,8 @@ impl<K: Key> Full<K> {
         ];
         let above = above.iter().any(|&mutation| mutations.has(mutation));
         let equal = u32::from(mutations.has(Mutation::AnswersEqualPrepare));
+        // The number of ballots whose votes a promise for `ballot` can report. Each has one report per value, and one
+        // more report stands for no vote.
         let reported = |ballot: u32| if above { ballots } else { ballot + equal };
         let promises: Vec<Field> = (0..ballots)
             .map(|ballot| field(1 + reported(ballot) * values))
@@ -149,6 +160,8 @@ impl<K: Key> Full<K> {
         Ok(full)
     }
 
+    /// Returns the moves of an acceptor whose promise and last vote are packed in `bits`. Unused bit patterns have
+    /// none.
     #[cold]
     fn packed_moves(&self, bits: u32) -> Vec<PackedMove> {
         let Model {
@@ -242,8 +255,8 @@ impl<K: Key> Full<K> {
 
     /// Returns the bit set of an acceptor's reports that the proposer counts toward a ballot.
     fn counted(&self, state: K, acceptor: u32, ballot: u32) -> u64 {
-        // Under `stale-promise`, promises for lower ballots count too. A report has the same number in every ballot, so
-        // the sets can be merged.
+        // Under the broken rule `stale-promise`, one proposer owns all ballots and counts its promises for lower
+        // ballots too. A report has the same number in every ballot, so the sets can be merged.
         let lowest = if self.model.has_one_proposer() {
             0
         } else {
@@ -282,7 +295,8 @@ impl<K: Key> Full<K> {
             return self.most_reported(promised, sets, free);
         }
         let mut allowed = 0;
-        // Bit 0 stands for a promise that reports no vote.
+        // Bit 0 stands for a promise that reports no vote. If a quorum sent only such promises, the proposer may use
+        // its own value.
         if model.may_propose(who(&|set| set == 1)) {
             allowed |= free;
         }
@@ -290,6 +304,7 @@ impl<K: Key> Full<K> {
         while reported != 0 {
             // Take the reported votes one ballot at a time, lowest ballot first.
             let of = vote(reported.trailing_zeros(), values).map_or(0, |vote| index(vote.ballot));
+            // `here` has the report bits of this ballot, and `lower` and `higher` those of the other ballots.
             let first = 1 + of * values;
             let here = ones(values) << first;
             let (lower, higher) = (ones(first) & !1, !ones(first) & !here);
@@ -497,8 +512,8 @@ impl<K: Key> Space for Full<K> {
     type Key = K;
     type Action = Action;
 
-    /// Under a mutation that affects acceptors, a step may send no new message: it may repeat an earlier vote, or be a
-    /// crash.
+    /// Returns whether all paths to a state are equally long. They may not be under a mutation that affects acceptors,
+    /// where a step may send no new message: it may repeat an earlier vote, or be a crash.
     fn is_graded(&self) -> bool {
         self.model.messages_determine_state()
     }

@@ -93,7 +93,7 @@ impl Key for Wide {
     fn field(self, offset: u32, width: u32) -> u64 {
         let (half, within) = ((offset / 128) as usize, offset % 128);
         let low = self.0[half] >> within;
-        // The field may continue in the upper half.
+        // A field has at most 64 bits, so it can continue in the upper half only if it starts above bit 64.
         let high = match within {
             65.. if half == 0 => self.0[1] << (128 - within),
             _ => 0,

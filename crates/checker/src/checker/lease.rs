@@ -24,13 +24,13 @@
 //!
 //! The holder's countdown starts no later than any acceptor's, and the guard makes up for its missed ticks, so it
 //! expires no later than any grant. The rival's majority includes an acceptor from the holder's majority, which
-//! promises only after its grant has expired. Each lease rule in [`ExtensionRule`] that this model reads breaks one
-//! part of this argument.
+//! promises only after its grant has expired. An acceptor that promised earlier does not grant at all. An
+//! [`ExtensionRule`] is a deliberate bug, and each one that this model supports breaks one part of this argument.
 //!
 //! # Not modeled
 //!
-//! There is no replicated log, no renewal of the lease and no symmetry reduction. The model mirrors
-//! `crates/view/src/export/tla/Lease.tla` rather than the simulator's handlers.
+//! There is no replicated log, the lease is never renewed, and states that differ only in the names of acceptors are
+//! not merged. The model mirrors `crates/view/src/export/tla/Lease.tla` rather than the simulator's handlers.
 
 use crate::base::named_enum;
 use crate::protocol::{ExtensionRule, ExtensionRules, InvariantSet};
@@ -173,13 +173,17 @@ pub enum LeaseAction {
     Read,
 }
 
-/// The flags in the lowest bits of a state.
+/// The flag in a state that the holder has requested a lease.
 const ASKED: u64 = 1;
+/// The flag that the rival has acknowledged its write.
 const ACKNOWLEDGED: u64 = 2;
+/// The flag that the holder has answered a stale read.
 const STALE: u64 = 4;
+/// The number of flags, which are the lowest bits of a state.
 const FLAGS: u32 = 3;
 
-/// The bit sets of acceptors in a state, which follow the flags in this order.
+/// The bit sets of acceptors in a state, which follow the flags in this order: those that have promised the rival,
+/// voted for its write, granted the lease, and whose grant has reached the holder.
 #[derive(Clone, Copy)]
 enum Set {
     Promised,
@@ -188,7 +192,7 @@ enum Set {
     Heard,
 }
 
-/// The state space of a [`LeaseModel`], with the offsets of its fields in a key.
+/// The state space of a [`LeaseModel`], with the offsets of its fields in a state, which is packed into a `u64`.
 pub(super) struct Lease {
     model: LeaseModel,
     /// The width of a countdown.
@@ -237,6 +241,7 @@ impl Lease {
         state.put(self.hold, self.width, ticks.into())
     }
 
+    /// Subtracts one from the countdown at the offset `at`, unless it is already 0.
     fn count_down(&self, state: u64, at: u32) -> u64 {
         state - (u64::from(state >> at & ones(self.width) > 0) << at)
     }
@@ -265,6 +270,7 @@ impl Lease {
         if self.is_majority(state, Set::Voted) {
             each(LeaseAction::Acknowledge, state | ACKNOWLEDGED);
         }
+        // The holder runs on acceptor 0, so it knows when that acceptor has promised the rival.
         let still_leads = self.members(state, Set::Promised) & 1 == 0;
         let may_read = self.has_lease(state) || model.breaks(ExtensionRule::ReadsWithoutLease);
         if still_leads && may_read && state & ACKNOWLEDGED != 0 {
@@ -332,7 +338,8 @@ impl Space for Lease {
         }
     }
 
-    // A `LeaseProperty` is not an `Invariant` of the simulator, so `is_wanted` reports its violations instead.
+    // A `LeaseProperty` is not an `Invariant` of the simulator. Its violations are the target of the search instead,
+    // which `is_wanted` detects.
     fn broken(&self, _: u64) -> InvariantSet {
         InvariantSet::default()
     }

@@ -8,11 +8,13 @@
 //! - Its last vote is in the highest ballot in which it voted, for that ballot's value.
 //! - A promise reports the acceptor's highest vote below the promised ballot, because it cannot cast such a vote later.
 //!
-//! The key has one group of bits per ballot, lowest ballot first: whether `Prepare` was sent, the value of the `Accept`
-//! plus one (0 for none), the acceptors that promised, and the acceptors that voted.
+//! A state is packed into one integer, the *key*. It has one group of bits per ballot, lowest ballot first: whether
+//! `Prepare` was sent, the value of the `Accept` plus one (0 for none), the acceptors that promised, and the acceptors
+//! that voted.
 //!
 //! This file restates the rules of Paxos for speed. Tests compare it step by step, over whole state spaces, with the
-//! simulator's handlers and with the encoding in `full`, which covers the mutations that this one cannot.
+//! simulator's handlers and with the encoding in `full`, which covers the mutations (deliberately broken rules and safe
+//! variants) that this one cannot.
 
 use crate::protocol::{Invariant, InvariantSet, Mutation};
 
@@ -36,10 +38,13 @@ pub(super) struct Messages<K> {
     /// For each ballot, the bit set of the values that it may propose if no vote is reported.
     free: Vec<u64>,
     value_width: u32,
+    /// The width of one ballot's group of bits.
     group: u32,
+    /// Bit set of all acceptors.
     all: u64,
     symmetric_acceptors: bool,
     symmetric_values: bool,
+    /// The target of the search, if it looks for a state instead of a violation.
     wanted: Option<Wanted>,
     /// Whether agreement is checked.
     checks_agreement: bool,
@@ -178,11 +183,13 @@ impl<K: Key> Messages<K> {
         let mut left = promised;
         let mut above = 0;
         for lower in (0..ballot).rev() {
-            // `left` has the acceptors that report this ballot, a lower one or no vote.
+            // `left` has the acceptors that report this ballot, a lower one or no vote, and `here` has those that
+            // report this one.
             let here = left & self.votes(state, lower);
             if here == 0 {
                 continue;
             }
+            // The promising acceptors that report no vote that the proposer would prefer to one in this ballot.
             let quorum_of = match self.choice {
                 Choice::Highest => left,
                 Choice::Lowest => promised & !(left & !here & self.voted_below(state, lower)),
@@ -240,7 +247,7 @@ impl<K: Key> Space for Messages<K> {
     type Key = K;
     type Action = Action;
 
-    /// Each step sets bits and none clears any.
+    /// Returns `true`: all paths to a state are equally long, because each step sends one new message.
     fn is_graded(&self) -> bool {
         true
     }

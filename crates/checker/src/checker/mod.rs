@@ -1,8 +1,9 @@
 //! A model checker: it visits every reachable state of a bounded protocol and checks a property in each.
 //!
 //! A simulation runs one schedule of messages, so it can miss a bug that needs a rare ordering. The model checker tries
-//! all schedules. It either shows that the property holds within the bounds, or returns a shortest counterexample. Call
-//! [`check`] to run a search to its end, or [`search`] to drive one in slices.
+//! all schedules within the model's bounds. Unless it reaches a [limit](Limits) first, it either shows that the
+//! property holds within those bounds, or returns a shortest counterexample. Call [`check`] to run a search to its end,
+//! or [`search`] to drive one in slices.
 //!
 //! # The model
 //!
@@ -26,34 +27,36 @@
 //! # State encodings
 //!
 //! A state is packed into a [`Key`] of 64, 128 or 256 bits. Single-decree Paxos has two encodings, and [`search`] picks
-//! the smallest encoding and key that can represent the model:
+//! the smallest encoding and key that can represent the model and its property:
 //!
 //! - The *message encoding* (`messages`) stores only which messages were sent, and derives the acceptors' state from
-//!   them. It is small and fast, but needs acceptors that follow the rules.
+//!   them. It is small and fast, but supports only a few mutations, and no invariant other than agreement.
 //! - The *full encoding* (`full`) stores every variable of the specification and tabulates the simulator's real
-//!   acceptor, so it supports every mutation and invariant.
+//!   acceptor, so it supports every mutation and invariant of single-decree Paxos.
 //!
 //! # Symmetry reduction
 //!
 //! Paxos treats all acceptors alike, and all values. Two states that differ only by a renaming of those have equivalent
 //! successors and violate the same invariants. With [`Symmetry`], the search replaces each state by one *canonical*
 //! representative of its renamings, which shrinks the state space. This is unsound when a name matters, as with
-//! explicit quorum sets; see [`Symmetry::within`].
+//! explicit quorum sets. For a [`Model`], the caller must rule that out with [`Symmetry::within`].
 //!
 //! # What a result means
 //!
 //! [`Verdict::Holds`] means that no schedule within the bounds violates the property. It says nothing about larger
 //! bounds: some bugs need three ballots. [`Vacuous`] explains when a check could not have failed.
 //!
-//! With correct acceptors, every step sends a new message, so every run ends in a *terminal state*, which has no
-//! further step. If nothing is chosen there, the run is stuck forever. The search reports a shortest such run in
-//! [`Outcome::stuck`], in addition to the verdict.
+//! With correct acceptors, every step sends a new message, so a run that keeps taking steps reaches a *terminal state*,
+//! which has no further step. If nothing is chosen there, the run is *stuck*, at least with this number of ballots. The
+//! search reports a shortest such run in [`Outcome::stuck`], in addition to the verdict. A check of liveness also
+//! counts a state as terminal if only processes that are allowed to stop have steps left; see [`Fair`].
 //!
 //! # Other models
 //!
-//! The same search runs on anything that implements the private trait `Space`: the naive protocol without ballots,
-//! Multi-Paxos ([`LogModel`]), leases ([`LeaseModel`]) and reconfiguration ([`ReconfigurationModel`]). Livelock needs
-//! unbounded ballots and a search for cycles, so [`duel()`] has its own search.
+//! The same search runs on anything that implements the private trait `Space`: the naive protocol in which each
+//! acceptor votes only once, Multi-Paxos ([`LogModel`]), leases ([`LeaseModel`]) and reconfiguration
+//! ([`ReconfigurationModel`]). Livelock needs unbounded ballots and a search for cycles, so [`duel()`] has its own
+//! search.
 //!
 //! # Speed and parallel search
 //!
@@ -63,7 +66,7 @@
 //! a share of the table.
 //!
 //! A parallel search divides the states by hash, either among native threads (`threads`) or among browser workers that
-//! share no memory ([`Part`] and [`Lead`]).
+//! share no memory (each a [`Part`], coordinated by a [`Lead`]).
 
 mod action;
 mod bounded;
@@ -133,7 +136,8 @@ pub fn search<M: Bounded>(
     model.search(1, limits)
 }
 
-/// Creates a search on `threads` threads. It finds the same states as [`search`], and equally short counterexamples.
+/// Creates a search on `threads` threads. Unless it stops early, it finds the same states as [`search`]. Its
+/// counterexamples are equally short.
 ///
 /// # Errors
 /// Fails in the same cases as [`search`].

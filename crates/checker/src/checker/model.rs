@@ -1,5 +1,7 @@
 //! The parameters of a single-decree check: the numbers of acceptors, values and ballots, the quorums, the broken
 //! rules, the property and the symmetry reduction.
+//!
+//! A *broken rule* is a deliberate bug that can be switched on, to show why the rule is needed.
 
 use crate::base::Amnesia;
 use crate::protocol::{Invariant, InvariantSet, Mutation, Mutations, ProtocolName};
@@ -38,12 +40,11 @@ pub struct Model {
     pub vote_sets: Sets,
     /// The broken rules and safe variants.
     pub mutations: Mutations,
-    /// The value that each ballot's proposer wants, if ballots belong to proposers. Otherwise
-    /// any ballot may propose any value.
+    /// The value that each ballot's proposer wants to propose. With `None`, any ballot may propose any value.
     pub own_values: Option<Vec<u32>>,
     /// The property to check.
     pub property: Property,
-    /// The symmetry reduction to apply.
+    /// The symmetry reduction to apply. The search does not fully check that it is sound: see [`Symmetry::within`].
     pub symmetry: Symmetry,
     /// How often each acceptor may lose its state if a storage rule is broken. `None` means any number of times.
     pub forgets: Option<Vec<u32>>,
@@ -58,7 +59,8 @@ pub enum Property {
     One(Invariant),
     /// All invariants always hold.
     All,
-    /// A value is eventually chosen if the fair processes keep taking steps ([`Wanted::Rest`]).
+    /// Liveness: a value is eventually chosen if the [*fair*](super::Fair) processes, which are those that are not
+    /// allowed to stop, keep taking steps. The search looks for a state that disproves this ([`Wanted::Rest`]).
     Decides,
     /// No invariant is checked. The search looks for a target state instead ([`Wanted::State`]).
     Reach,
@@ -193,10 +195,11 @@ impl Model {
         }
     }
 
-    /// Checks that all numbers are in range.
+    /// Checks that all numbers are in range, and that `forgets` and `own_values` have the right lengths.
     ///
     /// # Errors
-    /// Reports the first number that is out of range.
+    /// Reports the first invalid field as out of range. For `forgets`, the error has the list's largest entry, even if
+    /// the problem is its length.
     pub fn validate(&self) -> Result<(), ModelError> {
         let ranges = [
             ("acceptors", self.acceptors, ACCEPTOR_LIMIT),
@@ -239,10 +242,11 @@ impl Model {
         Ok(())
     }
 
-    /// Returns whether the sent messages determine each acceptor's promise and last vote, each report, and the value of
-    /// each vote. If so, the message encoding can be used.
+    /// Returns whether the sent messages determine each acceptor's promise and last vote, the vote that each promise
+    /// reports, and the value of each vote. If so, a state need only store which messages were sent: the *message
+    /// encoding*.
     pub(super) fn messages_determine_state(&self) -> bool {
-        // Any other mutation needs the full encoding, which uses the simulator's own acceptor.
+        // Any other mutation needs the *full encoding*, which also stores each acceptor's variables.
         let is_supported = |mutation| {
             matches!(
                 mutation,
@@ -263,10 +267,10 @@ impl Model {
     pub fn free_values(&self, ballot: u32) -> u64 {
         match &self.own_values {
             None => (1 << self.values) - 1,
-            // If ballots are reused, any proposer may propose its value in this one.
+            // If ballots are reused, any proposer may propose its value in this one, because the state does not record
+            // which proposer sent the `Prepare`.
             Some(own_values) if self.mutations.reuses_ballots() => own_values
                 .iter()
-                // The state does not record which proposer sent the `Prepare`.
                 .fold(0, |all, own_value| all | 1 << own_value),
             Some(own_values) => 1 << own_values[ballot as usize],
         }
@@ -316,7 +320,9 @@ impl Model {
         self.promise_sets.has(self.phase1, acceptors) && self.chooses(acceptors)
     }
 
-    /// Returns whether all ballots belong to one proposer, which abandons a ballot when it starts a higher one.
+    /// Returns whether all ballots belong to one proposer, which abandons a ballot when it starts a higher one. The
+    /// model assumes this under [`Mutation::StalePromise`], which matters only if a proposer has older ballots of its
+    /// own.
     #[doc(hidden)]
     pub fn has_one_proposer(&self) -> bool {
         self.mutations.has(Mutation::StalePromise)
@@ -333,7 +339,8 @@ impl Model {
         budgets.is_none_or(|budgets| times < budgets[acceptor as usize])
     }
 
-    /// Returns what a crash may lose, with one entry for each broken storage rule.
+    /// Returns each kind of storage loss that a crash can cause, with one entry for each broken storage rule. The
+    /// search tries each as an optional step, so an acceptor is never forced to lose state.
     pub(super) fn crashes(&self) -> Vec<Amnesia> {
         let mutations = [
             (Mutation::Amnesia, Amnesia::ALL),
@@ -341,7 +348,6 @@ impl Model {
             (Mutation::AmnesiaVote, Amnesia::VOTE),
         ];
         let broken = mutations
-            // A broken storage rule allows a crash to lose state, but does not force it to.
             .iter()
             .filter(|(mutation, _)| self.mutations.has(*mutation));
         broken.map(|(_, lost)| *lost).collect()

@@ -1,5 +1,5 @@
-//! The state space of the naive protocol, which has no ballots: each acceptor votes for the first proposal that it
-//! receives.
+//! The state space of the naive (first-vote) protocol, which has no ballots: each acceptor votes for the first proposal
+//! that it receives.
 //!
 //! A *proposal* is one proposer's request to vote for its value. The acceptors' steps come from the simulator's own
 //! handler in `protocol::naive`. A value is chosen once a quorum has voted for it. With majorities that is safe, but
@@ -18,8 +18,9 @@ use super::wanted::Wanted;
 
 /// The state space of the naive protocol, with keys of type `K`.
 ///
-/// A key has one block per acceptor, followed by one bit per proposal that says whether it was sent. A block has the
-/// bit set of all values that the acceptor ever voted for, its current vote, and its number of storage losses.
+/// A *key* is a packed state. It has one block of bits per acceptor, followed by one bit per proposal that says whether
+/// it was sent. A block has the bit set of all values that the acceptor ever voted for, its current vote, and its
+/// number of storage losses.
 pub(super) struct Naive<K> {
     model: Model,
     /// The value of each proposal.
@@ -30,6 +31,7 @@ pub(super) struct Naive<K> {
     forgotten_width: u32,
     /// The groups of interchangeable acceptors.
     acceptor_groups: Vec<Vec<u32>>,
+    /// Whether a crash can erase an acceptor's vote.
     forgets: bool,
     key: std::marker::PhantomData<K>,
 }
@@ -54,6 +56,7 @@ impl<K: Key> Naive<K> {
         }
     }
 
+    /// Returns the width of one acceptor's block.
     fn block(&self) -> u32 {
         self.model.values + self.vote_width + self.forgotten_width
     }
@@ -112,7 +115,8 @@ impl<K: Key> Space for Naive<K> {
     type Key = K;
     type Action = Action;
 
-    /// Each step sends a new proposal or vote, unless crashes can lose votes.
+    /// Returns whether all paths to a state are equally long. Each step sends a new proposal or vote, unless crashes
+    /// can lose votes.
     fn is_graded(&self) -> bool {
         !self.forgets
     }

@@ -42,6 +42,7 @@ impl ModelNames {
         };
         fill(&mut self.acceptors, "ABCDEFGH", model.acceptors);
         fill(&mut self.proposers, "PQRSTU", model.ballots);
+        // All ballots belong to the first proposer in such a model.
         if model.has_one_proposer()
             && let Some((first, others)) = self.proposers.split_first_mut()
         {

@@ -37,6 +37,7 @@ impl Sets {
             let members = members.filter(|(place, _)| set >> place & 1 == 1);
             members.map(|(_, weight)| weight).sum::<u32>()
         };
+        // A set is minimal if it is too light without any one of its members.
         let is_small = |set: u32| {
             let members = (0..weights.len()).filter(|place| set >> place & 1 == 1);
             members

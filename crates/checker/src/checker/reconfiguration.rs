@@ -10,13 +10,13 @@
 //!
 //! The change is itself a command in the log (Lamport, *Paxos Made Simple*, section 3):
 //!
-//! 1. If the change is decided in slot `s`, the new configuration governs the slots from `s + alpha` on. `alpha` is
-//!    called the *window*.
+//! 1. If the change is *decided* (known to be chosen) in slot `s`, the new configuration governs the slots from `s +
+//!    alpha` on. `alpha` is called the *window*.
 //! 2. A leader uses slot `s` only once all slots up to `s - alpha` are decided, so it knows the configuration of `s`.
 //! 3. Both the promises and the votes for a slot must come from a majority of that slot's configuration.
 //!
 //! By induction over the slots, all leaders use the same configuration for a slot, which makes it an ordinary instance
-//! of Paxos. Each reconfiguration rule in [`ExtensionRule`] breaks one of these three rules.
+//! of Paxos. Each [`ExtensionRule`] that concerns reconfiguration breaks one of these three rules on purpose.
 //!
 //! # The model
 //!
@@ -25,8 +25,8 @@
 //! because each acceptor's promise and votes follow from what it sent. The property is agreement: no slot is decided
 //! twice with different values.
 //!
-//! There is only one possible change, and all leaders see a decision at once. Replicas, no-ops, lost storage and
-//! symmetry reduction are not modeled.
+//! There is only one possible change, and all leaders see a decision at once. Replicas, no-ops and lost storage are not
+//! modeled, and states that differ only in the names of acceptors are not merged.
 
 use crate::protocol::{ExtensionRule, ExtensionRules, Invariant, InvariantSet};
 
@@ -119,6 +119,7 @@ impl ReconfigurationModel {
                 why,
             });
         }
+        // The offset after the last slot's field is the width of a whole state.
         match Reconfiguration::new(self).decided_at(self.slots) {
             bits if bits > u128::BITS => Err(ModelError::TooWide { bits }),
             _ => Ok(()),
@@ -171,9 +172,9 @@ pub struct SlotProposal {
 
 /// The state space of a [`ReconfigurationModel`], with the widths of its fields.
 ///
-/// A key has one block per ballot: whether `Prepare` was sent, the acceptors that have promised, and for each slot the
-/// proposed value plus one and the acceptors that have voted. After the blocks comes each slot's bit set of decided
-/// values.
+/// A state is packed into a `u128`. It has one block of bits per ballot: whether `Prepare` was sent, the acceptors that
+/// have promised, and for each slot the proposed value plus one and the acceptors that have voted. After the blocks
+/// comes each slot's bit set of decided values.
 pub(super) struct Reconfiguration {
     model: ReconfigurationModel,
     acceptors: u32,
@@ -236,13 +237,16 @@ impl Reconfiguration {
         use ExtensionRule::{OldConfigForOneMoreSlot, TakesEffectAtOnce, WindowIgnored};
         let model = &self.model;
         let at_once = model.breaks(TakesEffectAtOnce);
+        // The slots whose decided values determine this slot's configuration.
         let mut deciding = match at_once {
             true => 0..model.slots,
             false => 0..(slot + 1).saturating_sub(model.alpha),
         };
         let is_known = deciding.clone().all(|slot| self.decided(state, slot) != 0);
+        // The change is the value after the ordinary commands, so it is the highest bit.
         let is_changed = deciding.any(|slot| self.decided(state, slot) >> model.commands != 0);
         let never_waits = at_once || model.breaks(WindowIgnored);
+        // Under these broken rules, a leader may still use the old configuration after the change.
         let may_lag = never_waits || slot == model.alpha && model.breaks(OldConfigForOneMoreSlot);
         match (is_known || never_waits, is_changed, may_lag) {
             (false, ..) => &[],
@@ -255,7 +259,8 @@ impl Reconfiguration {
     /// Returns the bit set of the values that the promises of some majority of `among` let a leader propose.
     fn safe_values(&self, state: u128, ballot: u32, slot: u32, among: Configuration) -> u64 {
         let promised = state.field(self.promises_at(ballot), self.acceptors);
-        // The promising acceptors that report no vote above the ballot `earlier`.
+        // Going down the ballots, this has the promising acceptors that report no vote above the ballot `earlier`. If
+        // they are a majority, their highest vote may be adopted, or any value if they report none.
         let mut quiet = promised & self.members(among);
         let mut values = 0;
         for earlier in (0..ballot).rev() {
@@ -274,6 +279,7 @@ impl Reconfiguration {
         }
     }
 
+    /// Generates the `Accept`s that a ballot's leader may send in a slot.
     fn propose(&self, state: u128, ballot: u32, slot: u32, each: &mut Each) {
         let mut usable = self.configurations(state, slot);
         if !usable.is_empty() && self.model.breaks(ExtensionRule::Phase1InOldConfig) {
@@ -295,6 +301,8 @@ impl Reconfiguration {
         }
     }
 
+    /// Generates the step that decides a proposal, if `voters` are a majority of a configuration that the leader may
+    /// use.
     fn decide(&self, state: u128, proposal: SlotProposal, voters: u64, each: &mut Each) {
         let next = state.with(self.decided_at(proposal.slot) + proposal.value, 1);
         if next == state {

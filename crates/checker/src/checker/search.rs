@@ -5,7 +5,7 @@
 //! queue, and each level is a range of it. The search repeats these steps:
 //!
 //! 1. Expand the next [`BATCH`] states of the current level. With symmetry reduction, replace each successor by its
-//!    canonical state.
+//!    *canonical* state, which stands for all that differ from it only in the names of acceptors or values.
 //! 2. Check that all successors would fit in the memory limit, and prefetch their slots in the hash table of visited
 //!    states.
 //! 3. Append the successors that are new, and check the property in each.
@@ -14,8 +14,9 @@
 //! steps because all earlier levels are complete. It then follows the parents back to the initial state, and generates
 //! the steps along that path again to find their actions.
 //!
-//! The search also records the first *stuck* state: one in which nothing is chosen, and no process that must keep
-//! running has a step. That decides liveness in a model whose runs all end; `duel` searches for cycles instead.
+//! A state is *terminal* if no process that must keep running has a step. The search also records the first *stuck*
+//! state: a terminal one in which nothing is chosen. That decides liveness in a model whose runs all end; `duel`
+//! searches for cycles instead.
 
 use crate::protocol::{Invariant, InvariantSet};
 
@@ -98,7 +99,8 @@ pub enum Verdict<A = Action> {
         /// A shortest counterexample, as the steps from the initial state.
         trace: Vec<A>,
     },
-    /// The target of the search, such as [`Model::wanted`](super::Model::wanted), is reachable.
+    /// The target of the search, such as [`Model::wanted`](super::Model::wanted), is reachable. The target can also be
+    /// a counterexample: to liveness, to a single property of Multi-Paxos, or to a property of leases.
     Found {
         /// A shortest sequence of steps from the initial state to the target.
         trace: Vec<A>,
@@ -171,11 +173,15 @@ pub(super) struct Bfs<S: Space> {
     levels: Vec<u64>,
     /// The counts at the start of the current level.
     level: Level,
+    /// The final statistics, if the search has ended early.
     ended: Option<Progress>,
+    /// The most bytes that were in use so far.
     peak: usize,
     /// The index of the first terminal state in which nothing is chosen.
     stuck: Option<usize>,
+    /// The successors of the current batch, each with the index of its parent.
     successors: Vec<(S::Key, u32)>,
+    /// For each of those successors, the slot of the hash table at which probing starts.
     slots: Vec<u32>,
 }
 
@@ -252,8 +258,8 @@ impl<S: Space> Bfs<S> {
             successors: Vec::new(),
             slots: Vec::new(),
         };
-        // The initial state is not inserted in the table: its key, zero, marks an empty slot, and no step leads back to
-        // it.
+        // The initial state is not inserted in the table: it is packed as zero, which marks an empty slot, and no step
+        // leads back to it.
         search.states.push(S::Key::default());
         search.parents.push(0);
         search

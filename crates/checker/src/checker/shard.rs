@@ -2,6 +2,9 @@
 //!
 //! A hash assigns each state to one shard, its *owner*. Only the owner stores the state and generates its successors,
 //! so no data is shared. `threads` and `worker` move the successors between shards.
+//!
+//! A *level* is the set of states at one distance from the initial state. To *expand* a state is to generate its
+//! successors.
 
 use std::mem::take;
 
@@ -11,7 +14,7 @@ use super::search::Violation;
 use super::space::Space;
 use super::visited::Visited;
 
-/// A successor state and the number of its parent.
+/// A successor state and the global number of its parent, which encodes the parent's shard and its index there.
 pub(super) type Successor<K> = (K, u32);
 
 /// The states that one thread or worker owns, with their hash table and their parents' numbers.
@@ -19,16 +22,21 @@ pub(super) struct Shard<K> {
     visited: Visited<K>,
     pub(super) states: ChunkedList<K>,
     pub(super) parents: ChunkedList<u32>,
+    /// The index of the next state to expand.
     pub(super) next: usize,
+    /// The index at which the current level ends.
     pub(super) level_end: usize,
     /// The successors that are waiting to be sent, indexed by owner.
     pub(super) sent: Vec<Vec<Successor<K>>>,
+    /// The lists of successors that other shards have found for this one, and that are not yet inserted.
     pub(super) received: Vec<Vec<Successor<K>>>,
+    /// For each successor in the current batch, the slot of the hash table at which probing starts.
     slots: Vec<u32>,
     pub(super) generated: u64,
     pub(super) violation: Option<Violation<K>>,
-    /// The number of this shard's first terminal state in which nothing is chosen.
+    /// The number of this shard's first *stuck* state: nothing is chosen in it, and it has no step that must be taken.
     pub(super) stuck: Option<u32>,
+    /// Whether the shard has run out of memory or state numbers.
     pub(super) full: bool,
 }
 
@@ -78,7 +86,8 @@ impl<K: Key> Shard<K> {
         lists + self.visited.bytes() + found.sum::<usize>() * size_of::<Successor<K>>()
     }
 
-    /// Starts the next level, and returns whether this shard has any state in it.
+    /// Starts the next level, and returns whether this shard has any state in it. `graded` says that all paths to a
+    /// state are equally long, so the states of earlier levels cannot recur and leave the hash table.
     pub(super) fn next_level(&mut self, graded: bool) -> bool {
         let any = self.level_end < self.states.len();
         self.level_end = self.states.len();

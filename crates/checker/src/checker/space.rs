@@ -12,7 +12,7 @@ pub trait Space: Sync {
     type Action: Copy + Send;
 
     /// Returns whether all paths to a state have the same length, as when every step sends a new message. Only states
-    /// of the same depth can then be equal, so the search can forget earlier levels.
+    /// of the same depth can then be equal, so the search can forget the states at lower depths.
     fn is_graded(&self) -> bool;
 
     /// Calls `each` for every step that changes the state, with its action, its successor, and the checked invariants
@@ -25,11 +25,12 @@ pub trait Space: Sync {
     /// Returns whether a value is chosen in a state.
     fn has_chosen_value(&self, state: Self::Key) -> bool;
 
-    /// Returns whether the target of the search is a terminal state in which nothing is chosen.
+    /// Returns whether the target of the search is a terminal state in which nothing is chosen. See
+    /// [`Space::is_optional`].
     fn wants_terminal_state(&self) -> bool;
 
-    /// Returns whether fairness lets a run end without taking this step. A state is terminal if that is true of all its
-    /// steps.
+    /// Returns whether a run may end without taking this step, because its process is allowed to stop or because it is
+    /// a fault. A state is *terminal* if that is true of all its steps.
     fn is_optional(&self, action: &Self::Action) -> bool;
 
     /// Returns whether a state is the target of the search.

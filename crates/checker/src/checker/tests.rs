@@ -1,5 +1,9 @@
 //! Tests over whole state spaces: the two encodings of single-decree Paxos are the same model, and its steps are those
 //! of the simulator's handlers.
+//!
+//! The *message encoding* of a state stores only which messages were sent, and the *full encoding* also stores each
+//! acceptor's variables. A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it
+//! with a safe variant.
 
 mod encodings;
 mod handlers;

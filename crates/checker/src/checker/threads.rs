@@ -12,8 +12,9 @@
 //! calling thread.
 //!
 //! A *level* is the set of states at one distance from the initial state. No shard starts the next level until all have
-//! finished the current one. So the search finds the same states as a single thread, and equally short counterexamples.
-//! A parent is stored as a number that encodes its shard and its index, so a counterexample can cross shards.
+//! finished the current one. So a complete search finds the same states as a single thread, and counterexamples are
+//! equally short. A parent is stored as a number that encodes its shard and its index, so a counterexample can cross
+//! shards.
 //!
 //! Browsers run the same shards in workers, without shared memory: see `coordinator`.
 
@@ -78,7 +79,7 @@ impl<S: Space> Threads<S> {
         self.shards.iter().map(Shard::bytes).sum()
     }
 
-    /// Runs one round of about `most` states at most, and returns how many states it expanded.
+    /// Runs one round that expands roughly `most` states or fewer, and returns how many it expanded.
     fn round(&mut self, most: usize) -> usize {
         let Self { space, shards, .. } = self;
         let (space, count) = (&*space, shards.len());
@@ -151,8 +152,8 @@ impl<S: Space> Threads<S> {
             .shards
             .iter_mut()
             .filter_map(|shard| shard.violation.take());
-        // All these counterexamples are equally long. Take the lowest key, so that the order of the shards does not
-        // matter.
+        // All these counterexamples are equally long. Take the lowest packed state, so that the order of the shards
+        // does not matter.
         if let Some(violation) = found.min_by_key(|violation| violation.state) {
             self.depth += 1;
             return Some(self.explain(&violation));
@@ -234,7 +235,8 @@ impl<S: Space + Send> Search<S::Action> for Threads<S> {
     }
 
     fn stuck(&self) -> Option<Vec<S::Action>> {
-        // Each shard knows its own first stuck state, and the nearest of all is among those.
+        // A state is *stuck* if nothing is chosen in it and it has no step that must be taken. Each shard knows its own
+        // first one, and the nearest of all is among those.
         let firsts = self.shards.iter().filter_map(|shard| shard.stuck);
         let paths = firsts.map(|first| self.path_to(first as usize));
         let path = paths.min_by_key(|path| (path.len(), path.first().copied()))?;

@@ -2,8 +2,8 @@
 //!
 //! For example, two values cannot be chosen if only one is proposed, a learner that miscounts cannot violate agreement,
 //! and adopting the wrong one of two votes needs three ballots. A property that holds in such a model says nothing
-//! about Paxos. This file has a table of what each broken rule needs to violate each invariant, with the reasons. A
-//! test compares the table with searches of all small models.
+//! about Paxos. This file has a table of what each *broken rule* (a deliberate bug) needs to violate each invariant,
+//! with the reasons. A test compares the table with searches of all small models.
 
 use std::fmt;
 
@@ -148,7 +148,7 @@ impl Model {
     pub fn unsafe_rule(&self) -> Option<Mutation> {
         let is_safety = matches!(self.property, Property::One(_) | Property::All);
         self.mutations.iter().find(|rule| {
-            // Surviving a limited number of amnesia crashes is a meaningful result.
+            // Surviving a limited number of crashes that lose storage is a meaningful result.
             let limited = self.forgets.is_some() && !Mutations::of([*rule]).amnesia().is_none();
             is_safety && threatens_safety(rule) && !limited
         })
@@ -194,8 +194,8 @@ impl Model {
         };
         let adds_up = self.mutations.has(Mutation::LearnerAddsBallots)
             || self.mutations.has(Mutation::OneVoteLearns);
-        // If a rule needs more ballots, that is a more useful reason than having only one. A single reused ballot is
-        // enough, because it can get two values.
+        // If a broken rule needs more ballots, `why_rules_cannot_violate` reports that, which is more useful than
+        // `OneBallot`. A single ballot that can be reused is not too few, because it can get two values.
         let one_ballot = self.ballots == 1
             && !self.mutations.reuses_ballots()
             && self.takes_more_ballots().is_none();
@@ -378,7 +378,8 @@ impl Model {
             ) => return Needs::Nothing,
         };
         match invariant {
-            // Leading ballots that all propose the same value count as one.
+            // A conflict needs two different values, so each ballot that repeats the first ballot's own value adds one
+            // more.
             Agreement | AcceptIsSafe => Needs::Ballots(usual + self.leading_repeats()),
             _ => Needs::Ballots(usual),
         }

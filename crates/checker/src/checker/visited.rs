@@ -1,4 +1,4 @@
-//! The hash set of the states that the search has already visited.
+//! The hash set of the states that the search has already visited. Each is packed into an integer, its *key*.
 
 use super::key::Key;
 
@@ -15,6 +15,7 @@ pub(super) struct Visited<K> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct OutOfMemory;
 
+/// The base-2 logarithm of the initial number of slots.
 const FIRST_BITS: u32 = 10;
 
 impl<K: Key> Visited<K> {

@@ -1,5 +1,7 @@
 //! The targets that a search can look for instead of a violated invariant: a state that satisfies some conditions
 //! (`--reach`), or a terminal state in which nothing is chosen (`--property decides`).
+//!
+//! A state is *terminal* if none of the *fair* processes, which are those that are not allowed to stop, has a step.
 
 use super::action::Action;
 use super::key::each_bit;
@@ -101,8 +103,8 @@ impl Wanted {
         }
     }
 
-    /// Returns whether a state in which this step is possible is not terminal. Without fairness, that is true of every
-    /// step.
+    /// Returns whether a run must continue as long as this step is possible. For [`Wanted::State`], that is true of
+    /// every step.
     pub(super) fn is_required(&self, action: &Action) -> bool {
         match self {
             Wanted::State(_) => true,
@@ -110,8 +112,9 @@ impl Wanted {
         }
     }
 
-    /// Returns whether the acceptors, and whether the values, remain interchangeable. They do not if the target singles
-    /// some out.
+    /// Returns whether the acceptors, and whether the values, remain interchangeable for symmetry reduction. They do
+    /// not if the target singles some out. [`Term::HasVoted`] is not counted as doing so, which is right only if it is
+    /// given for all acceptors.
     pub(super) fn interchangeable(&self) -> (bool, bool) {
         match self {
             Wanted::State(terms) => {

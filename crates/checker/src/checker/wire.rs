@@ -1,5 +1,9 @@
 //! The messages between the coordinator and the workers of a parallel search, and their encoding as sequences of
 //! little-endian integers.
+//!
+//! A *level* is the set of states at one distance from the initial state. To *expand* a state is to generate its
+//! successors. A state's *number* encodes the worker that owns it and its index there, and its *key* is the state
+//! packed into an integer.
 
 use super::key::Key;
 use super::search::Violation;
@@ -16,17 +20,18 @@ pub(super) enum Order {
 
 /// A worker's status after a round.
 pub(super) struct Status<K> {
-    /// The number of states that the worker owns. Of those, `left` are not yet expanded, and `waiting` are the
-    /// unexpanded ones in the current level.
+    /// The number of states that the worker owns.
     pub(super) found: u64,
+    /// The number of its states that are not yet expanded.
     pub(super) left: u64,
+    /// The number of its states in the current level that are not yet expanded.
     pub(super) waiting: u64,
     /// The number of steps that the worker has generated.
     pub(super) generated: u64,
     pub(super) bytes: u64,
     /// Whether the worker has run out of memory or state numbers.
     pub(super) full: bool,
-    /// The number of the worker's first terminal state in which nothing is chosen.
+    /// The number of the worker's first *stuck* state: nothing is chosen in it, and it has no step that must be taken.
     pub(super) stuck: Option<u64>,
     /// The violation or target state that the worker found.
     pub(super) violation: Option<Violation<K>>,
@@ -36,6 +41,7 @@ pub(super) struct Status<K> {
 
 impl Order {
     pub(super) fn write(&self) -> Vec<u8> {
+        // The first number is a tag: 0 to expand, 1 to expand after starting the next level, and 2 to fetch.
         let (what, number) = match *self {
             Order::Expand { next_level, states } => (u64::from(next_level), states),
             Order::Fetch { number } => (2, number),

@@ -2,6 +2,9 @@
 //!
 //! A worker owns the states whose hash maps to it, and exchanges successors with the other workers as bytes. The module
 //! `coordinator` describes the rounds.
+//!
+//! In the public API, a worker is a [`Part`] and the coordinator is a [`Lead`](super::Lead). A *level* is the set of
+//! states at one distance from the initial state. To *expand* a state is to generate its successors.
 
 use std::mem::take;
 
@@ -26,6 +29,7 @@ pub(super) struct Worker<S: Space> {
     space: S,
     shard: Shard<S::Key>,
     me: usize,
+    /// The most bytes that the shard may use.
     limit: usize,
     /// The successors that this worker owns itself, which need not be serialized.
     own: Vec<Successor<S::Key>>,
@@ -36,6 +40,7 @@ pub(super) struct Worker<S: Space> {
 struct SentCache<K>(Vec<K>);
 
 impl<K: Key> SentCache<K> {
+    /// Adds a state to the cache, and returns whether it was not already there.
     fn is_new(&mut self, state: K) -> bool {
         // Index by middle bits of the hash: the owner's table uses the high bits, and the choice of owner the low ones.
         let slot = (state.hash() >> 24) as usize & (self.0.len() - 1);
@@ -63,6 +68,8 @@ impl<S: Space> Worker<S> {
         }
     }
 
+    /// Inserts the received successors, starts the next level if `next_level` is set, and expands up to `states`
+    /// states.
     fn expand(&mut self, next_level: bool, states: u64, received: &[Vec<u8>]) -> Status<S::Key> {
         let Self {
             space,
@@ -78,6 +85,7 @@ impl<S: Space> Worker<S> {
         shard.received.clear();
         let found = shard.states.len() as u64;
         if next_level {
+            // If all paths to a state are equally long (`is_graded`), the shard can forget the earlier levels.
             shard.next_level(space.is_graded());
         }
         // After a violation in an inserted state, expanding further could only find longer counterexamples.
@@ -100,8 +108,8 @@ impl<S: Space> Worker<S> {
         }
     }
 
-    /// Serializes the parent's number and the key of the state with this number. Returns no bytes unless this worker
-    /// owns the state.
+    /// Serializes the parent's number and the packed form of the state with this number, which encodes its owner and
+    /// its index there. Returns no bytes unless this worker owns the state.
     fn fetch(&self, number: u64) -> Vec<u8> {
         let parts = self.shard.sent.len();
         let (owner, index) = (number as usize % parts, number as usize / parts);

@@ -1,4 +1,7 @@
 //! Evaluates the invariants of Paxos in the full state encoding. Some are conditions on a state, and others on a step.
+//!
+//! The *full encoding* packs every variable of single-decree Paxos into one integer, with one *block* of bits per
+//! acceptor. A *broken rule* is a deliberate bug that can be switched on, to show why the rule is needed.
 
 use crate::base::Vote;
 use crate::protocol::{Invariant, InvariantSet, Mutation};
@@ -23,6 +26,7 @@ impl<K: Key> Full<K> {
             }))
     }
 
+    /// Returns a set with just `invariant` if it is checked and `holds` returns `false`, or else the empty set.
     pub(super) fn unless(
         &self,
         invariant: Invariant,
@@ -56,6 +60,7 @@ impl<K: Key> Full<K> {
         let shared = self.mutations().reuses_ballots();
         for ballot in (0..self.model.ballots).filter(|&ballot| ballot != at) {
             let sent = self.proposed(state, ballot);
+            // A higher ballot matters only if it has already sent another value, and this `Accept` can still be chosen.
             if ballot > at {
                 if sent & others != 0 && self.could_choose(state, at, value) {
                     return false;
@@ -94,11 +99,13 @@ impl<K: Key> Full<K> {
         self.model.chooses(could)
     }
 
+    /// Returns whether all votes in a ballot are for the same value.
     pub(super) fn one_value(&self, state: K, ballot: u32) -> bool {
         let mut voted = 0;
         for acceptor in 0..self.model.acceptors {
             voted |= self.votes(state, acceptor, ballot);
         }
+        // At most one bit is set.
         voted & voted.wrapping_sub(1) == 0
     }
 

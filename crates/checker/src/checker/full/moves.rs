@@ -1,5 +1,5 @@
-//! Tabulates how the simulator's real acceptor answers each message in each of its states. The full state encoding
-//! builds this table once, before the search starts.
+//! Tabulates how the simulator's real acceptor answers each message in each of its states. The full state encoding,
+//! which stores each acceptor's variables, builds this table once, before the search starts.
 
 use crate::base::{Value, Vote};
 use crate::checker::model::Model;
@@ -24,7 +24,8 @@ pub(super) enum Answer {
     Vote(u32),
 }
 
-/// Returns the moves of an acceptor with this encoded promise and last vote (0 for none), ordered by ballot.
+/// Returns the moves of an acceptor, ordered by ballot. `promised` is its promised ballot plus one, and `voted` is its
+/// last vote as `numbers::report` encodes it. Both are 0 for none.
 #[cold]
 pub(super) fn moves(model: &Model, promised: u32, voted: u32) -> Vec<Move> {
     let before = Acceptor::stored(

@@ -1,5 +1,9 @@
 //! Converts ballots and votes to and from their numbers in the full state encoding, and lists the groups of acceptors
 //! and permutations of values that symmetry reduction uses.
+//!
+//! The *full encoding* packs every variable of single-decree Paxos into one integer, with one *block* of bits per
+//! acceptor. *Symmetry reduction* treats states that differ only in the names of acceptors or values as one *canonical*
+//! state.
 
 use crate::base::{Ballot, ProcessId, Round, Value, Vote};
 use crate::checker::model::Model;
@@ -9,6 +13,7 @@ pub(super) fn report(vote: Option<Vote>, values: u32) -> u32 {
     vote.map_or(0, |vote| 1 + index(vote.ballot) * values + vote.value.0)
 }
 
+/// Decodes the result of [`report`].
 pub(super) fn vote(report: u32, values: u32) -> Option<Vote> {
     let number = report.checked_sub(1)?;
     Some(Vote {
@@ -17,6 +22,7 @@ pub(super) fn vote(report: u32, values: u32) -> Option<Vote> {
     })
 }
 
+/// Returns the simulator's ballot for a ballot of the model, which is numbered from 0.
 pub(super) fn ballot(index: u32) -> Ballot {
     Ballot {
         // The model only compares ballots. Giving them all the same proposer orders them by round.
@@ -25,6 +31,7 @@ pub(super) fn ballot(index: u32) -> Ballot {
     }
 }
 
+/// Returns the model's number for a result of [`ballot`].
 pub(super) fn index(ballot: Ballot) -> u32 {
     ballot.round.0 - 1
 }

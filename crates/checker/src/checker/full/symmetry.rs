@@ -1,5 +1,8 @@
 //! Symmetry reduction for the full state encoding: renames values and sorts acceptors, so that states that differ only
 //! in those names map to one canonical state.
+//!
+//! The *full encoding* packs every variable of single-decree Paxos into one integer, with one *block* of bits per
+//! acceptor. A *report* is the vote that a promise carries.
 
 use crate::base::{Value, Vote};
 
@@ -50,6 +53,7 @@ impl<K: Key> Full<K> {
         groups.fold(state, |state, group| self.sorted_among(state, group))
     }
 
+    /// Returns the state with the blocks of these acceptors in ascending order.
     fn sorted_among(&self, state: K, group: &[u32]) -> K {
         // A block may be longer than the 64 bits that a field can have, so copy it word by word.
         let words = self.block.div_ceil(64);

@@ -1,5 +1,8 @@
 //! The acceptors' steps in the Multi-Paxos model: promises, votes and crashes that lose storage. `tests` compares every
 //! step with the simulator's acceptor.
+//!
+//! A state is packed into one integer, the `key`, and `state` has its messages unpacked. Under some *mutations*
+//! (deliberately broken rules or safe variants), the key also has a *block* of bits with each acceptor's [`Disk`].
 
 use crate::protocol::multi::Mutation;
 
@@ -19,12 +22,14 @@ impl<K: Key> Log<K> {
         let is_strict = self.has(Mutation::StrictAccept);
         for (acceptor, promise) in (0..self.model.acceptors).zip(state.promises()) {
             let promise = u32::from(promise);
+            // `promise` counts from 1 and `ballot` from 0, so these are the ballots above the promise.
             for ballot in promise..self.model.ballots {
                 if state.prepared >> ballot & 1 == 1 {
                     let next = key.with(self.layout.promised(ballot) + acceptor, 1);
                     each(LogAction::Phase1b { acceptor, ballot }, next);
                 }
             }
+            // An acceptor may vote from the promised ballot up, or only in that ballot under `StrictAccept`.
             let end = if is_strict {
                 promise
             } else {
@@ -104,7 +109,8 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// Returns an acceptor's state after a `Prepare`, or `None` if it does not promise.
+    /// Returns an acceptor's state after a `Prepare`, or `None` if it does not promise. `ballot` counts from 0, but a
+    /// [`Disk`] counts ballots from 1.
     fn promise(&self, mut disk: Disk, ballot: u32) -> Option<Disk> {
         let number = ballot as u8 + 1;
         let answers = number > disk.promise

@@ -1,5 +1,5 @@
-//! Stores one acceptor's state in a packed Multi-Paxos state, for the mutations under which it does not follow from the
-//! sent messages.
+//! Stores one acceptor's state in a packed Multi-Paxos state, for the mutations (deliberately broken rules or safe
+//! variants) under which it does not follow from the sent messages.
 //!
 //! A correct acceptor's promise is the highest ballot that it took part in, and each of its promises reports its
 //! earlier votes. Votes below the promise, lost storage (amnesia) and most safe variants break that. Each acceptor then
@@ -59,6 +59,7 @@ impl Block {
         );
         let repeats = lost.promise || equal || lower;
         let keeps_highest = has(Mutation::KeepsHighestVote);
+        // Whether an acceptor can vote below its promise.
         let is_late = has(Mutation::AcceptIgnoresPromise) || has(Mutation::PromiseForFirstSlotOnly);
         if !(repeats || lost.vote || keeps_highest || is_late) {
             return None;
@@ -71,11 +72,13 @@ impl Block {
         let count = most.map_or(0, |most| bits_for(most + 1));
         let mut width = (1 + model.slots) * ballot + count;
         let reports = (0..model.ballots).map(|of| {
+            // A digit is 0 for no vote, or one of the ballots that a promise for `of` can report.
             let base = 1 + if lower || keeps_highest {
                 model.ballots
             } else {
                 of + u32::from(equal)
             };
+            // The number of possible reports. If the previous promise matters, it is one more digit.
             let possible = base.pow(model.slots + u32::from(reports_promise));
             let at = width;
             width += if repeats {
@@ -105,6 +108,7 @@ impl Block {
         self.reports.iter().all(|reports| reports.width <= 64)
     }
 
+    /// Reads an acceptor's state from its block, which starts at the offset `at` of a packed state.
     pub(super) fn read<K: Key>(&self, key: K, at: u32) -> Disk {
         let field = |place: u32| key.field(at + place * self.ballot, self.ballot) as u8;
         let mut disk = Disk {
@@ -117,6 +121,7 @@ impl Block {
         disk
     }
 
+    /// Stores an acceptor's state in its block, which starts at the offset `at`.
     pub(super) fn write<K: Key>(&self, key: K, at: u32, disk: &Disk) -> K {
         let votes = disk.votes[..self.slots as usize].iter().rev();
         let bits = votes

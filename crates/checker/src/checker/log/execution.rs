@@ -1,5 +1,8 @@
 //! Replicas and clients in the Multi-Paxos model: executing chosen commands, answering clients, and the properties
 //! about both. This mirrors `tests/tla/MultiPaxosExec.tla`.
+//!
+//! A state is packed into one integer, the `key`. Values are numbered from 1, with the no-op after the commands, and
+//! `bit(v)` is the bit set that contains only value `v`. Replica `n` also leads ballot `n`.
 
 use crate::protocol::multi::{Mutation, Property};
 
@@ -22,6 +25,7 @@ impl Executed {
 }
 
 impl<K: Key> Log<K> {
+    /// Unpacks the entries that a replica has executed.
     fn executed(&self, key: K, replica: u32) -> Executed {
         let mut executed = Executed::default();
         for place in 0..self.model.slots {
@@ -106,6 +110,7 @@ impl<K: Key> Log<K> {
         executed: &Executed,
         each: &mut dyn FnMut(LogAction, K),
     ) {
+        // The leader may read once a quorum has promised that reports no vote beyond the slots that it has executed.
         let has_caught_up = |acceptor: &u32| {
             let disk = state.disk_before(*acceptor, ballot as usize, self.model.slots as usize);
             self.model.reads_before_recovery
@@ -138,6 +143,7 @@ impl<K: Key> Log<K> {
         for slot in 0..self.model.slots {
             let value = state.sent[ballot as usize][slot as usize];
             let votes = state.voted[ballot as usize][slot as usize];
+            // Skip an empty slot, a no-op, and a command that was already answered.
             if bit(value) & self.commands & !answered == 0 {
                 continue;
             }
@@ -186,7 +192,7 @@ impl<K: Key> Log<K> {
                 logs.iter()
                     .any(|one| logs.iter().any(|other| differ(one, other)))
             }
-            // With client sessions, a replica skips a command that it has already executed.
+            // Unless the broken rule `NoSessions` is on, a replica skips a command that it has already executed.
             Property::ExactlyOnce => {
                 self.has(Mutation::NoSessions)
                     && logs.any(|log| {
@@ -202,6 +208,7 @@ impl<K: Key> Log<K> {
                 let mut answered = each_bit(self.answered(key).into());
                 answered.any(|command| !chosen_below(command as u8 + 1, MAX_SIZE))
             }
+            // Command 2 is issued only after command 1 was answered, so command 1 must be chosen in a lower slot.
             Property::RealTimeOrder => {
                 let mut chosen = self.chosen(state).enumerate();
                 chosen.any(|(slot, chosen)| chosen & bit(2) != 0 && !chosen_below(1, slot))

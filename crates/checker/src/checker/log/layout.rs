@@ -1,4 +1,4 @@
-//! The position of each variable in a packed Multi-Paxos state.
+//! The position of each variable in a Multi-Paxos state, which is packed into one integer, its *key*.
 
 use crate::protocol::multi::{Mutation, Property};
 
@@ -16,8 +16,8 @@ pub(super) struct Layout {
     pub(super) value: u32,
     /// The offset of the masks of acceptors that have promised, one per ballot.
     promised: u32,
-    /// The offset of the masks of the quorum whose promises the leader uses, one per ballot. `None` if leaders are not
-    /// tied to one quorum.
+    /// The offset of the masks of each leader's *view*, which is the one quorum whose promises it uses for all slots.
+    /// There is one mask per ballot, or `None` if leaders are not tied to one quorum.
     view: Option<u32>,
     /// The offset of the masks of acceptors that have voted, one per ballot and slot.
     voted: u32,
@@ -25,7 +25,7 @@ pub(super) struct Layout {
     sent: u32,
     /// The offset of the bit set of the ballots whose `Prepare` was sent.
     pub(super) prepared: u32,
-    /// The offset of the acceptors' blocks.
+    /// The offset of the acceptors' blocks, which store their promises and votes. See `block`.
     blocks: u32,
     /// The layout of each acceptor's state, unless that follows from the messages.
     pub(super) block: Option<Block>,
@@ -37,6 +37,7 @@ pub(super) struct Layout {
     pub(super) answered: u32,
     /// The offset of the flag that a read has missed an answered command. It exists only if that is checked.
     pub(super) stale: u32,
+    /// The total width of a key.
     pub(super) bits: u32,
 }
 
@@ -49,6 +50,7 @@ impl Layout {
             commands,
             ..
         } = *model;
+        // A value is a command, the no-op, or none.
         let value = bits_for(commands + 2);
         let mut bits = 0;
         let mut next = |width: u32| {

@@ -1,5 +1,8 @@
 //! Computes which values a leader of the Multi-Paxos model may propose in each slot, given the promises for its ballot.
-//! This mirrors the rules of `tests/tla/MultiPaxos.tla`, including the broken ones.
+//! This mirrors the rules of `tests/tla/MultiPaxos.tla`, including those that can be broken on purpose.
+//!
+//! A leader's *view* is the one quorum whose promises it uses for all slots; only the default [`Style`] has views.
+//! Values are numbered from 1, with the no-op after the commands. Sets of values and of acceptors are bit sets.
 
 use crate::protocol::multi::{Mutation, Style};
 
@@ -40,6 +43,8 @@ impl<K: Key> Log<K> {
         if sent[..slots].iter().all(|sent| *sent != 0) {
             return;
         }
+        // Under this broken rule, every leader after the first ignores promises, and may propose anything in an unused
+        // slot.
         if self.has(Mutation::NoPhase1) && ballot > 0 {
             if state.prepared >> ballot & 1 == 1 {
                 let free = (0..slots).filter(|&slot| sent[slot] == 0);
@@ -127,8 +132,8 @@ impl<K: Key> Log<K> {
         report
     }
 
-    /// Returns the bit set of the values that a leader may pick for an unconstrained slot. In the contested slot, its
-    /// own command is the only command.
+    /// Returns the bit set of the values that a leader may pick for an unconstrained slot. That is any value, except in
+    /// the *contested* slot, where each leader has a command of its own and may pick only that or the no-op.
     fn own(&self, ballot: usize, slot: usize) -> u8 {
         match self.contested_slot == Some(slot as u32) {
             true => self.own_command(ballot) | !self.commands,
@@ -201,6 +206,7 @@ impl<K: Key> Log<K> {
         if self.model.style == Style::Free {
             return self.values;
         }
+        // A gap gets the no-op, unless a rule is broken.
         if slot < constraints.top {
             return if self.has(Mutation::GapGetsCommand) {
                 self.commands
@@ -215,10 +221,12 @@ impl<K: Key> Log<K> {
                 && below < constraints.top
                 && constraints.best[below] == 0
         };
+        // New commands are proposed in slot order, so every lower slot needs its proposal first.
         if (0..slot).any(|below| sent[below] == 0 && !left_open(below)) {
             return 0;
         }
-        // Without client sessions, the leader cannot tell a retried command from a new one.
+        // A leader proposes each command once. Under the broken rule `NoSessions`, it cannot tell a retried command
+        // from a new one.
         let once = match self.has(Mutation::NoSessions) {
             true => 0,
             false => sent.iter().fold(0, |all, sent| all | bit(*sent)),

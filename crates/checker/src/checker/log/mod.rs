@@ -9,14 +9,14 @@
 //!    (accepted proposal) in each slot.
 //! 2. With a quorum of promises, the leader sends one `Accept` per slot. In a slot with reported votes, it must propose
 //!    the value of the highest one. It fills the gaps below those slots with a *no-op*, and proposes new commands above
-//!    them. In style `free`, it may instead propose any command in any
-//!    slot without a reported vote.
-//! 3. An acceptor votes unless it has promised a higher ballot. A value is *chosen* in a slot once a quorum has voted
-//!    for it there in one ballot.
+//!    them. In the loosest [`Style`], `free`, it may instead propose any command in any slot without a reported vote.
+//! 3. An acceptor votes unless it has promised a higher ballot, and raises its promise to the vote's ballot. A value is
+//!    *chosen* in a slot once a quorum has voted for it there in one ballot.
 //! 4. Replicas execute the chosen values in slot order. A leader answers the client after executing its command.
 //!
 //! Each slot is safe for the same reason as single-decree Paxos: a later leader's quorum of promises intersects any
-//! quorum that chose a value, so that leader proposes the value again.
+//! quorum that chose a value. By induction over the ballots, the highest vote that it hears of is for that value, so it
+//! proposes the value again.
 //!
 //! # The model
 //!
@@ -25,9 +25,10 @@
 //! possible steps follow from the promises that were sent to it. In the default style, it also remembers its *view*:
 //! the one quorum whose promises it uses for all slots.
 //!
-//! A key stores the sent messages (see `layout`). The state of a correct acceptor follows from them. Under mutations
-//! (broken rules or safe variants) for which it does not, `block` stores that state as well. Symmetry reduction sorts
-//! the acceptors and renumbers the commands.
+//! A state is packed into one integer, its *key*, which stores the sent messages (see `layout`). The state of a correct
+//! acceptor follows from them. Under mutations (broken rules or safe variants) for which it does not, `block` stores
+//! that state as well. Symmetry reduction merges states that differ only in names, by sorting the acceptors and
+//! renumbering the commands.
 //!
 //! In a key, value 0 means none, the commands are numbered from 1, and the no-op follows the last command. In a bit set
 //! of values, value `v` is bit `v - 1`.
@@ -36,7 +37,8 @@
 //!
 //! There are no timers, rejections or catch-up messages: a replica may execute a value as soon as it is chosen. Leases
 //! and reconfiguration have their own models. The steps are written separately for speed, so `tests` compares those of
-//! acceptors and leaders with the simulator's handlers.
+//! acceptors and leaders with the simulator's handlers. Under a few broken rules, the model's leaders may send more
+//! than the simulator's.
 
 mod acceptor;
 mod block;
@@ -146,23 +148,30 @@ pub(super) struct Log<K> {
     layout: Layout,
     /// The sets of acceptors that can elect a leader.
     quorums: Vec<u8>,
-    /// Lookup tables with one bit per set of acceptors: whether the set is a phase-1 quorum, and a phase-2 quorum.
+    /// A lookup table with one bit per set of acceptors: whether the set is a phase-1 quorum.
     elects: u64,
+    /// The same table for phase-2 quorums.
     chooses: u64,
+    /// Each kind of storage loss that a crash can cause.
     crashes: Vec<Amnesia>,
     /// The parts of [`Property::All`] that are checked.
     invariants: Vec<(Property, Invariant)>,
-    /// Which processes must keep taking steps, if the search is for a terminal state.
+    /// The processes that must keep taking steps, if the search is for a terminal state: one in which none of them has
+    /// a step.
     fair: Option<Fair>,
+    /// The slot in which each leader has its own command, if the search needs one.
     contested_slot: Option<u32>,
     /// The groups of acceptors that are interchangeable.
     groups: Vec<Vec<u32>>,
     /// Bit set of all values that a slot can hold: the commands, followed by the no-op unless the style is `free`.
     values: u8,
+    /// Bit set of the commands, without the no-op.
     commands: u8,
     symmetry: Symmetry,
     has_views: bool,
+    /// Whether the state includes replicas and replies.
     executes: bool,
+    /// Whether the second command is issued only after the first was answered.
     is_sequential: bool,
     key: std::marker::PhantomData<K>,
 }
@@ -318,7 +327,8 @@ impl<K: Key> Space for Log<K> {
     type Key = K;
     type Action = LogAction;
 
-    /// Each step adds a message, unless acceptors have explicit state.
+    /// Returns whether all paths to a state are equally long. Each step adds a message, unless acceptors have explicit
+    /// state.
     fn is_graded(&self) -> bool {
         self.layout.block.is_none()
     }
@@ -330,7 +340,8 @@ impl<K: Key> Space for Log<K> {
         self.all_steps(key, std::hint::black_box(each));
     }
 
-    /// Only `all` has to say which invariant failed. For one property, `is_wanted` finds the violation.
+    /// Only the property `all` has to say which invariant failed. The violation of a single property is the target of
+    /// the search instead, which `is_wanted` detects.
     fn broken(&self, key: K) -> InvariantSet {
         if self.invariants.is_empty() {
             return InvariantSet::EMPTY;

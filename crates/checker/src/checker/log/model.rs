@@ -1,5 +1,8 @@
 //! The parameters of a Multi-Paxos check: the numbers of acceptors, commands, slots and ballots, the quorums, the
 //! broken rules and the property.
+//!
+//! A *broken rule* is a deliberate bug that can be switched on, to show why the rule is needed. *Symmetry reduction*
+//! treats states that differ only in the names of acceptors or values as one *canonical* state.
 
 use crate::protocol::multi::{Mutation, Mutations, Property, Style};
 
@@ -44,7 +47,8 @@ pub struct LogModel {
     /// The target of [`Property::Reach`]: pairs of a slot and a condition on it, which must all hold. The value after
     /// the last command is the no-op.
     pub wanted: Vec<(u32, Wanted)>,
-    /// For [`Property::FreshReads`]: whether the leaseholder breaks the rule `reads-before-recovery`.
+    /// For [`Property::FreshReads`]: whether a leader answers reads before it has executed the slots that its promises
+    /// reported. This is the broken rule `reads-before-recovery`.
     pub reads_before_recovery: bool,
 }
 
@@ -59,7 +63,8 @@ impl LogModel {
     /// ```
     pub fn new(acceptors: u32, commands: u32, slots: u32, ballots: u32) -> Self {
         let majority = acceptors / 2 + 1;
-        // The fair leader is that of the last ballot, which no other leader can preempt.
+        // By default, a majority of the acceptors must keep taking steps, and so must the leader of the last ballot,
+        // which no other leader can preempt.
         let last = 1 << (ballots.clamp(1, LOG_LIMIT) - 1);
         Self {
             acceptors,
@@ -176,7 +181,7 @@ impl LogModel {
     pub fn is_sequential(&self) -> bool {
         match self.property {
             Property::RealTimeOrder => true,
-            // The other invariants need two concurrent commands.
+            // The other invariants need two concurrent commands, so a third must be left.
             Property::All => self.commands > 2 && self.slots > 1,
             _ => false,
         }

@@ -1,4 +1,7 @@
 //! Unpacks the sent messages of a Multi-Paxos state into arrays, and derives the state of correct acceptors from them.
+//!
+//! The arrays are indexed by ballots and slots that count from 0. A ballot that is stored as a value counts from 1, and
+//! 0 means none.
 
 use super::super::key::{Key, each_bit};
 use super::block::Disk;
@@ -7,15 +10,15 @@ use super::model::LOG_LIMIT;
 
 pub(super) const MAX_SIZE: usize = LOG_LIMIT as usize;
 
-/// The messages that were sent. Sets of acceptors and of ballots are bit sets.
+/// An unpacked state. It consists only of the messages that were sent. Sets of acceptors and of ballots are bit sets.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct State {
     /// Bit set of the ballots whose `Prepare` was sent.
     pub(super) prepared: u8,
     /// The acceptors that have promised, by ballot.
     pub(super) promised: [u8; MAX_SIZE],
-    /// The quorum whose promises the leader uses, by ballot. It is 0 before the leader's first `Accept`, and in models
-    /// without views.
+    /// Each leader's *view*, by ballot: the one quorum whose promises it uses for all slots. It is 0 before the
+    /// leader's first `Accept`, and always 0 unless [`LogModel::has_views`](super::LogModel::has_views).
     pub(super) view: [u8; MAX_SIZE],
     /// The value sent in `Accept`, by ballot and slot: 0 for none, then the commands, then the no-op.
     pub(super) sent: [[u8; MAX_SIZE]; MAX_SIZE],
@@ -46,7 +49,7 @@ impl State {
         state
     }
 
-    /// Returns the highest ballot in which each acceptor has promised or voted. Ballots are numbered from 1 here, and 0
+    /// Returns, by acceptor, the highest ballot in which it has promised or voted. The ballots count from 1, and 0
     /// means none.
     pub(super) fn promises(&self) -> [u8; MAX_SIZE] {
         let mut promises = [0; MAX_SIZE];
@@ -59,7 +62,8 @@ impl State {
         promises
     }
 
-    /// Returns the durable state of a correct acceptor before it took part in `ballot` or a higher one.
+    /// Returns the durable state of a correct acceptor before it took part in `ballot` or a higher one. `ballot` counts
+    /// from 0, but the ballots in the result count from 1.
     pub(super) fn disk_before(&self, acceptor: u32, ballot: usize, slots: usize) -> Disk {
         let mut disk = Disk::default();
         for (number, (promised, voted)) in

@@ -1,5 +1,8 @@
 //! Symmetry reduction for the Multi-Paxos model: maps states that differ only in the names of acceptors or commands to
 //! one canonical state.
+//!
+//! A state is packed into one integer, the `key`. A *mask* is a field of it with one bit per acceptor, and a *block* is
+//! the stored state of one acceptor, which only some models have.
 
 use super::super::key::Key;
 use super::Log;
@@ -44,6 +47,7 @@ impl<K: Key> Log<K> {
                 continue;
             }
             signatures.sort_unstable();
+            // Write the sorted signatures back. The lowest bit of the first word came from the last mask.
             for (signature, &acceptor) in signatures.iter().zip(group) {
                 for (place, at) in self.layout.masks().rev().enumerate() {
                     key = key.put(at + acceptor, 1, signature[0] >> place & 1);

@@ -1,4 +1,6 @@
 //! Compares the model with the simulator's Multi-Paxos handlers, step by step, over whole state spaces.
+//!
+//! A *rule* here is a mutation: a deliberately broken rule or a safe variant.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
@@ -15,11 +17,14 @@ use super::*;
 #[derive(Clone, Debug, Default, PartialEq)]
 struct World {
     acceptors: Vec<Acceptor>,
+    /// The number of times that each acceptor has lost state.
     crashes: Vec<u32>,
     prepared: Vec<u32>,
     /// The `Accept` messages, each as a ballot, a slot and a command.
     accepts: Vec<(u32, u32, Option<u32>)>,
+    /// The promises, each as an acceptor, a ballot and the reported votes.
     promises: Vec<(u32, u32, Arc<[SlotVote]>)>,
+    /// The votes, each with its acceptor and slot.
     votes: Vec<(u32, u32, Vote)>,
 }
 
@@ -252,7 +257,8 @@ fn compare_leaders(log: &Log<u128>, key: u128, world: &World) {
     }
 }
 
-/// Compares every state of the model with the real handlers, and returns the number of states.
+/// Compares every state of the model with the real handlers, and returns the number of states. Leaders are compared
+/// only if `with_leaders` is true.
 fn compare(model: &LogModel, with_leaders: bool) -> usize {
     let log = Log::<u128>::new(model).unwrap();
     let count = model.acceptors as usize;
@@ -374,6 +380,7 @@ fn every_rule_matches_the_handlers() {
 
 #[test]
 fn every_pair_of_acceptor_rules_matches_the_handlers() {
+    // The acceptor's lines in the pseudocode start with A.
     let rules = Mutation::ALL
         .into_iter()
         .filter(|rule| rule.line().starts_with('A'));

@@ -1,5 +1,7 @@
 //! Detects *vacuous* Multi-Paxos checks, which pass only because they could not have failed: the bounds are too small,
 //! or the broken rules threaten a property that is not checked.
+//!
+//! A *broken rule* is a deliberate bug that can be switched on, to show why the rule is needed.
 
 use crate::protocol::multi::{Mutation, Mutations, Property};
 
@@ -47,8 +49,8 @@ impl LogModel {
         }
     }
 
-    /// Returns a broken rule that cannot cause a violation within these bounds, with the numbers of ballots and slots
-    /// that it needs.
+    /// Returns a broken rule that needs larger bounds to cause a violation, with the numbers of ballots and slots that
+    /// it needs.
     #[cold]
     pub fn takes_more(&self) -> Option<(Mutation, u32, u32)> {
         self.mutations.iter().find_map(|mutation| {
@@ -82,7 +84,7 @@ impl LogModel {
         }
         let threatens =
             |rule: &Mutation| self.breaks(*rule).is_some_and(|(its, ..)| its == property);
-        // Surviving a limited number of amnesia crashes is a meaningful result.
+        // Surviving a limited number of crashes that lose storage is a meaningful result.
         let is_limited =
             |rule: Mutation| self.forgets.is_some() && !Mutations::of([rule]).amnesia().is_none();
         let mut rules = self.mutations.iter().filter(|rule| !is_limited(*rule));

@@ -2,6 +2,10 @@
 //!
 //! Both are traversed together from the initial state. They must have the same steps, their successors must correspond
 //! one to one, and corresponding states must be equal when unpacked.
+//!
+//! The *message encoding* of a state stores only which messages were sent, and the *full encoding* also stores each
+//! acceptor's variables. A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it
+//! with a safe variant.
 
 use std::collections::hash_map::{Entry, HashMap};
 
@@ -42,7 +46,7 @@ fn compare_encodings(model: &Model) -> usize {
             let Some(next_other) = others.remove(&action) else {
                 panic!("{action:?} is only in the message encoding, in {unpacked:?} of {model:?}");
             };
-            // All paths to a state are equally long, which lets the search forget earlier levels.
+            // All paths to a state are equally long, which lets the search forget the states at lower depths.
             let pair = (next_other, sent + 1);
             match known.entry(next) {
                 Entry::Occupied(before) => assert_eq!(*before.get(), pair, "{action:?}"),

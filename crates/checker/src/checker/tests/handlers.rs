@@ -3,9 +3,13 @@
 //! Each acceptor receives each message that was sent. For `Phase2a`, a [`Proposer`] that has started the ballot
 //! receives the promises of each set of acceptors in each order.
 //!
-//! Under a mutation, an acceptor can send several promises in one ballot, and then the two differ. Lamport's `Phase2a`
-//! considers all promises of a quorum's members, but a proposer counts only the first from each. In that case, every
-//! value that the model allows is one that a proposer may send, but a proposer may send others too.
+//! Under a *mutation* (a deliberately broken rule or safe variant), an acceptor can send several promises in one
+//! ballot, and then the model and the simulator differ. Lamport's `Phase2a` considers all promises of a quorum's
+//! members, but a proposer counts only the first from each. In that case, every value that the model allows is one that
+//! a proposer may send, but a proposer may send others too.
+//!
+//! The *message encoding* of a state stores only which messages were sent, and the *full encoding* also stores each
+//! acceptor's variables. A *report* is the number of the vote that a promise carries.
 
 use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
@@ -47,6 +51,7 @@ impl<'a> Handlers<'a> {
     fn steps(&self, unpacked: &Unpacked) -> HashMap<Action, Unpacked> {
         let mut steps = HashMap::new();
         for number in 0..self.model.ballots {
+            // A single proposer that owns all ballots never returns to a lower one.
             let left = self.model.has_one_proposer() && unpacked.prepared >> number != 0;
             if unpacked.prepared >> number & 1 == 0 && !left {
                 let mut next = unpacked.clone();
@@ -204,6 +209,7 @@ impl<'a> Handlers<'a> {
         let promises = &self.counted(unpacked, number);
         let once_each = promises.iter().all(|given| given.count_ones() <= 1);
         let shared = self.model.mutations.reuses_ballots();
+        // A single proposer that owns all ballots sends an `Accept` only in the highest ballot that it has started.
         let left = self.model.has_one_proposer() && unpacked.prepared >> number != 1;
         // A ballot gets only one `Accept`, unless it is reused.
         let sent = match proposed {

@@ -1,7 +1,10 @@
 //! Tests that the model checker and the simulator's invariant monitor detect the same violations at the same steps.
 //!
-//! Each test takes random walks through the full encoding, and reports each step to the monitor as the cluster would.
-//! For each invariant, both must name the same first violating step, or none.
+//! Each test takes random walks through the checker's states in the *full encoding*, which stores every variable. It
+//! reports each step to the monitor as the simulator would. For each invariant, both must name the same first violating
+//! step, or none.
+//!
+//! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
 
 use super::breaking;
 use super::unpacked::{ballot, vote};
@@ -28,7 +31,8 @@ impl FirstViolations {
     }
 }
 
-/// The monitor and its inputs, with a learner that receives every vote immediately.
+/// The monitor and its inputs. Both learners receive every vote immediately: `observer` follows the rules, and
+/// `learner` is subject to the mutations.
 struct Monitored {
     mutations: Mutations,
     monitor: Monitor,
@@ -120,6 +124,7 @@ impl Monitored {
     }
 }
 
+/// Returns the ballots that may still send an `Accept`, which the monitor needs to check a `Phase2a` step.
 fn undecided(space: &Full<Wide>, model: &Model, state: Wide, action: Action) -> Undecided {
     let Action::Phase2a { ballot: at, .. } = action else {
         return Undecided::default();
@@ -190,7 +195,8 @@ fn walk(
     (checker, monitor, path)
 }
 
-/// Compares both on `walks` random walks, and returns for each invariant how many walks violated it.
+/// Compares the checker and the monitor on `walks` random walks, and returns for each invariant how many walks violated
+/// it.
 fn compare(model: &Model, walks: u64) -> [usize; Invariant::ALL.len()] {
     let mut broke = [0; Invariant::ALL.len()];
     for seed in 0..walks {
@@ -203,6 +209,7 @@ fn compare(model: &Model, walks: u64) -> [usize; Invariant::ALL.len()] {
     broke
 }
 
+/// Returns a model with these mutations that checks all invariants.
 fn watched(mutations: &[Mutation], acceptors: u32, values: u32, ballots: u32) -> Model {
     let mut model = breaking(mutations, acceptors, values, ballots);
     model.property = Property::All;

@@ -1,5 +1,8 @@
 //! Tests symmetry reduction: all states that differ only in the names of acceptors and values have the same canonical
 //! state, which is one of them.
+//!
+//! The *message encoding* of a state stores only which messages were sent, and the *full encoding* also stores each
+//! acceptor's variables. In the full encoding, each acceptor has one *block* of bits.
 
 use rand_core::Rng as _;
 use rand_pcg::Pcg32;

@@ -1,5 +1,8 @@
 //! Unpacks the states of both encodings into one readable form, with every variable of Lamport's specification, so that
 //! tests can compare them.
+//!
+//! The *message encoding* of a state stores only which messages were sent, and the *full encoding* also stores each
+//! acceptor's variables.
 
 use crate::base::{Ballot, ProcessId, Round, Value, Vote};
 use crate::checker::Action;
@@ -40,6 +43,7 @@ pub(super) fn report(vote: Option<Vote>, model: &Model) -> u32 {
     })
 }
 
+/// Decodes the result of [`report`].
 pub(super) fn reported(report: u32, model: &Model) -> Option<Vote> {
     let number = report.checked_sub(1)?;
     Some(vote((number / model.values, number % model.values)))
