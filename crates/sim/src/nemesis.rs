@@ -164,8 +164,8 @@ impl Nemesis {
             0..35 => self.proposal(cluster),
             35..47 => {
                 // Half of all crashes are followed by an immediate restart.
-                let moment = self.between(0, 1) == 0;
-                self.restart_next = Some(process).filter(|_| moment);
+                let restarts_at_once = self.between(0, 1) == 0;
+                self.restart_next = Some(process).filter(|_| restarts_at_once);
                 let amnesia = Amnesia::NONE;
                 Command::Crash { process, amnesia }
             }
@@ -329,7 +329,7 @@ impl Nemesis {
         }
         let index = self.between(0, count as u32 - 1) as usize;
         let mut all = cluster.under_way();
-        let chosen = all.nth(index).expect("the index is below the count");
-        Selector::Id(chosen.id)
+        let picked = all.nth(index).expect("the index is below the count");
+        Selector::Id(picked.id)
     }
 }

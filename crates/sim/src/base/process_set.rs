@@ -72,12 +72,12 @@ impl ProcessSet {
     /// Removes a process. Returns `false` if it was not in the set.
     pub fn remove(&mut self, id: ProcessId) -> bool {
         let (index, bit) = Self::place(id);
-        let there = self.contains(id);
+        let was_present = self.contains(id);
         // `word_mut` would grow the set to make room for an absent id.
-        if there {
+        if was_present {
             *self.word_mut(index) &= !bit;
         }
-        there
+        was_present
     }
 
     /// Returns whether the process is in the set.

@@ -32,9 +32,9 @@ impl Quorum {
             Quorum::Size(need) => (members.len(), *need),
             Quorum::Weight { need, weights } => {
                 // Every member counts once, and a listed member adds its weight in excess of 1.
-                let heavy = weights.iter().filter(|(id, _)| members.contains(*id));
-                let more: u16 = heavy.map(|(_, weight)| weight - 1).sum();
-                (members.len() + more, *need)
+                let listed = weights.iter().filter(|(id, _)| members.contains(*id));
+                let extra_weight: u16 = listed.map(|(_, weight)| weight - 1).sum();
+                (members.len() + extra_weight, *need)
             }
             Quorum::Sets(sets) => {
                 let counts = sets.iter().map(|set| {
@@ -78,21 +78,21 @@ impl Quorum {
         if let Quorum::Weight { weights, .. } = self {
             all.sort_by_cached_key(|id| u64::MAX - u64::from(weight(weights, *id)));
         }
-        let mut some = ProcessSet::new();
+        let mut picked = ProcessSet::new();
         for id in all {
-            if self.is_filled_by(&some) {
+            if self.is_filled_by(&picked) {
                 break;
             }
-            some.insert(id);
+            picked.insert(id);
         }
-        self.is_filled_by(&some).then_some(some)
+        self.is_filled_by(&picked).then_some(picked)
     }
 }
 
 /// Returns an acceptor's weight, which is 1 unless it is listed.
 fn weight(weights: &[(ProcessId, u16)], id: ProcessId) -> u16 {
-    let own = weights.iter().find(|(who, _)| *who == id);
-    own.map_or(1, |(_, weight)| *weight)
+    let listed = weights.iter().find(|(who, _)| *who == id);
+    listed.map_or(1, |(_, weight)| *weight)
 }
 
 /// The acceptors of a configuration, and the quorums of both phases.
@@ -318,21 +318,21 @@ impl Quorums {
     ) -> Option<(ProcessSet, ProcessSet)> {
         let (all, need) = promises.count(&self.acceptors);
         // Subset sum: for each total weight, one set of acceptors that has exactly this weight, if any does.
-        let mut weighing: Vec<Option<ProcessSet>> = vec![None; usize::from(all) + 1];
-        weighing[0] = Some(ProcessSet::new());
+        let mut set_by_weight: Vec<Option<ProcessSet>> = vec![None; usize::from(all) + 1];
+        set_by_weight[0] = Some(ProcessSet::new());
         for id in self.acceptors.iter() {
-            let own = promises.count(&[id].into_iter().collect()).0;
+            let its_weight = promises.count(&[id].into_iter().collect()).0;
             // Go from heavy to light, so that this acceptor is not added to a set that already has it.
-            for weight in (own..=all).rev() {
-                if weighing[usize::from(weight)].is_none()
-                    && let Some(mut set) = weighing[usize::from(weight - own)].clone()
+            for weight in (its_weight..=all).rev() {
+                if set_by_weight[usize::from(weight)].is_none()
+                    && let Some(mut set) = set_by_weight[usize::from(weight - its_weight)].clone()
                 {
                     set.insert(id);
-                    weighing[usize::from(weight)] = Some(set);
+                    set_by_weight[usize::from(weight)] = Some(set);
                 }
             }
         }
-        let enough = weighing.into_iter().skip(usize::from(need)).flatten();
+        let enough = set_by_weight.into_iter().skip(usize::from(need)).flatten();
         let mut enough = enough.filter_map(|set| Some((votes.find_within(&others(&set))?, set)));
         enough.next().map(|(votes, promises)| (promises, votes))
     }

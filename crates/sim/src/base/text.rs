@@ -85,9 +85,9 @@ fn is_invisible(c: char) -> bool {
 /// visible non-Latin character, or in a keycap or emoji sequence.
 fn is_needed_modifier(before: Option<char>, c: char) -> bool {
     // These characters only modify the preceding one. Anywhere else they would be invisible.
-    let form = matches!(c, '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}');
+    let is_modifier = matches!(c, '\u{200c}' | '\u{200d}' | '\u{fe00}'..='\u{fe0f}');
     // Latin letters end at U+024F. U+200D is the zero-width joiner, and U+FE0F selects the emoji form of a character.
-    form && before.is_some_and(|before| before > '\u{24f}' && !is_invisible(before))
+    is_modifier && before.is_some_and(|before| before > '\u{24f}' && !is_invisible(before))
         || c == '\u{200d}' && matches!(before, Some('\u{fe0f}'))
         || c == '\u{fe0f}' && matches!(before, Some('0'..='9' | '#' | '*' | '©' | '®'))
 }

@@ -99,18 +99,18 @@ impl History {
             count: 0,
         };
         let (mut commands, mut operations) = (Vec::new(), Vec::new());
-        for its in cluster.all_operations() {
-            let command = cluster.text(its.command).clone();
+        for op in cluster.all_operations() {
+            let command = cluster.text(op.command).clone();
             let request = Request::parse(&command);
-            let answer = its.told.map(|told| {
-                let result = cluster.result(told.by, its.command, told.after);
+            let answer = op.told.map(|told| {
+                let result = cluster.result(told.by, op.command, told.after);
                 result.map_or(Answer::Done, Answer::Number)
             });
             // With leases, the leader answers a read from its own state, so the read has no slot. It takes the even
             // position after the commands that its server had executed; see `ranks`.
             let is_read = has_leases && matches!(request, Ok(Request::Get(_)));
-            let read_at = its.told.filter(|_| is_read).map(|told| 2 * told.after);
-            let rank = ranks[its.command.0 as usize].take();
+            let read_at = op.told.filter(|_| is_read).map(|told| 2 * told.after);
+            let rank = ranks[op.command.0 as usize].take();
             // A text that is not a store command has no effect and no result, so the check skips it.
             if let Ok(request) = request {
                 // A server handles many commands at once, so each command that was proposed directly to a server,
@@ -118,23 +118,23 @@ impl History {
                 // proposed to a server while it was still queued at its client. `direct` is the logical time of such a
                 // proposal.
                 let direct =
-                    Some(cluster.issued_at(its.command)).filter(|at| (1..=its.asked).contains(at));
+                    Some(cluster.issued_at(op.command)).filter(|at| (1..=op.asked).contains(at));
                 // Count down from the top, to stay clear of the clients' session numbers.
-                let own_session = u32::MAX as usize - commands.len();
+                let direct_session = u32::MAX as usize - commands.len();
                 operations.push(Operation {
                     session: direct.map_or_else(
-                        || sessions.of(its.client, its.told.is_some()),
-                        |_| own_session,
+                        || sessions.assign(op.client, op.told.is_some()),
+                        |_| direct_session,
                     ),
                     request,
-                    asked: direct.unwrap_or(its.asked),
-                    answered: its.told.zip(answer).map(|(told, answer)| (told.at, answer)),
+                    asked: direct.unwrap_or(op.asked),
+                    answered: op.told.zip(answer).map(|(told, answer)| (told.at, answer)),
                     place: commands.len(),
                     rank: read_at.or(rank),
                 });
             }
             commands.push(Asked {
-                client: its.client,
+                client: op.client,
                 command,
                 answer,
             });
@@ -170,7 +170,7 @@ pub fn unanswered(cluster: &Cluster) -> usize {
         + cluster
             .operations()
             .iter()
-            .filter(|its| its.told.is_none())
+            .filter(|op| op.told.is_none())
             .count()
 }
 
@@ -234,7 +234,7 @@ struct Sessions {
 
 impl Sessions {
     /// Returns the session of a client's next command.
-    fn of(&mut self, client: ProcessId, is_answered: bool) -> usize {
+    fn assign(&mut self, client: ProcessId, is_answered: bool) -> usize {
         let open = &mut self.open[usize::from(client.0)];
         let session = open.unwrap_or(self.count);
         self.count += usize::from(open.is_none());

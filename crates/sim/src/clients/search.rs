@@ -58,7 +58,7 @@ impl Operation {
 /// Returns the verdict and, for a violation, the history index of the earliest reply that is known to have no
 /// explanation.
 pub fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
-    let has_result = |its: &Operation| matches!(its.answered, Some((_, Answer::Number(_))));
+    let has_result = |op: &Operation| matches!(op.answered, Some((_, Answer::Number(_))));
     if !operations.iter().any(has_result) {
         return (Unchecked, None);
     }
@@ -70,15 +70,15 @@ pub fn check(operations: &[Operation]) -> (Linearizability, Option<usize>) {
     }
     let suspects: Vec<_> = by_key
         .values()
-        .filter(|of_key| !log_explains(of_key, u32::MAX))
+        .filter(|key_operations| !log_explains(key_operations, u32::MAX))
         .collect();
     let (mut verdict, mut wrong) = (Holds, None::<&Operation>);
-    for of_key in &suspects {
-        let mut budget = BUDGET / suspects.len() + BUDGET_PER_OPERATION * of_key.len();
-        match search(of_key, u32::MAX, &mut budget) {
+    for key_operations in &suspects {
+        let mut budget = BUDGET / suspects.len() + BUDGET_PER_OPERATION * key_operations.len();
+        match search(key_operations, u32::MAX, &mut budget) {
             Some(true) => {}
             Some(false) => {
-                let found = first_wrong(of_key, &mut budget);
+                let found = first_wrong(key_operations, &mut budget);
                 // Of the violations on different keys, keep the one with the earliest reply.
                 wrong = wrong
                     .filter(|known| known.end() < found.end())
@@ -105,7 +105,7 @@ fn sorted<'a>(
 /// Returns the operation whose reply ends the shortest prefix that is not linearizable, by bisection. The history must
 /// not be linearizable, which implies that it has a reply.
 fn first_wrong<'a>(operations: &[&'a Operation], budget: &mut usize) -> &'a Operation {
-    let mut answered = sorted(operations, |its| (its.end(), its.asked));
+    let mut answered = sorted(operations, |op| (op.end(), op.asked));
     answered.retain(|operation| operation.answered.is_some());
     // The prefix that ends at `high` is always a proven violation.
     let (mut low, mut high) = (0, answered.len() - 1);
@@ -125,10 +125,10 @@ fn first_wrong<'a>(operations: &[&'a Operation], budget: &mut usize) -> &'a Oper
 /// Real time is respected if no command gets its reply before an earlier command in that order was requested.
 fn log_explains(operations: &[&Operation], until: u32) -> bool {
     let (mut number, mut latest_start) = (None, 0);
-    let order = sorted(operations, |its| (its.rank.unwrap_or(u32::MAX), its.asked));
+    let order = sorted(operations, |op| (op.rank.unwrap_or(u32::MAX), op.asked));
     order
         .iter()
-        .filter(|its| its.asked <= until)
+        .filter(|op| op.asked <= until)
         .all(|operation| {
             number = operation.request.after(number);
             latest_start = latest_start.max(operation.asked);
@@ -138,8 +138,8 @@ fn log_explains(operations: &[&Operation], until: u32) -> bool {
 
 /// Returns whether some order explains all replies up to the time `until`, or `None` if the budget runs out first.
 fn search(operations: &[&Operation], until: u32, budget: &mut usize) -> Option<bool> {
-    let mut begun = sorted(operations, |its| (its.session as u32, 0));
-    begun.retain(|its| its.asked <= until);
+    let mut begun = sorted(operations, |op| (op.session as u32, 0));
+    begun.retain(|op| op.asked <= until);
     let sessions: Vec<&[&Operation]> = begun.chunk_by(|a, b| a.session == b.session).collect();
     let answer = |operation: &Operation| operation.answered.filter(|(at, _)| *at <= until);
     // The stack of states: the number of commands taken from each session, and the key's value after them.
@@ -160,10 +160,10 @@ fn search(operations: &[&Operation], until: u32, budget: &mut usize) -> Option<b
             // The remaining commands have no reply, so they need not take effect at all.
             return Some(true);
         };
-        let ready = || next().filter(|(_, its)| its.asked < first_answer);
+        let ready = || next().filter(|(_, op)| op.asked < first_answer);
         // A read that fits now changes nothing, so there is no need to try it later.
         let read = ready()
-            .find(|(_, its)| matches!(its.request, Request::Get(_)) && its.allows(number, until));
+            .find(|(_, op)| matches!(op.request, Request::Get(_)) && op.allows(number, until));
         for (place, operation) in ready() {
             let after = operation.request.after(number);
             if !operation.allows(after, until) || read.is_some_and(|(first, _)| first != place) {

@@ -307,12 +307,12 @@ impl Protocol for Any {
 }
 
 /// Converts messages in flight to those of one specific protocol.
-fn inner<T>(all: &[Sent<AnyMessage>], of: impl Fn(&AnyMessage) -> Option<T>) -> Vec<Sent<T>> {
+fn inner<T>(all: &[Sent<AnyMessage>], extract: impl Fn(&AnyMessage) -> Option<T>) -> Vec<Sent<T>> {
     let inner = |sent: &Sent<AnyMessage>| {
         Some(Sent {
             from: sent.from,
             to: sent.to,
-            message: of(&sent.message)?,
+            message: extract(&sent.message)?,
         })
     };
     all.iter().filter_map(inner).collect()

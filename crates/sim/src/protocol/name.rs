@@ -24,7 +24,7 @@ pub enum ProtocolName {
 }
 
 /// The invariants that apply only to a replicated log.
-const LOG: [Invariant; 4] = [
+const LOG_INVARIANTS: [Invariant; 4] = [
     Invariant::PrefixConsistency,
     Invariant::ExactlyOnce,
     Invariant::AckedIsChosen,
@@ -129,7 +129,7 @@ impl ProtocolName {
     pub fn invariants(self) -> InvariantSet {
         match self {
             ProtocolName::Paxos => InvariantSet::ALL
-                .without(InvariantSet::of(LOG))
+                .without(InvariantSet::of(LOG_INVARIANTS))
                 .without(InvariantSet::of([Invariant::FreshReads])),
             // The other invariants concern ballots, promises or a log.
             ProtocolName::FirstVote => InvariantSet::of([
@@ -138,7 +138,7 @@ impl ProtocolName {
                 Invariant::LearnedImpliesChosen,
             ]),
             ProtocolName::MultiPaxos => {
-                InvariantSet::of(LOG).union(InvariantSet::of([Invariant::Agreement]))
+                InvariantSet::of(LOG_INVARIANTS).union(InvariantSet::of([Invariant::Agreement]))
             }
         }
     }

@@ -23,14 +23,14 @@ impl Tally {
         ballot_of(voter, self.vote.ballot, &self.elsewhere)
     }
 
-    /// Returns the voters whose vote is not in the ballot `of`, with their ballots, lowest id first.
-    pub(super) fn outside(&self, of: Ballot) -> Vec<(ProcessId, Ballot)> {
+    /// Returns the voters whose vote is not in the `expected` ballot, with their ballots, lowest id first.
+    pub(super) fn outside(&self, expected: Ballot) -> Vec<(ProcessId, Ballot)> {
         // Correct Paxos always returns here. The rest is for a learner that adds up ballots.
-        if self.elsewhere.is_empty() && self.vote.ballot == of {
+        if self.elsewhere.is_empty() && self.vote.ballot == expected {
             return Vec::new();
         }
         let all = self.voted_by.iter().map(|id| (id, self.ballot_of(id)));
-        all.filter(|(_, ballot)| *ballot != of).collect()
+        all.filter(|(_, ballot)| *ballot != expected).collect()
     }
 }
 

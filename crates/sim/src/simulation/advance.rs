@@ -97,7 +97,7 @@ impl<P: Protocol> Cluster<P> {
                 }
             }
             Next::Asked => {
-                if let Some(asked) = self.asked.pop_first() {
+                if let Some(asked) = self.replayed.pop_first() {
                     self.apply(asked.command, events);
                 }
             }
@@ -116,7 +116,7 @@ impl<P: Protocol> Cluster<P> {
     pub fn next_command(&self) -> Option<&Command> {
         match self.next()?.1 {
             Next::Command => self.script.first().map(|(_, command)| command),
-            Next::Asked => self.asked.first().map(|asked| &asked.command),
+            Next::Asked => self.replayed.first().map(|asked| &asked.command),
             Next::Delivery | Next::Timer => None,
         }
     }
@@ -139,7 +139,7 @@ impl<P: Protocol> Cluster<P> {
         );
         // A command from `schedule_after` goes first in its instant once enough events have happened, and otherwise
         // last. No other item has the order 0 or `u64::MAX`.
-        let asked = self.asked.first().map(|asked| {
+        let asked = self.replayed.first().map(|asked| {
             let is_early = self.recorded < asked.after;
             (asked.at, if is_early { u64::MAX } else { 0 })
         });

@@ -11,7 +11,7 @@ use super::rng::Rng;
 use super::{Cluster, Command, Link, Millis, Selector};
 
 /// The number of attempts to draw a command that can be executed, before giving up for this instant.
-const DRAWS: usize = 32;
+const MAX_DRAWS: usize = 32;
 /// The values that chaos proposes in a single-value protocol.
 const VALUES: [&str; 3] = ["red", "green", "blue"];
 
@@ -33,7 +33,7 @@ impl<P: Protocol + 'static> Cluster<P> {
         // Mix the time into the seed, so that each instant has its own draws. The multiplier is 2^64 divided by the
         // golden ratio.
         let mut rng = Rng::new(seed ^ self.now.0.wrapping_mul(0x9e37_79b9_7f4a_7c15));
-        let mut drawn = (0..DRAWS).filter_map(|_| self.draw_fault(&mut rng));
+        let mut drawn = (0..MAX_DRAWS).filter_map(|_| self.draw_fault(&mut rng));
         drawn.find(|command| self.check(command).is_ok())
     }
 

@@ -49,7 +49,7 @@ pub struct Cluster<P: Protocol = Any> {
     /// The commands that are scheduled for a time.
     pub(super) script: SharedQueue<Scheduled>,
     /// The commands that replay what a user did, each after a given number of events, in order.
-    pub(super) asked: SharedQueue<Asked>,
+    pub(super) replayed: SharedQueue<Asked>,
     /// The running timers, ordered by when they fire.
     pub(super) timers: BTreeMap<Due, (ProcessId, TimerName)>,
     /// The commands that wait for a message to be sent.
@@ -167,7 +167,7 @@ impl<P: Protocol> Cluster<P> {
             rng: Rng::new(setup.seed),
             transit: Transit::new(setup.processes.len()),
             script: SharedQueue::default(),
-            asked: SharedQueue::default(),
+            replayed: SharedQueue::default(),
             timers: BTreeMap::new(),
             waiting: Waiting::default(),
             next_order: 0,
@@ -367,7 +367,7 @@ impl<P: Protocol> Cluster<P> {
         let script = script.map(|&((at, order), ref command)| {
             (at, Some(entry_of(order, self.initial_timers)), command)
         });
-        let asked = self.asked.remaining().iter();
+        let asked = self.replayed.remaining().iter();
         script.chain(asked.map(|asked| (asked.at, None, &asked.command)))
     }
 
@@ -403,7 +403,7 @@ impl<P: Protocol> Cluster<P> {
         });
         // This includes the commands that wait for a message, which may never be sent.
         if entry.is_none() {
-            let asked = std::mem::take(&mut self.asked);
+            let asked = std::mem::take(&mut self.replayed);
             let asked = asked.remaining().iter().cloned();
             dropped.extend(asked.map(|asked| (None, asked.command)));
             let waiting = std::mem::take(&mut self.waiting).into_all();

@@ -278,16 +278,16 @@ impl Command {
     pub fn map_ids(&mut self, to: &dyn Fn(ProcessId) -> Option<ProcessId>) -> bool {
         // Filter the groups first, because only a partition still makes sense without one of its processes.
         if let Command::Partition { groups } = self {
-            let here = |group: &mut Vec<ProcessId>| group.retain(|&id| to(id).is_some());
-            groups.iter_mut().for_each(here);
+            let keep_mapped = |group: &mut Vec<ProcessId>| group.retain(|&id| to(id).is_some());
+            groups.iter_mut().for_each(keep_mapped);
             groups.retain(|group| !group.is_empty());
         }
-        let mut whole = true;
+        let mut all_mapped = true;
         self.each_process(|id| match to(*id) {
-            Some(there) => *id = there,
-            None => whole = false,
+            Some(mapped) => *id = mapped,
+            None => all_mapped = false,
         });
-        whole
+        all_mapped
     }
 
     /// Calls `each` on every process id in the command.

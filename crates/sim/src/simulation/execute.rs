@@ -45,8 +45,8 @@ impl<P: Protocol> Cluster<P> {
             Command::Cut { link } => {
                 self.check_link(link)?;
                 // A link that is cut in one direction can still be cut in the other.
-                let whole = link.directions().any(|(from, to)| !self.is_cut(from, to));
-                require(whole, Refusal::AlreadyCut)
+                let has_uncut = link.directions().any(|(from, to)| !self.is_cut(from, to));
+                require(has_uncut, Refusal::AlreadyCut)
             }
             Command::Heal { link: Some(link) } => {
                 self.check_link(link)?;
@@ -72,8 +72,8 @@ impl<P: Protocol> Cluster<P> {
             } => require(self.find_in_network(message)?.held, Refusal::NotHeld),
             Command::Hold { message: None } => {
                 // Even while all messages are held, some may have been released individually.
-                let loose = self.in_flight().any(|it| !Self::is_local(it.from, it.to));
-                require(!self.network.hold || loose, Refusal::AlreadyHeld)
+                let any_in_flight = self.in_flight().any(|it| !Self::is_local(it.from, it.to));
+                require(!self.network.hold || any_in_flight, Refusal::AlreadyHeld)
             }
             Command::Release { message: None } => {
                 let held = self.held().next().is_some();
@@ -271,7 +271,7 @@ impl<P: Protocol> Cluster<P> {
         message: Option<Selector>,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
-        let meant: Vec<MessageId> = match message {
+        let ids: Vec<MessageId> = match message {
             Some(message) => vec![self.find(message)?.id],
             None => {
                 // New messages are held too, until all are released.
@@ -283,7 +283,7 @@ impl<P: Protocol> Cluster<P> {
                 others.map(|envelope| envelope.id).collect()
             }
         };
-        for id in meant {
+        for id in ids {
             let mut envelope = self.take(Selector::Id(id))?;
             envelope.pause(self.now);
             let order = self.next_order();
@@ -298,7 +298,7 @@ impl<P: Protocol> Cluster<P> {
         message: Option<Selector>,
         events: &mut Vec<Event<P>>,
     ) -> Result<(), Refusal> {
-        let meant: Vec<MessageId> = match message {
+        let ids: Vec<MessageId> = match message {
             Some(message) => vec![self.find(message)?.id],
             None => {
                 self.network.hold = false;
@@ -306,7 +306,7 @@ impl<P: Protocol> Cluster<P> {
                 self.held().map(|envelope| envelope.id).collect()
             }
         };
-        for id in meant {
+        for id in ids {
             let mut envelope = self.take(Selector::Id(id))?;
             envelope.resume(self.now);
             let order = self.next_order();
@@ -420,8 +420,8 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns the links that a partition into these groups gives. Processes that have not joined are unaffected.
     fn partition(&self, groups: &[Vec<ProcessId>]) -> Links {
-        let there: Vec<ProcessId> = self.processes().map(|(id, _)| id).collect();
-        self.links.partition(groups, &there)
+        let joined: Vec<ProcessId> = self.processes().map(|(id, _)| id).collect();
+        self.links.partition(groups, &joined)
     }
 }
 

@@ -56,15 +56,15 @@ impl Links {
         self.cut.clear();
     }
 
-    /// Returns the links after a partition, which replaces all earlier cuts. `there` lists the processes that have
+    /// Returns the links after a partition, which replaces all earlier cuts. `joined` lists the processes that have
     /// joined, in id order. Two of them can communicate only if they share a group.
-    pub(super) fn partition(&self, groups: &[Vec<ProcessId>], there: &[ProcessId]) -> Self {
-        let all: ProcessSet = there.iter().copied().collect();
+    pub(super) fn partition(&self, groups: &[Vec<ProcessId>], joined: &[ProcessId]) -> Self {
+        let all: ProcessSet = joined.iter().copied().collect();
         let all = Arc::new(all);
         // Start with every process cut from all others, and then reconnect the members of each group.
-        let count = there.last().map_or(0, |last| usize::from(last.0) + 1);
+        let count = joined.last().map_or(0, |last| usize::from(last.0) + 1);
         let mut cut = vec![Arc::default(); count];
-        for me in there {
+        for me in joined {
             cut[usize::from(me.0)] = all.clone();
         }
         for group in groups {
@@ -73,13 +73,13 @@ impl Links {
             others.remove_all(&members);
             let others = Arc::new(others);
             for from in group {
-                let own = &mut cut[usize::from(from.0)];
+                let cut_off = &mut cut[usize::from(from.0)];
                 // Members of only one group share its set. A member of several groups gets its own, and reaches all of
                 // them.
-                if Arc::ptr_eq(own, &all) {
-                    *own = others.clone();
-                } else if !Arc::ptr_eq(own, &others) {
-                    Arc::make_mut(own).remove_all(&members);
+                if Arc::ptr_eq(cut_off, &all) {
+                    *cut_off = others.clone();
+                } else if !Arc::ptr_eq(cut_off, &others) {
+                    Arc::make_mut(cut_off).remove_all(&members);
                 }
             }
         }

@@ -74,7 +74,7 @@ impl<P: Protocol> Cluster<P> {
         // No process knows the state of the network links, or the commands that are scheduled for later.
         known.links = Links::default();
         known.script = SharedQueue::default();
-        known.asked = SharedQueue::default();
+        known.replayed = SharedQueue::default();
         known
     }
 }

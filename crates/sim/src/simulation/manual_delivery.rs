@@ -33,15 +33,15 @@ impl<P: Protocol> Cluster<P> {
             message: Selector::Id(id),
         };
         let waits = |&id: &ProcessId| self.check(&Command::Timeout { process: id }).is_ok();
-        let impatient = self.processes().map(|(id, _)| id).filter(waits);
-        let retries = impatient.map(|process| Command::Timeout { process });
-        let wanted = self.planned().map(|(_, _, command)| command.clone());
-        let wanted = wanted.filter(|command| self.check(command).is_ok());
+        let can_retry = self.processes().map(|(id, _)| id).filter(waits);
+        let retries = can_retry.map(|process| Command::Timeout { process });
+        let scripted = self.planned().map(|(_, _, command)| command.clone());
+        let scripted = scripted.filter(|command| self.check(command).is_ok());
         messages
             .into_iter()
             .map(arrives)
             .chain(retries)
-            .chain(wanted)
+            .chain(scripted)
             .collect()
     }
 
@@ -61,9 +61,9 @@ impl<P: Protocol> Cluster<P> {
 
     /// Under manual delivery, removes a command from the script when the user gives it, so that it does not run twice.
     pub(super) fn take_from_script(&mut self, command: &Command) {
-        let wanted = |(_, planned): &super::queue::Scheduled| planned == command;
+        let is_same = |(_, planned): &super::queue::Scheduled| planned == command;
         if self.network.hand
-            && let Some(place) = self.script.remaining().iter().position(wanted)
+            && let Some(place) = self.script.remaining().iter().position(is_same)
         {
             self.script.remaining_mut().remove(place);
         }

@@ -19,13 +19,15 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns the acceptors and quorums that govern a slot.
     pub fn quorums_in(&self, slot: u32) -> &Quorums {
-        self.membership()
-            .map_or(&self.setup.quorums, |all| &all.at(slot).quorums)
+        self.membership().map_or(&self.setup.quorums, |membership| {
+            &membership.at(slot).quorums
+        })
     }
 
     /// Returns whether a process is a former member.
     pub fn is_removed(&self, id: ProcessId) -> bool {
-        self.membership().is_some_and(|all| all.is_removed(id))
+        self.membership()
+            .is_some_and(|membership| membership.is_removed(id))
     }
 
     /// Checks whether a new server could be added now, in place of `replaces` if that is given.
@@ -39,14 +41,14 @@ impl<P: Protocol> Cluster<P> {
 
     /// Checks that no other change is in progress, and that these servers are members.
     fn check_removal(&self, servers: &[ProcessId]) -> Result<&Membership, Refusal> {
-        let all = self.membership().ok_or(Refusal::FixedMembership)?;
+        let membership = self.membership().ok_or(Refusal::FixedMembership)?;
         // Consider only the running servers that can reach the leader. A change that is stuck behind a partition must
         // not block the rest of the cluster from changing the membership.
         let leader = self.server_for_change(None).ok();
         let mut running = self.processes().filter(|&(id, process)| {
             process.up && leader.is_none_or(|leader| !self.is_cut(id, leader))
         });
-        let is_pending = all.upcoming().is_some()
+        let is_pending = membership.upcoming().is_some()
             || running.any(|(_, process)| P::is_changing_membership(&process.node));
         require(!is_pending, Refusal::ChangePending)?;
         require(
@@ -55,7 +57,7 @@ impl<P: Protocol> Cluster<P> {
                 .all(|server| self.quorums().is_acceptor(*server)),
             Refusal::NotAMember,
         )?;
-        Ok(all)
+        Ok(membership)
     }
 
     /// Checks a change, and returns the server that will propose it.
@@ -64,17 +66,17 @@ impl<P: Protocol> Cluster<P> {
         asked: Option<ProcessId>,
         change: &Change,
     ) -> Result<ProcessId, Refusal> {
-        let (all, members) = (self.check_removal(&change.remove)?, self.quorums());
+        let (membership, members) = (self.check_removal(&change.remove)?, self.quorums());
         for &server in &change.add {
             require(
                 usize::from(server.0) < self.processes.len(),
                 Refusal::UnknownProcess,
             )?;
             require(self.roles(server).acceptor, Refusal::NotAnAcceptor)?;
-            require(!all.is_removed(server), Refusal::ReusedName)?;
+            require(!membership.is_removed(server), Refusal::ReusedName)?;
             require(!members.is_acceptor(server), Refusal::AlreadyAMember)?;
         }
-        let members_after = all.members_after(change);
+        let members_after = membership.members_after(change);
         require(!members_after.is_empty(), Refusal::EmptyConfiguration)?;
         require(members_after != *members.acceptors(), Refusal::NoChange)?;
         self.server_for_change(asked)
@@ -156,14 +158,19 @@ impl Cluster {
     /// Returns whether a former member must keep running. It may have the only copy of its configuration's last slots,
     /// until a majority of the servers in a later configuration have learned them.
     pub fn is_still_needed(&self, id: ProcessId) -> bool {
-        let Some(all) = self.membership().filter(|all| all.is_removed(id)) else {
+        let Some(membership) = self
+            .membership()
+            .filter(|membership| membership.is_removed(id))
+        else {
             return false;
         };
-        let in_force = all
+        let in_force = membership
             .configurations()
             .iter()
-            .filter(|its| its.from <= all.current().from);
-        let mut successors = in_force.filter(|its| all.has_left(id, its.from)).peekable();
+            .filter(|its| its.from <= membership.current().from);
+        let mut successors = in_force
+            .filter(|its| membership.has_left(id, its.from))
+            .peekable();
         // The last slot of the last configuration that had this server.
         let end = successors.peek().map_or(0, |its| its.from - 1);
         !successors.any(|successor| {

@@ -31,8 +31,8 @@ impl<P: Protocol> Cluster<P> {
     /// instant. It never runs before a command that was passed to this method earlier.
     pub fn schedule_after(&mut self, mut asked: Asked) {
         // These commands run in the order of scheduling, so their times must not decrease.
-        let last = self.asked.last().map_or(self.now, |last| last.at);
+        let last = self.replayed.last().map_or(self.now, |last| last.at);
         asked.at = asked.at.max(last);
-        self.asked.remaining_mut().push(asked);
+        self.replayed.remaining_mut().push(asked);
     }
 }

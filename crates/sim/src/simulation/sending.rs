@@ -78,11 +78,11 @@ impl<P: Protocol> Cluster<P> {
         events: &mut Vec<Event<P>>,
     ) {
         // A process with several roles sends messages to itself.
-        let own = Self::is_local(from, to);
+        let is_to_self = Self::is_local(from, to);
         let kind = message.kind();
         // Under manual delivery, the network causes no delays or faults.
-        let outcome = if own || self.network.hand {
-            Outcome::own()
+        let outcome = if is_to_self || self.network.hand {
+            Outcome::instant()
         } else {
             self.draw_outcome(from, to)
         };
@@ -102,7 +102,7 @@ impl<P: Protocol> Cluster<P> {
             since: self.now,
             moved: 0,
             // Under manual delivery, a message stays at its sender until a command delivers it.
-            held: self.network.hand && !own,
+            held: self.network.hand && !is_to_self,
             copy: false,
         };
         self.record(events, Fact::Sent(envelope.clone()));
@@ -191,7 +191,7 @@ impl<P: Protocol> Cluster<P> {
 
 impl Outcome {
     /// Returns the outcome without any delay or fault.
-    fn own() -> Self {
+    fn instant() -> Self {
         Self {
             delay: Millis(0),
             lost: false,

@@ -90,12 +90,12 @@ impl<M: HasKind + Clone> Transit<M> {
     /// Counts one more message of this kind from `from` to `to`, and returns the new count.
     pub(super) fn count(&mut self, kind: Kind, from: ProcessId, to: ProcessId) -> u32 {
         // The table grows only as needed, because most pairs in a large cluster never communicate.
-        let own = &mut self.sent[usize::from(from.0)];
+        let by_receiver = &mut self.sent[usize::from(from.0)];
         let to = usize::from(to.0);
-        if own.len() <= to {
-            own.resize(to + 1, Counts::default());
+        if by_receiver.len() <= to {
+            by_receiver.resize(to + 1, Counts::default());
         }
-        let sent = &mut own[to][kind as usize];
+        let sent = &mut by_receiver[to][kind as usize];
         *sent = sent.saturating_add(1);
         *sent
     }
@@ -107,8 +107,8 @@ impl<M: HasKind + Clone> Transit<M> {
             to,
             nth,
         } = which;
-        let own = self.sent.get(usize::from(from.0));
-        let counts = own.and_then(|own| own.get(usize::from(to.0)));
+        let by_receiver = self.sent.get(usize::from(from.0));
+        let counts = by_receiver.and_then(|by_receiver| by_receiver.get(usize::from(to.0)));
         nth > 0 && counts.is_some_and(|counts| nth <= counts[kind as usize])
     }
 

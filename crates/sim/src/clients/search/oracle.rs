@@ -11,14 +11,14 @@ use crate::protocol::multi::{Request, Store};
 /// Returns whether some order of the `left` operations explains all replies up to the time `until`. It tries every
 /// order on a whole store, without splitting by key or caching.
 fn brute_force(left: &[&Operation], store: &Store, until: u32) -> bool {
-    let answer = |its: &Operation| its.answered.filter(|(at, _)| *at <= until);
-    left.iter().all(|its| answer(its).is_none())
+    let answer = |op: &Operation| op.answered.filter(|(at, _)| *at <= until);
+    left.iter().all(|op| answer(op).is_none())
         || (0..left.len()).any(|index| {
             let (mut rest, mut store) = (left.to_vec(), store.clone());
             let next = rest.remove(index);
             let result = Answer::Number(store.apply(&next.request));
             rest.iter()
-                .filter_map(|its| answer(its))
+                .filter_map(|op| answer(op))
                 .all(|(at, _)| at > next.asked)
                 && answer(next)
                     .is_none_or(|(_, replied)| replied == Answer::Done || replied == result)
@@ -77,8 +77,8 @@ fn verdict_and_first_wrong_answer_match_brute_force() {
         let all: Vec<&Operation> = history.iter().collect();
         let wrong = history
             .iter()
-            .filter(|its| !brute_force(&all, &Store::default(), its.end()));
-        let wrong = wrong.min_by_key(|its| its.end()).map(|its| its.place);
+            .filter(|op| !brute_force(&all, &Store::default(), op.end()));
+        let wrong = wrong.min_by_key(|op| op.end()).map(|op| op.place);
         let (verdict, found) = check(&history);
         assert_eq!(
             (verdict == Violated, found),
@@ -125,7 +125,7 @@ fn a_lost_update_among_100_clients_is_found() {
 #[test]
 fn a_history_without_results_is_unchecked() {
     let mut history = concurrent(|_| Request::Get("x".into()));
-    history.iter_mut().for_each(|its| its.answered = None);
+    history.iter_mut().for_each(|op| op.answered = None);
     history[0].answered = Some((201, Answer::Done));
     assert_eq!(check(&history), (Unchecked, None));
 }

@@ -152,10 +152,10 @@ impl Acceptor {
     pub fn on_prepare(&mut self, ballot: Ballot, from: u32, mutations: Mutations) -> AcceptorStep {
         let votes = self.report(from, mutations);
         // All slots share one promise, so a single-decree acceptor without a vote can decide for all of them.
-        let mut any = single::Acceptor::stored(self.promised, None);
-        match any.on_prepare(ballot, mutations.in_one_slot()) {
+        let mut all_slots = single::Acceptor::stored(self.promised, None);
+        match all_slots.on_prepare(ballot, mutations.in_one_slot()) {
             OneSlot::Promised { before, .. } => {
-                self.promised = any.promised();
+                self.promised = all_slots.promised();
                 AcceptorStep::Promised {
                     ballot,
                     before,
@@ -180,7 +180,7 @@ impl Acceptor {
         let votes = slots.filter_map(|(slot, vote)| vote.map(|vote| SlotVote { slot, vote }));
         let mut votes: Vec<SlotVote> = votes.collect();
         // The ballot that a broken rule reports for every vote, instead of the vote's own.
-        let says = if mutations.has(Mutation::PromiseReportsLastSlot) {
+        let reported_ballot = if mutations.has(Mutation::PromiseReportsLastSlot) {
             votes.drain(..votes.len().saturating_sub(1));
             None
         } else if mutations.has(Mutation::OneVoteBallotForAll) {
@@ -191,7 +191,7 @@ impl Acceptor {
             None
         };
         for reported in &mut votes {
-            reported.vote.ballot = says.unwrap_or(reported.vote.ballot);
+            reported.vote.ballot = reported_ballot.unwrap_or(reported.vote.ballot);
         }
         votes.into()
     }
@@ -207,26 +207,26 @@ impl Acceptor {
         let before = self.promised;
         // Two broken rules allow a vote below the promise: in every slot, or in every slot but the first. The second
         // rule still never replaces a higher vote.
-        let is_late = mutations.has(Mutation::AcceptIgnoresPromise)
+        let ignores_promise = mutations.has(Mutation::AcceptIgnoresPromise)
             || mutations.has(Mutation::PromiseForFirstSlotOnly)
                 && slot > 1
                 && self.vote(slot).is_none_or(|vote| vote.ballot <= ballot);
-        let rules = match is_late {
+        let rules = match ignores_promise {
             true => mutations
                 .in_one_slot()
                 .with(single::Mutation::AcceptIgnoresPromise, true),
             false => mutations.in_one_slot(),
         };
-        let mut one = self.in_slot(slot);
-        match one.on_accept(ballot, value, rules) {
+        let mut slot_acceptor = self.in_slot(slot);
+        match slot_acceptor.on_accept(ballot, value, rules) {
             OneSlot::Voted { vote, .. } => {
                 let place = slot.saturating_sub(1) as usize;
                 if self.votes.len() <= place {
                     self.votes.resize(place + 1, None);
                 }
-                self.votes[place] = one.vote();
+                self.votes[place] = slot_acceptor.vote();
                 // Under a broken rule, a vote below the promise must not lower the promise for the other slots.
-                self.promised = before.max(one.promised());
+                self.promised = before.max(slot_acceptor.promised());
                 AcceptorStep::Voted { slot, vote, before }
             }
             OneSlot::AcceptRefused { promised, .. } => AcceptorStep::AcceptRefused {

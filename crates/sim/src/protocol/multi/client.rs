@@ -13,7 +13,7 @@ pub struct Client {
     /// The commands that have no reply yet. The first is the current command.
     wanted: VecDeque<Value>,
     /// Whether the current command was sent and awaits its reply.
-    waits: bool,
+    awaits_reply: bool,
     /// The index in the list of servers to which requests go.
     server: usize,
 }
@@ -79,7 +79,7 @@ impl Client {
         Self {
             id,
             wanted: VecDeque::new(),
-            waits: false,
+            awaits_reply: false,
             server: 0,
         }
     }
@@ -101,7 +101,7 @@ impl Client {
 
     /// Sends the next queued command, if there is one and no reply is outstanding.
     pub fn next(&mut self, servers: &[ProcessId]) -> Option<ClientStep> {
-        match self.waits {
+        match self.awaits_reply {
             true => None,
             false => self.send_request(false, servers),
         }
@@ -117,7 +117,7 @@ impl Client {
         let command = *self.wanted.front()?;
         self.server %= servers.len().max(1);
         let of = *servers.get(self.server)?;
-        self.waits = true;
+        self.awaits_reply = true;
         Some(ClientStep::Asked {
             client: self.id,
             command,
@@ -138,7 +138,7 @@ impl Client {
             return ClientStep::Ignored { command };
         }
         self.wanted.pop_front();
-        self.waits = false;
+        self.awaits_reply = false;
         // The server that replied is probably the leader, so it gets the next command.
         let place = servers.iter().position(|server| *server == by);
         self.server = place.unwrap_or(self.server);

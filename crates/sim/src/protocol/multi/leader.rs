@@ -184,8 +184,8 @@ impl Leader {
                 // Search only the slots after the chosen prefix. A command in that prefix is already executed, and is
                 // answered before it gets here.
                 let open = (chosen + 1).saturating_sub(*first) as usize;
-                let mut behind = log.iter().skip(open);
-                let known = behind.position(|entry| entry.value == Some(command));
+                let mut unchosen = log.iter().skip(open);
+                let known = unchosen.position(|entry| entry.value == Some(command));
                 let known = known.map(|place| open + place);
                 // A retried command is proposed again in its old slot, because a vote may have been lost. Under
                 // `NoSessions` the leader does not recognize a retry, and gives it a new slot.
@@ -279,17 +279,16 @@ impl Leader {
         })
     }
 
-    /// Handles a promise for the ballot `of`. Once a quorum has promised, the server becomes leader and plans a
-    /// proposal for each slot.
+    /// Handles a promise. Once a quorum has promised, the server becomes leader and plans a proposal for each slot.
     pub fn on_promise(
         &mut self,
         sender: ProcessId,
-        of: Ballot,
+        promised_ballot: Ballot,
         votes: &Arc<[SlotVote]>,
         quorums: &Quorums,
         mutations: Mutations,
     ) -> LeaderStep {
-        let (ballot, from, promises, promised_by, asked) = match &mut self.phase {
+        let (ballot, from, promises, promised_by, proposed) = match &mut self.phase {
             Phase::Preparing {
                 ballot,
                 from,
@@ -311,26 +310,33 @@ impl Leader {
                 log.truncate(*sent);
                 (*ballot, *first, promises, promised_by, log.clone())
             }
-            _ => return LeaderStep::Ignored { ballot: of },
+            _ => {
+                return LeaderStep::Ignored {
+                    ballot: promised_ballot,
+                };
+            }
         };
-        if ballot != of || !quorums.is_acceptor(sender) || !promised_by.insert(sender) {
-            return LeaderStep::Ignored { ballot: of };
+        if ballot != promised_ballot || !quorums.is_acceptor(sender) || !promised_by.insert(sender)
+        {
+            return LeaderStep::Ignored {
+                ballot: promised_ballot,
+            };
         }
         promises.push((sender, votes.clone()));
         let (have, need) = quorums.promises().count(promised_by);
         if have < need {
             return LeaderStep::PromiseCounted {
-                ballot: of,
+                ballot: promised_ballot,
                 from: sender,
                 votes: votes.len(),
                 counted: (have, need),
             };
         }
         let (promises, promised_by) = (std::mem::take(promises), promised_by.clone());
-        let sent = asked.len();
-        let (reported, log) = plan(from, asked, &promises, &self.waiting, mutations);
+        let sent = proposed.len();
+        let (reported, log) = plan(from, proposed, &promises, &self.waiting, mutations);
         self.phase = Phase::Leading {
-            ballot: of,
+            ballot: promised_ballot,
             promised_by: promised_by.clone(),
             promises,
             first: from,
@@ -339,7 +345,7 @@ impl Leader {
             refused_by: ProcessSet::new(),
         };
         LeaderStep::Elected {
-            ballot: of,
+            ballot: promised_ballot,
             promised_by,
             reported,
             from,
@@ -390,17 +396,21 @@ impl Leader {
         })
     }
 
-    /// Handles an acceptor's refusal of the ballot `of`.
+    /// Handles an acceptor's refusal of a ballot.
     pub fn on_nack(
         &mut self,
         from: ProcessId,
-        of: Ballot,
+        refused_ballot: Ballot,
         promised: Ballot,
         quorums: &Quorums,
     ) -> LeaderStep {
         self.hears_of(Some(promised));
         let (ballot, refused_by, quorum) = match &mut self.phase {
-            Phase::Idle => return LeaderStep::Ignored { ballot: of },
+            Phase::Idle => {
+                return LeaderStep::Ignored {
+                    ballot: refused_ballot,
+                };
+            }
             Phase::Preparing {
                 ballot, refused_by, ..
             } => (*ballot, refused_by, quorums.promises()),
@@ -408,21 +418,23 @@ impl Leader {
                 ballot, refused_by, ..
             } => (*ballot, refused_by, quorums.votes()),
         };
-        if ballot != of {
-            return LeaderStep::Ignored { ballot: of };
+        if ballot != refused_ballot {
+            return LeaderStep::Ignored {
+                ballot: refused_ballot,
+            };
         }
         // Whether the acceptors that have not refused still form a quorum.
-        let could = |refused_by: &ProcessSet| {
+        let leaves_quorum = |refused_by: &ProcessSet| {
             let others = quorums.acceptors().iter();
             quorum.is_filled_by(&others.filter(|id| !refused_by.contains(*id)).collect())
         };
-        let before = could(refused_by);
+        let before = leaves_quorum(refused_by);
         refused_by.insert(from);
         LeaderStep::Refused {
             ballot,
             from,
             promised,
-            hopeless: before && !could(refused_by),
+            hopeless: before && !leaves_quorum(refused_by),
         }
     }
 

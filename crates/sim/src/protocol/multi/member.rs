@@ -147,26 +147,26 @@ impl Member {
         let Some(member) = member else {
             return Some(&config.quorums);
         };
-        let all = &member.membership;
-        let own = leader
+        let membership = &member.membership;
+        let ballot_start = leader
             .as_ref()
             .filter(|leader| leader.ballot() == Some(ballot))
             .and_then(Leader::first_slot);
         // Normally this is `slot` itself. But under the broken rule `OldConfigForOneMoreSlot`, a leader's last slot
         // lies in the next configuration, and the leader counts its votes in the configuration of the ballot's first
         // slot.
-        let slot_of_configuration = own
-            .filter(|first| slot == last_slot(config, all, *first))
+        let slot_of_configuration = ballot_start
+            .filter(|first| slot == last_slot(config, membership, *first))
             .unwrap_or(slot);
-        (slot <= all.horizon() || ignores_window(config))
-            .then(|| &all.at(slot_of_configuration).quorums)
+        (slot <= membership.horizon() || ignores_window(config))
+            .then(|| &membership.at(slot_of_configuration).quorums)
     }
 }
 
 /// Returns the last slot that a ballot may use if it starts at `first`: the end of that slot's configuration, or
 /// `u32::MAX` if no end is known. One broken rule ignores the end, and another adds a slot to it.
-pub(super) fn last_slot(config: &Config, all: &Membership, first: u32) -> u32 {
-    match all
+pub(super) fn last_slot(config: &Config, membership: &Membership, first: u32) -> u32 {
+    match membership
         .end_of(first)
         .filter(|_| !config.breaks(ExtensionRule::Phase1InOldConfig))
     {

@@ -65,9 +65,9 @@ impl Node {
     pub fn bytes(&self) -> usize {
         let votes = self.acceptor.as_ref().map_or(&[][..], Acceptor::votes);
         let known = self.replica.as_ref().map_or(&[][..], Replica::slots);
-        let asked = self.leader.as_ref().map_or(&[][..], Leader::log);
+        let proposals = self.leader.as_ref().map_or(&[][..], Leader::log);
         // A replica also stores about 5 bytes per slot: the executed command and its progress.
-        size_of_val(votes) + size_of_val(known) + size_of_val(asked) + 5 * known.len()
+        size_of_val(votes) + size_of_val(known) + size_of_val(proposals) + 5 * known.len()
     }
 
     /// Returns the acceptor's promise and its vote in the highest slot in which it has voted, if the process is an

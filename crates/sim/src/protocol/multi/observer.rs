@@ -26,13 +26,13 @@ pub struct Observer {
     /// The facts about each command, indexed by value.
     commands: Vec<CommandFacts>,
     /// The highest slot whose command has had a reply.
-    answered: u32,
+    last_answered_slot: u32,
     /// The commands of client processes, in the order of their first requests.
     operations: Vec<Operation>,
     /// The store commands that were proposed directly to a server and have a reply, in the order of the replies.
     direct: Vec<Operation>,
     /// The command that the next step proposes, and whether this is its first proposal.
-    issuing: Option<(Value, bool)>,
+    pending_proposal: Option<(Value, bool)>,
     /// The result of each executed command.
     pub(super) results: Results,
     /// A logical clock that orders requests and replies.
@@ -58,7 +58,7 @@ struct CommandFacts {
     /// The logical time at which it was first proposed directly to a server, or 0 if it never was.
     proposed_at: u32,
     /// The server to which it was proposed directly, until it is answered.
-    asked_at: Option<ProcessId>,
+    proposed_to: Option<ProcessId>,
 }
 
 /// A client's command, with the logical times of its request and reply. Logical times only define an order.
@@ -101,10 +101,10 @@ impl Observer {
             order: Vec::new(),
             logs: vec![Executed::default(); processes],
             commands: Vec::new(),
-            answered: 0,
+            last_answered_slot: 0,
             operations: Vec::new(),
             direct: Vec::new(),
-            issuing: None,
+            pending_proposal: None,
             results: Results::new(processes),
             clock: 0,
             checks_invariants: true,
@@ -142,13 +142,13 @@ impl Observer {
 
     pub(super) fn saw_step(&mut self, config: &Config, process: ProcessId, step: &Step) -> Seen {
         // A proposal whose first step is not a client's was made directly to this server. Record its logical time.
-        if let Some((command, is_new)) = self.issuing.take()
+        if let Some((command, is_new)) = self.pending_proposal.take()
             && !matches!(step, Step::Client(_))
         {
             self.clock += 1;
-            let (now, known) = (self.clock, self.known(command));
+            let (now, known) = (self.clock, self.facts_mut(command));
             if known.proposed_at == 0 {
-                (known.proposed_at, known.asked_at) = (now, is_new.then_some(process));
+                (known.proposed_at, known.proposed_to) = (now, is_new.then_some(process));
             }
         }
         let mut seen = match *step {
@@ -158,20 +158,20 @@ impl Observer {
             Step::Replica(
                 ReplicaStep::Executed { slot, command } | ReplicaStep::Skipped { slot, command },
             ) => {
-                let runs = matches!(step, Step::Replica(ReplicaStep::Executed { .. }));
-                if runs {
+                let is_executed = matches!(step, Step::Replica(ReplicaStep::Executed { .. }));
+                if is_executed {
                     self.results.execute(process, command);
                 }
-                self.saw_execution(process, (slot, command), runs)
+                self.saw_execution(process, (slot, command), is_executed)
             }
             Step::Replica(ReplicaStep::Passed { slot }) => {
                 self.saw_execution(process, (slot, NOOP), false)
             }
             Step::Leader(LeaderStep::Answered { command, after, .. }) => {
                 self.saw_answer(process, command, after);
-                let slot = self.known(command).slot;
-                self.answered = self.answered.max(slot);
-                broken(InvariantSet::unless(slot > 0, Invariant::AckedIsChosen))
+                let slot = self.facts_mut(command).slot;
+                self.last_answered_slot = self.last_answered_slot.max(slot);
+                findings(InvariantSet::unless(slot > 0, Invariant::AckedIsChosen))
             }
             Step::Lease(LeaseStep::Read {
                 command,
@@ -181,8 +181,8 @@ impl Observer {
             }) => {
                 self.saw_answer(process, command, after);
                 // The read must see every slot that had a reply when the read was first proposed.
-                let is_fresh = executed >= self.known(command).must_follow;
-                broken(InvariantSet::unless(is_fresh, Invariant::FreshReads))
+                let is_fresh = executed >= self.facts_mut(command).must_follow;
+                findings(InvariantSet::unless(is_fresh, Invariant::FreshReads))
             }
             Step::Client(ref step) => {
                 self.saw_client(process, step);
@@ -198,18 +198,18 @@ impl Observer {
 
     /// Records that a command was proposed. Only the first proposal of a command counts for real-time order.
     pub(super) fn saw_proposal(&mut self, command: Value) {
-        let (must_follow, known) = (self.answered, self.known(command));
+        let (must_follow, known) = (self.last_answered_slot, self.facts_mut(command));
         let is_new = !std::mem::replace(&mut known.issued, true);
         if is_new {
             known.must_follow = must_follow;
         }
-        self.issuing = Some((command, is_new));
+        self.pending_proposal = Some((command, is_new));
     }
 
     /// Records a server's reply. If the command was proposed directly to a server, the reply arrives at once.
     fn saw_answer(&mut self, by: ProcessId, command: Value, after: u32) {
-        let known = self.known(command);
-        let (server, asked) = (known.asked_at.take(), known.proposed_at);
+        let known = self.facts_mut(command);
+        let (server, asked) = (known.proposed_to.take(), known.proposed_at);
         if let Some(client) = server.filter(|_| self.results.request(command).is_some()) {
             self.clock += 1;
             let told = Some(Told {
@@ -240,7 +240,7 @@ impl Observer {
         after: u32,
         has_leases: bool,
     ) -> Option<Option<i64>> {
-        self.results.of(by, command, after, has_leases)
+        self.results.result_of(by, command, after, has_leases)
     }
 
     /// Returns whether a value is a command of the store.
@@ -301,7 +301,7 @@ impl Observer {
     }
 
     /// Returns the facts about a command, and creates them if necessary.
-    fn known(&mut self, command: Value) -> &mut CommandFacts {
+    fn facts_mut(&mut self, command: Value) -> &mut CommandFacts {
         let place = command.0 as usize;
         if self.commands.len() <= place {
             self.commands.resize(place + 1, CommandFacts::default());
@@ -312,11 +312,9 @@ impl Observer {
     /// Records which acceptors a leader asks to vote, if they may differ from the slot's configuration. The leader acts
     /// on their votes, so they decide whether the proposal is chosen.
     pub(super) fn saw_voters(&mut self, slot: u32, ballot: Ballot, voters: &Quorums) {
-        if self
-            .membership
-            .as_ref()
-            .is_some_and(|all| slot > all.horizon() || all.at(slot).quorums != *voters)
-        {
+        if self.membership.as_ref().is_some_and(|membership| {
+            slot > membership.horizon() || membership.at(slot).quorums != *voters
+        }) {
             self.voter_overrides.push((slot, ballot, voters.clone()));
         }
     }
@@ -331,22 +329,22 @@ impl Observer {
         let governing = self
             .membership
             .as_ref()
-            .map_or(&config.quorums, |all| &all.at(slot).quorums);
+            .map_or(&config.quorums, |membership| &membership.at(slot).quorums);
         let (mut chosen, moved) =
             self.slots[place].saw_vote(process, vote, voter_override.unwrap_or(governing));
         let mut configurations = Vec::new();
-        if let Some(all) = &mut self.membership {
-            let known = all.configurations().len();
-            all.scan_chosen(&|slot| {
+        if let Some(membership) = &mut self.membership {
+            let known = membership.configurations().len();
+            membership.scan_chosen(&|slot| {
                 Some(self.slots.get(slot as usize - 1)?.votes().learned()?.value)
             });
-            configurations = all.configurations()[known..].to_vec();
+            configurations = membership.configurations()[known..].to_vec();
         }
         let (mut agrees, mut in_order) = (true, true);
         if let Some(choice) = &mut chosen {
             choice.slot = Some(slot);
             if vote.value != NOOP {
-                let known = self.known(vote.value);
+                let known = self.facts_mut(vote.value);
                 known.slot = if known.slot == 0 {
                     slot
                 } else {
@@ -367,16 +365,21 @@ impl Observer {
         }
     }
 
-    /// Records that a process has passed a slot, and checks prefix consistency and exactly-once execution. `runs` is
-    /// false for a no-op or a skipped duplicate.
-    fn saw_execution(&mut self, process: ProcessId, entry: (u32, Value), runs: bool) -> Seen {
+    /// Records that a process has passed a slot, and checks prefix consistency and exactly-once execution.
+    /// `is_executed` is false for a no-op or a skipped duplicate.
+    fn saw_execution(
+        &mut self,
+        process: ProcessId,
+        entry: (u32, Value),
+        is_executed: bool,
+    ) -> Seen {
         let Some(log) = self.logs.get_mut(usize::from(process.0)) else {
             return Seen::default();
         };
         let command = entry.1.0 as usize;
         log.commands
             .resize(log.commands.len().max(command + 1), false);
-        let once = !runs || !std::mem::replace(&mut log.commands[command], true);
+        let once = !is_executed || !std::mem::replace(&mut log.commands[command], true);
         let place = log.count;
         log.count += 1;
         let same = match self.order.get(place) {
@@ -387,7 +390,7 @@ impl Observer {
                 true
             }
         };
-        broken(
+        findings(
             InvariantSet::unless(same, Invariant::PrefixConsistency)
                 .union(InvariantSet::unless(once, Invariant::ExactlyOnce)),
         )
@@ -407,7 +410,7 @@ fn voter_override(
 }
 
 /// Returns findings that consist only of these violated invariants.
-fn broken(broken: InvariantSet) -> Seen {
+fn findings(broken: InvariantSet) -> Seen {
     Seen {
         broken,
         ..Seen::default()

@@ -212,8 +212,8 @@ impl Protocol for Multi {
             Message::Accepted { .. } => config.replicas.get(index).copied(),
             Message::Heartbeat { ballot, .. } => {
                 // A heartbeat goes to every replica except the leader itself.
-                let own = config.replicas.binary_search(&ballot.proposer);
-                let skips = own.is_ok_and(|own| own <= index);
+                let leader_index = config.replicas.binary_search(&ballot.proposer);
+                let skips = leader_index.is_ok_and(|leader_index| leader_index <= index);
                 config.replicas.get(index + usize::from(skips)).copied()
             }
             Message::Ask { of, .. } => one(of),
@@ -248,7 +248,9 @@ impl Protocol for Multi {
 
     fn saw_notice(observer: &mut Observer, notice: &Notice) {
         match (notice, &mut observer.membership) {
-            (Notice::Change(command, change), Some(all)) => all.define(*command, change.clone()),
+            (Notice::Change(command, change), Some(membership)) => {
+                membership.define(*command, change.clone())
+            }
             (Notice::Text(command, text), _) => observer.results.define(*command, text),
             _ => {}
         }
@@ -425,9 +427,9 @@ impl Protocol for Multi {
         let quorums = observer
             .membership
             .as_ref()
-            .map_or(&config.quorums, |all| &all.current().quorums);
-        let of = quorums.acceptors().len();
-        if of == 0 {
+            .map_or(&config.quorums, |membership| &membership.current().quorums);
+        let total = quorums.acceptors().len();
+        if total == 0 {
             return Some(Obstacle::NoAcceptor);
         }
         // Only the phase-2 quorum is checked, which is all that an established leader needs.
@@ -437,7 +439,11 @@ impl Protocol for Multi {
             return Obstacle::of_proposers(nodes, |node| node.leader.is_some());
         }
         let (up, need) = quorums.votes().count(&up);
-        Some(Obstacle::TooFewAcceptors { up, need, of })
+        Some(Obstacle::TooFewAcceptors {
+            up,
+            need,
+            of: total,
+        })
     }
 
     fn describe(names: &dyn Vocabulary, _: &Config, process: ProcessId, step: &Step) -> Phrase {

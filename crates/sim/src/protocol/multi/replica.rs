@@ -22,10 +22,10 @@ pub struct Replica {
     /// The progress of each command, indexed by value.
     commands: Vec<Progress>,
     /// The first slot of its latest catch-up request, or 0.
-    asked: u32,
+    requested_from: u32,
     /// The first slot that the replica lacked at the last heartbeat, if it sent no catch-up request then, and otherwise
     /// 0.
-    lacked: u32,
+    missing_at_heartbeat: u32,
 }
 
 /// A replica's knowledge of one slot.
@@ -210,14 +210,14 @@ impl Replica {
         let from = self.chosen + 1;
         // Votes may still be in flight. So ask only if no vote for the next slot has arrived, or if more than one slot
         // is missing.
-        let silent = match self.slots.get(self.chosen as usize) {
+        let has_no_vote = match self.slots.get(self.chosen as usize) {
             Some(Slot::Open(learner)) => learner.tallies().is_empty(),
             _ => true,
         };
-        if chosen < from || self.asked >= from || !silent && chosen == from {
+        if chosen < from || self.requested_from >= from || !has_no_vote && chosen == from {
             return None;
         }
-        self.asked = from;
+        self.requested_from = from;
         Some(ReplicaStep::Asked { of: leader, from })
     }
 
@@ -228,14 +228,14 @@ impl Replica {
         if chosen < from {
             return None;
         }
-        let request = match self.lacked == from {
+        let request = match self.missing_at_heartbeat == from {
             true => {
-                self.asked = from;
+                self.requested_from = from;
                 Some(ReplicaStep::Asked { of: leader, from })
             }
             false => self.on_chosen(leader, chosen),
         };
-        self.lacked = if request.is_none() { from } else { 0 };
+        self.missing_at_heartbeat = if request.is_none() { from } else { 0 };
         request
     }
 
@@ -264,17 +264,17 @@ impl Replica {
         let done = |slot: &Slot| matches!(slot, Slot::Chosen(_, true));
         // Extend the executed prefix. It can grow by more or less than one slot only if slots are executed out of
         // order.
-        let whole = self.slots[self.executed as usize..]
+        let newly_executed = self.slots[self.executed as usize..]
             .iter()
             .take_while(|it| done(it));
-        self.executed += whole.count() as u32;
+        self.executed += newly_executed.count() as u32;
         if command == NOOP {
             return Some(ReplicaStep::Passed { slot });
         }
-        let before = self.has_executed(command);
+        let was_executed = self.has_executed(command);
         self.advance(command, Progress::Executed);
         // A retried command that was chosen twice is executed only once.
-        if before && !mutations.has(Mutation::NoSessions) {
+        if was_executed && !mutations.has(Mutation::NoSessions) {
             return Some(ReplicaStep::Skipped { slot, command });
         }
         self.done.push(command);
@@ -312,8 +312,8 @@ impl Replica {
                 learner.forget();
             }
         }
-        self.asked = 0;
-        self.lacked = 0;
+        self.requested_from = 0;
+        self.missing_at_heartbeat = 0;
     }
 
     /// Marks a slot as chosen, and extends the chosen prefix as far as possible.

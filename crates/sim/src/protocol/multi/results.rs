@@ -59,7 +59,7 @@ impl Results {
     /// Returns the result of `command` on a server that had executed `after` commands, if it had one. The inner `None`
     /// is a key that is not set. With leases, the leader answers a read without putting it in the log, so the read
     /// returns the latest value of its key.
-    pub(super) fn of(
+    pub(super) fn result_of(
         &self,
         server: ProcessId,
         command: Value,

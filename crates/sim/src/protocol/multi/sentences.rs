@@ -40,30 +40,38 @@ pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
     let ballot = |ballot| names.ballot_text(ballot);
     let value = |value| names.value_text(value);
     let text = match *message {
-        Message::Prepare { ballot: of, .. } => format!("Prepare({})", ballot(of)),
+        Message::Prepare { ballot: number, .. } => format!("Prepare({})", ballot(number)),
         Message::Promise {
-            ballot: of,
+            ballot: number,
             ref votes,
         } => match votes.len() {
-            0 => format!("Promise({})", ballot(of)),
-            1 => format!("Promise({}, slot {})", ballot(of), votes[0].slot),
-            more => format!("Promise({}, {more} slots)", ballot(of)),
+            0 => format!("Promise({})", ballot(number)),
+            1 => format!("Promise({}, slot {})", ballot(number), votes[0].slot),
+            more => format!("Promise({}, {more} slots)", ballot(number)),
         },
         Message::Accept {
-            ballot: of,
+            ballot: number,
             slot,
-            value: what,
+            value: proposed,
             ..
-        } => format!("Accept({}, slot {slot}, {})", ballot(of), value(what)),
+        } => format!(
+            "Accept({}, slot {slot}, {})",
+            ballot(number),
+            value(proposed)
+        ),
         Message::Accepted {
-            ballot: of,
+            ballot: number,
             slot,
-            value: what,
-        } => format!("Accepted({}, slot {slot}, {})", ballot(of), value(what)),
+            value: proposed,
+        } => format!(
+            "Accepted({}, slot {slot}, {})",
+            ballot(number),
+            value(proposed)
+        ),
         Message::Nack {
-            ballot: of,
+            ballot: number,
             promised,
-        } => format!("Nack({}, {})", ballot(of), ballot(promised)),
+        } => format!("Nack({}, {})", ballot(number), ballot(promised)),
         Message::Ask { from, .. } => format!("Ask(from slot {from})"),
         Message::Tell { slot, vote, .. } => format!("Tell(slot {slot}, {})", value(vote.value)),
         Message::Request { command, .. } => format!("Request({})", value(command)),
@@ -71,10 +79,10 @@ pub(super) fn message(names: &dyn Vocabulary, message: &Message) -> Token {
             Some(result) => format!("Reply({} → {result})", value(command)),
             None => format!("Reply({})", value(command)),
         },
-        Message::Heartbeat { ballot: of, .. } | Message::Renewal { ballot: of, .. } => {
-            format!("Heartbeat({})", ballot(of))
+        Message::Heartbeat { ballot: number, .. } | Message::Renewal { ballot: number, .. } => {
+            format!("Heartbeat({})", ballot(number))
         }
-        Message::Grant { ballot: of, .. } => format!("Grant({})", ballot(of)),
+        Message::Grant { ballot: number, .. } => format!("Grant({})", ballot(number)),
     };
     Token::Message(message.ballot(), text)
 }
@@ -225,7 +233,7 @@ impl Sentences<'_> {
         from: u32,
         abandoned: Option<Ballot>,
     ) -> Phrase {
-        let left = abandoned.map_or_else(Phrase::default, |abandoned| {
+        let abandons = abandoned.map_or_else(Phrase::default, |abandoned| {
             phrase![", and abandons ", self.ballot(abandoned)]
         });
         let wants = match command {
@@ -243,7 +251,7 @@ impl Sentences<'_> {
                 self.ballot(ballot),
                 format!(" and for earlier votes from slot {from} on")
             ])
-            .and(left)
+            .and(abandons)
     }
 
     /// Returns the clause that explains why a leader proposes a command.

@@ -119,8 +119,8 @@ impl Request {
         };
         let (rest, column) = words.next();
         // At most one more word may follow, and it must be a tag such as `#2`.
-        let again = rest.strip_prefix('#').map(str::parse::<u32>);
-        if !rest.is_empty() && !matches!(again, Some(Ok(_))) || !words.next().0.is_empty() {
+        let tag = rest.strip_prefix('#').map(str::parse::<u32>);
+        if !rest.is_empty() && !matches!(tag, Some(Ok(_))) || !words.next().0.is_empty() {
             let wanted = "the end or a number such as #2";
             return Err(NoCommand { column, wanted });
         }

@@ -113,7 +113,7 @@ fn replica(step: &ReplicaStep) -> StepSummary<'_> {
         value: Some(vote.value),
         ..StepSummary::default()
     };
-    let runs = |name, value| StepSummary {
+    let without_ballot = |name, value| StepSummary {
         name,
         role: "learner",
         value,
@@ -132,9 +132,9 @@ fn replica(step: &ReplicaStep) -> StepSummary<'_> {
         R::Unneeded { vote, .. } => about("slot-known", vote),
         R::Heard { vote, .. } => about("slot-heard", vote),
         R::Told { vote, .. } => about("slot-told", vote),
-        R::Asked { .. } => runs("slots-asked", None),
-        R::Executed { command, .. } => runs("executed", Some(*command)),
-        R::Skipped { command, .. } => runs("execution-skipped", Some(*command)),
-        R::Passed { .. } => runs("no-op-passed", None),
+        R::Asked { .. } => without_ballot("slots-asked", None),
+        R::Executed { command, .. } => without_ballot("executed", Some(*command)),
+        R::Skipped { command, .. } => without_ballot("execution-skipped", Some(*command)),
+        R::Passed { .. } => without_ballot("no-op-passed", None),
     }
 }

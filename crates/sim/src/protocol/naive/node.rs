@@ -243,8 +243,8 @@ impl Protocol for Naive {
         under_way: &[Sent<Message>],
     ) -> Option<Obstacle> {
         let quorums = &config.quorums;
-        let (need, of) = (quorums.phase2(), quorums.acceptors().len());
-        if of == 0 {
+        let (need, total) = (quorums.phase2(), quorums.acceptors().len());
+        if total == 0 {
             return Some(Obstacle::NoAcceptor);
         }
         if Self::chosen(observer).is_some() {
@@ -270,12 +270,17 @@ impl Protocol for Naive {
         if most + free_and_up < need {
             let up = quorums.acceptors().iter().filter(|&id| nodes.is_up(id));
             let up = up.count() as u16;
-            return Some(Obstacle::TooFewAcceptors { up, need, of });
+            return Some(Obstacle::TooFewAcceptors {
+                up,
+                need,
+                of: total,
+            });
         }
         // A `Suggest` in flight can still cause a vote, even if every proposer is down.
-        let asked = under_way.iter();
-        let mut asked = asked.filter(|sent| matches!(sent.message, Message::Suggest { .. }));
-        match asked.next() {
+        let suggestions = under_way.iter();
+        let mut suggestions =
+            suggestions.filter(|sent| matches!(sent.message, Message::Suggest { .. }));
+        match suggestions.next() {
             Some(_) => None,
             None => Obstacle::of_proposers(nodes, |node| node.proposes),
         }
@@ -358,9 +363,9 @@ impl Observer {
         // A second value can be chosen if quorums do not intersect or a vote was lost.
         let before = chosen.as_ref().and_then(|choice| choice.before);
         let agrees = before.is_none_or(|before| before.value == value);
-        let asked = self.proposed.contains(&value);
+        let is_proposed = self.proposed.contains(&value);
         let broken = InvariantSet::unless(agrees, Invariant::Agreement)
-            .union(InvariantSet::unless(asked, Invariant::Validity));
+            .union(InvariantSet::unless(is_proposed, Invariant::Validity));
         Seen {
             chosen,
             broken: self.watched(broken),

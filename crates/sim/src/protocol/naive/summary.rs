@@ -19,7 +19,7 @@ pub(super) fn step(step: &Step) -> StepSummary<'_> {
     };
     // Readers of a summary expect a step that concerns a vote to have a ballot, so such a step gets the placeholder
     // `Ballot::NONE`. A suggestion does not concern a vote, and gets `None`.
-    let is_vote = !matches!(step, Step::Suggested { .. });
+    let concerns_vote = !matches!(step, Step::Suggested { .. });
     StepSummary {
         slot: None,
         name,
@@ -30,7 +30,7 @@ pub(super) fn step(step: &Step) -> StepSummary<'_> {
             Step::Contradicted { .. } => Some(Milestone::Contradicted),
             _ => None,
         },
-        ballot: is_vote.then_some(Ballot::NONE),
+        ballot: concerns_vote.then_some(Ballot::NONE),
         value: Some(*value),
         quorum: match step {
             Step::Learned { voted_by, .. } | Step::Contradicted { voted_by, .. } => Some(voted_by),

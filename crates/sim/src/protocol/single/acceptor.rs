@@ -174,11 +174,11 @@ impl Acceptor {
         promised: Ballot,
         mutations: Mutations,
     ) -> AcceptorStep {
-        let answers = match ballot == promised {
+        let variant = match ballot == promised {
             true => Mutation::AnswersEqualPrepare,
             false => Mutation::AnswersAnyPrepare,
         };
-        if mutations.has(answers) {
+        if mutations.has(variant) {
             return AcceptorStep::PromisedAgain {
                 ballot,
                 promised,
@@ -195,7 +195,7 @@ impl Acceptor {
 
     /// Returns the vote that a promise reports: the latest one, unless a mutation hides or distorts it.
     fn report(&self, mutations: Mutations) -> Report {
-        let named = self.vote.map(|vote| Vote {
+        let with_ballot = self.vote.map(|vote| Vote {
             // This mutation imitates an acceptor that stores one ballot for both its promise and its vote.
             ballot: match mutations.has(Mutation::PromiseAsVoteBallot) {
                 true => self.promised.unwrap_or(vote.ballot),
@@ -203,7 +203,7 @@ impl Acceptor {
             },
             ..vote
         });
-        let vote = named.filter(|_| !mutations.has(Mutation::PromiseHidesVote));
+        let vote = with_ballot.filter(|_| !mutations.has(Mutation::PromiseHidesVote));
         Report {
             vote,
             instead_of: self.vote.filter(|_| self.vote != vote),
@@ -268,9 +268,9 @@ impl Acceptor {
             return Some(AcceptorStep::NotPromised { ballot, promised });
         }
         let cast = self.vote.filter(|cast| *cast != vote)?;
-        let bound = mutations.has(Mutation::FirstVoteOnly)
+        let is_forbidden = mutations.has(Mutation::FirstVoteOnly)
             || mutations.has(Mutation::OneVotePerBallot) && cast.ballot == ballot;
-        bound.then_some(AcceptorStep::HasVoted { ballot, vote: cast })
+        is_forbidden.then_some(AcceptorStep::HasVoted { ballot, vote: cast })
     }
 
     /// Erases the durable state that a crash with a storage fault loses. Paxos is not safe under such a fault.

@@ -37,7 +37,7 @@ impl Config {
         // roles)` holds. A process that owns no ballots gets an empty list.
         let lists = |is_in: &dyn Fn(ProcessId, ProcessId, Roles) -> bool| {
             let ids = || (0..).map(ProcessId).zip(audiences.roles.iter().copied());
-            let list = |of: ProcessId| ids().filter(move |&(id, roles)| is_in(of, id, roles));
+            let list = |owner: ProcessId| ids().filter(move |&(id, roles)| is_in(owner, id, roles));
             let owns_ballots = |id, roles: Roles| roles.proposer && owner_of(id) == id;
             ids()
                 .map(|(id, roles)| match owns_ballots(id, roles) {
@@ -47,10 +47,12 @@ impl Config {
                 .collect()
         };
         // Whether the process `id` starts ballots that this owner owns.
-        let starts = |of, id, roles: Roles| roles.proposer && owner_of(id) == of;
+        let starts = |owner, id, roles: Roles| roles.proposer && owner_of(id) == owner;
         Self {
             proposers: lists(&starts),
-            proposers_and_learners: lists(&|of, id, roles| roles.learner || starts(of, id, roles)),
+            proposers_and_learners: lists(&|owner, id, roles| {
+                roles.learner || starts(owner, id, roles)
+            }),
             quorums: parameters.quorums,
             mutations,
             prepare_to: parameters.prepare_to,

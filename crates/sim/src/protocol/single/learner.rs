@@ -156,7 +156,7 @@ impl Learner {
             false => quorums.votes().count(voted_by),
         };
         let is_complete = |(have, need): (u16, u16)| have >= need;
-        let knew = is_complete(count(&tally.voted_by));
+        let had_quorum = is_complete(count(&tally.voted_by));
         // A duplicated or repeated `Accepted` is still only one vote.
         if !tally.voted_by.insert(from) {
             let counted = tally.ballot_of(from);
@@ -181,7 +181,7 @@ impl Learner {
             };
         }
         // If the quorum was already complete, this vote adds nothing.
-        if knew {
+        if had_quorum {
             return LearnerStep::Unneeded {
                 vote,
                 repeated: false,

@@ -113,7 +113,7 @@ impl Monitor {
         });
         // Second, the acceptor cast no later vote below the promised ballot. Normally all of its votes are below that
         // ballot, so its highest vote is the one to compare.
-        let last = match self.seen(from).voted {
+        let last = match self.record(from).voted {
             // Only a mutation or lost storage gets here, so a slow search is acceptable.
             Some(last) if last >= ballot => self.last_below(ballot, from, votes),
             last => last,
@@ -169,7 +169,7 @@ impl Monitor {
         quorums: &Quorums,
     ) -> InvariantSet {
         // The monitor keeps its own record, because an acceptor with broken storage may lose the vote.
-        let seen = self.seen_mut(from);
+        let seen = self.record_mut(from);
         seen.voted = seen.voted.max(Some(vote.ballot));
         // A proposer sends one value per ballot, so two values mean that the ballot was used twice.
         let rival = votes.has_rival(vote);
@@ -185,7 +185,7 @@ impl Monitor {
         if quorums.votes().is_filled_by(&tally.voted_by) {
             if let Ok(index) = place {
                 self.open.remove(index);
-                self.count(vote.value, -1);
+                self.count_open(vote.value, -1);
             }
             return one_value.union(self.saw_chosen(vote));
         }
@@ -212,7 +212,7 @@ impl Monitor {
         quorums: &Quorums,
     ) -> InvariantSet {
         let now = acceptor.promised();
-        let before = std::mem::replace(&mut self.seen_mut(id).promised, now);
+        let before = std::mem::replace(&mut self.record_mut(id).promised, now);
         // A higher promise can close proposals below it. A lower promise can reopen them, which never happens in
         // correct Paxos.
         if now > before {
@@ -260,7 +260,7 @@ impl Monitor {
         // Ballots from `lowest` up may still be checked individually. Below that, an acceptor that can vote for a lower
         // `Accept` can also vote for a higher one, so the highest for each value is enough.
         let mut index = match lowest {
-            Some(lowest) => self.unvoted.partition_point(|&(of, _)| of < lowest),
+            Some(lowest) => self.unvoted.partition_point(|&(ballot, _)| ballot < lowest),
             None => self.unvoted.len(),
         };
         let mut seen: Vec<Value> = Vec::new();
@@ -286,15 +286,15 @@ impl Monitor {
     /// Returns whether no undecided lower ballot can choose a value other than `value`. It is enough to check the
     /// highest of them, because an acceptor that can vote in a lower ballot can also vote in that one.
     fn undecided_allows(&self, undecided: Option<Ballot>, value: Value, quorums: &Quorums) -> bool {
-        let others = self.proposals > u32::from(self.is_proposed(value));
+        let has_other_values = self.proposals > u32::from(self.is_proposed(value));
         // A ballot is closed if the acceptors that have promised nothing higher do not form a quorum.
         let closed = |ballot| {
             let acceptors = quorums.acceptors().iter();
-            let possible_voters = acceptors.filter(|&id| self.seen(id).promised <= Some(ballot));
+            let possible_voters = acceptors.filter(|&id| self.record(id).promised <= Some(ballot));
             !quorums.votes().is_filled_by(&possible_voters.collect())
         };
         // If no other value was proposed, no ballot can choose one.
-        !others || undecided.is_none_or(closed)
+        !has_other_values || undecided.is_none_or(closed)
     }
 
     /// Returns whether no lower ballot with an `Accept` has chosen or can still choose another value.
@@ -339,7 +339,7 @@ impl Monitor {
         let possible_voters = quorums
             .acceptors()
             .iter()
-            .filter(|&id| voted_by.contains(id) || self.seen(id).promised <= Some(vote.ballot));
+            .filter(|&id| voted_by.contains(id) || self.record(id).promised <= Some(vote.ballot));
         possible_voters.collect()
     }
 
@@ -355,9 +355,9 @@ impl Monitor {
         // Only the ballots between the two promises change, and each acceptor passes a ballot once. This keeps the cost
         // of a step independent of the run's length.
         let first = self.open.partition_point(|o| Some(o.vote.ballot) < from);
-        let behind = self.open[first..].iter();
-        let behind = behind.take_while(|o| Some(o.vote.ballot) < to).count();
-        if behind == 0 {
+        let passed = self.open[first..].iter();
+        let passed = passed.take_while(|o| Some(o.vote.ballot) < to).count();
+        if passed == 0 {
             return;
         }
         let closes = |open: &mut OpenProposal| {
@@ -367,9 +367,9 @@ impl Monitor {
             }
             !quorums.votes().is_filled_by(&open.possible_voters)
         };
-        let closed = self.open.extract_if(first..first + behind, closes);
+        let closed = self.open.extract_if(first..first + passed, closes);
         for OpenProposal { vote, .. } in closed.collect::<Vec<_>>() {
-            self.count(vote.value, -1);
+            self.count_open(vote.value, -1);
         }
     }
 
@@ -390,7 +390,7 @@ impl Monitor {
         // were sent.
         let gone: Vec<OpenProposal> = self.open.drain(first..first + count).collect();
         for open in gone {
-            self.count(open.vote.value, -1);
+            self.count_open(open.vote.value, -1);
         }
         let voted = votes.tallies();
         let voted = &voted[voted.partition_point(|tally| Some(tally.vote.ballot) < now)..];
@@ -403,16 +403,16 @@ impl Monitor {
         let sent = sent.iter().take_while(|(ballot, _)| between(*ballot));
         let sent = sent.map(|&(ballot, value)| (Vote { ballot, value }, ProcessSet::new()));
         let mut looked = 0;
-        let again = voted.chain(sent).filter_map(|(vote, voted_by)| {
+        let reopened = voted.chain(sent).filter_map(|(vote, voted_by)| {
             looked += usize::from(quorums.acceptors().len());
             let open = self.candidate(vote, voted_by, quorums)?;
             // A chosen proposal stays chosen, even if its voters have since lost their votes.
             (!quorums.votes().is_filled_by(&open.voted_by)).then_some(open)
         });
-        let mut again: Vec<OpenProposal> = again.collect();
-        // `again` is two sorted lists, one after the other. Sort it by ballot, packed into one number, and then by
+        let mut reopened: Vec<OpenProposal> = reopened.collect();
+        // `reopened` is two sorted lists, one after the other. Sort it by ballot, packed into one number, and then by
         // value.
-        again.sort_by_cached_key(|open| {
+        reopened.sort_by_cached_key(|open| {
             let Vote { ballot, value } = open.vote;
             (
                 u64::from(ballot.round.0) << 16 | u64::from(ballot.proposer.0),
@@ -420,10 +420,10 @@ impl Monitor {
             )
         });
         self.looks += looked;
-        for open in &again {
-            self.count(open.vote.value, 1);
+        for open in &reopened {
+            self.count_open(open.vote.value, 1);
         }
-        self.open.splice(first..first, again);
+        self.open.splice(first..first, reopened);
     }
 
     /// Returns the entry for a proposal with these voters, if it is chosen or still can be.
@@ -454,7 +454,7 @@ impl Monitor {
             && let Err(index) = self.index_in_open(vote)
         {
             self.open.insert(index, open);
-            self.count(vote.value, 1);
+            self.count_open(vote.value, 1);
         }
         true
     }
@@ -472,7 +472,7 @@ impl Monitor {
     }
 
     /// Adds `change` to the number of open proposals for a value.
-    fn count(&mut self, value: Value, change: i32) {
+    fn count_open(&mut self, value: Value, change: i32) {
         match self.open_values.iter().position(|entry| entry.0 == value) {
             // A count is decremented only after it was incremented, so a missing value means an increment.
             None => self.open_values.push((value, 1)),
@@ -486,12 +486,12 @@ impl Monitor {
         }
     }
 
-    fn seen(&self, id: ProcessId) -> AcceptorRecord {
+    fn record(&self, id: ProcessId) -> AcceptorRecord {
         let seen = self.acceptors.get(usize::from(id.0));
         seen.copied().unwrap_or_default()
     }
 
-    fn seen_mut(&mut self, id: ProcessId) -> &mut AcceptorRecord {
+    fn record_mut(&mut self, id: ProcessId) -> &mut AcceptorRecord {
         let index = usize::from(id.0);
         if index >= self.acceptors.len() {
             self.acceptors.resize(index + 1, AcceptorRecord::default());

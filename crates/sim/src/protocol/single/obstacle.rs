@@ -16,8 +16,8 @@ pub(super) fn obstacle(
     under_way: &[Sent<Message>],
 ) -> Option<Obstacle> {
     let quorums = &config.quorums;
-    let of = quorums.acceptors().len();
-    if of == 0 {
+    let total = quorums.acceptors().len();
+    if total == 0 {
         return Some(Obstacle::NoAcceptor);
     }
     // A new ballot needs a quorum that is up for each of its phases.
@@ -31,7 +31,11 @@ pub(super) fn obstacle(
         // Report the larger quorum.
         let need = quorums.phase1().max(quorums.phase2());
         let up = up.len();
-        Some(Obstacle::TooFewAcceptors { up, need, of })
+        Some(Obstacle::TooFewAcceptors {
+            up,
+            need,
+            of: total,
+        })
     } else {
         Obstacle::of_proposers(nodes, |node| node.proposer.is_some())
     }?;
@@ -83,9 +87,9 @@ impl BallotsInProgress<'_> {
     }
 
     /// Returns whether the messages that are in flight or held could complete phase 1 of a ballot.
-    fn may_get_promises(&self, of: Ballot) -> bool {
+    fn may_get_promises(&self, target: Ballot) -> bool {
         let sent = || self.under_way.iter();
-        let asked = sent().filter(|sent| sent.message == Message::Prepare { ballot: of });
+        let asked = sent().filter(|sent| sent.message == Message::Prepare { ballot: target });
         let asked = asked.map(|sent| sent.to);
         let asked: ProcessSet = asked.filter(|&id| self.nodes.is_up(id)).collect();
         let mut up = self.nodes.all().filter(|(_, one)| one.joined && one.up);
@@ -103,11 +107,11 @@ impl BallotsInProgress<'_> {
             // cause.
             let promised = sent().filter(|sent| {
                 sent.to == id
-                    && matches!(sent.message, Message::Promise { ballot, .. } if ballot == of)
+                    && matches!(sent.message, Message::Promise { ballot, .. } if ballot == target)
             });
             let promised = promised.map(|sent| sent.from).chain(asked.iter());
             let all: ProcessSet = promised.chain(promised_by.iter()).collect();
-            *ballot == of && self.quorums.promises().is_filled_by(&all)
+            *ballot == target && self.quorums.promises().is_filled_by(&all)
         })
     }
 }

@@ -27,12 +27,12 @@ fn ordinal_suffix(number: u32) -> &'static str {
 impl<P: Protocol> Names<'_, P> {
     /// Describes a link, such as "between A and B".
     pub(super) fn link(&self, link: Link) -> Phrase {
-        let (words, and) = if link.one_way {
+        let (prefix, and) = if link.one_way {
             ("from ", " to ")
         } else {
             ("between ", " and ")
         };
-        phrase![words, self.process(link.from), and, self.process(link.to)]
+        phrase![prefix, self.process(link.from), and, self.process(link.to)]
     }
 
     /// Returns a sentence about a link that ends with `what`, such as "The link from A to B is cut".
@@ -143,7 +143,7 @@ impl<P: Protocol> Names<'_, P> {
     pub(super) fn refused(&self, command: &Command, why: Refusal) -> Phrase {
         let of_process = |process: ProcessId, cannot| phrase![self.process(process), cannot];
         let of_message = |which, cannot| self.selector(which).and(phrase![cannot]);
-        let wanted = match *command {
+        let clause = match *command {
             Command::Propose { process, ref value } => phrase![
                 self.process(process),
                 " cannot propose ",
@@ -177,7 +177,7 @@ impl<P: Protocol> Names<'_, P> {
             Command::Network { .. } => phrase!["The network cannot be changed"],
             Command::Link { link, .. } => self.of_link(link, " cannot be changed"),
         };
-        wanted.and(phrase![": ", refusal(why)])
+        clause.and(phrase![": ", refusal(why)])
     }
 }
 

@@ -9,11 +9,11 @@ use crate::protocol::{Any, Kind, Protocol};
 use crate::simulation::{Cluster, Envelope, Millis, Setup};
 
 /// The number of characters of a value that a sentence shows.
-const VALUE_SHOWN: usize = 24;
+const MAX_VALUE_CHARS: usize = 24;
 
 /// Escapes and shortens a value, as sentences show it.
 pub fn shorten_value(value: &str) -> String {
-    shorten(value, VALUE_SHOWN)
+    shorten(value, MAX_VALUE_CHARS)
 }
 
 /// Formats the processes, ballots, values and events of one run for display.
@@ -61,8 +61,8 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         };
         // A membership change, such as "replace A with D", gets more room so that its server names are not cut off.
         let changes = self.cluster.membership();
-        if self.value_limit == VALUE_SHOWN && changes.is_some_and(|all| all.is_change(value)) {
-            return shorten(text, 3 * VALUE_SHOWN);
+        if self.value_limit == MAX_VALUE_CHARS && changes.is_some_and(|all| all.is_change(value)) {
+            return shorten(text, 3 * MAX_VALUE_CHARS);
         }
         let short = shorten(text, self.value_limit);
         let is_alike =
@@ -117,8 +117,8 @@ impl<'a, P: Protocol> Names<'a, P> {
             cluster,
             built_in: None,
             values: cluster.values(),
-            value_limit: VALUE_SHOWN,
-            name_limit: VALUE_SHOWN,
+            value_limit: MAX_VALUE_CHARS,
+            name_limit: MAX_VALUE_CHARS,
         }
     }
 

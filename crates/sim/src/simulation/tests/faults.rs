@@ -160,10 +160,10 @@ fn a_cut_one_way_lets_the_other_way_pass() {
     sim.apply(Command::Cut { link });
     sim.propose('P', "Hello");
     sim.until(200);
-    let said = sim.sentences();
-    assert!(said.contains(&"0 The link from A to P is cut".into()));
-    assert!(said.contains(&"50 Prepare(1.P) from P reaches A".into()));
-    assert!(said.contains(&"50 Promise(1.P) from A to P is lost: the link is cut".into()));
+    let sentences = sim.sentences();
+    assert!(sentences.contains(&"0 The link from A to P is cut".into()));
+    assert!(sentences.contains(&"50 Prepare(1.P) from P reaches A".into()));
+    assert!(sentences.contains(&"50 Promise(1.P) from A to P is lost: the link is cut".into()));
 }
 
 #[test]
@@ -202,14 +202,14 @@ fn loss_and_duplication_by_chance_follow_the_settings() {
         },
     });
     sim.propose('P', "Hello");
-    let said = sim.sentences();
+    let sentences = sim.sentences();
     assert_eq!(
-        said[0],
+        sentences[0],
         "0 From now on messages take 10 ms, 0 % are lost and 100 % are duplicated"
     );
-    let duplicated = said
+    let duplicated = sentences
         .iter()
-        .filter(|said| said.contains("is duplicated by the network"));
+        .filter(|sentence| sentence.contains("is duplicated by the network"));
     assert_eq!(duplicated.count(), 3);
     assert_eq!(sim.cluster.in_flight().count(), 6);
     sim.until(100);
@@ -265,7 +265,7 @@ fn command_without_effect_is_refused_with_its_reason() {
     let mut sim = sim("PAB");
     let (p, a, link) = (sim.id('P'), sim.id('A'), sim.both_ways('P', 'A'));
     let nobody = ProcessId(77);
-    let own = Link::both_ways(p, p);
+    let to_self = Link::both_ways(p, p);
     for (command, why) in [
         (Command::Restart { process: a }, Refusal::Up),
         (
@@ -276,7 +276,7 @@ fn command_without_effect_is_refused_with_its_reason() {
         (Command::Timeout { process: a }, Refusal::NotAProposer),
         (Command::Heal { link: None }, Refusal::NotCut),
         (Command::Heal { link: Some(link) }, Refusal::NotCut),
-        (Command::Cut { link: own }, Refusal::SameProcess),
+        (Command::Cut { link: to_self }, Refusal::SameProcess),
         (Command::Release { message: None }, Refusal::NotHeld),
         (
             Command::Drop {
@@ -312,15 +312,15 @@ fn command_without_effect_is_refused_with_its_reason() {
 fn unknown_message_id_is_distinguished_from_a_delivered_one() {
     let mut sim = sim("PABC");
     sim.propose('P', "Hello");
-    let of = |id| Command::Drop {
+    let drop_by_id = |id| Command::Drop {
         message: Selector::Id(MessageId(id)),
     };
-    assert_eq!(sim.check(of(2)), Ok(()));
-    assert_eq!(sim.check(of(3)), Err(Refusal::NoSuchMessage));
+    assert_eq!(sim.check(drop_by_id(2)), Ok(()));
+    assert_eq!(sim.check(drop_by_id(3)), Err(Refusal::NoSuchMessage));
     sim.until(1_000);
-    assert_eq!(sim.check(of(2)), Err(Refusal::MessageGone));
+    assert_eq!(sim.check(drop_by_id(2)), Err(Refusal::MessageGone));
     sim.sentences();
-    sim.apply(of(9_999));
+    sim.apply(drop_by_id(9_999));
     assert_eq!(
         sim.sentences(),
         ["1000 message 9999 cannot be dropped: there is no such message"]

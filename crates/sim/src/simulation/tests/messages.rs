@@ -98,8 +98,8 @@ fn duplicate_arrives_even_if_its_original_is_dropped() {
     sim.apply(Command::Drop { message });
     sim.until(1_000);
     assert_eq!(sim.learned('L'), Some("Hello"), "the duplicate is enough");
-    let said = sim.sentences_with("Prepare(1.P) from P reaches A");
-    assert_eq!(said, ["75 Prepare(1.P) from P reaches A"]);
+    let sentences = sim.sentences_with("Prepare(1.P) from P reaches A");
+    assert_eq!(sentences, ["75 Prepare(1.P) from P reaches A"]);
 }
 
 #[test]
@@ -231,20 +231,22 @@ fn messages_to_self_bypass_the_network_but_are_recorded() {
     sim.apply(Command::Hold { message: None });
     sim.apply(Command::Partition { groups: vec![] });
     sim.propose('P', "Hello");
-    let own = sim.nth(Kind::Prepare, 'P', 'P', 1);
+    let to_self = sim.nth(Kind::Prepare, 'P', 'P', 1);
     assert_eq!(
-        sim.check(Command::Drop { message: own }),
+        sim.check(Command::Drop { message: to_self }),
         Err(Refusal::OwnMessage)
     );
     assert_eq!(
-        sim.check(Command::Hold { message: Some(own) }),
+        sim.check(Command::Hold {
+            message: Some(to_self)
+        }),
         Err(Refusal::OwnMessage)
     );
     sim.until(0);
-    let said = sim.sentences();
-    assert!(said.contains(&"0 P sends Prepare(1.P) to P".into()));
-    assert!(said.contains(&"0 Prepare(1.P) from P reaches P".into()));
-    assert!(said.contains(&"0 Promise(1.P) from P reaches P".into()));
+    let sentences = sim.sentences();
+    assert!(sentences.contains(&"0 P sends Prepare(1.P) to P".into()));
+    assert!(sentences.contains(&"0 Prepare(1.P) from P reaches P".into()));
+    assert!(sentences.contains(&"0 Promise(1.P) from P reaches P".into()));
 }
 
 #[test]

@@ -113,9 +113,9 @@ impl Sim {
 
     /// Like `sentences`, but returns only the sentences that contain `what`.
     pub(super) fn sentences_with(&mut self, what: &str) -> Vec<String> {
-        let mut said = self.sentences();
-        said.retain(|sentence| sentence.contains(what));
-        said
+        let mut sentences = self.sentences();
+        sentences.retain(|sentence| sentence.contains(what));
+        sentences
     }
 
     pub(super) fn chosen(&self) -> Option<&str> {

@@ -24,9 +24,9 @@ fn missing_role_is_reported() {
         ("PL", Obstacle::NoAcceptor, "there is no acceptor to vote"),
         ("ABL", Obstacle::NoProposer, "there is no proposer"),
     ];
-    for (names, obstacle, words) in cases {
+    for (names, obstacle, text) in cases {
         assert_eq!(sim(names).cluster.obstacle(), Some(obstacle));
-        assert_eq!(obstacle.to_string(), words);
+        assert_eq!(obstacle.to_string(), text);
     }
 }
 
@@ -45,8 +45,8 @@ fn progress_needs_a_running_quorum_and_proposer() {
     sim.crash('B');
     let few = sim.cluster.obstacle();
     assert_eq!(few, too_few(1, 2, 3));
-    let words = "1 of 3 acceptors is up, but a quorum needs 2";
-    assert_eq!(few.unwrap().to_string(), words);
+    let text = "1 of 3 acceptors is up, but a quorum needs 2";
+    assert_eq!(few.unwrap().to_string(), text);
     sim.restart('A');
     assert_eq!(sim.cluster.obstacle(), None);
 }
@@ -59,8 +59,8 @@ fn larger_quorum_determines_the_obstacle() {
     sim.crash('B');
     let few = sim.cluster.obstacle();
     assert_eq!(few, too_few(2, 3, 4));
-    let words = "2 of 4 acceptors are up, but a quorum needs 3";
-    assert_eq!(few.unwrap().to_string(), words);
+    let text = "2 of 4 acceptors are up, but a quorum needs 3";
+    assert_eq!(few.unwrap().to_string(), text);
 }
 
 #[test]

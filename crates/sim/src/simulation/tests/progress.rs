@@ -146,8 +146,13 @@ fn prepare_to_a_majority_is_hopeless_after_one_refusal() {
     sim.until(5);
     sim.propose('P', "Hello");
     sim.until(25);
-    let said = sim.sentences();
-    let count = |text| said.iter().filter(|said| said.contains(text)).count();
+    let sentences = sim.sentences();
+    let count = |text| {
+        sentences
+            .iter()
+            .filter(|sentence| sentence.contains(text))
+            .count()
+    };
     let gave_up = count("no longer expects a quorum for ballot 1.P");
     let why = "A and B were asked, and one is too few";
     assert_eq!((count("is still possible"), gave_up), (0, 1), "{why}");
@@ -202,13 +207,13 @@ fn quorum_can_still_form_after_refusals() {
         sim.apply(Command::Deliver { message });
     }
     sim.until(30);
-    let said = sim.sentences();
-    let says = |text: &str| said.iter().any(|said| said.contains(text));
-    assert!(says(
+    let sentences = sim.sentences();
+    let has_sentence = |text: &str| sentences.iter().any(|sentence| sentence.contains(text));
+    assert!(has_sentence(
         "refuses 1.P: it has promised 1.Q. Too few acceptors remain"
     ));
-    assert!(says("without one, it tries a higher ballot"));
-    assert!(!says("No quorum is left"));
+    assert!(has_sentence("without one, it tries a higher ballot"));
+    assert!(!has_sentence("No quorum is left"));
     for from in ['A', 'B'] {
         let message = sim.nth(Kind::Promise, from, 'P', 1);
         sim.apply(Command::Deliver { message });
@@ -226,11 +231,11 @@ fn proposer_in_phase_1_ignores_votes_in_a_shared_ballot() {
     sim.until(25);
     sim.propose('Q', "World");
     sim.until(40);
-    let said = sim.sentences_with("Q ignores a vote in 1.P");
-    assert_eq!(said.len(), 3, "{said:?}");
+    let sentences = sim.sentences_with("Q ignores a vote in 1.P");
+    assert_eq!(sentences.len(), 3, "{sentences:?}");
     assert!(
-        said[0].ends_with("another proposer sent that Accept"),
-        "{said:?}"
+        sentences[0].ends_with("another proposer sent that Accept"),
+        "{sentences:?}"
     );
 }
 
@@ -240,10 +245,11 @@ fn prepare_to_a_majority_rotates_through_the_acceptors() {
     let mut asked = Vec::new();
     for _ in 0..3 {
         sim.propose('P', "Hello");
-        let said = sim.sentences_with("P sends Prepare");
+        let sentences = sim.sentences_with("P sends Prepare");
         asked.push(
-            said.iter()
-                .map(|said| said.chars().last().unwrap())
+            sentences
+                .iter()
+                .map(|sentence| sentence.chars().last().unwrap())
                 .collect::<String>(),
         );
     }
@@ -280,7 +286,7 @@ fn who_promises(after: u64) -> Vec<String> {
     sim.propose('P', "Hello");
     sim.until(60);
     let promises = sim.sentences_with(" promises ").into_iter();
-    let names = promises.map(|said| said.split(' ').nth(1).unwrap_or_default().to_string());
+    let names = promises.map(|sentence| sentence.split(' ').nth(1).unwrap_or_default().to_string());
     names.collect()
 }
 

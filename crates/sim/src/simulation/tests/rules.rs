@@ -49,8 +49,11 @@ fn shared_ballots_choose_two_values_in_one_ballot() {
     let mut sim = sim_with("PQABCL", breaking(Mutation::SharedBallots));
     sim.propose('P', "Hello");
     sim.propose('Q', "World");
-    let said = sim.sentences_with("starts");
-    assert!(said[0].contains("P starts ballot 1.P") && said[1].contains("Q starts ballot 1.P"));
+    let sentences = sim.sentences_with("starts");
+    assert!(
+        sentences[0].contains("P starts ballot 1.P")
+            && sentences[1].contains("Q starts ballot 1.P")
+    );
 }
 
 #[test]
@@ -91,11 +94,11 @@ fn sentence_for_a_vote_below_the_promise_names_the_broken_rule() {
     sim.until(260);
     sim.apply(Command::Release { message: None });
     sim.until(320);
-    let said = sim.sentences_with("A votes");
-    assert_eq!(said.len(), 1, "{said:?}");
+    let sentences = sim.sentences_with("A votes");
+    assert_eq!(sentences.len(), 1, "{sentences:?}");
     assert!(
-        said[0].ends_with("although it has promised 1.Q (broken rule)"),
-        "{said:?}"
+        sentences[0].ends_with("although it has promised 1.Q (broken rule)"),
+        "{sentences:?}"
     );
 }
 

@@ -7,21 +7,21 @@ use crate::base::{Ballot, Round, Value};
 fn command_description_names_its_target() {
     let sim = sim("PABC");
     let names = Names::new(&sim.setup, &sim.cluster);
-    let says = |command: Command| names.command(&command).to_string();
+    let describe = |command: Command| names.command(&command).to_string();
     let message = sim.nth(Kind::Accept, 'P', 'A', 1);
     assert_eq!(
-        says(Command::Drop { message }),
+        describe(Command::Drop { message }),
         "drop the 1st accept from P to A"
     );
     let message = Some(Selector::Id(MessageId(7)));
-    assert_eq!(says(Command::Hold { message }), "hold message 7");
+    assert_eq!(describe(Command::Hold { message }), "hold message 7");
     let process = sim.id('B');
-    assert_eq!(says(Command::Restart { process }), "restart B");
+    assert_eq!(describe(Command::Restart { process }), "restart B");
     let link = sim.both_ways('A', 'B');
-    assert_eq!(says(Command::Cut { link }), "cut between A and B");
+    assert_eq!(describe(Command::Cut { link }), "cut between A and B");
     let link = Some(link);
-    assert_eq!(says(Command::Heal { link }), "heal between A and B");
-    assert_eq!(says(Command::Heal { link: None }), "heal");
+    assert_eq!(describe(Command::Heal { link }), "heal between A and B");
+    assert_eq!(describe(Command::Heal { link: None }), "heal");
 }
 
 #[test]

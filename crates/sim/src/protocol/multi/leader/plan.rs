@@ -77,12 +77,12 @@ pub(super) fn plan(
         .map(|slot| adopted_vote(slot, from, promises, mutations))
         .collect();
     // Only the slots before the last adopted vote can be gaps.
-    let bound = adopted
+    let constrained = adopted
         .iter()
         .rposition(Option::is_some)
         .map_or(0, |last| last + 1);
-    let bound = (from..).zip(adopted.into_iter().take(bound));
-    for (slot, adopted_vote) in bound.skip(log.len()) {
+    let slots = (from..).zip(adopted.into_iter().take(constrained));
+    for (slot, adopted_vote) in slots.skip(log.len()) {
         log.push(match (adopted_vote, highest(slot)) {
             (Some(vote), Some(highest)) if vote.value != highest.value => Entry {
                 value: Some(vote.value),
@@ -133,8 +133,8 @@ fn adopted_vote(slot: u32, from: u32, promises: &Promises, mutations: Mutations)
         None
     } else if mutations.has(Mutation::TakesOneWholeLog) {
         let highest = |votes: &Arc<[SlotVote]>| votes.iter().map(|it| it.vote.ballot).max();
-        let whole = promises.iter().max_by_key(|(_, votes)| highest(votes));
-        whole.and_then(|(_, votes)| in_slot(votes))
+        let best_promise = promises.iter().max_by_key(|(_, votes)| highest(votes));
+        best_promise.and_then(|(_, votes)| in_slot(votes))
     } else if mutations.has(Mutation::LowestVote) {
         votes.min_by_key(|vote| vote.ballot)
     } else if mutations.has(Mutation::AnyVote) {

@@ -11,7 +11,7 @@ use super::LeaseStep;
 impl LeaseStep {
     /// Describes the step in a sentence whose subject is `me`.
     pub(in super::super) fn describe(&self, names: &dyn Vocabulary, me: Token) -> Phrase {
-        let (does, last, why): (_, Token, String) = match *self {
+        let (verb, object, why): (_, Token, String) = match *self {
             LeaseStep::Asked { ballot, .. } => (
                 " sends a heartbeat and asks for a lease as leader of ",
                 names.ballot(ballot),
@@ -66,7 +66,7 @@ impl LeaseStep {
                 )
             }
         };
-        phrase![me, does, last, why]
+        phrase![me, verb, object, why]
     }
 
     pub(in super::super) fn summary(&self) -> StepSummary<'static> {

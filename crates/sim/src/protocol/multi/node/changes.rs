@@ -21,13 +21,15 @@ impl Node {
         let ballot = self
             .membership()
             .zip(self.leader.as_ref().and_then(Leader::first_slot));
-        ballot.map_or(u32::MAX, |(all, first)| last_slot(config, all, first))
+        ballot.map_or(u32::MAX, |(membership, first)| {
+            last_slot(config, membership, first)
+        })
     }
 
     /// Returns whether a membership change is proposed in an open slot, or is chosen and ends this ballot's
     /// configuration.
     pub(in super::super) fn expects_change(&self) -> bool {
-        let (Some(all), Some(leader)) = (self.membership(), &self.leader) else {
+        let (Some(membership), Some(leader)) = (self.membership(), &self.leader) else {
             return false;
         };
         let first = leader.first_slot().unwrap_or(1);
@@ -35,10 +37,10 @@ impl Node {
             .log()
             .iter()
             .skip((self.chosen() + 1).saturating_sub(first) as usize);
-        all.end_of(first).is_some()
+        membership.end_of(first).is_some()
             || open
                 .filter_map(|entry| entry.value)
-                .any(|command| all.is_change(command))
+                .any(|command| membership.is_change(command))
     }
 
     /// Returns whether this server may start a ballot.
@@ -61,22 +63,22 @@ impl Node {
             return;
         };
         let learned = |slot: &Slot| slot.learned().map(|vote| vote.value);
-        let all = &mut member.membership;
+        let membership = &mut member.membership;
         // Under this broken rule, a change applies from slot 1 as soon as the replica has learned it.
         if config.breaks(ExtensionRule::TakesEffectAtOnce) {
-            let unread = replica.slots().iter().skip(replica.executed() as usize);
-            unread
+            let unexecuted = replica.slots().iter().skip(replica.executed() as usize);
+            unexecuted
                 .filter_map(learned)
-                .for_each(|command| all.apply(command, 1));
+                .for_each(|command| membership.apply(command, 1));
         }
-        all.scan_chosen(&|slot| learned(replica.slots().get(slot as usize - 1)?));
+        membership.scan_chosen(&|slot| learned(replica.slots().get(slot as usize - 1)?));
         let horizon = if ignores_window(config) {
             u32::MAX
         } else {
-            all.horizon()
+            membership.horizon()
         };
         // If the current configuration is about to end, the leader fills its remaining slots with no-ops.
-        let padding = all.end_of(replica.chosen() + 1);
+        let padding = membership.end_of(replica.chosen() + 1);
         let last = self.last_slot(config);
         if let Some(leader) = &mut self.leader {
             leader.limit = Some(horizon.min(last));
@@ -92,8 +94,8 @@ impl Node {
         let is_removed = member.membership.is_removed(member.id);
         // A removed leader leaves only once its last slot is chosen. That is later than its removal only under a broken
         // rule.
-        let lingers = last < u32::MAX && chosen < last;
-        if is_removed && !member.has_left && !lingers {
+        let has_slot_left = last < u32::MAX && chosen < last;
+        if is_removed && !member.has_left && !has_slot_left {
             member.has_left = true;
             self.leader.iter_mut().for_each(Leader::forget);
             return Some(Step::Member(MemberStep::Left));
@@ -160,7 +162,7 @@ impl Node {
     /// slots instead of a promise, so a server that missed its own removal does not depose the leader.
     pub(in super::super) fn is_superseded(&self, slot: u32) -> bool {
         self.membership()
-            .is_some_and(|all| all.current().from > slot)
+            .is_some_and(|membership| membership.current().from > slot)
     }
 
     /// Returns whether this server sends a message to a process, given what it knows of the membership.
@@ -170,7 +172,7 @@ impl Node {
         message: &Message,
         to: ProcessId,
     ) -> bool {
-        let Some(all) = self.membership() else {
+        let Some(membership) = self.membership() else {
             return true;
         };
         match *message {
@@ -182,9 +184,9 @@ impl Node {
                     .is_some_and(|voters| voters.is_acceptor(to))
             }
             Message::Accepted { ballot, slot, .. } => {
-                to == ballot.proposer || !all.has_left(to, slot)
+                to == ballot.proposer || !membership.has_left(to, slot)
             }
-            Message::Heartbeat { .. } | Message::Renewal { .. } => !all.is_removed(to),
+            Message::Heartbeat { .. } | Message::Renewal { .. } => !membership.is_removed(to),
             _ => true,
         }
     }

@@ -64,8 +64,8 @@ impl World {
         acceptor.on_prepare(n(round), Mutations::NONE);
         let vote = acceptor.vote();
         let id = ProcessId(who);
-        let said = self.monitor.saw_promise(id, n(round), vote, &self.votes);
-        said.union(self.check_acceptor(who))
+        let violations = self.monitor.saw_promise(id, n(round), vote, &self.votes);
+        violations.union(self.check_acceptor(who))
     }
 
     /// Makes the acceptor `who` handle an `Accept`, counts its vote, and returns the violated invariants.
@@ -222,15 +222,15 @@ fn promise_that_hides_or_invents_a_vote_is_detected() {
         let ballot = n(round);
         Some(Vote { ballot, value })
     };
-    let mut says = |report| {
+    let mut check_report = |report| {
         let World { monitor, votes, .. } = &mut world;
         monitor.saw_promise(ProcessId(0), n(3), report, votes)
     };
-    assert_eq!(says(vote(2, HELLO)), SAFE);
+    assert_eq!(check_report(vote(2, HELLO)), SAFE);
     let lie = only(Invariant::ReportedVotesWereCast);
-    assert_eq!(says(None), lie, "it hides its vote");
-    assert_eq!(says(vote(1, HELLO)), lie, "it hides the later one");
-    assert_eq!(says(vote(2, WORLD)), lie, "it never cast that vote");
+    assert_eq!(check_report(None), lie, "it hides its vote");
+    assert_eq!(check_report(vote(1, HELLO)), lie, "it hides the later one");
+    assert_eq!(check_report(vote(2, WORLD)), lie, "it never cast that vote");
 }
 
 #[test]
@@ -245,13 +245,17 @@ fn promise_must_report_its_last_lower_vote_even_after_a_higher_one() {
         ballot: n(1),
         value: HELLO,
     });
-    let says = |report| {
+    let check_report = |report| {
         let World { monitor, votes, .. } = &world;
         monitor
             .clone()
             .saw_promise(ProcessId(0), n(2), report, votes)
     };
-    assert_eq!(says(reported), SAFE, "below ballot 2 it is the last one");
+    assert_eq!(
+        check_report(reported),
+        SAFE,
+        "below ballot 2 it is the last one"
+    );
     assert_eq!(world.promise(0, 2), lie, "it forgot its vote in ballot 1");
     assert_eq!(world.promise(1, 2), SAFE);
 }
