@@ -236,12 +236,12 @@ impl Rules {
     ) -> Option<(DuelStep, State)> {
         let mut next = *state;
         let me = &mut next.proposers[proposer];
-        let its = &mut next.acceptors[acceptor];
+        let receiver = &mut next.acceptors[acceptor];
         let bit = 1 << acceptor;
         if !matches!(me.phase, Phase::Preparing | Phase::Accepting) {
             return None;
         }
-        if its.promised > me.ballot {
+        if receiver.promised > me.ballot {
             let has_tried = me.has_tried;
             *me = Proposer {
                 has_tried,
@@ -251,13 +251,13 @@ impl Rules {
         }
         if me.phase == Phase::Preparing {
             // This acceptor has already promised the ballot.
-            if its.promised == me.ballot {
+            if receiver.promised == me.ballot {
                 return None;
             }
-            its.promised = me.ballot;
+            receiver.promised = me.ballot;
             me.promised_by |= bit;
-            if its.vote.0 > me.reported.0 {
-                me.reported = its.vote;
+            if receiver.vote.0 > me.reported.0 {
+                me.reported = receiver.vote;
             }
             if me.promised_by.count_ones() >= self.quorum {
                 me.phase = Phase::Accepting;
@@ -272,8 +272,8 @@ impl Rules {
             (0, _) => proposer as u8 + 1,
             (_, value) => value,
         };
-        its.promised = me.ballot;
-        its.vote = (me.ballot, value);
+        receiver.promised = me.ballot;
+        receiver.vote = (me.ballot, value);
         me.voted_by |= bit;
         if me.voted_by.count_ones() >= self.quorum {
             me.phase = Phase::Done;
@@ -337,9 +337,9 @@ impl Graph {
         most: usize,
         is_end: impl Fn((usize, usize)) -> bool,
     ) -> Option<Vec<DuelStep>> {
-        let mut before = HashMap::new();
-        let mut left = VecDeque::from([(start, 0)]);
-        while let Some((at, length)) = left.pop_front() {
+        let mut parents = HashMap::new();
+        let mut queue = VecDeque::from([(start, 0)]);
+        while let Some((at, length)) = queue.pop_front() {
             if length == most {
                 return None;
             }
@@ -352,16 +352,16 @@ impl Graph {
                     let mut path = vec![step];
                     let mut place = at;
                     while place != start {
-                        let (step, from) = before[&place];
+                        let (step, from) = parents[&place];
                         path.push(step);
                         place = from;
                     }
                     path.reverse();
                     return Some(path);
                 }
-                if next != start && !before.contains_key(&next) {
-                    before.insert(next, (step, at));
-                    left.push_back((next, length + 1));
+                if next != start && !parents.contains_key(&next) {
+                    parents.insert(next, (step, at));
+                    queue.push_back((next, length + 1));
                 }
             }
         }
@@ -378,21 +378,23 @@ impl Graph {
     /// Marks the states that may be on a cycle in which nothing is chosen. Repeatedly removes each state that has no
     /// predecessor or no successor among the remaining states.
     fn cycle_candidates(&self) -> Vec<bool> {
-        let mut left: Vec<bool> = self.states.iter().map(|state| !state.is_done()).collect();
+        let mut candidates: Vec<bool> = self.states.iter().map(|state| !state.is_done()).collect();
         loop {
-            let mut entered = vec![false; left.len()];
-            for from in (0..left.len()).filter(|&from| left[from]) {
+            let mut entered = vec![false; candidates.len()];
+            for from in (0..candidates.len()).filter(|&from| candidates[from]) {
                 self.undecided_steps(from)
                     .for_each(|(_, to)| entered[to] = true);
             }
             let stays = |state: usize| {
-                entered[state] && self.undecided_steps(state).any(|(_, to)| left[to])
+                entered[state] && self.undecided_steps(state).any(|(_, to)| candidates[to])
             };
-            let remaining: Vec<bool> = (0..left.len()).map(|it| left[it] && stays(it)).collect();
-            if remaining == left {
-                return left;
+            let remaining: Vec<bool> = (0..candidates.len())
+                .map(|it| candidates[it] && stays(it))
+                .collect();
+            if remaining == candidates {
+                return candidates;
             }
-            left = remaining;
+            candidates = remaining;
         }
     }
 }

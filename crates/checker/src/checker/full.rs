@@ -41,7 +41,7 @@ pub(super) struct Full<K> {
     /// The rule by which a proposer picks among the reported votes.
     choice: Choice,
     /// Each kind of storage loss that a crash can cause.
-    crashes: Vec<Amnesia>,
+    crash_losses: Vec<Amnesia>,
     /// The invariants to check.
     checked: InvariantSet,
     promise_width: u32,
@@ -59,13 +59,13 @@ pub(super) struct Full<K> {
     /// The offset of the `Prepare` bits, which follow the blocks.
     prepared: u32,
     /// The offset of the `Accept` bits, which follow the `Prepare` bits.
-    values: u32,
+    accepts: u32,
     /// All renamings of the values. Empty without symmetry reduction of values.
     permutations: Vec<Vec<u32>>,
     /// The possible moves of an acceptor, indexed by the bits of its promise and last vote.
     moves: Vec<Vec<PackedMove>>,
     /// Bit set of the values that some proposer wants to propose.
-    wanted: u64,
+    own_values: u64,
     key: std::marker::PhantomData<K>,
 }
 
@@ -137,9 +137,9 @@ impl<K: Key> Full<K> {
         };
         let mut full = Self {
             moves: Vec::new(),
-            wanted: (0..ballots).fold(0, |all, ballot| all | model.free_values(ballot)),
+            own_values: (0..ballots).fold(0, |all, ballot| all | model.free_values(ballot)),
             choice: Choice::of(model),
-            crashes: model.crashes(),
+            crash_losses: model.crash_losses(),
             checked: InvariantSet::of(Invariant::ALL.into_iter().filter(|it| model.checks(*it))),
             model: model.clone(),
             promise_width,
@@ -150,7 +150,7 @@ impl<K: Key> Full<K> {
             block,
             acceptor_groups: acceptor_groups(model),
             prepared,
-            values: prepared + ballots,
+            accepts: prepared + ballots,
             permutations,
             key: std::marker::PhantomData,
         };
@@ -186,7 +186,7 @@ impl<K: Key> Full<K> {
                     self.promises[ballot as usize].at + report(vote, values),
                 ),
                 Answer::Vote(value) => (
-                    self.values + ballot * values + value,
+                    self.accepts + ballot * values + value,
                     self.votes[ballot as usize].at + value,
                 ),
             };
@@ -250,7 +250,7 @@ impl<K: Key> Full<K> {
     /// Returns the bit set of the values for which `Accept` was sent in a ballot.
     pub(super) fn proposed(&self, state: K, ballot: u32) -> u64 {
         let width = self.model.values;
-        state.field(self.values + ballot * width, width)
+        state.field(self.accepts + ballot * width, width)
     }
 
     /// Returns the bit set of an acceptor's reports that the proposer counts toward a ballot.
@@ -262,8 +262,10 @@ impl<K: Key> Full<K> {
         } else {
             ballot
         };
-        let of = lowest..=ballot;
-        of.fold(0, |all, of| all | self.promises(state, acceptor, of))
+        let ballots = lowest..=ballot;
+        ballots.fold(0, |all, ballot| {
+            all | self.promises(state, acceptor, ballot)
+        })
     }
 
     /// Returns the bit set of the values that `Phase2a` may send in a ballot: those that *some* phase-1 quorum among
@@ -277,13 +279,13 @@ impl<K: Key> Full<K> {
             *set = self.counted(state, acceptor, ballot);
         }
         // Returns the acceptors that have promised and whose set of reports satisfies `passes`.
-        let who = |passes: &dyn Fn(u64) -> bool| {
+        let promisers_where = |passes: &dyn Fn(u64) -> bool| {
             let promised = (0..)
                 .zip(&*sets)
                 .filter(|(_, set)| **set != 0 && passes(**set));
             promised.fold(0, |all: u64, (acceptor, _)| all | 1 << acceptor)
         };
-        let promised = who(&|_| true);
+        let promised = promisers_where(&|_| true);
         if !model.may_propose(promised) {
             return 0;
         }
@@ -297,15 +299,16 @@ impl<K: Key> Full<K> {
         let mut allowed = 0;
         // Bit 0 stands for a promise that reports no vote. If a quorum sent only such promises, the proposer may use
         // its own value.
-        if model.may_propose(who(&|set| set == 1)) {
+        if model.may_propose(promisers_where(&|set| set == 1)) {
             allowed |= free;
         }
         let mut reported = sets.iter().fold(0, |all, set| all | set) & !1;
         while reported != 0 {
             // Take the reported votes one ballot at a time, lowest ballot first.
-            let of = vote(reported.trailing_zeros(), values).map_or(0, |vote| index(vote.ballot));
+            let reported_ballot =
+                vote(reported.trailing_zeros(), values).map_or(0, |vote| index(vote.ballot));
             // `here` has the report bits of this ballot, and `lower` and `higher` those of the other ballots.
-            let first = 1 + of * values;
+            let first = 1 + reported_ballot * values;
             let here = ones(values) << first;
             let (lower, higher) = (ones(first) & !1, !ones(first) & !here);
             // An acceptor cannot be in the quorum if it reports a vote that the proposer would prefer to these.
@@ -315,7 +318,7 @@ impl<K: Key> Full<K> {
                 Choice::Any | Choice::Most | Choice::Own => 0,
             };
             // If the remaining acceptors are a quorum, their promises may have arrived first.
-            let quorum = who(&|set| set & excluding == 0);
+            let quorum = promisers_where(&|set| set & excluding == 0);
             if model.may_propose(quorum) {
                 let votes = each_bit(quorum).fold(0, |all, who| all | sets[who as usize] & here);
                 allowed |= votes >> first;
@@ -400,9 +403,9 @@ impl<K: Key> Full<K> {
             return;
         }
         for value in each_bit(self.allowed(state, ballot)) {
-            let next = state.with(self.values + ballot * self.model.values, 1 << value);
+            let next = state.with(self.accepts + ballot * self.model.values, 1 << value);
             let safe = || self.is_safe(state, ballot, value);
-            let broken = self.unless(Invariant::AcceptIsSafe, safe);
+            let broken = self.violated_unless(Invariant::AcceptIsSafe, safe);
             step(Action::Phase2a { ballot, value }, next, broken);
         }
     }
@@ -432,7 +435,7 @@ impl<K: Key> Full<K> {
                     let truly = || self.reports_truly(state, acceptor, ballot, vote);
                     (
                         Action::Phase1b { acceptor, ballot },
-                        self.unless(Invariant::ReportedVotesWereCast, truly),
+                        self.violated_unless(Invariant::ReportedVotesWereCast, truly),
                     )
                 }
                 Answer::Vote(value) => {
@@ -443,7 +446,7 @@ impl<K: Key> Full<K> {
                             ballot,
                             value,
                         },
-                        self.unless(Invariant::OneValuePerBallot, one_value),
+                        self.violated_unless(Invariant::OneValuePerBallot, one_value),
                     )
                 }
             };
@@ -454,24 +457,24 @@ impl<K: Key> Full<K> {
     /// Returns the invariants that an acceptor violates by changing from `before` to `now`.
     fn acceptor_breaks(&self, before: &Acceptor, now: &Acceptor) -> InvariantSet {
         let voted = now.vote().map(|vote| vote.ballot);
-        self.unless(Invariant::PromiseNeverFalls, || {
+        self.violated_unless(Invariant::PromiseNeverFalls, || {
             now.promised() >= before.promised()
         })
-        .union(self.unless(Invariant::PromiseAtLeastVote, || now.promised() >= voted))
+        .union(self.violated_unless(Invariant::PromiseAtLeastVote, || now.promised() >= voted))
     }
 
     /// Generates an acceptor's crashes that lose state. Other crashes need no step, because an acceptor may pause at
     /// any time anyway.
     #[inline(always)]
     fn crashes_of(&self, state: K, acceptor: u32, step: &mut impl FnMut(Action, K, InvariantSet)) {
-        if self.crashes.is_empty() {
+        if self.crash_losses.is_empty() {
             return;
         }
         let before = self.acceptor(state, acceptor);
         let Some(counted) = self.count_storage_loss(state, acceptor) else {
             return;
         };
-        for &lost in &self.crashes {
+        for &lost in &self.crash_losses {
             let mut now = before;
             // A crash that loses nothing is not a step, and does not count toward the limit.
             now.forget(lost);

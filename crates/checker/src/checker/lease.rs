@@ -41,9 +41,9 @@ use super::model::bits_for;
 use super::space::Space;
 
 /// The largest number of acceptors.
-const ACCEPTORS: u32 = 8;
+const MAX_ACCEPTORS: u32 = 8;
 /// The longest lease, in ticks.
-const TICKS: u32 = 63;
+const MAX_TICKS: u32 = 63;
 
 struct Row {
     name: &'static str,
@@ -124,8 +124,8 @@ impl LeaseModel {
     /// bits.
     #[cold]
     pub fn validate(&self) -> Result<(), ModelError> {
-        ModelError::unless_within("acceptors", self.acceptors, ACCEPTORS)?;
-        ModelError::unless_within("lease", self.lease, TICKS)?;
+        ModelError::unless_within("acceptors", self.acceptors, MAX_ACCEPTORS)?;
+        ModelError::unless_within("lease", self.lease, MAX_TICKS)?;
         let (lease, error) = (self.lease, self.clock_error);
         if error >= lease {
             return Err(ModelError::Quorums {
@@ -135,7 +135,7 @@ impl LeaseModel {
                 ),
             });
         }
-        if Lease::new(self).slip + bits_for(error + 1) > u64::BITS {
+        if Lease::new(self).missed_ticks + bits_for(error + 1) > u64::BITS {
             return Err(ModelError::Quorums {
                 field: "lease",
                 why: format!(
@@ -200,22 +200,22 @@ pub(super) struct Lease {
     /// The offset of the acceptors' countdowns.
     grants: u32,
     /// The offset of the holder's countdown.
-    hold: u32,
+    holder_countdown: u32,
     /// The offset of the last field, which counts the ticks that the holder's clock has missed.
-    slip: u32,
+    missed_ticks: u32,
 }
 
 impl Lease {
     pub(super) fn new(model: &LeaseModel) -> Self {
         let width = bits_for(model.lease + 1);
         let grants = FLAGS + 4 * model.acceptors;
-        let hold = grants + width * model.acceptors;
+        let holder_countdown = grants + width * model.acceptors;
         Self {
             model: model.clone(),
             width,
             grants,
-            hold,
-            slip: hold + width,
+            holder_countdown,
+            missed_ticks: holder_countdown + width,
         }
     }
 
@@ -233,12 +233,12 @@ impl Lease {
     }
 
     fn has_lease(&self, state: u64) -> bool {
-        state.field(self.hold, self.width) > 0 && self.is_majority(state, Set::Heard)
+        state.field(self.holder_countdown, self.width) > 0 && self.is_majority(state, Set::Heard)
     }
 
     fn start_countdown(&self, state: u64) -> u64 {
         let ticks = self.model.lease - self.model.guard();
-        state.put(self.hold, self.width, ticks.into())
+        state.put(self.holder_countdown, self.width, ticks.into())
     }
 
     /// Subtracts one from the countdown at the offset `at`, unless it is already 0.
@@ -263,9 +263,12 @@ impl Lease {
         let ticked = (0..model.acceptors).fold(state, |state, acceptor| {
             self.count_down(state, self.grant_at(acceptor))
         });
-        each(LeaseAction::Tick, self.count_down(ticked, self.hold));
-        if model.clock_error > 0 && state >> self.slip < model.clock_error.into() {
-            each(LeaseAction::SlowTick, ticked + (1 << self.slip));
+        each(
+            LeaseAction::Tick,
+            self.count_down(ticked, self.holder_countdown),
+        );
+        if model.clock_error > 0 && state >> self.missed_ticks < model.clock_error.into() {
+            each(LeaseAction::SlowTick, ticked + (1 << self.missed_ticks));
         }
         if self.is_majority(state, Set::Voted) {
             each(LeaseAction::Acknowledge, state | ACKNOWLEDGED);

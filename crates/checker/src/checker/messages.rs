@@ -190,12 +190,12 @@ impl<K: Key> Messages<K> {
                 continue;
             }
             // The promising acceptors that report no vote that the proposer would prefer to one in this ballot.
-            let quorum_of = match self.choice {
+            let eligible = match self.choice {
                 Choice::Highest => left,
                 Choice::Lowest => promised & !(left & !here & self.voted_below(state, lower)),
                 Choice::Any | Choice::Most | Choice::Own => promised,
             };
-            if self.may_propose(quorum_of) {
+            if self.may_propose(eligible) {
                 allowed |= 1 << (self.value(state, lower) - 1);
             }
             left &= !here;
@@ -255,14 +255,14 @@ impl<K: Key> Space for Messages<K> {
     #[inline(always)]
     fn steps(&self, state: K, mut each: impl FnMut(Action, K, InvariantSet)) {
         // The acceptors that promised or voted in a higher ballot, and so ignore this one.
-        let mut gone = 0;
+        let mut moved_on = 0;
         for ballot in (0..self.ballots).rev() {
             let promised = self.promises(state, ballot);
             let voted = self.votes(state, ballot);
             if self.is_prepared(state, ballot) {
                 let at = self.promises_at(ballot);
                 // A vote in this ballot implies a promise, so a voter does not promise it again.
-                for acceptor in each_bit(self.all & !(gone | promised | voted)) {
+                for acceptor in each_bit(self.all & !(moved_on | promised | voted)) {
                     let action = Action::Phase1b { acceptor, ballot };
                     each(action, state.with(at, 1 << acceptor), InvariantSet::EMPTY);
                 }
@@ -275,7 +275,7 @@ impl<K: Key> Space for Messages<K> {
                 // A ballot gets only one `Accept`, so the remaining steps are votes.
                 let (at, value) = (self.votes_at(ballot), value as u32 - 1);
                 // An acceptor may vote without having promised this ballot, as long as it has promised no higher one.
-                for acceptor in each_bit(self.all & !(gone | voted)) {
+                for acceptor in each_bit(self.all & !(moved_on | voted)) {
                     let action = Action::Phase2b {
                         acceptor,
                         ballot,
@@ -290,7 +290,7 @@ impl<K: Key> Space for Messages<K> {
                 }
             }
             // The loop goes down the ballots, so that this one mask covers all higher ballots.
-            gone |= promised | voted;
+            moved_on |= promised | voted;
         }
     }
 

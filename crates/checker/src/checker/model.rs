@@ -97,7 +97,11 @@ impl Property {
 
     /// Returns a set with just `invariant` if the property includes it and `holds` returns `false`, or else the empty
     /// set.
-    pub(super) fn unless(self, invariant: Invariant, holds: impl FnOnce() -> bool) -> InvariantSet {
+    pub(super) fn violated_unless(
+        self,
+        invariant: Invariant,
+        holds: impl FnOnce() -> bool,
+    ) -> InvariantSet {
         InvariantSet::unless(!self.asks(invariant) || holds(), invariant)
     }
 }
@@ -341,7 +345,7 @@ impl Model {
 
     /// Returns each kind of storage loss that a crash can cause, with one entry for each broken storage rule. The
     /// search tries each as an optional step, so an acceptor is never forced to lose state.
-    pub(super) fn crashes(&self) -> Vec<Amnesia> {
+    pub(super) fn crash_losses(&self) -> Vec<Amnesia> {
         let mutations = [
             (Mutation::Amnesia, Amnesia::ALL),
             (Mutation::AmnesiaPromise, Amnesia::PROMISE),

@@ -162,7 +162,9 @@ impl<K: Key> Space for Naive<K> {
     fn broken(&self, state: K) -> InvariantSet {
         // Only agreement can fail: acceptors vote only for proposed values, and learners only count votes.
         let agree = || self.chosen(state).count_ones() <= 1;
-        self.model.property.unless(Invariant::Agreement, agree)
+        self.model
+            .property
+            .violated_unless(Invariant::Agreement, agree)
     }
 
     fn has_chosen_value(&self, state: K) -> bool {

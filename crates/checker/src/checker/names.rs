@@ -48,11 +48,11 @@ impl ModelNames {
         {
             others.fill(first.clone());
         }
-        let words = ["Hello", "World"].map(Arc::<str>::from).into_iter();
+        let texts = ["Hello", "World"].map(Arc::<str>::from).into_iter();
         let numbered = (3..).map(|number| Arc::from(format!("value {number}")));
-        let mut words = words.chain(numbered);
+        let mut texts = texts.chain(numbered);
         while self.values.len() < model.values as usize {
-            let word = first_free(&mut words, |word| self.values.contains(word));
+            let word = first_free(&mut texts, |word| self.values.contains(word));
             self.values.push(word);
         }
     }

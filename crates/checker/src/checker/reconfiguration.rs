@@ -261,19 +261,19 @@ impl Reconfiguration {
         let promised = state.field(self.promises_at(ballot), self.acceptors);
         // Going down the ballots, this has the promising acceptors that report no vote above the ballot `earlier`. If
         // they are a majority, their highest vote may be adopted, or any value if they report none.
-        let mut quiet = promised & self.members(among);
+        let mut eligible = promised & self.members(among);
         let mut values = 0;
         for earlier in (0..ballot).rev() {
-            let voters = quiet & state.field(self.votes_at(earlier, slot), self.acceptors);
+            let voters = eligible & state.field(self.votes_at(earlier, slot), self.acceptors);
             if voters != 0
-                && self.has_majority(among, quiet)
+                && self.has_majority(among, eligible)
                 && let Some(value) = self.proposed(state, earlier, slot)
             {
                 values |= 1 << value;
             }
-            quiet &= !voters;
+            eligible &= !voters;
         }
-        match self.has_majority(among, quiet) {
+        match self.has_majority(among, eligible) {
             true => ones(self.model.commands + 1),
             false => values,
         }

@@ -27,7 +27,7 @@ pub(super) struct Shard<K> {
     /// The index at which the current level ends.
     pub(super) level_end: usize,
     /// The successors that are waiting to be sent, indexed by owner.
-    pub(super) sent: Vec<Vec<Successor<K>>>,
+    pub(super) outgoing: Vec<Vec<Successor<K>>>,
     /// The lists of successors that other shards have found for this one, and that are not yet inserted.
     pub(super) received: Vec<Vec<Successor<K>>>,
     /// For each successor in the current batch, the slot of the hash table at which probing starts.
@@ -65,7 +65,7 @@ impl<K: Key> Shard<K> {
             level_end: states.len(),
             states,
             parents,
-            sent: vec![Vec::new(); shards],
+            outgoing: vec![Vec::new(); shards],
             received: vec![Vec::new(); shards],
             slots: Vec::new(),
             generated: 0,
@@ -82,7 +82,11 @@ impl<K: Key> Shard<K> {
 
     pub(super) fn bytes(&self) -> usize {
         let lists = self.states.bytes() + self.parents.bytes() + self.slots.capacity() * 4;
-        let found = self.sent.iter().chain(&self.received).map(Vec::capacity);
+        let found = self
+            .outgoing
+            .iter()
+            .chain(&self.received)
+            .map(Vec::capacity);
         lists + self.visited.bytes() + found.sum::<usize>() * size_of::<Successor<K>>()
     }
 
@@ -107,14 +111,14 @@ impl<K: Key> Shard<K> {
     ) {
         // Successors get a quarter of the memory. Each is in an outgoing and an incoming list, whose capacity may be
         // twice its length, hence the 16.
-        let fit = self.generated + (limit / size_of::<Successor<K>>() / 16) as u64;
+        let max_generated = self.generated + (limit / size_of::<Successor<K>>() / 16) as u64;
         let first = self.next;
-        let shards = self.sent.len();
+        let shards = self.outgoing.len();
         let end = self.level_end.min(self.next + most);
         let symmetric = space.is_symmetric();
         for index in first..end {
             // Expand at least one state however little memory there is, so that the search makes progress.
-            if self.generated >= fit && index > first {
+            if self.generated >= max_generated && index > first {
                 break;
             }
             let Some(parent) = number(index, me, shards) else {
@@ -134,7 +138,7 @@ impl<K: Key> Shard<K> {
                     self.violation = Violation::of(broken, parent as usize, next);
                 }
                 self.generated += 1;
-                self.sent[owner(next, shards)].push((next, parent));
+                self.outgoing[owner(next, shards)].push((next, parent));
             });
             if is_terminal && self.stuck.is_none() && !space.has_chosen_value(state) {
                 self.stuck = Some(parent);

@@ -106,7 +106,7 @@ impl<S: Space> Threads<S> {
                 let place = count - 1 - from;
                 let mut spare = take(&mut shards[to].received[place]);
                 spare.clear();
-                let found = std::mem::replace(&mut shards[from].sent[to], spare);
+                let found = std::mem::replace(&mut shards[from].outgoing[to], spare);
                 shards[to].received[place] = found;
             }
         }

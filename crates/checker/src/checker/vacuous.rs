@@ -119,7 +119,7 @@ enum Needs {
     /// Other quorum sizes.
     Quorums,
     /// No bounds suffice: the rule cannot violate the invariant.
-    Nothing,
+    Impossible,
 }
 
 impl Model {
@@ -236,7 +236,7 @@ impl Model {
         let &(_, first) = broken.first()?;
         let with_ballots = broken.iter().filter_map(|&(needs, mutation)| match needs {
             Needs::Ballots(ballots) => Some((ballots, mutation)),
-            Needs::Quorums | Needs::Nothing => None,
+            Needs::Quorums | Needs::Impossible => None,
         });
         // Among several broken rules, the one that needs the fewest ballots decides.
         if let Some((ballots, mutation)) = with_ballots.min() {
@@ -266,18 +266,18 @@ impl Model {
         let needs = |invariant| self.needs_for(mutation, invariant);
         match self.property {
             Property::One(invariant) => needs(invariant),
-            Property::Decides | Property::Reach => Needs::Nothing,
+            Property::Decides | Property::Reach => Needs::Impossible,
             Property::All => {
                 // `all` is violated as soon as one invariant is.
                 let all = Invariant::ALL.map(needs);
                 let least = all.iter().filter_map(|needs| match needs {
                     Needs::Ballots(ballots) => Some(*ballots),
-                    Needs::Quorums | Needs::Nothing => None,
+                    Needs::Quorums | Needs::Impossible => None,
                 });
                 match least.min() {
                     Some(ballots) => Needs::Ballots(ballots),
                     None if all.contains(&Needs::Quorums) => Needs::Quorums,
-                    None => Needs::Nothing,
+                    None => Needs::Impossible,
                 }
             }
         }
@@ -289,7 +289,7 @@ impl Model {
     fn needs_for(&self, mutation: Mutation, invariant: Invariant) -> Needs {
         use Invariant::*;
         let (all, promises, votes) = (self.acceptors, self.phase1, self.phase2);
-        let usual = match (mutation, invariant) {
+        let min_ballots = match (mutation, invariant) {
             // One ballot can get two values, each with a quorum. `AcceptIsSafe` compares different ballots, so it needs
             // a second one.
             (
@@ -302,7 +302,7 @@ impl Model {
             (Mutation::AcceptIgnoresPromise, PromiseNeverFalls)
                 if self.mutations.has(Mutation::AcceptKeepsPromise) =>
             {
-                return Needs::Nothing;
+                return Needs::Impossible;
             }
             // A vote below the promise lowers both the promise and the last vote. A later promise hides the higher vote
             // only with a third ballot, between the two or above both.
@@ -375,13 +375,13 @@ impl Model {
                 | Mutation::AnswersAnyPrepare
                 | Mutation::OneVotePerBallot,
                 _,
-            ) => return Needs::Nothing,
+            ) => return Needs::Impossible,
         };
         match invariant {
             // A conflict needs two different values, so each ballot that repeats the first ballot's own value adds one
             // more.
-            Agreement | AcceptIsSafe => Needs::Ballots(usual + self.leading_repeats()),
-            _ => Needs::Ballots(usual),
+            Agreement | AcceptIsSafe => Needs::Ballots(min_ballots + self.leading_repeats()),
+            _ => Needs::Ballots(min_ballots),
         }
     }
 
@@ -403,11 +403,11 @@ impl Model {
             }
             Agreement | AcceptIsSafe => Needs::Quorums,
             Validity | OneValuePerBallot | PromiseNeverFalls | LearnedImpliesChosen => {
-                Needs::Nothing
+                Needs::Impossible
             }
             // Only Multi-Paxos has these invariants.
             PrefixConsistency | ExactlyOnce | AckedIsChosen | RealTimeOrder | FreshReads => {
-                Needs::Nothing
+                Needs::Impossible
             }
         }
     }

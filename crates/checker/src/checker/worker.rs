@@ -32,8 +32,8 @@ pub(super) struct Worker<S: Space> {
     /// The most bytes that the shard may use.
     limit: usize,
     /// The successors that this worker owns itself, which need not be serialized.
-    own: Vec<Successor<S::Key>>,
-    sent: SentCache<S::Key>,
+    local_successors: Vec<Successor<S::Key>>,
+    cache: SentCache<S::Key>,
 }
 
 /// A direct-mapped cache of states that were recently sent to their owners, and need not be sent again.
@@ -41,7 +41,7 @@ struct SentCache<K>(Vec<K>);
 
 impl<K: Key> SentCache<K> {
     /// Adds a state to the cache, and returns whether it was not already there.
-    fn is_new(&mut self, state: K) -> bool {
+    fn insert(&mut self, state: K) -> bool {
         // Index by middle bits of the hash: the owner's table uses the high bits, and the choice of owner the low ones.
         let slot = (state.hash() >> 24) as usize & (self.0.len() - 1);
         let new = self.0[slot] != state;
@@ -56,15 +56,15 @@ impl<K: Key> SentCache<K> {
 
 impl<S: Space> Worker<S> {
     pub(super) fn new(space: S, limits: Limits, me: usize, parts: usize) -> Self {
-        let sent = SentCache(vec![S::Key::default(); 1 << SENT_BITS]);
+        let cache = SentCache(vec![S::Key::default(); 1 << SENT_BITS]);
         Self {
             space,
             shard: Shard::new(me, parts),
             me,
             // Hashing spreads the states evenly, so each worker gets an equal share of the memory.
-            limit: (limits.memory() / parts).saturating_sub(sent.bytes()),
-            own: Vec::new(),
-            sent,
+            limit: (limits.memory() / parts).saturating_sub(cache.bytes()),
+            local_successors: Vec::new(),
+            cache,
         }
     }
 
@@ -76,11 +76,11 @@ impl<S: Space> Worker<S> {
             shard,
             me,
             limit,
-            own,
-            sent,
+            local_successors,
+            cache,
         } = self;
         let others = received.iter().map(|found| take_successors(found));
-        shard.received = others.chain([take(own)]).collect();
+        shard.received = others.chain([take(local_successors)]).collect();
         shard.insert_received(space, *limit);
         shard.received.clear();
         let found = shard.states.len() as u64;
@@ -93,14 +93,15 @@ impl<S: Space> Worker<S> {
         if !in_received && !shard.full {
             shard.expand(space, *me, states as usize, *limit);
         }
-        *own = take(&mut shard.sent[*me]);
+        *local_successors = take(&mut shard.outgoing[*me]);
         Status {
             found,
             left: (shard.states.len() - shard.next) as u64,
             waiting: shard.waiting() as u64,
             generated: shard.generated,
-            bytes: (shard.bytes() + own.capacity() * size_of::<Successor<S::Key>>() + sent.bytes())
-                as u64,
+            bytes: (shard.bytes()
+                + local_successors.capacity() * size_of::<Successor<S::Key>>()
+                + cache.bytes()) as u64,
             full: shard.full,
             stuck: shard.stuck.map(u64::from),
             violation: shard.violation.take(),
@@ -111,7 +112,7 @@ impl<S: Space> Worker<S> {
     /// Serializes the parent's number and the packed form of the state with this number, which encodes its owner and
     /// its index there. Returns no bytes unless this worker owns the state.
     fn fetch(&self, number: u64) -> Vec<u8> {
-        let parts = self.shard.sent.len();
+        let parts = self.shard.outgoing.len();
         let (owner, index) = (number as usize % parts, number as usize / parts);
         let mut reply = Vec::new();
         if owner == self.me && index < self.shard.states.len() {
@@ -130,14 +131,14 @@ impl<S: Space> Part for Worker<S> {
             }
             Order::Fetch { number } => self.fetch(number),
         };
-        let known = &mut self.sent;
-        let sent = self.shard.sent.iter_mut().map(|found| {
+        let cache = &mut self.cache;
+        let batches = self.shard.outgoing.iter_mut().map(|found| {
             let most = found.len();
             put_successors(
-                found.drain(..).filter(|(state, _)| known.is_new(*state)),
+                found.drain(..).filter(|(state, _)| cache.insert(*state)),
                 most,
             )
         });
-        std::iter::once(reply).chain(sent).collect()
+        std::iter::once(reply).chain(batches).collect()
     }
 }

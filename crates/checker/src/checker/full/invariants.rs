@@ -19,15 +19,15 @@ impl<K: Key> Full<K> {
         let needs_chosen =
             self.checked.contains(Agreement) || self.checked.contains(LearnedImpliesChosen);
         let chosen = if needs_chosen { self.chosen(state) } else { 0 };
-        self.unless(Agreement, || chosen.count_ones() <= 1)
-            .union(self.unless(Invariant::Validity, || self.is_valid(state)))
-            .union(self.unless(LearnedImpliesChosen, || {
+        self.violated_unless(Agreement, || chosen.count_ones() <= 1)
+            .union(self.violated_unless(Invariant::Validity, || self.is_valid(state)))
+            .union(self.violated_unless(LearnedImpliesChosen, || {
                 self.learnable(state, chosen) & !chosen == 0
             }))
     }
 
     /// Returns a set with just `invariant` if it is checked and `holds` returns `false`, or else the empty set.
-    pub(super) fn unless(
+    pub(super) fn violated_unless(
         &self,
         invariant: Invariant,
         holds: impl FnOnce() -> bool,
@@ -35,23 +35,23 @@ impl<K: Key> Full<K> {
         InvariantSet::unless(!self.checked.contains(invariant) || holds(), invariant)
     }
 
-    /// Returns whether a promise for ballot `of` reports a vote that the acceptor really cast, and hides no later vote
-    /// below `of`.
+    /// Returns whether a promise for ballot `promised` reports a vote that the acceptor really cast, and hides no later
+    /// vote below `promised`.
     pub(super) fn reports_truly(
         &self,
         state: K,
         acceptor: u32,
-        of: u32,
+        promised: u32,
         reported: Option<Vote>,
     ) -> bool {
-        let names = reported.is_none_or(|vote| {
+        let was_cast = reported.is_none_or(|vote| {
             let votes = self.votes(state, acceptor, index(vote.ballot));
             votes & 1 << vote.value.0 != 0
         });
         // A promise covers all lower ballots, so the report must be at least as recent as the last vote among them.
-        let mut below = (0..of).rev();
+        let mut below = (0..promised).rev();
         let last = below.find(|&ballot| self.votes(state, acceptor, ballot) != 0);
-        names && last <= reported.map(|vote| index(vote.ballot))
+        was_cast && last <= reported.map(|vote| index(vote.ballot))
     }
 
     /// Returns whether `Accept(at, value)` satisfies [`Invariant::AcceptIsSafe`].
@@ -71,7 +71,7 @@ impl<K: Key> Full<K> {
             // value. The exception is a single proposer that owns all ballots: it has abandoned the lower ones.
             let is_open = (sent == 0 || shared) && !self.model.has_one_proposer();
             let may_send = match is_open {
-                true => self.wanted,
+                true => self.own_values,
                 false => 0,
             };
             let values = (sent | may_send) & others;
@@ -138,11 +138,11 @@ impl<K: Key> Full<K> {
     /// Returns the bit set of the values that a learner could learn, given the `chosen` ones. The two differ only if a
     /// learner's rule is broken.
     fn learnable(&self, state: K, chosen: u64) -> u64 {
-        let (adds, believes) = (
+        let (adds, one_is_enough) = (
             self.mutations().has(Mutation::LearnerAddsBallots),
             self.mutations().has(Mutation::OneVoteLearns),
         );
-        if !adds && !believes {
+        if !adds && !one_is_enough {
             return chosen;
         }
         let is_learnable = |value: u32| {
@@ -152,7 +152,7 @@ impl<K: Key> Full<K> {
                     .any(|ballot| self.votes(state, who, ballot) & 1 << value != 0)
             });
             let voted = voted.fold(0, |all, who| all | 1 << who);
-            if believes {
+            if one_is_enough {
                 voted != 0
             } else {
                 self.model.chooses(voted)
@@ -172,8 +172,8 @@ impl<K: Key> Full<K> {
             voted |= state.field(acceptor * self.block + self.votes[0].at, width);
         }
         let mut ballots = 0..self.model.ballots;
-        voted & !state.field(self.values, width) == 0
-            && ballots.all(|ballot| self.proposed(state, ballot) & !self.wanted == 0)
+        voted & !state.field(self.accepts, width) == 0
+            && ballots.all(|ballot| self.proposed(state, ballot) & !self.own_values == 0)
     }
 }
 
@@ -191,7 +191,7 @@ mod tests {
             ..Model::new(3, 2, 2)
         };
         let full = Full::<u64>::new(&model).expect("it is small");
-        let proposed = |ballot: u32, value: u32| 0.with(full.values + 2 * ballot, 1 << value);
+        let proposed = |ballot: u32, value: u32| 0.with(full.accepts + 2 * ballot, 1 << value);
         let voted = |state: u64, acceptor: u32, ballot: usize, value: u32| {
             state.with(acceptor * full.block + full.votes[ballot].at, 1 << value)
         };

@@ -41,7 +41,7 @@ impl<K: Key> Full<K> {
             }
         }
         for ballot in 0..self.model.ballots {
-            let at = self.values + ballot * values;
+            let at = self.accepts + ballot * values;
             renamed = renamed.put(at, values, rename(self.proposed(state, ballot)));
         }
         renamed

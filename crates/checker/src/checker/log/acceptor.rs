@@ -20,7 +20,7 @@ impl<K: Key> Log<K> {
         each: &mut dyn FnMut(LogAction, K),
     ) {
         let is_strict = self.has(Mutation::StrictAccept);
-        for (acceptor, promise) in (0..self.model.acceptors).zip(state.promises()) {
+        for (acceptor, promise) in (0..self.model.acceptors).zip(state.promise_by_acceptor()) {
             let promise = u32::from(promise);
             // `promise` counts from 1 and `ballot` from 0, so these are the ballots above the promise.
             for ballot in promise..self.model.ballots {
@@ -153,7 +153,7 @@ impl<K: Key> Log<K> {
             None => Some(key),
         };
         let Some(counted) = counted else { return };
-        for &lost in &self.crashes {
+        for &lost in &self.crash_losses {
             let mut after = *disk;
             if lost.vote {
                 after.votes.fill(0);

@@ -59,9 +59,9 @@ impl Block {
         );
         let repeats = lost.promise || equal || lower;
         let keeps_highest = has(Mutation::KeepsHighestVote);
-        // Whether an acceptor can vote below its promise.
-        let is_late = has(Mutation::AcceptIgnoresPromise) || has(Mutation::PromiseForFirstSlotOnly);
-        if !(repeats || lost.vote || keeps_highest || is_late) {
+        let votes_below_promise =
+            has(Mutation::AcceptIgnoresPromise) || has(Mutation::PromiseForFirstSlotOnly);
+        if !(repeats || lost.vote || keeps_highest || votes_below_promise) {
             return None;
         }
         let reports_promise = has(Mutation::PromiseAsVoteBallot)
@@ -71,12 +71,12 @@ impl Block {
         let most = model.forgets.iter().flatten().max();
         let count = most.map_or(0, |most| bits_for(most + 1));
         let mut width = (1 + model.slots) * ballot + count;
-        let reports = (0..model.ballots).map(|of| {
-            // A digit is 0 for no vote, or one of the ballots that a promise for `of` can report.
+        let reports = (0..model.ballots).map(|promised| {
+            // A digit is 0 for no vote, or one of the ballots that a promise for `promised` can report.
             let base = 1 + if lower || keeps_highest {
                 model.ballots
             } else {
-                of + u32::from(equal)
+                promised + u32::from(equal)
             };
             // The number of possible reports. If the previous promise matters, it is one more digit.
             let possible = base.pow(model.slots + u32::from(reports_promise));

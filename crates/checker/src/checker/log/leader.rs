@@ -48,7 +48,9 @@ impl<K: Key> Log<K> {
         if self.has(Mutation::NoPhase1) && ballot > 0 {
             if state.prepared >> ballot & 1 == 1 {
                 let free = (0..slots).filter(|&slot| sent[slot] == 0);
-                free.for_each(|slot| each(0, slot, self.values & self.own(ballot, slot)));
+                free.for_each(|slot| {
+                    each(0, slot, self.values & self.pickable_values(ballot, slot))
+                });
             }
             return;
         }
@@ -134,7 +136,7 @@ impl<K: Key> Log<K> {
 
     /// Returns the bit set of the values that a leader may pick for an unconstrained slot. That is any value, except in
     /// the *contested* slot, where each leader has a command of its own and may pick only that or the no-op.
-    fn own(&self, ballot: usize, slot: usize) -> u8 {
+    fn pickable_values(&self, ballot: usize, slot: usize) -> u8 {
         match self.contested_slot == Some(slot as u32) {
             true => self.own_command(ballot) | !self.commands,
             false => u8::MAX,
@@ -156,7 +158,8 @@ impl<K: Key> Log<K> {
         let mut allowed = constraints.binding;
         let slots = allowed.iter_mut().take(self.model.slots as usize);
         for (slot, allowed) in slots.enumerate().filter(|(_, allowed)| **allowed == 0) {
-            *allowed = self.unconstrained_values(sent, slot, &constraints) & self.own(ballot, slot);
+            *allowed = self.unconstrained_values(sent, slot, &constraints)
+                & self.pickable_values(ballot, slot);
         }
         allowed
     }
@@ -172,18 +175,18 @@ impl<K: Key> Log<K> {
         slots.for_each(|slot| {
             let votes = sent_by(quorum, reports).map(|report| report[slot]);
             let votes = votes.filter(|vote| vote.0 != 0);
-            let of = |ballot: Option<u8>| {
+            let values_in = |ballot: Option<u8>| {
                 let those = votes.clone().filter(|vote| Some(vote.0) == ballot);
                 those.fold(0, |all, vote| all | bit(vote.1))
             };
             let ballots = votes.clone().map(|vote| vote.0);
-            constraints.best[slot] = of(ballots.clone().max());
+            constraints.best[slot] = values_in(ballots.clone().max());
             constraints.binding[slot] = if self.has(Mutation::OwnValueAlways)
                 || self.has(Mutation::LeaderReadsOneSlot) && slot > 0
             {
                 0
             } else if self.has(Mutation::LowestVote) {
-                of(ballots.min())
+                values_in(ballots.min())
             } else if self.has(Mutation::AnyVote) {
                 votes.fold(0, |all, vote| all | bit(vote.1))
             } else {
@@ -227,11 +230,11 @@ impl<K: Key> Log<K> {
         }
         // A leader proposes each command once. Under the broken rule `NoSessions`, it cannot tell a retried command
         // from a new one.
-        let once = match self.has(Mutation::NoSessions) {
+        let already_sent = match self.has(Mutation::NoSessions) {
             true => 0,
             false => sent.iter().fold(0, |all, sent| all | bit(*sent)),
         };
-        self.commands & !once
+        self.commands & !already_sent
     }
 
     /// Returns the allowed values under `takes-one-whole-log`: the leader copies all votes from one promise with the
@@ -243,7 +246,7 @@ impl<K: Key> Log<K> {
         for report in reports.filter(|report| Some(highest(report)) == most) {
             for (slot, (allowed, vote)) in allowed.iter_mut().zip(report).enumerate() {
                 *allowed |= match vote.0 {
-                    0 => self.values & self.own(ballot, slot),
+                    0 => self.values & self.pickable_values(ballot, slot),
                     _ => bit(vote.1),
                 };
             }

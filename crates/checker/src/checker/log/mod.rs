@@ -153,7 +153,7 @@ pub(super) struct Log<K> {
     /// The same table for phase-2 quorums.
     chooses: u64,
     /// Each kind of storage loss that a crash can cause.
-    crashes: Vec<Amnesia>,
+    crash_losses: Vec<Amnesia>,
     /// The parts of [`Property::All`] that are checked.
     invariants: Vec<(Property, Invariant)>,
     /// The processes that must keep taking steps, if the search is for a terminal state: one in which none of them has
@@ -205,7 +205,7 @@ impl<K: Key> Log<K> {
                 .collect(),
             elects: table(&model.promise_sets, model.phase1),
             chooses: table(&model.vote_sets, model.phase2),
-            crashes: one_slot.crashes(),
+            crash_losses: one_slot.crash_losses(),
             invariants: INVARIANTS.into_iter().filter(is_checked).collect(),
             fair,
             contested_slot: model.contested_slot(),
@@ -318,8 +318,8 @@ impl<K: Key> Log<K> {
         let mut chosen = self.chosen(state);
         let begins = chosen.next().is_some_and(|first| first != 0);
         // Nothing may be chosen after the first slot without a chosen value.
-        let mut behind = chosen.skip_while(|chosen| *chosen != 0);
-        begins && behind.all(|chosen| chosen == 0)
+        let mut later = chosen.skip_while(|chosen| *chosen != 0);
+        begins && later.all(|chosen| chosen == 0)
     }
 }
 

@@ -107,7 +107,7 @@ impl LogModel {
         in_range(&ranges)?;
         self.one_slot().validate()?;
         // An acceptor that votes below its promise, or forgets without limit, can repeat its steps forever.
-        let late = [
+        let looping = [
             Mutation::AcceptIgnoresPromise,
             Mutation::PromiseForFirstSlotOnly,
             Mutation::Amnesia,
@@ -116,7 +116,7 @@ impl LogModel {
         ];
         let is_limited =
             |it: Mutation| self.forgets.is_some() && !Mutations::of([it]).amnesia().is_none();
-        match late
+        match looping
             .into_iter()
             .find(|it| self.mutations.has(*it) && !is_limited(*it))
         {

@@ -51,7 +51,7 @@ impl State {
 
     /// Returns, by acceptor, the highest ballot in which it has promised or voted. The ballots count from 1, and 0
     /// means none.
-    pub(super) fn promises(&self) -> [u8; MAX_SIZE] {
+    pub(super) fn promise_by_acceptor(&self) -> [u8; MAX_SIZE] {
         let mut promises = [0; MAX_SIZE];
         for (number, (promised, voted)) in (1..).zip(self.promised.iter().zip(&self.voted)) {
             let took_part = voted.iter().fold(*promised, |all, who| all | who);

@@ -77,22 +77,25 @@ impl World {
             } => next.accepts.push((ballot, slot, command)),
             LogAction::Phase1b {
                 acceptor,
-                ballot: of,
+                ballot: number,
             } => {
-                let step =
-                    next.acceptors[acceptor as usize].on_prepare(ballot(of), 1, model.mutations);
+                let step = next.acceptors[acceptor as usize].on_prepare(
+                    ballot(number),
+                    1,
+                    model.mutations,
+                );
                 if let Some(Message::Promise { votes, .. }) = step.message() {
-                    add(&mut next.promises, (acceptor, of, votes));
+                    add(&mut next.promises, (acceptor, number, votes));
                 }
             }
             LogAction::Phase2b {
                 acceptor,
-                ballot: of,
+                ballot: number,
                 slot,
                 command,
             } => {
                 let vote = Vote {
-                    ballot: ballot(of),
+                    ballot: ballot(number),
                     value: value(command),
                 };
                 let step = next.acceptors[acceptor as usize].on_accept(
@@ -125,8 +128,8 @@ impl World {
 
     /// Returns every delivery to an acceptor and every crash that changes the world.
     fn acceptor_steps(&self, model: &LogModel) -> HashSet<LogAction> {
-        let crashes = model.one_slot().crashes();
-        let of = |acceptor| {
+        let crashes = model.one_slot().crash_losses();
+        let steps_of = |acceptor| {
             let prepares = self
                 .prepared
                 .iter()
@@ -146,29 +149,30 @@ impl World {
                     .map(move |&lost| LogAction::Forget { acceptor, lost }),
             )
         };
-        let all = (0..model.acceptors).flat_map(of);
+        let all = (0..model.acceptors).flat_map(steps_of);
         all.filter(|action| self.after(model, *action) != *self)
             .collect()
     }
 
-    /// Returns every log that a real leader may propose in ballot `of`, over all orders of promises and of commands.
-    fn plans(&self, model: &LogModel, of: u32) -> HashSet<Vec<(u32, Value)>> {
+    /// Returns every log that a real leader may propose in ballot `number`, over all orders of promises and of
+    /// commands.
+    fn plans(&self, model: &LogModel, number: u32) -> HashSet<Vec<(u32, Value)>> {
         let promises: Vec<_> = self
             .promises
             .iter()
-            .filter(|promise| promise.1 == of)
+            .filter(|promise| promise.1 == number)
             .collect();
         let mut plans = HashSet::new();
         for commands in super::super::full::permutations(model.commands) {
             for order in super::super::full::permutations(promises.len() as u32) {
-                let mut leader = Leader::new(ProcessId(of as u16), None);
+                let mut leader = Leader::new(ProcessId(number as u16), None);
                 for &command in &commands {
                     leader.on_request(value(Some(command)), 0, model.mutations);
                 }
                 for (acceptor, _, votes) in order.iter().map(|&place| promises[place as usize]) {
                     leader.on_promise(
                         ProcessId(*acceptor as u16),
-                        ballot(of),
+                        ballot(number),
                         votes,
                         &quorums(model),
                         model.mutations,
@@ -204,8 +208,8 @@ fn steps(log: &Log<u128>, key: u128) -> Vec<(LogAction, u128)> {
     steps
 }
 
-/// Returns every log that the model lets ballot `of` propose, in slot order, starting at slot `from`.
-fn model_plans(log: &Log<u128>, key: u128, of: u32, from: u32) -> HashSet<Vec<(u32, Value)>> {
+/// Returns every log that the model lets ballot `number` propose, in slot order, starting at slot `from`.
+fn model_plans(log: &Log<u128>, key: u128, number: u32, from: u32) -> HashSet<Vec<(u32, Value)>> {
     let mut plans = HashSet::new();
     for (action, next) in steps(log, key) {
         if let LogAction::Phase2a {
@@ -213,12 +217,12 @@ fn model_plans(log: &Log<u128>, key: u128, of: u32, from: u32) -> HashSet<Vec<(u
             slot,
             command,
         } = action
-            && ballot == of
+            && ballot == number
             && slot >= from
         {
-            let is_first = |(other, _): &(LogAction, u128)| !matches!(*other, LogAction::Phase2a { ballot, slot: lower, .. } if ballot == of && (from..slot).contains(&lower));
+            let is_first = |(other, _): &(LogAction, u128)| !matches!(*other, LogAction::Phase2a { ballot, slot: lower, .. } if ballot == number && (from..slot).contains(&lower));
             if steps(log, key).iter().all(is_first) {
-                let rests = model_plans(log, next, of, slot + 1);
+                let rests = model_plans(log, next, number, slot + 1);
                 plans.extend(
                     rests
                         .into_iter()
@@ -235,22 +239,22 @@ fn model_plans(log: &Log<u128>, key: u128, of: u32, from: u32) -> HashSet<Vec<(u
 
 fn compare_leaders(log: &Log<u128>, key: u128, world: &World) {
     let model = &log.model;
-    for &of in world
+    for &number in world
         .prepared
         .iter()
-        .filter(|of| world.accepts.iter().all(|accept| accept.0 != **of))
+        .filter(|number| world.accepts.iter().all(|accept| accept.0 != **number))
     {
         let senders: Vec<u32> = world
             .promises
             .iter()
-            .filter(|promise| promise.1 == of)
+            .filter(|promise| promise.1 == number)
             .map(|promise| promise.0)
             .collect();
         // The model gives a leader all of an acceptor's promises at once, and a real leader counts only one.
         if senders.iter().collect::<HashSet<_>>().len() == senders.len() {
             assert_eq!(
-                model_plans(log, key, of, 0),
-                world.plans(model, of),
+                model_plans(log, key, number, 0),
+                world.plans(model, number),
                 "{model:?} {world:?}"
             );
         }

@@ -52,8 +52,8 @@ impl<'a> Handlers<'a> {
         let mut steps = HashMap::new();
         for number in 0..self.model.ballots {
             // A single proposer that owns all ballots never returns to a lower one.
-            let left = self.model.has_one_proposer() && unpacked.prepared >> number != 0;
-            if unpacked.prepared >> number & 1 == 0 && !left {
+            let is_abandoned = self.model.has_one_proposer() && unpacked.prepared >> number != 0;
+            if unpacked.prepared >> number & 1 == 0 && !is_abandoned {
                 let mut next = unpacked.clone();
                 next.prepared |= 1 << number;
                 steps.insert(Action::Phase1a { ballot: number }, next);
@@ -74,7 +74,7 @@ impl<'a> Handlers<'a> {
         let mutations = self.model.mutations;
         let who = acceptor as usize;
         for number in 0..self.model.ballots {
-            let of = number as usize;
+            let index = number as usize;
             if unpacked.prepared >> number & 1 == 1 {
                 let mut next = unpacked.clone();
                 let step = next.acceptors[who].on_prepare(ballot(number), mutations);
@@ -82,7 +82,7 @@ impl<'a> Handlers<'a> {
                     let Some(Message::Promise { vote, .. }) = step.message() else {
                         panic!("{step:?} sends no promise");
                     };
-                    next.promises[of][who] |= 1 << report(vote, self.model);
+                    next.promises[index][who] |= 1 << report(vote, self.model);
                     let ballot = number;
                     // Repeating an identical promise is not a step.
                     if next != *unpacked {
@@ -92,11 +92,11 @@ impl<'a> Handlers<'a> {
                     assert_eq!(next, *unpacked, "{step:?}");
                 }
             }
-            for value in each(unpacked.proposed[of]) {
+            for value in each(unpacked.proposed[index]) {
                 let mut next = unpacked.clone();
                 let step = next.acceptors[who].on_accept(ballot(number), Value(value), mutations);
                 if let AcceptorStep::Voted { .. } = step {
-                    next.votes[of][who] |= 1 << value;
+                    next.votes[index][who] |= 1 << value;
                     let ballot = number;
                     let action = Action::Phase2b {
                         acceptor,
@@ -160,18 +160,18 @@ impl<'a> Handlers<'a> {
         all: &mut Set,
     ) {
         let (quorums, mutations) = (&self.quorums, self.model.mutations);
-        let of = proposer.ballot().unwrap();
+        let current = proposer.ballot().unwrap();
         let again = mutations.has(Mutation::CountsMessages) && heard.1 < self.model.phase1;
         let left = (0..self.model.acceptors).filter(|who| again || heard.0 >> who & 1 == 0);
         for acceptor in left {
             for number in each(promises[acceptor as usize]) {
                 let mut proposer = proposer.clone();
                 let (from, vote) = (ProcessId(acceptor as u16), reported(number, self.model));
-                let step = proposer.on_promise(from, of, vote, quorums, mutations);
+                let step = proposer.on_promise(from, current, vote, quorums, mutations);
                 let heard = (heard.0 | 1 << acceptor, heard.1 + 1);
                 match step.message() {
                     Some(Message::Accept { ballot, value }) => {
-                        assert_eq!((ballot, heard.1), (of, self.model.phase1));
+                        assert_eq!((ballot, heard.1), (current, self.model.phase1));
                         *all |= 1 << value.0;
                     }
                     Some(other) => panic!("{other:?}"),
@@ -179,7 +179,7 @@ impl<'a> Handlers<'a> {
                 }
                 // A duplicate of the promise changes nothing.
                 let mut after_duplicate = proposer.clone();
-                let twice = after_duplicate.on_promise(from, of, vote, quorums, mutations);
+                let twice = after_duplicate.on_promise(from, current, vote, quorums, mutations);
                 let ignored = matches!(twice, ProposerStep::PromiseIgnored { .. });
                 assert!(
                     ignored && after_duplicate == proposer
@@ -210,10 +210,10 @@ impl<'a> Handlers<'a> {
         let once_each = promises.iter().all(|given| given.count_ones() <= 1);
         let shared = self.model.mutations.reuses_ballots();
         // A single proposer that owns all ballots sends an `Accept` only in the highest ballot that it has started.
-        let left = self.model.has_one_proposer() && unpacked.prepared >> number != 1;
+        let is_abandoned = self.model.has_one_proposer() && unpacked.prepared >> number != 1;
         // A ballot gets only one `Accept`, unless it is reused.
         let sent = match proposed {
-            _ if left => 0,
+            _ if is_abandoned => 0,
             0 => self.sent(number, promises),
             _ if shared => self.sent(number, promises) & !proposed,
             _ => 0,

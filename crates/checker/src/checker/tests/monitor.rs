@@ -94,19 +94,18 @@ impl Monitored {
                 ballot: number,
             } => {
                 let who = id(acceptor);
-                let said = monitor.saw_promise(who, ballot(number), reported, observer);
-                (said, who)
+                let violations = monitor.saw_promise(who, ballot(number), reported, observer);
+                (violations, who)
             }
             Action::Phase2b {
                 acceptor,
                 ballot: number,
                 value,
             } => {
-                let (who, names) = (id(acceptor), vote((number, value)));
-                observer.on_accepted(who, names.ballot, names.value, quorums, Mutations::NONE);
-                let mut broken = monitor.saw_vote(who, names, observer, quorums);
-                let heard =
-                    learner.on_accepted(who, names.ballot, names.value, quorums, *mutations);
+                let (who, cast) = (id(acceptor), vote((number, value)));
+                observer.on_accepted(who, cast.ballot, cast.value, quorums, Mutations::NONE);
+                let mut broken = monitor.saw_vote(who, cast, observer, quorums);
+                let heard = learner.on_accepted(who, cast.ballot, cast.value, quorums, *mutations);
                 if let LearnerStep::Learned { vote, .. }
                 | LearnerStep::Confirmed { vote }
                 | LearnerStep::Contradicted { vote, .. } = heard
@@ -130,16 +129,16 @@ fn undecided(space: &Full<Wide>, model: &Model, state: Wide, action: Action) -> 
         return Undecided::default();
     };
     let shared = model.mutations.reuses_ballots();
-    let is_open = |of: &u32| match model.has_one_proposer() {
+    let is_open = |number: &u32| match model.has_one_proposer() {
         // A single proposer has abandoned all lower ballots.
-        true => *of > at,
-        false => shared || space.proposed(state, *of) == 0,
+        true => *number > at,
+        false => shared || space.proposed(state, *number) == 0,
     };
     Undecided {
         below: (0..at).rev().find(is_open).map(ballot),
         // Ballot `at` sends no further `Accept`, unless it is reused.
         lowest: (0..model.ballots)
-            .filter(|of| shared || *of != at)
+            .filter(|number| shared || *number != at)
             .find(is_open)
             .map(ballot),
     }
@@ -198,15 +197,15 @@ fn walk(
 /// Compares the checker and the monitor on `walks` random walks, and returns for each invariant how many walks violated
 /// it.
 fn compare(model: &Model, walks: u64) -> [usize; Invariant::ALL.len()] {
-    let mut broke = [0; Invariant::ALL.len()];
+    let mut counts = [0; Invariant::ALL.len()];
     for seed in 0..walks {
         let (checker, monitor, path) = walk(model, seed, 60);
         assert_eq!(checker, monitor, "walk {seed} of {model:?}: {path:#?}");
-        for (count, first) in broke.iter_mut().zip(checker.0) {
+        for (count, first) in counts.iter_mut().zip(checker.0) {
             *count += usize::from(first.is_some());
         }
     }
-    broke
+    counts
 }
 
 /// Returns a model with these mutations that checks all invariants.
@@ -219,8 +218,8 @@ fn watched(mutations: &[Mutation], acceptors: u32, values: u32, ballots: u32) ->
 #[test]
 fn correct_paxos_violates_no_invariant() {
     for (acceptors, values, ballots) in [(3, 2, 3), (2, 3, 3), (5, 2, 2), (1, 2, 4)] {
-        let broke = compare(&watched(&[], acceptors, values, ballots), 300);
-        assert_eq!(broke, [0; Invariant::ALL.len()]);
+        let counts = compare(&watched(&[], acceptors, values, ballots), 300);
+        assert_eq!(counts, [0; Invariant::ALL.len()]);
     }
 }
 
@@ -257,8 +256,8 @@ fn checker_and_monitor_agree_on_each_broken_rule() {
             Invariant::AcceptIsSafe => (4, 3_000),
             _ => (3, 1_000),
         };
-        let broke = compare(&watched(&[mutation], 3, 2, ballots), walks);
-        assert!(broke[invariant as usize] > 0, "{mutation:?} {broke:?}");
+        let counts = compare(&watched(&[mutation], 3, 2, ballots), walks);
+        assert!(counts[invariant as usize] > 0, "{mutation:?} {counts:?}");
         compare(&watched(&[mutation], 2, 3, 3), 200);
         // A single acceptor gets more of the steps, and no other acceptor's violation comes first.
         compare(&watched(&[mutation], 1, 2, 4), 1_000);
@@ -283,11 +282,11 @@ fn checker_and_monitor_agree_that_only_disjoint_quorums_are_unsafe() {
     for (phase1, phase2) in quorum_sizes() {
         let mut model = watched(&[], 3, 2, 3);
         (model.phase1, model.phase2) = (phase1, phase2);
-        let broke = compare(&model, 500);
+        let counts = compare(&model, 500);
         let meet = phase1 + phase2 > 3;
         for invariant in [Invariant::Agreement, Invariant::AcceptIsSafe] {
-            let holds = broke[invariant as usize] == 0;
-            assert!(meet == holds, "{phase1} {phase2} {invariant:?} {broke:?}");
+            let holds = counts[invariant as usize] == 0;
+            assert!(meet == holds, "{phase1} {phase2} {invariant:?} {counts:?}");
         }
     }
 }
@@ -311,9 +310,12 @@ fn checker_and_monitor_agree_that_a_single_value_is_safe() {
         for (phase1, phase2) in quorum_sizes() {
             let mut model = watched(&[mutation], 3, 1, 4);
             (model.phase1, model.phase2) = (phase1, phase2);
-            let broke = compare(&model, 40);
+            let counts = compare(&model, 40);
             let [accept, agreement] = [Invariant::AcceptIsSafe, Invariant::Agreement];
-            assert_eq!((broke[accept as usize], broke[agreement as usize]), (0, 0));
+            assert_eq!(
+                (counts[accept as usize], counts[agreement as usize]),
+                (0, 0)
+            );
         }
     }
 }
