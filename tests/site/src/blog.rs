@@ -24,6 +24,7 @@ pub struct Blog {
 impl Blog {
     /// Serves `page`, with an optional content security policy.
     pub async fn serve(page: String, policy: Option<String>) -> Self {
+        // Without a policy, send a meaningless header instead, so that the response has the same type in both cases.
         let name = match policy {
             Some(_) => header::CONTENT_SECURITY_POLICY,
             None => HeaderName::from_static("x-no-policy"),

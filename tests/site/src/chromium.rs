@@ -28,8 +28,8 @@ const FLAGS: [&str; 10] = [
 /// One test's connection to Chromium: the WebDriver session, and a DevTools socket to the browser itself, because the
 /// driver addresses only tabs.
 ///
-/// Tests share one browser context. A context per test would need a window per test, which costs a sixth of the
-/// machine.
+/// Tests share one browser context. A context per test would need a window per test, which would use about a sixth of
+/// the machine's capacity.
 pub struct Chromium {
     pub session: WebDriver,
     pub browser_process: Cell<Option<PooledBrowser>>,

@@ -19,6 +19,7 @@ type Socket = WebSocketStream<MaybeTlsStream<TcpStream>>;
 pub struct Connection {
     sending: Mutex<SplitSink<Socket, Message>>,
     inbox: Rc<Inbox>,
+    /// The id of the next command.
     next: Cell<u64>,
 }
 
@@ -44,6 +45,7 @@ impl Connection {
                     listener.receive(&text);
                 }
             }
+            // The socket has closed. Dropping the senders makes the waiting commands fail.
             listener.pending.borrow_mut().clear();
         });
         Self {
@@ -82,7 +84,7 @@ impl Inbox {
         let message: Value = serde_json::from_str(text).expect("the browser sends JSON");
         let id = message["id"].as_u64();
         match id.and_then(|id| self.pending.borrow_mut().remove(&id)) {
-            // The caller may have timed out.
+            // Sending fails if the caller has timed out, which is harmless.
             Some(caller) => drop(caller.send(message)),
             None => self.events.borrow_mut().push(message),
         }

@@ -84,7 +84,7 @@ impl Page {
         self.eval_with(script, vec![name.into()]).await
     }
 
-    /// Opens the folded group that hides the control with this name, if there is one.
+    /// Opens the collapsed `<details>` group that hides the control with this name, if there is one.
     async fn unfold(&self, name: &str) {
         let script = "for (const control of document.querySelectorAll('details:is(.fold, .asks):not([open]) :is(button, select)'))
                 if ((control.ariaLabel ?? control.textContent) === arguments[0]) control.closest('details:is(.fold, .asks)').open = true;
@@ -92,7 +92,7 @@ impl Page {
         self.eval_with::<()>(script, vec![name.into()]).await;
     }
 
-    /// Moves the slider of a lesson to a step, counted from 1.
+    /// Moves a lesson's slider to a step, counted from 1.
     pub async fn go_to_step(&self, step: usize) {
         self.record_action(format!("goes to step {step}"));
         let script = "const slider = document.querySelector('.steps input');
@@ -112,8 +112,9 @@ impl Page {
             .unwrap_or_else(|| panic!("{label:?} has only {} options", options.len()));
         let text = option.text().await.expect("an option has a text");
         self.record_action(format!("chooses {text:?} as {label}"));
-        // WebKit selects an option only if the `<select>` is in view, and compares it with the value at the last focus.
-        // Smooth scrolling would still be moving the page at the next click.
+        // WebKit selects an option only if the `<select>` is in view, and reports a change only relative to the value
+        // that the `<select>` had when it last got the focus. The scrolling must be instant, or the page would still be
+        // moving at the next click.
         let script = "const [select] = arguments;
             select.scrollIntoView({ block: 'center', behavior: 'instant' });
             select.focus();
@@ -121,6 +122,7 @@ impl Page {
         let select = select.to_json().expect("an element is JSON");
         self.eval_with::<()>(script, vec![select]).await;
         option.click().await.expect("an option can be chosen");
+        // Close the menu if the `<select>` was in it.
         if self
             .eval("return document.querySelector('.popup.open') !== null")
             .await
@@ -130,13 +132,14 @@ impl Page {
         text
     }
 
-    /// Opens the library's scenario `id` in the sandbox. `shown` is the title on the button that opens the library.
+    /// Opens the built-in scenario `id` in the sandbox. `shown` is the title of the current scenario, which is part of
+    /// the name of the button that opens the library.
     pub async fn open_scenario(&self, shown: &str, id: &str) {
         self.open_lesson(shown, id).await;
         self.click_button("Open in sandbox").await;
     }
 
-    /// Opens the library's scenario `id` as a lesson. `shown` is the title on the button that opens the library.
+    /// Opens the built-in scenario `id` as a lesson. `shown` is as for [`Page::open_scenario`].
     pub async fn open_lesson(&self, shown: &str, id: &str) {
         self.click_button(&format!("Scenarios: {shown}")).await;
         // The entry may exist before its dialog is open.
@@ -205,7 +208,7 @@ impl Page {
             .execute(script, vec![element.to_json()?])
             .await?;
         match middle.convert::<Option<Point>>()? {
-            // Firefox's driver cannot scroll to an SVG group.
+            // Firefox's driver cannot scroll to an SVG group, so click at the element's center instead.
             Some(middle) => self.tap(Pointer::Mouse, middle).await,
             None => element.click().await?,
         }

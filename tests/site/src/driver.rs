@@ -16,9 +16,11 @@ use tokio::time::timeout;
 
 use crate::site::repository;
 
+/// How long a driver may take to print its port.
 const START_LIMIT: Duration = Duration::from_secs(30);
 /// The number of attempts to start a driver.
 const START_ATTEMPTS: u32 = 4;
+/// How long one WebDriver request may take.
 const REQUEST_LIMIT: Duration = Duration::from_secs(60);
 
 /// Opens a WebDriver session with these capabilities through the driver on `port`.

@@ -21,7 +21,7 @@ const EVENTS: [&str; 3] = [
     "network.fetchError",
 ];
 
-/// Preferences for helper processes that no test needs. Turning them off halves a test's startup time.
+/// Preferences that start helper processes which no test needs. Turning them off halves a test's startup time.
 const HELPER_PROCESSES: [&str; 3] = [
     "dom.ipc.processPrelaunch.enabled",
     "browser.tabs.remote.separatePrivilegedContentProcess",
@@ -38,10 +38,12 @@ const TAP_LIMITS: [(&str, u32); 2] = [
     ("ui.click_hold_context_menus.delay", 10_000),
 ];
 
-/// The preferences that tests change, and that are reset after each test.
+/// The preference for overlay scrollbars, which phones have.
 const SCROLLBARS: &str = "ui.useOverlayScrollbars";
+/// The preference for the color scheme: 0 is dark, and 1 is light.
 const COLOR_SCHEME: &str = "layout.css.prefers-color-scheme.content-override";
 const MOTION: &str = "ui.prefersReducedMotion";
+/// The preferences that tests change, and that are reset after each test.
 const CHANGED_PREFERENCES: [&str; 3] = [SCROLLBARS, COLOR_SCHEME, MOTION];
 
 /// The console message for a frame that is removed while the service worker is loading its page. It is ignored: the
@@ -55,6 +57,7 @@ pub struct Firefox {
     pub browser_process: Cell<Option<PooledBrowser>>,
     bidi: Connection,
     container: String,
+    /// The ids of this test's init scripts.
     preloaded: RefCell<Vec<Value>>,
 }
 
@@ -242,7 +245,8 @@ fn console_line(event: &Value) -> Option<String> {
         }
         "network.fetchError" => {
             let why = params["errorText"].as_str()?;
-            // The request was canceled because the page was left or the worker ended.
+            // Ignore requests that were canceled because the page was left or a worker ended, and the generic failure
+            // of an embed's frame.
             let left = ["NS_BINDING_ABORTED", "NS_BASE_STREAM_CLOSED"].contains(&why);
             let frame = why == "NS_ERROR_FAILURE" && url.contains("/index.html?embed");
             (!left && !frame).then(|| format!("{why}: {url}"))

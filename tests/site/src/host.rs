@@ -38,7 +38,7 @@ pub struct Host {
     folder: PathBuf,
     /// The modification time given to changed files, which conditional requests compare with.
     modified: Cell<SystemTime>,
-    /// The name of the file whose download never finishes.
+    /// The name of the file whose download never finishes, if any.
     stalled: Arc<Mutex<Option<String>>>,
     refuses_folders: Arc<AtomicBool>,
     stopping: Arc<AtomicBool>,
@@ -125,7 +125,8 @@ impl Host {
         self.set_modified(name, self.modified.get());
     }
 
-    /// Dates every top-level file except the service worker an hour back, so that the server reports it as unmodified.
+    /// Sets the modification time of every top-level file except the service worker to an hour ago, so that the server
+    /// reports the file as unmodified.
     pub fn backdate(&self) {
         for name in self.files().filter(|name| name != "sw.js") {
             self.set_modified(&name, SystemTime::now() - Duration::from_secs(3600));
@@ -165,6 +166,7 @@ impl Host {
         self.advance_clock();
         self.edit("paxos_playground.js", |text| format!("{text}// {name}\n"));
         let before = self.style_sheet();
+        // The length of `name` stands in for the content hash, so two builds need names of different lengths.
         let after = format!("style-{:0>16}.css", name.len());
         fs::rename(self.folder.join(&before), self.folder.join(&after))
             .expect("the style sheet exists");
@@ -260,10 +262,12 @@ impl Page {
     /// Reloads the page as the browser's button does, and waits until it is ready.
     pub async fn reload(&self) {
         self.record_action("reloads".to_owned());
-        // Firefox's driver would bypass the caches, which the reload button does only with Shift.
+        // Reload from a script, because Firefox's driver would bypass the caches, which the reload button does only
+        // with Shift. `window.left` marks the old page.
         let script = "window.left = true; location.reload(); return null";
         self.eval::<()>(script).await;
-        // A page that is about to be replaced by a newer build is still empty.
+        // Wait until the new page is ready, and not just loaded: a page that is about to be replaced by a newer build
+        // stays empty.
         let arrived = "return !window.left && document.documentElement?.dataset.ready === 'true'";
         self.wait_for("the page is ready", async |page| {
             let answer = page.session.execute(arrived, vec![]).await?;

@@ -1,5 +1,5 @@
 //! [`Page`], the handle that a test uses to open the playground, evaluate scripts and wait for conditions. Other
-//! modules add methods for controls, gestures, frames and the stage.
+//! modules add methods for controls, gestures, frames and the stage (the drawing of the cluster).
 
 use std::cell::RefCell;
 use std::path::Path;
@@ -23,7 +23,8 @@ const POLL: Duration = Duration::from_millis(50);
 /// A query that sets only the default speed. Any query skips the front page and opens the sandbox.
 const SANDBOX_QUERY: &str = "?speed=1";
 
-/// An init script that records uncaught errors, and counts the timers and animation frames that the page requests.
+/// An init script that defines `window.witness`. It records uncaught errors, counts the timers and animation frames
+/// that the page requests, and lets a test run the effects that Yew has deferred.
 const INSTRUMENTATION: &str = r"
   window.witness = { errors: [], scheduled: 0, deferred: new Map() };
   addEventListener('error', e => witness.errors.push(String(e.message || 'a resource failed')), true);
@@ -51,8 +52,8 @@ const INSTRUMENTATION: &str = r"
   };
 ";
 
-/// An init script that opens the event list and the diagram, so that tests can read them, as if a returning user had
-/// left them open. It applies only to URLs with a query or fragment, and so not to [`Page::open_front_page`].
+/// An init script that opens the event list and the space-time diagram, so that tests can read them, as if a returning
+/// user had left them open. It applies only to URLs with a query or fragment, and so not to [`Page::open_front_page`].
 const OPEN_PANELS: &str = r"
   try {
     if (window === top && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
@@ -70,8 +71,10 @@ pub struct Page {
     /// The tabs in the order in which they were opened. Empty until a second tab is opened.
     pub(crate) tabs: Rc<RefCell<Vec<WindowHandle>>>,
     timeout: Duration,
+    /// What the test has done so far, for the failure report.
     actions: Rc<RefCell<Vec<String>>>,
     hosts: Rc<RefCell<Vec<Rc<Host>>>>,
+    /// Texts that mark a console message as expected.
     expected: Rc<RefCell<Vec<String>>>,
 }
 
@@ -151,7 +154,8 @@ impl Page {
     async fn navigate(&self, query: &str) {
         self.record_action(format!("opens the page with {query:?}"));
         let url = format!("{}{query}", self.base);
-        // Browsers may treat a second visit to the same URL as a reload, which would restore the tab's edits.
+        // Browsers may treat a second visit to the same URL as a reload, which would restore the tab's edits. Visit a
+        // blank page in between, so that the content that the URL names opens unchanged.
         let names_content = ["scenario=", "goal=", "compare=", "present"]
             .iter()
             .any(|name| query.contains(name));
@@ -175,7 +179,8 @@ impl Page {
 
     /// Clears the site's local storage.
     pub async fn clear_storage(&self) {
-        // A page whose URL names a scenario does not save its session when it is left.
+        // First open a URL that names a scenario. Such a page does not save its session when it is left, so the storage
+        // stays empty.
         self.open("?scenario=hello").await;
         self.eval::<()>("localStorage.clear(); return null").await;
     }
@@ -271,7 +276,7 @@ impl Page {
         }
     }
 
-    /// Asserts that `probe` keeps returning the same value for the duration of `duration`.
+    /// Asserts that `probe` keeps returning the same value for `duration`.
     pub async fn assert_stable<T: PartialEq + std::fmt::Debug>(
         &self,
         what: &str,

@@ -88,7 +88,8 @@ async fn run(site: &Path, test: impl AsyncFnOnce(Page) + 'static) {
         eprintln!("the browser did not quit: {error}");
     }
     match failure {
-        // Without this panic, every test would silently start a new browser and the suite would be slow.
+        // A failed cleanup must fail the test. Otherwise every test would silently start a new browser, and the suite
+        // would be slow.
         None => quit.unwrap_or_else(|error| panic!("the browser cannot be reused: {error}")),
         Some(Failure::Console) => panic!("the console is not empty:\n{}", console.join("\n")),
         Some(Failure::Timeout) => panic!("the test did not end within {TEST_LIMIT:?}"),

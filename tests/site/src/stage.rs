@@ -135,10 +135,10 @@ impl Page {
         spot.expect("the stage has a free spot in view")
     }
 
-    /// Clicks a process and waits for its card to open.
+    /// Clicks a process and waits for its card, the popover with its details and actions, to open.
     pub async fn select_process(&self, process: &str) {
         self.record_action(format!("selects {process}"));
-        // Another card may cover the process.
+        // Close any open card, which might cover the process.
         let close = "document.querySelector('.popover header button')?.click(); return null";
         self.eval::<()>(close).await;
         let mut place = self.position_of(process).await;
@@ -182,6 +182,7 @@ impl Page {
 
     /// Returns the labels of the branch buttons.
     pub async fn branches(&self) -> Vec<String> {
+        // A run gets a new branch whenever the user acts in its past.
         let buttons = "[role=group][aria-label=Branches] button[aria-pressed]";
         let texts = self.visible_texts(buttons).await.into_iter();
         let words = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");

@@ -18,8 +18,9 @@ use crate::engine::BrowserResult;
 use crate::pool::PooledBrowser;
 use crate::site::repository;
 
-/// The interval between two checks of the driver's port or the window's size, and the maximum number of checks.
+/// The interval between two checks of the driver's port or the window's size.
 const POLL: Duration = Duration::from_millis(10);
+/// The number of such checks before giving up.
 const MAX_POLLS: u32 = 1_000;
 /// The Python interpreter for which Debian installs the GTK bindings.
 const PYTHON: &str = "/usr/bin/python3";
@@ -73,6 +74,7 @@ impl WebKit {
     pub async fn console(&self) -> BrowserResult<Vec<String>> {
         let console = fs::read_to_string(self.folder.join("console"));
         let console = console.map_err(|error| error.to_string())?;
+        // Return only the complete lines that are new since the last call.
         let end = console.rfind('\n').map_or(0, |last| last + 1);
         let news = &console[self.console_offset.replace(end)..end];
         let of_pages = |line: &&str| line.contains("CONSOLE ") || line.starts_with("LOAD ");
@@ -140,6 +142,8 @@ async fn start() -> BrowserResult<PooledBrowser> {
     let (screen, display) = spawn_and_parse(command, |line| line.parse::<u32>().ok()).await;
     let port = free_port();
     let mut command = supervised(&driver, &profile);
+    // The `JSC_` variables turn off parts of WebKit's JIT, which on Linux x64 can make safe WebAssembly trap: see
+    // docs/testing.md.
     command
         .arg(format!("--port={port}"))
         .env("DISPLAY", format!(":{display}"))
@@ -147,7 +151,6 @@ async fn start() -> BrowserResult<PooledBrowser> {
         .env("GSETTINGS_BACKEND", "memory")
         .env("XDG_RUNTIME_DIR", &profile.0)
         .env("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1")
-        // On Linux x64, WebKit's JIT can make safe WebAssembly trap: see docs/testing.md.
         .env("JSC_useWasmOSR", "0")
         .env("JSC_useConcurrentJIT", "0")
         .env_remove("WAYLAND_DISPLAY");

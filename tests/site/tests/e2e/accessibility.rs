@@ -11,7 +11,8 @@ use crate::model_checker::wait_for_check;
 
 const DESKTOP: (u32, u32) = (1440, 900);
 const PHONE: (u32, u32) = (390, 844);
-/// The selector for the controls of an open card, which covers part of the page.
+/// The selector for the controls of an open card: the popover with the details of a selected process or message. Only
+/// those can be checked while it covers part of the page.
 const CARD: &str = ".popover :is(button, input)";
 
 /// Asserts that the page fits the screen's width, and that every control is uncovered and large enough to tap.
@@ -152,6 +153,8 @@ fn status_line_is_not_covered_by_the_palette_or_legend() {
         for (width, height) in [DESKTOP, (1024, 768), PHONE] {
             page.set_viewport(width, height).await;
             page.open("?scenario=flexible-quorums").await;
+            // The key "." takes one step. Go on until the status line is at its longest, with a chosen value and the
+            // reason why no further one can be chosen.
             for _ in 0..40 {
                 page.press_key(".").await;
                 if page.state().await.chosen.is_some() && page.obstacle().await.is_some() {
@@ -385,6 +388,7 @@ async fn assert_no_text_overlap(page: &Page, when: &str) {
 /// run, with each panel and dialog, when no value can be chosen, and with an alert.
 async fn assert_main_states_accessible(page: &Page, (width, height): (u32, u32)) {
     let mut violations = BTreeMap::new();
+    // Records each violation once, with the first state in which it occurs.
     let mut look = async |when: &'static str| {
         for violation in violations_in_both_themes(page).await {
             violations.entry(violation).or_insert(when);

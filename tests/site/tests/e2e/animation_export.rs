@@ -85,8 +85,10 @@ const WEBM_DURATION: &str = "const { bytes } = saved[0], view = new DataView(byt
 const MP4_DURATION: &str = "const { bytes } = saved[0], view = new DataView(bytes.buffer);
     const at = new TextDecoder('latin1').decode(bytes).indexOf('mvhd');
     return at < 0 ? null : 1000 * view.getUint32(at + 20) / view.getUint32(at + 16)";
+/// A script that returns whether the browser can encode H.264, which MP4 needs.
 const ENCODES_H264: &str = "const settings = { codec: 'avc1.42001f', width: 1280, height: 720 };
     return (await VideoEncoder.isConfigSupported(settings)).supported";
+/// A script that makes the browser claim that it cannot encode H.264.
 const WITHOUT_H264: &str = "const ask = VideoEncoder.isConfigSupported.bind(VideoEncoder);
     VideoEncoder.isConfigSupported = async settings => settings.codec.startsWith('avc') ? { supported: false } : ask(settings);
     return null";
@@ -97,6 +99,7 @@ async fn assert_saves_video(page: Page, is_mp4: bool) {
     page.click_button("Save as video").await;
     // Encoding can take as long as the video, and longer on a busy machine.
     let page = page.with_timeout(Duration::from_secs(60));
+    // `at` is the offset of the file's signature.
     let (extension, at, signature, duration) = match is_mp4 {
         true => ("mp4", 4, *b"ftyp", MP4_DURATION),
         false => ("webm", 0, [0x1a, 0x45, 0xdf, 0xa3], WEBM_DURATION),

@@ -1,4 +1,5 @@
-//! Tests the two articles, on Paxos and on Multi-Paxos: accessibility, layout, links and interactive figures.
+//! Tests the two articles, on Paxos and on Multi-Paxos: accessibility, layout, links and interactive figures. A figure
+//! is an embedded playground.
 
 use std::time::Duration;
 
@@ -239,6 +240,7 @@ fn first_figure_chooses_one_value_despite_faults() {
             page.eval::<bool>(above).await,
             "the first figure is above the fold"
         );
+        // Returns the figure's three counters: crashes, lost messages and chosen values.
         let tally = async |page: &Page| -> Vec<String> {
             page.eval(
                 "return [...document.querySelectorAll('#attack .tally b')].map(e => e.textContent)",

@@ -1,4 +1,5 @@
-//! Tests the ballot table, and that the stage keeps its layout and focus as the elements around it change.
+//! Tests the ballot table, which has a row for each acceptor and a column for each ballot. Also tests that the stage
+//! (the drawing of the cluster) keeps its layout and focus as the elements around it change.
 
 use site_tests::{Page, browser_test, key};
 
@@ -140,6 +141,7 @@ fn narrated_embed_keeps_its_height_through_a_violation() {
     });
 }
 
+/// On a very narrow screen, a process is drawn as a plain symbol instead of a card that shows its state.
 #[test]
 fn a_process_keeps_the_focus_when_it_loses_its_card() {
     browser_test(async |page| {

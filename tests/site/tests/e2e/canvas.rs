@@ -1,4 +1,7 @@
-//! Tests the sandbox's canvas: its layout targets, and a reference task by mouse, touch and keyboard.
+//! Tests the sandbox's canvas, on which users build a cluster: how much of the window it gets, and how many gestures a
+//! fixed reference task takes by mouse and by touch. Also tests its keyboard controls.
+//!
+//! A card is the popover with the details and actions of a selected process or message.
 
 use std::cell::Cell;
 
@@ -6,7 +9,7 @@ use site_tests::{Page, Point, Pointer, browser_test, key};
 
 use crate::live_cluster::wait_for_js;
 
-/// Opens the sandbox at this window size with a button of the front page.
+/// Opens the sandbox at this window size by clicking `button` on the front page.
 pub async fn open_sandbox(page: &Page, (width, height): (u32, u32), button: &str) {
     page.set_viewport(width, height).await;
     page.open_front_page().await;
@@ -68,6 +71,7 @@ fn dropped_processes_land_at_the_pointer_and_move_no_others() {
         }
         let (from, onto) = (page.position_of("P").await, page.position_of("C").await);
         page.drag(Pointer::Mouse, from, onto).await;
+        // A process that is dropped onto another one lands beside it.
         let beside = page.position_of("P").await.distance(onto);
         assert!((80.0..200.0).contains(&beside), "{beside} px from C");
         page.click_button("Undo").await;
@@ -122,7 +126,7 @@ async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     tap(page.center_of("[data-owner=P]").await).await;
     write("Value for P", "cats").await;
     let acceptors = [page.position_of("B").await, page.position_of("C").await];
-    // Slow playback down, because the driver's pointer cannot follow a moving message.
+    // Slow playback down with the key "<", because the driver's pointer cannot follow a moving message.
     page.eval::<()>("document.querySelector('svg.stage').focus(); return null")
         .await;
     press_repeatedly(page, "<", 3).await;

@@ -1,4 +1,5 @@
-//! Tests custom queries to the model checker (reachability and termination), and checking with several threads.
+//! Tests custom queries to the model checker (whether a state is reachable, and whether Paxos terminates), and checking
+//! with several threads.
 
 use std::time::Duration;
 
@@ -6,7 +7,8 @@ use site_tests::{Page, browser_test};
 
 use crate::model_checker::wait_for_check;
 
-/// Opens the model checker's panel and expands the section with this title.
+/// Opens the page with the URL parameters `query`, opens the model checker's panel, and expands the section with the
+/// title `question`.
 async fn open_query(page: &Page, query: &str, question: &str) {
     page.open(query).await;
     page.click_button("Check every schedule").await;
@@ -106,7 +108,7 @@ fn livelock_is_found_and_plays_in_a_loop() {
     });
 }
 
-/// Two threads must find the same states as one.
+/// The expected count of 8,220,065 states is the one that a single thread finds.
 #[test]
 fn check_with_two_threads_finds_the_same_states() {
     browser_test(async |page| {

@@ -1,4 +1,5 @@
-//! Tests editing a cluster in the sandbox: adding, moving and removing processes.
+//! Tests editing a cluster in the sandbox: adding, moving and removing processes. The stage is the area in which the
+//! cluster is drawn, and the palette holds the buttons that add a process.
 
 use std::time::Duration;
 
@@ -166,6 +167,7 @@ fn removing_a_process_ends_its_drag() {
     browser_test(async |page| {
         page.open("").await;
         let from = page.position_of("C").await;
+        // Sends a synthetic pointer event to B, or to C once B is gone, so that the drag stays unfinished.
         let send = "const [name, x, y] = arguments;
             document.querySelector('[data-process=B], [data-process=C]').dispatchEvent(new PointerEvent(name,
                 { bubbles: true, isPrimary: true, pointerId: 1, button: 0, buttons: 1, clientX: x, clientY: y }));
@@ -231,6 +233,7 @@ fn arrow_keys_move_a_process_and_leave_the_run_unchanged() {
             page.wait_until(&what, async |page| {
                 let now = page.position_of("B").await;
                 let (dx, dy) = (now.x - before.x, now.y - before.y);
+                // B has moved along the arrow's direction, and not across it.
                 dx * x + dy * y > 2.0 && (dx * y).abs() + (dy * x).abs() < 1.0
             })
             .await;

@@ -1,4 +1,5 @@
-//! Tests the code editor, in which users run their own programs. Its logic is tested natively, in `crates/ui-programs`.
+//! Tests the code editor, in which users write and run their own algorithms in JavaScript ("programs"). Its logic is
+//! tested natively, in `crates/ui-programs`.
 
 use std::time::Duration;
 
@@ -7,6 +8,7 @@ use site_tests::{Blog, Host, Page, browser_test, key};
 
 use crate::offline::is_controlled;
 
+/// A program that violates agreement, because each proposer learns its own value.
 const LEARNS_AT_ONCE: &str = "function propose(value) { learn(value); }";
 
 /// Opens the editor with `?code={id}`, and returns a handle with a long timeout.
@@ -44,7 +46,8 @@ pub async fn click(page: &Page, selector: &str) {
     .await;
 }
 
-/// Replaces the first occurrence of `old` in the editor, or all of the code if `old` is `None`.
+/// Replaces the first occurrence of `old` in the editor, or all of the code if `old` is `None`. With `Some("")`, it
+/// inserts `new` at the start.
 pub async fn edit(page: &Page, old: Option<&str>, new: &str) {
     let script = "const [old, insert] = arguments, { view } = document.querySelector('.cm-content').cmTile.root;
         const code = String(view.state.doc), from = old === null ? 0 : code.indexOf(old);
@@ -269,9 +272,9 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
 
         page.visit(&link).await;
         wait_for_text(&page, ".cm-content", markup).await;
-        // The code appears before the rest of the page.
+        // The code appears before the rest of the page, so wait for the result too.
         wait_for_text(&page, ".result", "<img src=x>").await;
-        // The run has a crash, but its author's check had none.
+        // The shared run's script crashes a process, but its author had not ticked “Add a crash” for the check.
         assert!(
             !page
                 .eval::<bool>("return document.querySelector('.result input').checked")
@@ -465,7 +468,7 @@ fn your_code_link_opens_the_last_program() {
 fn a_fault_is_saved_when_another_program_is_opened_at_once() {
     browser_test(async |page| {
         let page = open(page, "paxos").await;
-        // Disable the timer that saves a run after a delay.
+        // Disable the timer that saves a run after a second, so that only opening another program can save it.
         stop_timers(&page, 1_000).await;
         edit(&page, Some(""), "/* mine */ ").await;
         page.select_process("A").await;

@@ -1,5 +1,5 @@
-//! Tests the code editor with replicated logs: Raft, a well-known bug, and Paxos beside Raft. The logic is tested
-//! natively, in `crates/ui-programs`.
+//! Tests the code editor with JavaScript programs that have a replicated log: Raft, a well-known Raft bug, and Paxos
+//! beside Raft. The logic is tested natively, in `crates/ui-programs`.
 
 use site_tests::browser_test;
 
@@ -14,6 +14,7 @@ fn raft_plays_with_its_log_and_survives_a_bad_status() {
         page.click_button("Pause").await;
         assert_eq!(text(&page, "[data-role=leader] title").await.len(), 1);
         assert_eq!(page.axe_violations().await, [""; 0]);
+        // Make the program's `status()`, which tells the page how to draw a server, return an invalid log.
         edit(&page, Some("log: disk.log"), "log: '<b>7</b>'").await;
         wait_for_text(&page, ".ledger", "log is \"<b>7</b>\"").await;
         wait_for_text(&page, ".entry.chosen", " x").await;

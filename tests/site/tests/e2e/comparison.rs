@@ -8,6 +8,7 @@ use crate::embed_display::frame_fit;
 use crate::embed_element::{call, open_blog, wait_for_event};
 use crate::live_cluster::wait_for_js;
 
+/// The query that compares a scenario with and without the rule that its proposer breaks.
 const BROKEN: &str = "?scenario=own-value-always&compare=own-value-always";
 
 /// Returns the titles of the sides from left to right, or an empty list if no comparison is open.
@@ -176,6 +177,7 @@ fn two_branches_are_compared_swapped_and_shared() {
         page.open("?speed=50").await;
         page.play_until_learned("Hello").await;
         page.click_button("Step back").await;
+        // The key "," steps back. Acting in the past then opens a second branch.
         for _ in 0..5 {
             page.press_key(",").await;
         }

@@ -1,5 +1,5 @@
-//! Tests that the code editor never loses typed code, and that it opens the links and storage of release `03d36b2c`.
-//! `crates/ui-programs` tests the runs and notes of that release.
+//! Tests that the code editor never loses typed code, and that it opens the share links and browser storage that
+//! release `03d36b2c` wrote. `crates/ui-programs` tests the runs and notes in them.
 
 use serde_json::Value;
 use site_tests::{Page, browser_test, key};

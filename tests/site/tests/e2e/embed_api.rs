@@ -1,5 +1,5 @@
-//! Tests the scripting API of `<paxos-playground>`: its states, events and commands match those of the JavaScript
-//! module.
+//! Tests the scripting API of the `<paxos-playground>` element: its states, events and commands must match those of the
+//! JavaScript module `paxos_playground.js`.
 
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, browser_test, repository};
@@ -30,7 +30,8 @@ async fn run_in_both(page: &Page, id: &str, time: u32) -> [Value; 4] {
     page.eval_async(&body).await
 }
 
-/// Asserts that `one` has every field of `other`, recursively and with equal values.
+/// Asserts that `one` has every field of `other`, recursively and with equal values. `place` is the path so far, for
+/// error messages.
 fn assert_superset(one: &Value, other: &Value, place: &str) {
     match (one, other) {
         (Value::Object(one), Value::Object(other)) => {
@@ -68,7 +69,8 @@ fn element_reports_the_same_states_and_events_as_the_module() {
             ("learner-adds-ballots", 5_000),
         ] {
             let [state, mut cluster, element_events, events] = run_in_both(&page, id, time).await;
-            // The element's time stops at the last event of a run.
+            // The element's time stops at the last event of a run, while the module's goes on, so ignore the time of a
+            // finished run.
             if cluster["nextDue"].is_null() {
                 cluster["time"] = state["time"].clone();
             }
@@ -175,6 +177,7 @@ fn invalid_command_is_an_error_that_names_the_field() {
         ] {
             let answer = call(&page, bad).await;
             let text = answer.as_str().unwrap_or_default();
+            // "rror" matches both "Error" and "error".
             assert!(
                 text.contains("rror") && text.contains(words),
                 "{bad}: {answer}"

@@ -11,6 +11,7 @@ use crate::library::drop_file;
 
 #[derive(Debug, Deserialize)]
 pub struct FrameFit {
+    /// The frame's height in pixels.
     pub frame: f64,
     pub scrolls: bool,
 }
@@ -36,8 +37,8 @@ async fn loaded_count(page: &Page) -> usize {
     page.eval("return [...document.querySelectorAll('paxos-playground')].filter(e => e.shadowRoot.querySelector('iframe[src]')).length").await
 }
 
-/// Returns whether this embed is playing. If it is not, asserts that its time is stopped and that it requests no
-/// frames. The reverse does not hold, because a playing embed waits at each note.
+/// Returns whether the embed with this index is playing. If it is not, asserts that its time stands still and that it
+/// requests no frames. A playing embed may do the same, because it waits at each note.
 async fn is_playing(page: &Page, number: usize) -> bool {
     page.enter_embed(number).await;
     let moves = loop {
@@ -53,6 +54,7 @@ async fn is_playing(page: &Page, number: usize) -> bool {
         }
     };
     page.leave_frame().await;
+    // `moves` is: is playing, time has advanced, frames were requested.
     assert!(moves.0 || !moves.1 && !moves.2, "{moves:?}");
     moves.0
 }
@@ -106,7 +108,9 @@ async fn background_color(page: &Page) -> String {
 pub const FOLLOW_SYSTEM_THEME: &str =
     "document.documentElement.style.colorScheme = 'light dark'; return null";
 
+/// An embed's background color in the light theme.
 const LIGHT: &str = "rgb(255, 255, 255)";
+/// An embed's background color in the dark theme.
 const DARK: &str = "rgb(27, 31, 39)";
 
 #[test]

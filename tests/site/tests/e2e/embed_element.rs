@@ -6,8 +6,8 @@ use site_tests::{Blog, Page, browser_test};
 
 use crate::embed_display::frame_fit;
 
-/// A script tag that records the elements' `paxos:*` events in `window.seen`. The page's policy must allow inline
-/// scripts.
+/// A script tag that records the elements' `paxos:*` events in `window.seen`. The page's content security policy must
+/// allow inline scripts.
 pub const RECORD_EVENTS: &str = "<script>window.seen = [];
     for (const name of ['ready', 'event', 'chosen', 'learned', 'violation', 'error'])
       document.addEventListener('paxos:' + name, e => seen.push([name, e.detail]));</script>";
@@ -91,7 +91,7 @@ fn site_with_a_strict_policy_can_embed_the_playground() {
             page.base_url()
         );
         let blog = Blog::serve(html, Some(policy)).await;
-        // The blog's own policy blocks its favicon.
+        // The blog's own content security policy blocks its favicon.
         page.expect_on_console("favicon.ico");
         page.visit(&blog.cross_site_url()).await;
         page.enter_embed(0).await;
@@ -265,6 +265,7 @@ fn events_are_dispatched_once_and_in_order() {
         {
             let (before, detail) = &seen[index - 1];
             assert_eq!(before, "event", "{name} follows the event that caused it");
+            // The first five letters, "chose" or "learn", occur in the event's sentence.
             assert!(
                 detail["text"]
                     .as_str()

@@ -1,5 +1,5 @@
-//! Tests embeds under adverse conditions: forged messages, a playground that cannot be loaded, and a crash inside the
-//! frame.
+//! Tests embeds (`<paxos-playground>` elements on another site) under adverse conditions: forged window messages, a
+//! playground that cannot be loaded, and a crash inside the frame.
 
 use std::time::Duration;
 
@@ -195,7 +195,7 @@ fn element_that_cannot_locate_the_playground_shows_the_fallback() {
     });
 }
 
-/// A script that simulates a panic of the WebAssembly core, and sets `window.old` so that a reload can be detected.
+/// A script that simulates a panic of the WebAssembly module, and sets `window.old` so that a reload can be detected.
 pub const SIMULATE_CRASH: &str = "
     dispatchEvent(new CustomEvent('paxos:panic', { detail: 'a fault of the core' }));
     dispatchEvent(new ErrorEvent('error', { message: 'a fault of the core' }));
@@ -306,6 +306,7 @@ fn crash_is_reported_only_after_the_parent_says_hello() {
         tokio::time::sleep(Duration::from_millis(300)).await;
         let before = heard(&page).await;
         assert_eq!(before, json!([{ "paxos": 1, "here": true }]));
+        // The frame tells its parent nothing more until the parent has answered with `hello`.
         let greet =
             "frames[0].postMessage({ paxos: 1, do: 'hello', visible: true }, '*'); return null";
         page.eval::<()>(greet).await;

@@ -112,7 +112,8 @@ fn sandboxed_frame_runs_without_errors() {
         let blog = Blog::with_headers(html.into(), ALLOW_ALL_ORIGINS).await;
         page.visit(&blog.url()).await;
         page.enter_iframe(0).await;
-        // The driver does not report errors from a cross-origin frame, so run its scripts again with a listener.
+        // The driver does not report errors from a cross-origin frame, so run the frame's scripts again with an error
+        // listener.
         let thrown: Vec<String> = page
             .eval_async(
                 "const thrown = [];

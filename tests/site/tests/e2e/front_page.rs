@@ -1,4 +1,5 @@
-//! Tests the front page: its live cluster, its entry points to the playground, and navigating back to it.
+//! Tests the front page: its demo cluster, in which a click crashes a process; its entry points to the playground; and
+//! navigating back to it.
 
 use site_tests::{Page, Pointer, browser_test, key};
 
@@ -140,6 +141,7 @@ fn lessons_are_listed_in_order_and_back_returns_from_each() {
         page.open_front_page().await;
         page.tab_to("Show me").await;
         page.press_key(key::ENTER).await;
+        // Returns each lesson's id, whether it has a picture, and whether it is marked as next.
         let entries = "return [...document.querySelectorAll('dialog[open] [data-scenario]')]
             .map(e => [e.dataset.scenario, e.querySelector('.picture g.process, .picture circle') !== null, e.classList.contains('next')])";
         page.wait_until("the lessons are listed", async |page| {

@@ -96,6 +96,7 @@ fn viewport_and_media_features_are_emulated() {
     });
 }
 
+/// The queries `?log`, `?throw` and `?fetch` make the fixture page log a message, throw, or request a missing file.
 #[test]
 #[should_panic(expected = "the console is not empty")]
 fn a_console_message_is_a_failure() {

@@ -1,4 +1,5 @@
-//! Tests the site on web hosts that redirect URLs, alter files or have no folder indexes.
+//! Tests the site on web hosts that redirect URLs, alter files or have no folder indexes. `serve` is npm's static web
+//! server, which redirects `index.html?…` to its folder and drops the query.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -52,7 +53,7 @@ fn inject_analytics(host: &Host) {
     });
 }
 
-/// Visits a host once, and then stops it.
+/// Visits `path` on a host until the service worker has cached the site, and then stops the host.
 async fn go_offline_after_a_visit(page: &Page, host: &Rc<Host>, path: &str) -> Page {
     let page = page.on_host(host);
     page.open(path).await;
@@ -82,7 +83,8 @@ fn an_embed_works_under_serve() {
 #[test]
 fn an_embed_works_in_a_subfolder_under_serve() {
     browser_test(async |page| {
-        // The redirect also drops the folder's slash, so the frame's first page misses its files.
+        // The redirect also drops the folder's trailing slash, so the page that the frame loads first cannot find its
+        // files.
         for words in ["404", "MIME type", "a resource failed"] {
             page.expect_on_console(words);
         }
@@ -148,7 +150,8 @@ fn a_returning_reader_leaves_the_old_build_if_the_host_alters_scripts() {
         host.edit("rescue.js", |text| format!("/* optimized */{text}"));
         page.expect_on_console("of another build");
 
-        // Backdates the first failure, so that it no longer looks like an upload in progress.
+        // This script backdates the service worker's record of the first failed update, so that the failure no longer
+        // looks like an upload in progress. It returns whether the update is offered.
         let age = "const name = (await caches.keys()).find(name => name.endsWith(' failures'));
             if (name) await (await caches.open(name)).put('./first', new Response(String(Date.now() - 61_000)));
             return document.querySelector('.renewal') !== null";

@@ -1,5 +1,5 @@
-//! Tests that markup and script in any input stay text: files, links, URLs, storage, fields and embed attributes. Also
-//! tests the content security policy.
+//! Tests that markup and script in any input stay text: files, share links, URLs, storage, fields and embed attributes.
+//! Also tests the content security policy.
 
 use serde_json::{Value, json};
 use site_tests::{Page, browser_test, key};
@@ -80,7 +80,7 @@ fn scenario(payload: &str) -> Value {
     })
 }
 
-/// Opens the card and the tabs that show a scenario's texts.
+/// Opens the acceptor's card (its details popover) and the tabs that show a scenario's texts.
 async fn open_all_panels(page: &Page) {
     // Open the acceptor's card and expand all its sections.
     page.eval::<()>(

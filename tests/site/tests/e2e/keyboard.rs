@@ -1,4 +1,5 @@
-//! Tests operating the page with only a keyboard, and where the focus goes.
+//! Tests operating the page with only a keyboard, and where the focus goes. A card is the popover with the details and
+//! actions of a selected process or message.
 
 use std::time::Duration;
 
@@ -183,6 +184,8 @@ fn whole_session_works_with_keys_alone() {
         .await;
         press_by_key(&page, "Open in sandbox").await;
 
+        // Presses a key and waits until the time satisfies `holds`. "n" goes to the next note, "." steps, and "," steps
+        // back.
         let times = async |page: &Page, key: &str, holds: fn(f64) -> bool| {
             page.press_key(key).await;
             page.wait_until(&format!("{key:?} moves time"), async |page| {
@@ -304,7 +307,7 @@ fn closing_a_panel_returns_the_focus_to_its_button() {
 }
 
 /// A script that returns whether the body has the focus, and whether the previously focused element looks different now
-/// that it has lost the focus.
+/// that it has lost the focus. If it does, its focus indicator was visible.
 const COMPARE_FOCUS_STYLE: &str = "
     const look = e => [e, ...e.querySelectorAll('*')].map(part => {
         const s = getComputedStyle(part);
@@ -388,7 +391,8 @@ fn focus_stays_nearby_after_holding_or_dropping_a_message() {
 fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
     browser_test(async |page| {
         page.open("").await;
-        // With this clock, Yew considers every render slow and yields before running its effects.
+        // This script makes `Date.now` jump by 20 ms per call, so Yew considers every render slow and yields before
+        // running its effects.
         let script = "const done = arguments[arguments.length - 1];
             let now = Date.now();
             Date.now = () => now += 20;
@@ -412,8 +416,8 @@ fn a_dialog_opens_and_closes_before_the_next_input_even_if_rendering_is_slow() {
 fn a_dialog_returns_the_focus_to_its_button_even_if_it_moved_before_the_dialog_appeared() {
     browser_test(async |page| {
         page.open("").await;
-        // Firefox builds its accessibility tree at the first query, and computes no names for a modal that is already
-        // open by then.
+        // Look up a button first. Firefox builds its accessibility tree at the first query, and computes no names for a
+        // modal that is already open by then.
         page.button("Share").await;
         let script = "document.querySelector('.opens-share').click();
             document.querySelector('.opens-scenarios').focus();

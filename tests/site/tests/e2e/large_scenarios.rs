@@ -13,9 +13,11 @@ fn large_scenario(processes: usize, script: Vec<Value>) -> Value {
     json!({"version": 1, "processes": processes, "script": script})
 }
 
-/// Returns a saved session for `scenario` in which each branch has run for `steps` steps, one per millisecond.
+/// Returns a saved session, in the version 1 format, for `scenario`. Each branch has run for `steps` steps, one per
+/// millisecond.
 fn session(scenario: &Value, branches: usize, steps: usize) -> String {
     let branch = |id| {
+        // The branch's fork, end and cursor, each as a number of steps and a time.
         let end = [0, 0, steps, steps, steps, steps];
         match id {
             0 => json!({"id": id, "places": end}),
@@ -101,6 +103,7 @@ fn large_broadcast_uses_few_dom_nodes_and_stays_clickable() {
         store_session(&page, &session(&scenario, 1, 0)).await;
         page.open("").await;
         page.click_button("Play").await;
+        // With many messages in flight, their markers are parts of a few shared paths instead of one element each.
         let markers = "return [...document.querySelectorAll('.swarm path[d]')]
             .flatMap(path => path.getAttribute('d').match(/M/g) ?? []).length";
         let nodes = "return document.querySelectorAll('[data-flight]').length";
@@ -117,6 +120,7 @@ fn large_broadcast_uses_few_dom_nodes_and_stays_clickable() {
             return null";
         page.eval::<()>(click).await;
         page.button("Drop").await;
+        // Once a message is selected, each has an element of its own.
         assert_eq!(page.eval::<usize>(markers).await, 0);
         assert!(page.eval::<usize>(nodes).await > 70);
     });

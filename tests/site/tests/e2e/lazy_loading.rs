@@ -55,8 +55,8 @@ async fn wait_for_load_error(page: &Page) {
 fn a_first_visit_is_within_its_budget() {
     browser_test(async |page| {
         page.open_front_page().await;
-        // WebKit lists the service worker as a resource, and the icon may load late or not be listed. Both are added
-        // below.
+        // Ignore the service worker, which only WebKit lists as a resource, and the icon, which may load late or not be
+        // listed. Both are added to the list below.
         page.assert_stable(
             "the list of fetched files",
             Duration::from_secs(1),

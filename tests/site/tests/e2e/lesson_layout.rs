@@ -1,4 +1,4 @@
-//! Tests that a lesson has a large stage, few controls and a caption that does not move.
+//! Tests that a lesson has a large stage (the drawing of the cluster), few controls and a caption that does not move.
 
 use site_tests::{Page, browser_test, key};
 
@@ -18,6 +18,7 @@ const CONTROLS: &str = "return [...document.querySelectorAll('a[href], button, i
 async fn show_step(page: &Page, step: usize) {
     page.go_to_step(step + 1).await;
     page.wait_until("the step is shown", async |page| {
+        // `data-beat` is the index of the step that is shown.
         let script = "return document.documentElement.dataset.beat ?? ''";
         page.eval::<String>(script).await == step.to_string()
     })
@@ -63,6 +64,7 @@ fn every_lesson_has_a_large_stage_and_few_controls() {
     });
 }
 
+/// An experiment is a lesson that the user has changed, here by crashing a process.
 #[test]
 fn on_a_phone_an_experiment_is_discarded_with_one_tap() {
     browser_test(async |page| {
@@ -83,6 +85,7 @@ fn on_a_phone_an_experiment_is_discarded_with_one_tap() {
     });
 }
 
+/// The live cluster runs Multi-Paxos continuously. Its experiments are buttons that stage a fault.
 #[test]
 fn the_live_cluster_offers_experiments_and_short_panels() {
     browser_test(async |page| {

@@ -20,7 +20,9 @@ struct Sample {
     unlabeled: usize,
 }
 
-/// A script that samples every animation frame from now on, and records it if it differs from the previous one.
+/// A script that samples every animation frame from now on, and records the sample in `window.scenes` if it differs
+/// from the previous one. The page's `data-beat` is the note's index, and `data-pose` says whether the messages are at
+/// rest.
 const RECORD_FRAMES: &str = "
     const scenes = window.scenes = [], root = document.querySelector('[data-time]');
     let last = '';
@@ -40,7 +42,7 @@ const RECORD_FRAMES: &str = "
     look();
     return null";
 
-/// Returns and clears the recorded frames.
+/// Returns and clears the recorded samples.
 async fn take_samples(page: &Page) -> Vec<Sample> {
     page.eval("return window.scenes.splice(0)").await
 }
@@ -87,7 +89,8 @@ fn play_pauses_at_each_note_for_its_reading_time() {
                     .expect("the note is replaced");
             let duration = seen[ends].at - seen[begins].at;
             let words = seen[begins].text.split_whitespace().count() as f64;
-            // Allow a second, because the first note appeared before the recording began.
+            // A note gets 250 ms per word. Allow a second less, because the first note appeared before the recording
+            // began.
             assert!(
                 duration + 1_000.0 > 250.0 * words,
                 "{duration} ms for {words} words"

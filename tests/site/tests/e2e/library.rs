@@ -69,7 +69,7 @@ fn a_scenario_is_found_by_a_word_and_opened() {
             page.has_button("Scenarios: Dueling proposers").await
         })
         .await;
-        // The focused element was removed with the lesson, so the focus moves to the stage.
+        // The focused button was removed when the lesson closed, so the focus moves to the drawing of the cluster.
         assert_eq!(page.focused_name().await, "Cluster");
     });
 }
@@ -243,7 +243,8 @@ fn missing_scripts_and_failed_downloads_are_reported() {
     });
 }
 
-/// A script that intercepts downloads, and records their names and texts in `window.saved`.
+/// A script that intercepts downloads, and records their names and texts in `window.saved`. `window.given` holds the
+/// blob URLs that have not been revoked.
 const CAPTURE_DOWNLOADS: &str = "window.saved = [];
     window.given = new Set();
     const texts = new Map(), real = URL.createObjectURL, revoke = URL.revokeObjectURL;
@@ -425,7 +426,7 @@ fn cluster_without_acceptors_is_saved_as_a_session_and_reopens() {
             })
             .await;
         assert_eq!(name, "paxos-session.json");
-        // A URL that names a scenario does not restore the session.
+        // A URL that names a scenario does not restore the saved session, so the cluster can only come from the file.
         page.open("?scenario=hello").await;
         drop_file(&page, &name, &text).await;
         page.wait_until("only P and L are there", async |page| {

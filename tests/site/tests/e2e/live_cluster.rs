@@ -1,4 +1,5 @@
-//! Tests the live Multi-Paxos cluster: leader crashes, partitions, chaos, many clients and embedding.
+//! Tests the live cluster, a built-in Multi-Paxos cluster whose client sends commands continuously: leader crashes,
+//! partitions, chaos mode (random faults), many clients and embedding.
 
 use site_tests::{Page, Pointer, browser_test};
 
@@ -44,6 +45,7 @@ fn leader_is_crashed_from_the_front_page_and_another_takes_over() {
             .await;
         let timers = "return document.querySelectorAll('.timers circle').length";
         assert_eq!(page.eval::<usize>(timers).await, 4);
+        // The key ">" speeds playback up.
         for _ in 0..3 {
             page.press_key(">").await;
         }
@@ -121,7 +123,7 @@ fn a_slot_is_highlighted_together_with_its_messages() {
     });
 }
 
-/// A script that returns whether the verdict and every server are inside the window and uncovered.
+/// A script that returns whether the verdict on linearizability and every server are inside the window and uncovered.
 const ALL_IN_VIEW: &str = "return [...document.querySelectorAll('.sees, .process.server:not(.client) .outline')].every(it => {
     const box = it.getBoundingClientRect(), top = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2);
     return box.top >= 0 && box.bottom <= innerHeight && box.right <= innerWidth && box.width >= 16

@@ -1,4 +1,5 @@
-//! Tests manual delivery, in which a message arrives only when the user delivers it.
+//! Tests manual delivery, in which a message arrives only when the user delivers it. The time then counts the user's
+//! actions. `?goal=outvoted` opens a challenge that uses this mode.
 
 use site_tests::{Page, Point, Pointer, browser_test, key};
 
@@ -142,6 +143,7 @@ fn a_click_on_a_message_delivers_it_and_a_flick_drops_it() {
 fn keys_deliver_and_drop_messages_without_losing_the_focus() {
     browser_test(async |page| {
         page.open("?goal=outvoted").await;
+        // "]" and "[" move the focus to the next and the previous action in the list.
         page.press_key("]").await;
         page.press_key(key::ENTER).await;
         page.wait_until("P has proposed", async |page| time(page).await == 1)

@@ -5,6 +5,7 @@ use site_tests::{Page, browser_test};
 use crate::embed_element::{open_blog, wait_for_event};
 use crate::live_cluster::{wait_for_first_reply, wait_for_js};
 
+/// A script that returns the page's verdict on whether the clients' replies are linearizable.
 const VERDICT: &str = "return document.querySelector('.sees').innerText";
 
 /// Returns the servers of the latest configuration, separated by spaces.

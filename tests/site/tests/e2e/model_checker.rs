@@ -110,6 +110,7 @@ fn default_cluster_with_a_broken_rule_violates_agreement() {
     }
 }
 
+/// A check is vacuous if it passes but could not have failed.
 #[test]
 fn vacuous_pass_is_shown_as_inconclusive() {
     browser_test(async |page| {
@@ -218,6 +219,7 @@ fn counterexample_has_notes_and_counts_as_the_checked_cluster() {
             text.contains("In 12 steps, two values are chosen. No schedule does it in fewer.")
         })
         .await;
+        // The key "a" adds an acceptor.
         page.press_key("a").await;
         page.wait_until("the result is marked as outdated", async |page| {
             check_status(page).await.1.contains(other)

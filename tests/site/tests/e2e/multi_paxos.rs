@@ -82,6 +82,7 @@ fn valid_command_is_executed_and_an_invalid_one_is_explained() {
     });
 }
 
+/// Client sessions are how servers recognize a retried command.
 #[test]
 fn disabling_sessions_violates_exactly_once() {
     browser_test(async |page| {

@@ -1,4 +1,5 @@
-//! Tests adding notes to a run, and the figure that is exported from a narrated run.
+//! Tests adding notes to a run, and the figure that is exported from such a run: a self-contained HTML animation with
+//! the notes as its captions.
 
 use std::time::Duration;
 
@@ -7,6 +8,7 @@ use site_tests::{Blog, Page, browser_test, key};
 use crate::animation_export::{CAPTURE_DOWNLOADS, choose_destination, wait_for_notice};
 use crate::saved_sessions::wait_until_saved;
 
+/// The start of a script, which binds `root` to the exported figure's shadow root.
 const FIGURE: &str = "const root = document.querySelector('.paxos-figure')?.shadowRoot;";
 
 async fn caption(page: &Page) -> Option<String> {
@@ -16,6 +18,7 @@ async fn caption(page: &Page) -> Option<String> {
     .await
 }
 
+/// Clicks the figure's button with this zero-based index.
 async fn press_in_figure(page: &Page, index: usize) {
     page.eval::<()>(&format!(
         "{FIGURE} root.querySelectorAll('button')[{index}].click(); return null"

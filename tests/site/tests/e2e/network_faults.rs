@@ -1,4 +1,6 @@
-//! Tests direct manipulation of the stage: dropping and duplicating messages, cutting links, partitions and zoom.
+//! Tests direct manipulation of the stage (the drawing of the cluster): dropping and duplicating messages, cutting
+//! network links, partitions and zoom. A card is the popover with the details and actions of a selected process or
+//! message.
 
 use std::time::Duration;
 
@@ -60,6 +62,7 @@ fn message_is_duplicated_and_delivered_by_touch() {
 fn message_is_delivered_by_keyboard_alone() {
     browser_test(async |page| {
         send_prepares(&page).await;
+        // The key "3" opens the Messages tab.
         page.press_key("3").await;
         page.tab_to("Actions for Prepare(1.P), P → A").await;
         page.press_key(key::ENTER).await;

@@ -56,12 +56,13 @@ async fn builds(page: &Page) -> (String, String, u16) {
     .await
 }
 
-/// Returns the result that [`builds`] has if all files come from this build.
+/// Returns what [`builds`] returns if all files come from this build.
 fn all_of(build: &str) -> (String, String, u16) {
     (build.to_owned(), build.to_owned(), 200)
 }
 
-/// Waits until the page is of the build `second`. It uses only synchronous scripts, because the page is being replaced.
+/// Waits until the page comes from the build named `second`. It uses only synchronous scripts, because the page is
+/// being replaced.
 pub async fn wait_for_new_build(page: &Page) {
     let second = "return document.querySelector('meta[name=build]')?.content === 'second'";
     page.wait_until("the new build is loaded", async |page| {
@@ -236,8 +237,8 @@ fn partly_uploaded_build_is_not_installed() {
         });
         page.expect_on_console("of another build");
         check_for_update(&page).await;
-        // If the page that requested an update is left before the result arrives, WebKit never finishes it or starts
-        // another.
+        // Wait before reloading. If the page that requested an update is left before the result arrives, WebKit never
+        // finishes that update or starts another.
         wait_for_update_check(&page).await;
         page.reload().await;
         assert_eq!(builds(&page).await, all_of("first"));
@@ -299,7 +300,7 @@ fn requests_outside_the_file_list_go_to_the_network() {
 fn records_of_old_visits_are_pruned() {
     browser_test(async |page| {
         let (_host, page) = open_cached_site(&page).await;
-        // Simulate 49 visits two hours ago and one just now.
+        // The service worker keeps a record for each visit. Simulate 49 visits two hours ago and one just now.
         let note = "const name = (await caches.keys()).find(name => name.endsWith(' pages'));
             const pages = await caches.open(name);
             const { build } = await (await pages.match('./active')).json();

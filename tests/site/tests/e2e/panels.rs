@@ -65,7 +65,7 @@ fn event_list_is_filtered_by_a_word() {
     });
 }
 
-/// Takes a step and waits on the diagram's cursor, for tests in which the event list is hidden.
+/// Takes a step and waits until the space-time diagram's cursor has moved. For tests in which the event list is hidden.
 async fn step(page: &Page) {
     let cursor = "return document.querySelector('svg.diagram').getAttribute('aria-valuetext')";
     let before: String = page.eval(cursor).await;
@@ -135,6 +135,7 @@ fn breaking_a_rule_starts_a_new_run_that_violates_agreement() {
 fn state_panel_marks_changes_and_counts_message_delays() {
     browser_test(async |page| {
         page.open("?speed=50").await;
+        // The key "4" opens the State tab.
         page.press_key("4").await;
         step(&page).await;
         step(&page).await;

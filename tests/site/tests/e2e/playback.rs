@@ -210,6 +210,7 @@ fn native_events(id: &str) -> Vec<String> {
     let file = repository().join(format!("tests/library/{id}.txt"));
     let text = fs::read_to_string(file).expect("a golden file");
     let events = text.lines().skip(1).map(str::trim_start);
+    // A line is a time and a sentence, such as "P sends …" or "… reaches A".
     let drawn = |event: &&str| {
         let words: Vec<&str> = event.split_whitespace().collect();
         words[2] == "sends" || words[words.len() - 2] == "reaches"
@@ -267,7 +268,8 @@ fn the_clock_follows_a_multi_paxos_run_and_its_edits() {
 fn time_stops_with_a_step_even_if_effects_run_late() {
     browser_test(async |page| {
         page.open("").await;
-        // Yew now considers every render slow, and several frames pass before its effects run.
+        // This script makes Yew consider every render slow, and delays its timers, so that several frames pass before
+        // its effects run.
         let slow = "let now = Date.now();
             Date.now = () => now += 20;
             window.setTimeout = (later => (run, delay) => later(run, delay || 60))(setTimeout);

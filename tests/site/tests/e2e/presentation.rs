@@ -129,6 +129,8 @@ fn keyboard_shortcuts_work_and_the_focus_is_not_lost() {
     browser_test(async |page| {
         page.set_viewport(1280, 800).await;
         page.open("?scenario=late-proposer&speed=20").await;
+        // "f" toggles presentation mode, "c" goes to the moment a value is chosen, "b" blanks the screen, and a digit
+        // opens that lesson.
         page.press_key("f").await;
         page.wait_until("presentation mode is on", is_presenting)
             .await;

@@ -1,4 +1,5 @@
-//! Tests checking a user's program in a worker, under the page's content security policy.
+//! Tests model-checking a user's program (an algorithm in JavaScript) in a worker, under the page's content security
+//! policy.
 
 use std::time::Duration;
 

@@ -2,6 +2,7 @@
 
 use site_tests::{Page, browser_test};
 
+/// The length of a very long value, in characters.
 const LONG: usize = 10_000;
 const MARKUP: &str = "<img src=x onerror=alert(1)>";
 

@@ -1,4 +1,5 @@
-//! Tests quiz mode, which pauses before a key event and asks the user to predict it.
+//! Tests quiz mode, which pauses before a key event and asks the user to predict it. The URL parameter `predict` turns
+//! it on. The key "n" goes to the next note or question, and a digit picks an answer.
 
 use std::time::Duration;
 
@@ -50,6 +51,7 @@ async fn advance(page: &Page) -> String {
 async fn open_late_proposer(page: &Page, query: &str) {
     page.set_viewport(1440, 900).await;
     page.open(query).await;
+    // The name of the button that opens the library has the current scenario's title, which differs in quiz mode.
     let shown = match query.contains("predict") {
         true => "How does Paxos agree?",
         false => "Hello",

@@ -35,7 +35,8 @@ const PICK_TARGET: &str = "const leaves = /explained|open a file|reload|in a new
     }
     return null";
 
-/// A script that returns the page's violated invariants, which must hold after any input.
+/// A script that returns the ways in which the page is in an invalid state. It must return none, whatever the input
+/// was.
 const CHECK_INVARIANTS: &str = "const d = document.documentElement.dataset, wrong = [];
     const is = (truth, what) => truth || wrong.push(what);
     is(d.ready === 'true', 'ready');
@@ -93,7 +94,7 @@ async fn random_gesture(page: &Page, dice: &mut Dice) -> String {
     let from = dice.below(1_000_000);
     let target: Option<(String, f64, f64, f64, f64)> =
         page.eval_with(PICK_TARGET, vec![from.into()]).await;
-    // Read the viewport size each time, because leaving full screen shrinks the window.
+    // The script returns the viewport size each time, because leaving full screen shrinks the window.
     let (name, x, y, width, height) = target.expect("the page has not crashed, and has a control");
     let at = Point { x, y };
     match dice.below(10) {
@@ -248,7 +249,8 @@ fn clock_jumps_do_not_fast_forward_playback() {
         let begin = std::time::Instant::now();
         page.play_until_learned("Hello").await;
         let passed = begin.elapsed().as_secs_f64();
-        // At speed 1 this takes five seconds, and each jump counts as at most a tenth of a second.
+        // At speed 1 this takes five seconds. A jump of the clock may count as at most a tenth of a second, so the run
+        // cannot be much shorter.
         assert!(passed > 1.0, "{passed}");
         assert_eq!(page.state().await.chosen.as_deref(), Some("Hello"));
     });
@@ -287,7 +289,8 @@ fn killed_checker_worker_is_reported_and_can_be_restarted() {
     });
 }
 
-/// A script that makes the model checker's WebAssembly trap in its second time slice, if it checks four ballots.
+/// A script that makes the model checker's WebAssembly trap when it is asked to advance for the second time, but only
+/// in a check of four ballots.
 const TRAP: &str = "
     let four = false, slices = 0;
     addEventListener('message', ({ data }) => { four ||= data.options?.ballots === 4; });

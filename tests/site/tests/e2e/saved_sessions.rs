@@ -1,4 +1,5 @@
-//! Tests saving and restoring the session: reloads, competing tabs, unreadable data and crashes.
+//! Tests saving and restoring the session (all of the user's runs) in local storage: reloads, competing tabs,
+//! unreadable data and crashes.
 
 use std::time::Duration;
 
@@ -158,7 +159,7 @@ fn session_of_another_tab_is_backed_up_before_it_is_overwritten() {
         .await;
         assert_eq!(page.alerts().await, [""; 0]);
         assert!(page.eval::<bool>(STAGE_HAS_FOCUS).await);
-        // The saved session now includes both.
+        // The saved session now includes the runs of both tabs.
         wait_until_saved(&page).await;
         page.step().await;
         tokio::time::sleep(Duration::from_millis(1_500)).await;
@@ -212,7 +213,8 @@ fn unreadable_session_is_backed_up_and_reported() {
                 .await
         })
         .await;
-        // A different unreadable session gets its own key, and a repeated one does not.
+        // A different unreadable session is backed up under a key of its own. One that is already backed up gets no
+        // second key.
         for text in ["what nobody can read", "{\"version\":99}"] {
             let store = "localStorage.setItem('paxos-session', arguments[0]); return null";
             page.eval_with::<()>(store, vec![text.into()]).await;

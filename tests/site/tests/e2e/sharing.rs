@@ -1,4 +1,4 @@
-//! Tests sharing a run as a link, and opening valid and broken links.
+//! Tests sharing a run as a link (a URL whose fragment encodes the run), and opening valid and broken links.
 
 use site_tests::{Page, Pointer, State, browser_test, key};
 

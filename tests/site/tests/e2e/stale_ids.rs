@@ -1,5 +1,5 @@
 //! Tests that the page never confuses messages or runs that have the same number on different branches or in different
-//! runs.
+//! runs. A card is the popover with the details and actions of a selected process or message.
 
 use site_tests::{Message, Page, browser_test, key};
 

@@ -69,7 +69,8 @@ fn no_text_is_clipped_or_split_in_larger_windows() {
 fn assert_legible(sizes: &'static [(u32, u32)]) {
     browser_test(async move |page| {
         let mut wrong = vec![];
-        // Each screen, and the keys that lead to its most crowded state.
+        // Each screen, and the keys that lead to its most crowded state: mostly "n" for the next note and "." for a
+        // step.
         let screens = [
             ("?scenario=hello&predict", "nnnnnnnnnn"),
             ("?scenario=late-proposer&present", "nnnnnn"),

@@ -119,7 +119,8 @@ fn finished_scenarios_can_be_rewound() {
             })
             .await;
             let end = page.time().await;
-            // Step back over more events than happen in one instant.
+            // The key "," steps back. Press it more often than there are events in one instant, so that the time must
+            // change.
             for _ in 0..8 {
                 page.press_key(",").await;
             }

@@ -1,10 +1,12 @@
-//! Tests trace validation in the page: a user drops or pastes a trace of their own Paxos implementation.
+//! Tests trace validation in the page: a user drops or pastes a trace (a log of protocol steps) of their own Paxos
+//! implementation.
 
 use site_tests::{Page, browser_test, key};
 
 use crate::library::drop_file;
 
 const GOOD: &str = include_str!("../../../conform/cases/good.jsonl");
+/// A trace in which, on line 6, an acceptor's promise does not report its earlier vote.
 const HIDES_VOTE: &str = include_str!("../../../conform/cases/hides.jsonl");
 
 /// Waits until the trace has this verdict, and returns the text of the result.
@@ -44,6 +46,7 @@ fn dropped_trace_shows_and_plays_its_violating_line() {
             document.querySelector('.diagram .mark.violated') !== null,
             document.querySelector('.log li.violated')?.innerText.includes('Violation at line 6') ?? false]";
         assert_eq!(page.eval::<[bool; 2]>(marked).await, [true, true]);
+        // A3 is the line of the pseudocode that the trace violates.
         page.click_button("Show A3 in the pseudocode").await;
         page.wait_until("the rule names the trace's line", async |page| {
             let rule = "return document.querySelector('[data-line=A3]')?.innerText ?? ''";

@@ -114,7 +114,7 @@ fn embed_never_scrolls_horizontally() {
 
 #[test]
 fn printed_page_fits_a4_in_light_colors_without_controls() {
-    // WebKit ignores a print style sheet until it prints, even if its `media` attribute changes.
+    // WebKit ignores a print style sheet until it really prints, even if the sheet's `media` attribute changes.
     if !crate::printing::can_emulate_print() {
         return;
     }
@@ -123,7 +123,7 @@ fn printed_page_fits_a4_in_light_colors_without_controls() {
         page.play_until_learned("Hello").await;
         page.eval::<()>("document.documentElement.dataset.theme = 'dark'; return null")
             .await;
-        // A4 with margins of 12 mm.
+        // The size of A4 paper in CSS pixels, with margins of 12 mm, in portrait and landscape.
         for (width, height) in [(703, 1032), (1032, 703)] {
             page.set_viewport(width, height).await;
             page.wait_until("the page has this size", async |page| {
@@ -180,7 +180,8 @@ fn panels_open_in_view_on_a_phone() {
         page.click_in_menu("More", "Settings").await;
         wait_until_in_view(&page, ".settings h3").await;
         page.click_in_menu("More", "Rules").await;
-        // A restored panel starts below the lesson's caption.
+        // After a reload, the restored panel starts below the lesson's caption. Selecting one of its tabs must bring it
+        // into view.
         page.reload().await;
         page.eval::<()>("document.querySelector('#tab-Messages').click(); return null")
             .await;
