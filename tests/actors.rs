@@ -1,5 +1,5 @@
 //! Runs the two-phase commit example, a protocol written against the public API, and checks that it can be simulated,
-//! sought, branched and exported like a built-in protocol.
+//! rewound, branched and exported like a built-in protocol.
 
 #[allow(dead_code, unreachable_pub)]
 #[path = "../examples/two_phase_commit.rs"]
@@ -13,7 +13,8 @@ use paxos_playground::simulation::{Command, Fact, Millis, Names};
 
 use example::{Site, begin, block};
 
-/// Returns whether each site has committed, or `None` while it is undecided.
+/// Returns whether each site (the coordinator T and its three participants) has committed, or `None` while it is
+/// undecided.
 fn outcomes(run: &Run<Actors<Site>>) -> Vec<Option<bool>> {
     let sites = run.cluster().processes();
     sites.map(|(_, process)| process.node.1.commits).collect()

@@ -67,6 +67,7 @@ fn the_documentation_describes_the_same_ballot_order() {
         "crates/sim/src/base/ballot.rs",
     ] {
         let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
+        // Join the lines of doc comments, so that a phrase is found even if it is wrapped.
         let text = text
             .replace("\n///", "")
             .replace("\n   *", "")

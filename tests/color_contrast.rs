@@ -7,9 +7,10 @@ use std::collections::BTreeMap;
 /// its name.
 fn colors() -> BTreeMap<String, [u32; 2]> {
     let mut found = BTreeMap::new();
-    // The dark card of a crashed process overrides some colors.
+    // Skip the rule for a crashed process's box, which redefines some variables for its dark background.
     let lines = include_str!("../www/style.css").lines();
     for line in lines.filter(|line| !line.starts_with(".detailed.down")) {
+        // Each proposer has one of six hues, and a `.hue-N` rule defines the colors of each.
         let hue = line
             .strip_prefix(".hue-")
             .and_then(|rest| rest.chars().next());

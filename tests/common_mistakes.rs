@@ -27,6 +27,7 @@ fn cluster_after(id: &str) -> Cluster {
     run_scenario(&built_in(id).unwrap()).1
 }
 
+/// Returns the ballots that were started in a random run, including repeats.
 fn ballots(trial: &Trial) -> Vec<Ballot> {
     let facts = trial.events.iter().map(|event| &event.fact);
     facts
@@ -42,6 +43,8 @@ fn ballots(trial: &Trial) -> Vec<Ballot> {
 
 #[test]
 fn proposers_never_share_a_ballot_unless_that_rule_is_broken() {
+    // Returns whether some random run starts the same ballot twice. `of_fragile` uses a cluster that is set up to
+    // expose broken rules quickly.
     let shared = |mutations| {
         let trials = (0..200).map(|seed| ballots(&Trial::of_fragile(seed, mutations)));
         let mut again = trials.map(|all| {

@@ -1,10 +1,11 @@
 //! Runs single-decree Paxos under random schedules with every kind of fault.
 //!
 //! With correct rules, no invariant may fail, and every learner must learn once the faults are healed. With a broken
-//! rule, the same random search must find a violation, which shows that it can detect one.
+//! rule (a `Mutation`), the same random search must find a violation, which shows that it can detect one. A `Trial` is
+//! one random run. A "fragile" trial uses a cluster that is set up to expose broken rules quickly.
 //!
 //! `PAXOS_SEEDS=100000` runs more schedules in the safety tests. `PAXOS_SEED=17` runs one and prints its events. A
-//! failure is printed with its seed and shrunk to a minimal scenario file, which `paxos run` and the page can open.
+//! failure is printed with its seed and shrunk to a small scenario file, which `paxos run` and the page can open.
 
 use crate::support;
 
@@ -21,9 +22,10 @@ use support::trial::{Trial, is_found_by_random_runs, random_setup, replay};
 /// The number of random commands in a trial.
 const COMMANDS: u32 = 120;
 
-/// Runs [`COMMANDS`] random commands on a cluster with this setup.
+/// Runs [`COMMANDS`] random commands, up to 100 ms apart, on a cluster with this setup.
 fn trial(seed: u64, setup: Setup) -> Trial {
     let mut trial = Trial::new(setup);
+    // Inverting the seed keeps the commands independent of the setup, which was drawn from the same seed.
     trial.run(&mut Nemesis::new(!seed), COMMANDS, 100);
     if number("PAXOS_SEED").is_some() {
         let names = Names::new(&trial.setup, &trial.cluster);
@@ -41,7 +43,8 @@ fn all_learners_learned(cluster: &Cluster) -> bool {
     learners.all(|learner| learner.learned().is_some())
 }
 
-/// Heals all faults and proposes again, as a client would, up to ten times. Returns whether every learner has learned.
+/// Heals all faults and then, as a client would, keeps proposing until every learner has learned. Returns whether that
+/// took at most nine proposals.
 fn heal_and_learn(trial: &mut Trial) -> bool {
     trial.heal();
     let mut client = Nemesis::new(7);
@@ -98,7 +101,7 @@ fn the_same_seed_gives_the_same_events() {
     }
 }
 
-/// This includes simultaneous commands, and commands that wait for a message to be sent.
+/// The replay must also reproduce simultaneous commands, and commands that wait for a message to be sent.
 #[test]
 fn a_schedule_saved_as_a_scenario_replays_with_the_same_events() {
     for seed in some_seeds(500) {
@@ -180,7 +183,9 @@ fn a_failing_schedule_is_printed_as_the_smallest_file_that_still_fails() {
 #[test]
 fn the_random_search_finds_and_shrinks_a_violation_for_each_broken_rule() {
     let limit = number("PAXOS_SEEDS").unwrap_or(0).max(20_000);
+    // Some broken rules need a schedule that random runs almost never produce, and are skipped.
     for mutation in Mutation::ALL.into_iter().filter(is_found_by_random_runs) {
+        // The invariant that the broken rule violates directly.
         let own = match mutation {
             Mutation::SharedBallots => Invariant::OneValuePerBallot,
             Mutation::AcceptIgnoresPromise | Mutation::Amnesia | Mutation::AmnesiaPromise => {
@@ -207,7 +212,8 @@ fn the_random_search_finds_and_shrinks_a_violation_for_each_broken_rule() {
             | Mutation::AnswersAnyPrepare
             | Mutation::OneVotePerBallot => continue,
         };
-        // A learner that learns too early does not affect which value is chosen.
+        // The rule must also violate agreement, unless it only makes a learner learn too early, which does not affect
+        // the chosen value.
         let agreement = (own != Invariant::LearnedImpliesChosen).then_some(Invariant::Agreement);
         for invariant in std::iter::once(own).chain(agreement) {
             let trials = (0..limit).map(|seed| Trial::of_fragile(seed, Mutations::of([mutation])));
@@ -222,7 +228,8 @@ fn the_random_search_finds_and_shrinks_a_violation_for_each_broken_rule() {
     }
 }
 
-/// A variant is a safe alternative to a rule, so the same random search must find no violation.
+/// A variant is a safe alternative to a rule, so the random search that catches broken rules must find no violation.
+/// The same goes for `FirstVoteOnly`, which only prevents progress.
 #[test]
 fn no_variant_violates_agreement_or_learns_an_unchosen_value() {
     let others = [Mutation::FirstVoteOnly].into_iter();

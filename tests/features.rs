@@ -127,7 +127,8 @@ fn session(scenario: Scenario) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks that every rule belongs to a line of pseudocode and round-trips through a file and a link.
+/// Checks that every rule that can be switched belongs to a line of pseudocode, and that the switch round-trips through
+/// a file and a share link.
 fn switches(scenario: Scenario) -> Result<(), String> {
     let protocol = scenario.setup.protocol;
     let lines: Vec<_> = pseudocode::of(protocol)
@@ -158,6 +159,7 @@ fn compare_runs(scenario: Scenario) -> Result<(), String> {
     let mut other = scenario.clone();
     other.script.pop();
     let sides = [scenario, other].map(|its| Side::new(run(its), String::new(), String::new()));
+    // `parting` is the point at which the runs diverge.
     assert!(Comparison::new(sides).parting.is_some());
     Ok(())
 }
@@ -174,6 +176,7 @@ fn compare_rule(scenario: Scenario) -> Result<(), String> {
     Ok(())
 }
 
+/// Model-checks the scenario with the edited query. Asserts the verdict, and that a counterexample, if any, plays.
 fn check(scenario: Scenario, edit_query: fn(&mut Query), verdict: &str) -> Result<(), String> {
     let mut query = Query::default();
     edit_query(&mut query);
@@ -194,6 +197,7 @@ fn check(scenario: Scenario, edit_query: fn(&mut Query), verdict: &str) -> Resul
     Ok(())
 }
 
+/// Checks liveness when only acceptor A and the proposer of ballot 2 must keep taking steps, which is too few.
 fn fair(scenario: Scenario) -> Result<(), String> {
     check(
         scenario,
@@ -204,6 +208,7 @@ fn fair(scenario: Scenario) -> Result<(), String> {
     )
 }
 
+/// Checks agreement when acceptor B may lose its state once.
 fn forgets(scenario: Scenario) -> Result<(), String> {
     check(
         scenario,
@@ -222,6 +227,7 @@ fn exported(scenario: Scenario, format: Format) -> Result<(), String> {
     Ok(())
 }
 
+/// Exports the run as a trace, and asserts that trace validation accepts it.
 fn validated(scenario: Scenario) -> Result<Answer, String> {
     let mut reader = Reader::default();
     reader

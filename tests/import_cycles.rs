@@ -16,6 +16,7 @@ fn source_files_have_no_import_cycles() {
         .iter()
         .filter(|(file, reached)| reached.contains(*file))
     {
+        // The file's direct imports that lead back to it.
         let back = uses[*file].iter().filter(|used| {
             reached
                 .get(used.as_str())
@@ -70,10 +71,12 @@ const PAGE_LAYERS: [&str; 22] = [
 
 #[test]
 fn page_folders_import_only_from_lower_layers() {
+    // Returns the index of a file's layer, or `None` if the file belongs to no layer.
     let rank = |file: &str| {
         let folder = file.strip_prefix("src/app/")?.split(['/', '.']).next()?;
         let rank = PAGE_LAYERS.iter().position(|known| *known == folder);
-        // Code that differs between the two builds is used by every layer. The cycle test above covers its files.
+        // `built_in` and `program` hold the code that differs between the page for built-in protocols and the page for
+        // users' programs. Every layer uses it, so only the cycle test above covers it.
         assert!(
             rank.is_some() || ["mod", "built_in", "program"].contains(&folder),
             "{folder} is missing from the list of layers"

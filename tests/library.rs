@@ -60,7 +60,7 @@ fn every_note_is_shown_at_its_own_moment_and_is_short() {
             !scenario.title.is_empty() && !scenario.summary.is_empty(),
             "{id}"
         );
-        // A scenario with a workload runs continuously, and a note would pause it.
+        // A scenario with a workload (clients that keep sending commands) runs continuously, and a note would pause it.
         if scenario.setup.workload.is_some() {
             assert_eq!(scenario.notes, []);
             continue;

@@ -1,4 +1,5 @@
-//! Fuzzes the link parser with `proptest`: no link may cause a panic, and a link that opens must give a usable run.
+//! Fuzzes the parser of share links with `proptest`: no link may cause a panic, and a link that opens must give a
+//! usable run, which is checked for one such link in sixteen.
 //!
 //! `PAXOS_LINKS=1000000 cargo test --release --test native link_fuzz::` tries a million links. A failing link is shrunk
 //! before it is printed.
@@ -127,6 +128,7 @@ fn valid_payloads() -> Vec<Vec<u8>> {
 
 /// Encodes any payload as a version 1 link with a correct checksum.
 fn link(bytes: &[u8]) -> String {
+    // The checksum is the 32-bit FNV-1a hash, folded to 16 bits.
     let sum = bytes.iter().fold(0x811c_9dc5_u32, |sum, byte| {
         (sum ^ u32::from(*byte)).wrapping_mul(0x0100_0193)
     });

@@ -48,6 +48,7 @@ fn run_with_faults(
 #[test]
 fn with_every_fault_uses_all_command_kinds_and_new_uses_a_subset() {
     let all = kinds_of(&run_with_faults(&mut Nemesis::with_every_fault(1), 1, 2_000).1);
+    // 19 is the number of different `CommandKind`s that a nemesis can produce.
     assert_eq!(all.len(), 19, "{all:?}");
     let others =
         (0..20).map(|seed| kinds_of(&run_with_faults(&mut Nemesis::new(seed), seed, 1_000).1));
@@ -127,6 +128,8 @@ fn setup_has_the_requested_processes_and_a_lossy_network() {
 
 #[test]
 fn run_gives_the_same_counts_with_and_without_the_monitor() {
+    // The arguments are the seed, the least number of events, and whether the monitor checks the invariants. The result
+    // is the number of events, and how many times a ballot chose a value.
     let (events, chosen) = Nemesis::run(5, 20_000, true);
     assert!((20_000..20_200).contains(&events), "{events}");
     assert!(chosen > 10, "further ballots choose the same: {chosen}");
@@ -149,10 +152,10 @@ fn sample_text() -> String {
     let words = all.map(|(seed, mut nemesis)| {
         let (mut cluster, commands, mut events) = run_with_faults(&mut nemesis, seed, 100);
         let healed = Nemesis::heal(&mut cluster, &mut events);
+        // The `Debug` output has changed since `DIGEST` was recorded. These replacements restore its old form.
         format!("{commands:?} {healed:?} {events:?}")
             .replace(", hand: false", "")
             .replace("slot: None, ", "")
-            // These replacements undo later changes to the `Debug` output, so that the digest stays comparable.
             .replace("left: Ballot(Ballot {", "ballot: Ballot {")
             .replace(" }), by_hand", " }, by_hand")
     });
@@ -161,7 +164,7 @@ fn sample_text() -> String {
 
 #[test]
 fn seeds_produce_the_recorded_digest() {
-    // FNV-1a.
+    // The 64-bit FNV-1a hash.
     let digest = sample_text()
         .bytes()
         .fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {

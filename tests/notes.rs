@@ -1,7 +1,8 @@
 //! Tests the notes of the built-in scenarios: no note appears before its moment, makes a false claim or vanishes too
 //! soon to be read.
 //!
-//! A `Beat` in the API is one step of a lesson: a note together with the moment at which it is shown.
+//! A `Beat` in the API is one step of a lesson: a note together with the moment at which it is shown. The last argument
+//! of `go_to_beat` and `play_to_beat` is a budget of simulation work, and `u64::MAX` means no limit.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -28,7 +29,7 @@ fn library() -> impl Iterator<Item = (&'static str, Run)> {
 fn has_come(run: &Run, note: &Note) -> bool {
     match note.when {
         When::At(Millis(0)) => true,
-        // All events at that time have happened.
+        // The note is due once all events at its time have happened.
         When::At(time) => {
             run.cluster().now() >= time && run.next_due().is_none_or(|due| due > time)
         }
@@ -74,6 +75,7 @@ fn false_claims(run: &Run, text: &str) -> Vec<String> {
         })
     };
     for value in &proposed_values(run) {
+        // Whether the text states this about the value, as opposed to asking it or waiting "until" it holds.
         let says = |what: &str| {
             let sentence = format!("“{value}” {what}");
             let question = format!("{sentence}?");
@@ -161,7 +163,7 @@ fn no_note_is_shown_early_or_makes_a_false_claim() {
                 (None, _) => break,
             }
         }
-        // Of two notes at the same instant, playback would skip the first.
+        // If two notes had the same instant, playback would skip the first.
         let times: Vec<_> = (0..run.scenario().notes.len())
             .map(|note| {
                 assert!(run.go_to_beat(note, u64::MAX));
@@ -284,6 +286,7 @@ fn playback_slows_down_when_many_messages_are_in_flight() {
     let arrived = events
         .filter(|event| matches!(event.fact, Fact::Delivered(_)))
         .count();
+    // In ten seconds at 60 frames per second, at most one message per frame arrives on average.
     assert!((1..=10 * 60).contains(&arrived), "{arrived} in ten seconds");
 }
 
@@ -439,7 +442,7 @@ fn built_in_notes_follow_renamed_processes_and_changed_values() {
         }
         for (_, command) in &mut scenario.script {
             if let Command::Propose { value, process } = command {
-                // A process's equal values remain equal.
+                // Two proposals of the same value by one process stay equal.
                 *value = format!("other{}{value}", process.0).into();
             }
         }
@@ -447,7 +450,8 @@ fn built_in_notes_follow_renamed_processes_and_changed_values() {
             let text = scenario.filled_in(&note.title) + ". " + &scenario.filled_in(&note.text);
             assert!(!text.contains(['{', '}']), "{id}: {text}");
             for name in &names {
-                // The name "A" is also an English article.
+                // No old name may remain. "A" is exempt where it could be the English article: at the start of a
+                // sentence, or if it is never between two spaces.
                 let is_article = **name == *"A" && !text.contains(" A ");
                 let first =
                     text.starts_with("A ") || text.contains(". A ") || text.contains(": A ");

@@ -1,5 +1,5 @@
-//! Tests the observer in `support/observer.rs`, on which the random schedules rely. Each test feeds it a handwritten
-//! run that is correct except for its last event, which it must reject.
+//! Tests the observer in `support/observer.rs`, which checks the events of the random test runs against the rules of
+//! Paxos. Most tests feed it a handwritten run that is correct except for its last event, which it must reject.
 
 use crate::support;
 
@@ -38,7 +38,7 @@ fn observer() -> Observer {
     })
 }
 
-/// A handwritten sequence of facts.
+/// A handwritten sequence of events, each given as its `Fact`: what happened, without a time.
 #[derive(Clone, Default)]
 struct Run(Vec<Fact>);
 
@@ -125,6 +125,7 @@ fn envelope(id: usize, from: ProcessId, message: Message) -> Envelope {
     }
 }
 
+/// Returns the step in which the proposer has promises from A and B and picks `value`.
 fn proposed(ballot: Ballot, value: Value) -> Fact {
     let step = ProposerStep::PromiseQuorum {
         ballot,
@@ -391,6 +392,7 @@ fn an_acceptor_whose_promise_or_vote_decreases_is_rejected() {
             value: HELLO,
         })
     };
+    // Reports A's state twice, first with a high promise and a low vote, and returns the error for the second.
     let then = |promised, voted| {
         let mut observer = observer();
         assert_eq!(observer.promise(A, high, vote(low)), Ok(()));

@@ -1,5 +1,5 @@
-//! Tests `Cluster::known_by`, which reconstructs the cluster from one process's messages for the *See as* view. That
-//! knowledge may lag behind the real state, but must never be ahead of it.
+//! Tests `Cluster::known_by`, which reconstructs the cluster from one process's messages, for the page's *See as*
+//! feature. That knowledge may lag behind the real state, but must never be ahead of it.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::protocol::Mutations;

@@ -20,7 +20,8 @@ const SINGLE_DECREE_USERS: [&str; 6] = [
 /// The modules of the page, the layout and the exports.
 const PRESENTATION: [&str; 4] = ["src/app", "src/state", "src/view", "src/export"];
 
-/// The layout code and its back ends, which must use only the protocol-independent descriptions.
+/// The code that lays out and draws the scene (the picture of a cluster), which must use only the protocol-independent
+/// descriptions.
 const SCENE: [&str; 11] = [
     "src/view/diagram",
     "src/export/svg",
@@ -90,7 +91,9 @@ fn at_most_twenty_presentation_files_are_protocol_specific_and_no_scene_file_is(
     let protocols: Vec<String> = folders
         .map(|path| path.file_name().unwrap().to_str().unwrap().into())
         .collect();
+    // There is also a folder for user-defined protocols, which have no `ProtocolName`.
     assert!(protocols.len() > ProtocolName::ALL.len(), "{protocols:?}");
+    // Source text that gives away protocol-specific code.
     let mut texts = vec![
         "has_log(".to_owned(),
         ".is_log(".into(),

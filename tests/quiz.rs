@@ -1,5 +1,9 @@
 //! Tests the quiz questions about a run: the answers marked as right must match what the run then does, and neither
 //! wording nor order may give them away.
+//!
+//! The API calls a question a `Prediction`. Its `asks` is the text, `steps` is the step at which it is asked, and
+//! `decided` is the step at which the run shows the answer. A `Subject::Memory` question asks whose promise will decide
+//! what a proposer proposes.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -11,6 +15,7 @@ use paxos_playground::protocol::Kind;
 use paxos_playground::scenario::{BUILT_IN, Scenario, built_in};
 use paxos_playground::simulation::{Envelope, Event, Fact};
 
+/// Returns a new run of each built-in scenario, with its questions.
 fn library() -> impl Iterator<Item = (Run, Vec<Prediction>)> {
     let scenarios = BUILT_IN.iter().map(|(id, _)| built_in(id).unwrap());
     scenarios.map(run_and_questions)
@@ -226,6 +231,7 @@ fn every_question_has_a_right_and_a_wrong_answer() {
                 let is = question.answers.iter().any(|answer| answer.right == right);
                 assert!(is, "{}: {question:#?}", run.scenario().id);
             }
+            // A `Memory` question has one answer per acceptor. Any other has at most three.
             let pointed = matches!(question.subject, Subject::Memory(_));
             assert!(pointed || texts.len() <= 3, "{question:#?}");
             let reasons = question.answers.iter().filter(|answer| answer.right);
@@ -255,6 +261,7 @@ fn neither_the_wording_nor_the_position_of_an_answer_gives_it_away() {
             assert!(!is_said, "{question:#?}");
         }
     }
+    // Each of the three positions must hold at least an eighth of the right answers.
     let all: usize = places.iter().sum();
     assert!(places.iter().all(|&place| place * 8 >= all), "{places:?}");
 }
@@ -263,6 +270,7 @@ fn neither_the_wording_nor_the_position_of_an_answer_gives_it_away() {
 fn no_note_appears_between_a_question_and_its_outcome() {
     for (run, questions) in library() {
         for question in questions {
+            // A beat is a note together with the point at which it is shown.
             let between = run.beats().iter().find(|beat| {
                 (beat.steps, beat.time) > (question.steps, question.time)
                     && beat.steps < question.decided

@@ -21,12 +21,14 @@ use support::test_cluster::TestCluster;
 
 const P: ProcessId = ProcessId(0);
 const ABC: [ProcessId; 3] = [ProcessId(1), ProcessId(2), ProcessId(3)];
+/// The value that the proposer wants to propose.
 const OWN: Value = Value(9);
 
 fn three() -> Quorums {
     Quorums::majority(ABC.into_iter().collect())
 }
 
+/// Returns P's ballot in this round.
 fn n(round: u32) -> Ballot {
     Ballot {
         round: Round(round),
@@ -60,7 +62,7 @@ fn a_promise_is_durable_before_it_is_sent() {
     while !sim.has_sentence("A sends Promise(1.Q)") {
         assert!(sim.cluster.step(&mut sim.events));
     }
-    // A crashes at the instant at which it has sent its promise.
+    // Crash A at the very instant at which it has sent its promise.
     sim.crash("A");
     sim.restart("A");
     sim.propose("P", "Hello");
@@ -196,7 +198,7 @@ fn messages_of_an_old_ballot_change_nothing() {
         p.on_promise(c, n(1), old, &quorums, Mutations::NONE)
     });
     assert_unchanged(&mut proposer, |p| p.on_accepted(c, n(1), OWN, &quorums));
-    // A late refusal does not end the current ballot; it only raises the next one.
+    // A late refusal does not end the current ballot. It only makes the proposer's next ballot higher.
     let phase = proposer.phase().clone();
     proposer.on_nack(c, n(1), n(7), &quorums, quorums.acceptors());
     assert_eq!((proposer.phase(), proposer.refused_by().len()), (&phase, 0));
@@ -270,6 +272,7 @@ fn adding_an_acceptor_starts_a_new_run_and_preserves_the_old_one() {
     let old = session.run().clone();
     let mut larger = old.scenario().as_ref().clone();
     larger.add(Roles::ACCEPTOR, Place { x: 500.0, y: 500.0 });
+    // With `true`, the new run is added beside the old one instead of replacing it.
     session.begin(Arc::new(larger), true).unwrap();
     assert_eq!(session.run().cluster().now(), Millis(0));
     assert!(session.run().is_fresh());

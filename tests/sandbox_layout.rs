@@ -1,7 +1,12 @@
-//! Checks the geometry of the sandbox layout for generated clusters at several canvas sizes: messages and their labels,
-//! outlines around sets of acceptors, partition walls and process cards.
+//! Checks the geometry of the sandbox's drawing for generated clusters at several canvas sizes: messages and their
+//! labels, outlines around sets of acceptors, the walls that mark a partition, and cards (the boxes that show a process
+//! and its state).
+//!
+//! A link here is the line between two processes, along which messages move. An `Area` is a center with a half width
+//! and a half height.
 
-// The released wrappers run the same layout as the scene, and return its parts.
+// These functions are deprecated, but they run the same layout code as the page, and return the parts that the tests
+// need.
 #![allow(deprecated)]
 
 use paxos_playground::base::ProcessId;
@@ -94,6 +99,7 @@ fn messages_stay_on_their_links_and_no_label_covers_a_label_or_a_node() {
         let look = |cluster: &Cluster, _: &[_]| {
             let names = Names::new(&scenario.setup, cluster).shortened(frame.shown());
             let all = |still| flights(&names, cluster, usize::MAX, frame, &figures, &[], still);
+            // The messages as drawn when playback is paused, and when it is running.
             let (resting, moving) = (all(true), all(false));
             assert!(
                 resting
@@ -115,6 +121,7 @@ fn messages_stay_on_their_links_and_no_label_covers_a_label_or_a_node() {
                 shown: flight.envelope.id.0.is_multiple_of(2),
             };
             let mut labels: Vec<Label> = moving.iter().map(label).collect();
+            // `choose` decides which labels are shown. At most one per group may be.
             choose(&mut labels, &nodes, (frame.width, frame.height));
             labels.retain(|label| label.shown);
             assert_no_overlap(
@@ -182,6 +189,7 @@ fn no_outline_spans_an_acceptor_that_is_not_a_member() {
             .ids()
             .filter(|&id| setup.spec(id).roles.acceptor)
             .collect();
+        // Each non-empty subset of the acceptors as a bit mask, or every seventh subset if there are many.
         for set in (1_u32..1 << acceptors.len()).step_by(if acceptors.len() > 6 { 7 } else { 1 }) {
             let members = acceptors
                 .iter()
@@ -190,7 +198,8 @@ fn no_outline_spans_an_acceptor_that_is_not_a_member() {
             let members: Vec<ProcessId> = members.map(|(_, &id)| id).collect();
             let islands = islands(&members, &figures);
             assert_eq!(islands.concat().len(), members.len());
-            // Arranged acceptors form one line, so each outline must cover a contiguous part of that line.
+            // An island is a group of members with one outline. The acceptors are arranged in a line, so each island
+            // must be a contiguous part of that line.
             for island in islands {
                 let is_in = |id: &ProcessId| island.contains(&figures[usize::from(id.0)]);
                 let (first, last) = (

@@ -362,6 +362,7 @@ fn every_kind_of_script_entry_round_trips() {
         entries.push(format!(r#"{{"at": 4, "do": "{name}", {message}}}"#));
     }
     entries.push(format!(r#"{{"at": 4, "do": "delay", {message}, "by": 9}}"#));
+    // `asked` lists a user's commands: script entries with an extra field `after`.
     let asked = entries
         .iter()
         .map(|entry| entry.replacen('{', "{\"after\": 2, ", 1));

@@ -1,5 +1,5 @@
 //! Fuzzes the scenario parser with `proptest`: no input may cause a panic, and a parsed scenario must round-trip
-//! through JSON.
+//! through JSON, which is checked for one in eight.
 //!
 //! `PAXOS_FUZZ=1000000 cargo test --release --test native scenario_fuzz::` tries a million inputs. A failing input is
 //! shrunk before it is printed.
@@ -55,6 +55,7 @@ fn no_input_causes_a_panic_and_parsed_scenarios_round_trip() {
     );
 }
 
+/// The fragments that an edit may insert.
 const TOKENS: [&str; 24] = [
     "null",
     "true",

@@ -1,5 +1,8 @@
 //! Tests the scene, the tree of SVG elements from which both the page and the exports draw the cluster. The tests lay
 //! out runs at several sizes and inspect the elements.
+//!
+//! The stage is the drawing area. A card is the box that shows a process and its state; a process without room for one
+//! has a caption instead. The boundary is the line that marks a partition, and a cross marks a lost message.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -145,6 +148,7 @@ fn a_phone_shows_an_adopted_value_in_full() {
 
 #[test]
 fn a_replacement_takes_the_position_of_its_predecessor_and_the_others_stay() {
+    // Returns the position of each process, by name.
     let seats = |run: &Run| {
         let scene = scene(run, (690.0, 620.0));
         let seat = |it| {
@@ -189,6 +193,7 @@ fn a_server_and_its_client_are_inside_one_boundary() {
             let scene = scene(&run, size);
             let walls = drawn(&scene, Layer::Boundary);
             let data = walls.into_iter().find_map(|it| attribute(it, "d")).unwrap();
+            // Each `M` in the path data starts a separate line.
             assert_eq!(data.matches('M').count(), 1, "{server} on {size:?}");
         }
     }
@@ -263,6 +268,7 @@ fn crosses_and_the_boundary_cover_no_caption_and_stay_on_the_stage() {
                 }
                 let walls = drawn(&scene, Layer::Boundary);
                 let data = walls.into_iter().find_map(|it| attribute(it, "d")).unwrap();
+                // Only a closed boundary, whose path ends in `Z`, must stay inside the stage.
                 for at in points(data).into_iter().filter(|_| data.ends_with('Z')) {
                     assert!(
                         Area { at, w: 3.0, h: 3.0 }.is_inside(size),
@@ -385,6 +391,7 @@ fn the_stage_has_one_emphasis_at_a_time() {
                     .filter(|it| class.is_none() || attribute(it, "class") == class)
                     .count()
             };
+            // An emphasis is an outline around a quorum, or a line from a proposer to the vote that it adopts.
             let emphases = count(Layer::Quorums, None) + count(Layer::Threads, Some("line"));
             assert!(emphases <= 1, "{id} at {}", run.cursor().time);
             emphasized += emphases;

@@ -173,7 +173,7 @@ fn the_observer_catches_non_intersecting_quorums() {
     let two_values = violations
         .iter()
         .filter(|why| why.contains("two values are chosen"));
-    // Most are caught before two values are chosen, by an `Accept` that is not safe at its ballot.
+    // Most violations are caught before two values are chosen, at an `Accept` that is not safe at its ballot.
     let two_values = two_values.count();
     assert!(
         violations.len() > 450 && two_values > 20,
@@ -195,6 +195,7 @@ fn any_manual_delivery_order_is_safe_and_can_be_completed() {
     let mut chosen_early = 0;
     for seed in seeds(1_000) {
         let mut schedule = Schedule::random(seed);
+        // Manual delivery: nothing happens until one of the `possible` actions is applied.
         schedule.setup.network = Network::in_hand();
         let mut cluster = Cluster::new(&schedule.setup).unwrap();
         let script = schedule.script.into_iter();

@@ -1,4 +1,4 @@
-//! Benchmarks the simulator as WebAssembly in a browser, built with the page's profile. It asserts nothing;
+//! Benchmarks the simulator as WebAssembly in a browser, built with the page's Cargo profile. It asserts nothing;
 //! `script/bench` runs it and shows its output.
 
 #![cfg(target_arch = "wasm32")]
@@ -22,6 +22,7 @@ fn now() -> f64 {
 #[wasm_bindgen_test]
 fn measure_simulated_events_per_second() {
     console_log!("5 acceptors, 2 proposers, 1 learner, all faults; one thread");
+    // The number of events per run, and whether the monitor checks the invariants.
     for (length, watched) in [
         (20_000, true),
         (200_000, true),

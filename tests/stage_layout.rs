@@ -1,7 +1,13 @@
-//! Checks the layout of the stage after every step of the single-decree scenarios, at several window sizes: each
-//! message must be on its link, and no text may be covered or leave the stage.
+//! Checks the layout of the stage, the area in which the cluster is drawn, after every step of the single-decree
+//! scenarios and at several window sizes. Each message must be on its link (the line between its sender and receiver),
+//! and no text may be covered or leave the stage.
+//!
+//! A card is the box that shows a process and its state. An outline surrounds the acceptors that have promised or voted
+//! in a ballot, and a tag is its label. A thread is a line from a proposer to the vote that it adopts. An `Area` is a
+//! center with a half width and a half height.
 
-// The released wrappers run the same layout as the scene, and return its parts.
+// These functions are deprecated, but they run the same layout code as the page, and return the parts that the tests
+// need.
 #![allow(deprecated)]
 
 use paxos_playground::protocol::ProtocolName;
@@ -87,6 +93,7 @@ impl Picture {
             .map(|tag| (format!("“{}”", tag.text), tag.area))
             .collect();
         texts.extend(tags.iter().cloned());
+        // A message shows its label if `below` is 0. Otherwise it is only a marker.
         let read = flights.iter().filter(|flight| flight.pose.below == 0);
         let labels = read.map(|flight| {
             let area = flight.label_area(flight.pose.at);
@@ -110,6 +117,7 @@ impl Picture {
     /// Describes each overlap, each item outside the stage, and any messages that are off their links.
     fn problems(&self, (width, height): (f64, f64)) -> Vec<String> {
         let mut wrong = Vec::new();
+        // Reports overlaps between two lists. `same` says that they are one list, so that each pair is compared once.
         let mut apart = |ones: &[(String, Area)], others: &[(String, Area)], same: bool| {
             for (index, (one, area)) in ones.iter().enumerate() {
                 let others = if same { &others[..index] } else { others };

@@ -1,4 +1,5 @@
-//! Tests that a protocol written against the public API plays on the page's stage.
+//! Tests, in a browser, that a protocol written against the public API plays on the page's stage, the area in which the
+//! processes and their messages are drawn.
 
 use gloo_timers::future::TimeoutFuture;
 use paxos_playground::app::play;
@@ -26,6 +27,7 @@ fn count(selector: &str, text: &str) -> usize {
     texts.filter(|it| it.contains(text)).count()
 }
 
+/// Waits up to 15 seconds for `holds`, and otherwise panics with the description `what`.
 async fn until(what: &str, holds: impl Fn() -> bool) {
     for _ in 0..300 {
         if holds() {
@@ -43,6 +45,7 @@ fn click(element: &Element) {
     element.dispatch_event(&event).unwrap();
 }
 
+/// Waits for the player's button with this label, and clicks it.
 async fn press(label: &str) {
     let is_meant = |it: &Element| it.text_content().unwrap() == label;
     let find = || all(".player button").into_iter().find(is_meant);

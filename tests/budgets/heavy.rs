@@ -41,7 +41,8 @@ pub fn duplicates_of_held_messages(processes: usize, commands: usize) -> String 
     scenario(processes, &script.join(","), 2)
 }
 
-/// Returns a scenario in which two proposers take turns proposing, with a new value each time.
+/// Returns a scenario in which two proposers take turns proposing, with a new value each time. `mutation` is the name
+/// of a rule to break, as a quoted JSON string, or empty for none.
 pub fn duel(turns: u64, mutation: &str) -> String {
     let process = |id, role| format!(r#"{{"id":"{id}","roles":["{role}"]}}"#);
     let processes = [

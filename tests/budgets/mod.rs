@@ -14,7 +14,9 @@ use paxos_playground::scenario::Played;
 use paxos_playground::scenario::{Limit, PlayError, Scenario, limits};
 use paxos_playground::simulation::{Cluster, Command, Event, Fact, Millis};
 
+/// A scenario in which every message is lost and a proposer keeps retrying.
 const ENDLESS: &str = include_str!("endless.json");
+/// A share link whose partitions make it too expensive to replay.
 const HEAVY_LINK: &str = include_str!("heavy-link.txt");
 
 fn read(text: &str) -> Scenario {
@@ -92,6 +94,7 @@ fn an_oversized_shiviz_export_is_refused() {
 fn retained_messages_and_votes_are_limited() {
     // Each message is in flight for eleven days, and another is sent every millisecond.
     let slow = ENDLESS.replace(r#""loss":1"#, r#""delay":[1000000000,1000000000]"#);
+    // `kept` counts the retained items that grow with a run, such as messages in flight and vote tallies.
     let kept = 5_000;
     let limit = Limit {
         kept,
@@ -131,6 +134,7 @@ fn session_work_is_exactly_the_budget_needed_to_restore_it() {
         run.apply(Command::Hold { message: None });
     }
     let mut session = Session::from_run(run);
+    // With `true`, the new run is added beside the first instead of replacing it.
     session.begin(scenario, true).unwrap();
     session.run_mut().run_until(Millis(500));
     let cost = session.work();
@@ -166,6 +170,7 @@ fn empty_branches_count_toward_the_replay_limit() {
 #[test]
 fn partitions_in_a_link_count_toward_the_replay_limit() {
     let why = Run::from_link(HEAVY_LINK.trim()).unwrap_err().to_string();
+    // Split after the branch's one-digit number, which does not matter here.
     let (which, why) = why.split_at("the link's branch ".len() + 1);
     assert!(which.starts_with("the link's branch "), "{which}");
     assert_eq!(why, " exceeds the replay limit of 50000 events");
@@ -222,6 +227,7 @@ fn a_duel_of_twice_the_length_costs_twice_as_much() {
     for mutation in mutations {
         let [short, long] =
             [1_000, 2_000].map(|turns| play_to_end(&heavy::duel(turns, mutation)).work());
+        // Allow a factor of 2.3. Quadratic work would give a factor of 4.
         assert!(long * 10 <= short * 23, "{mutation}: {short} and {long}");
     }
 }
@@ -270,6 +276,7 @@ fn a_long_script_is_not_copied_into_each_branch() {
         assert_eq!(run.branches().len(), branches + 1);
         run.memory()
     });
+    // Even one byte per script entry and branch would exceed this.
     assert!(long < short + 9_000 * 100, "{short} and {long}");
 }
 

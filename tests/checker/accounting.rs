@@ -14,6 +14,7 @@ use paxos_playground::simulation::{Command, Millis, Process, ProcessSpec, Roles}
 use crate::support::nemesis::Nemesis;
 use crate::support::seeds::seeds;
 
+/// The time at which all script commands of a random cluster are due.
 const SCRIPTED_AT: Millis = Millis(2_000);
 
 /// Runs a check on at most 100,000 states, or returns `None` if the query is refused.
@@ -27,7 +28,8 @@ fn run_check(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check
     Some(check)
 }
 
-/// Returns the verdict of a check, or the reason it is inconclusive. Only "holds" and "reachable" exit with status 0.
+/// Returns the reason why the check is inconclusive, or else its verdict, or "refused". For `paxos check`, only "holds"
+/// and "reachable" count as success.
 fn outcome(query: &Query, scenario: Option<&Scenario>) -> String {
     run_check(query, scenario).map_or("refused".into(), |check| {
         let report = check.report(0.0).unwrap();
@@ -54,9 +56,11 @@ fn server(number: u16) -> ProcessSpec {
 fn random_cluster(random: &mut Nemesis) -> Scenario {
     let mut chance = Nemesis::new(random.between(0, u32::MAX).into());
     let mut one_in = |count: u32| chance.between(1, count) == 1;
+    // `min` skews these draws: most clusters have three servers and run Multi-Paxos, the last protocol.
     let servers = random.between(2, 6).min(3) as u16;
     let mut setup = Nemesis::setup(0, 2, servers, 1);
     setup.protocol = ProtocolName::ALL[random.between(0, 9).min(2) as usize];
+    // `first` is the id of the acceptor that the script's faults hit. Ids 0 and 1 are the proposers or clients.
     let (mut first, mut script) = (2, Vec::new());
     if setup.protocol.has_log() {
         setup.processes = (0..2).map(client).chain((0..servers).map(server)).collect();
@@ -127,7 +131,9 @@ fn violated_under_faults(scenario: &Scenario, nemesis: &mut Nemesis) -> Option<&
             nemesis.inject(100, &mut cluster, &mut events);
         }
         Nemesis::heal(&mut cluster, &mut events);
-        // A leader whose clock slows down is soon replaced, so the first partition can coincide with the script.
+        // The partition below isolates the leader. A leader whose clock slows down is soon replaced, so wait exactly
+        // `SCRIPTED_AT`: if no faults were injected above, the first partition then coincides with the script's clock
+        // change.
         cluster.run_until(cluster.now().after(SCRIPTED_AT), &mut events);
         let leads = |its: &Process| {
             its.node
@@ -137,6 +143,7 @@ fn violated_under_faults(scenario: &Scenario, nemesis: &mut Nemesis) -> Option<&
         };
         let leader = cluster.processes().find(|(_, its)| leads(its));
         let leader = leader.map_or(ProcessId(2), |(id, _)| id);
+        // Cut off the leader, either alone or together with process 0.
         let alone = &[leader, ProcessId(0)][..nemesis.between(1, 2) as usize];
         let (near, far) = cluster
             .processes()
@@ -190,6 +197,8 @@ fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
                 .or_default() += 1;
         }
     }
+    // The seeds must cover both a violation of agreement that the model includes and a stale read that it leaves out.
+    // Skip this when running fewer seeds than usual.
     let is_exercised = |key| found.get(&key).is_some_and(|count| *count >= 3);
     let kinds = [("agreement", false), ("fresh-reads", true)];
     assert!(
@@ -275,6 +284,7 @@ fn multi_paxos_query(values: u32, ballots: u32, slots: u32) -> Query {
 
 #[test]
 fn the_scope_says_when_the_search_cannot_fill_every_slot() {
+    // `usable` is the most slots that a search with these numbers of values and ballots can fill.
     for (values, ballots, usable) in [(1, 2, 1), (2, 1, 2), (2, 2, 3), (3, 1, 3)] {
         let [fewer, exact, more] = [usable - 1, usable, usable + 1].map(|slots| {
             let check = run_check(&multi_paxos_query(values, ballots, slots), None)?;

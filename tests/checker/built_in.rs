@@ -9,7 +9,7 @@ use paxos_playground::scenario::{BUILT_IN, built_in};
 
 use crate::support::seeds::is_long_run;
 
-/// Checks the model, visiting at most `states` states.
+/// Searches the model that a question resolved to (`posed`), visiting at most `states` states.
 fn outcome(posed: &Posed, states: u64) -> Outcome {
     let limits = Limits {
         states,
@@ -18,8 +18,8 @@ fn outcome(posed: &Posed, states: u64) -> Outcome {
     check(&posed.model, limits).unwrap()
 }
 
-/// A scenario's id, the invariant that it violates with the counterexample's length, and the proposers that the check
-/// adds.
+/// A scenario's id; the invariant that it violates, if any, with the counterexample's length; and the proposers that
+/// the check adds so that two values compete.
 type Known = (
     &'static str,
     Option<(&'static str, usize)>,
@@ -134,7 +134,8 @@ fn no_scenario_passes_with_a_broken_rule() {
                 ..Question::default()
             };
             let scenario = built_in(id).unwrap();
-            // If acceptors vote only once, no other broken rule can cause a violation.
+            // With `FirstVoteOnly` an acceptor votes only once, so breaking another rule as well cannot cause a
+            // violation.
             if scenario.setup.mutations.has(Mutation::FirstVoteOnly) {
                 continue;
             }
@@ -160,7 +161,8 @@ fn each_multi_paxos_scenario_gets_its_expected_verdict() {
         .iter()
         .map(|(id, _)| *id)
         .filter(|id| built_in(id).unwrap().setup.protocol.has_log());
-    // A few searches take seconds, and many scenarios share a model.
+    // A few searches take seconds, so only the long test run lets them finish. Many scenarios share a model, so
+    // `outcomes` caches the results.
     let mut limits = Limits::default();
     if !is_long_run() {
         limits.states = 400_000;
@@ -168,7 +170,8 @@ fn each_multi_paxos_scenario_gets_its_expected_verdict() {
     let (mut outcomes, mut decided) = (Vec::new(), 0);
     for id in logs {
         let scenario = built_in(id).unwrap();
-        // `extensions::a_scenario_selects_its_model` covers these.
+        // Skip scenarios that break a rule of leases or reconfiguration, which
+        // `extensions::a_scenario_selects_its_model` covers.
         if scenario.setup.extensions.broken != Default::default() {
             continue;
         }

@@ -1,5 +1,8 @@
-//! Compares the checker's state counts with published ones and TLC's, and checks how state encodings, symmetry and
-//! limits affect the counts.
+//! Compares the checker's state counts with published ones and with those of TLC, the TLA+ model checker. Also checks
+//! how state encodings, symmetry and limits affect the counts.
+//!
+//! The checker has two encodings of a state: a compact one that suffices for checking agreement, and a full one for the
+//! other properties. The arguments of `Model::new` are the numbers of acceptors, values and ballots.
 
 use paxos_playground::checker::{
     Limits, Model, Outcome, Progress, Property, Stop, Symmetry, Verdict, check, search,
@@ -40,7 +43,8 @@ fn distinct_states_and_depth_are_those_that_tlc_counts() {
             (distinct, depth),
             "{model:?}"
         );
-        // In small state spaces the initial allocation dominates.
+        // A state takes at most 32 bytes. Small state spaces are exempt, because the initial allocation dominates
+        // there.
         if distinct > 100_000 {
             assert!(progress.bytes <= 32 * distinct, "{model:?}: {progress:?}");
         }
@@ -105,7 +109,8 @@ fn symmetry_counts_fewer_states_and_reaches_the_same_verdict() {
         let [none, acceptors, values, both] = [0, 1, 2, 3].map(|index: usize| counts[index].0);
         assert!(both < acceptors && acceptors < none, "{counts:?}");
         assert!(both < values && values < none, "{counts:?}");
-        // An equivalence class has at most one state per permutation.
+        // Symmetry merges at most one state per permutation: 3! = 6 of the acceptors, 2! = 2 of the values, and 12 of
+        // both.
         assert!(none <= 6 * acceptors && none <= 2 * values && none <= 12 * both);
     }
 }
@@ -127,6 +132,7 @@ fn fixing_the_value_of_each_ballot_reduces_the_state_count() {
     let mut owned = any.clone();
     owned.own_values = Some(vec![0, 1]);
     assert!(count(&owned).0 < count(&any).0);
+    // If both ballots propose the same value, the model is equivalent to one with a single value.
     let mut alike = any;
     alike.own_values = Some(vec![1, 1]);
     assert_eq!(count(&alike), count(&Model::new(3, 1, 2)));
@@ -134,7 +140,7 @@ fn fixing_the_value_of_each_ballot_reduces_the_state_count() {
 
 #[test]
 fn a_search_of_states_wider_than_128_bits_stops_at_the_state_limit() {
-    // 1 + 2 + 2 * 9 bits for each of 8 ballots: more than 128.
+    // A state has 1 + 2 + 2 * 9 bits for each of 8 ballots, which is more than 128.
     let model = Model::new(9, 2, 8);
     let limits = Limits {
         states: 30_000,

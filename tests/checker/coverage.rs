@@ -1,5 +1,8 @@
 //! Checks that the model checker never reports success for something that it did not check, by combining every rule
 //! with every property and by checking scenarios whose own run has a violation.
+//!
+//! A mutation breaks a rule of the protocol or replaces it with a safe variant. A check is vacuous if it holds but
+//! could not have failed, or leaves out part of the scenario. `pose` turns a question into the model to search.
 
 use paxos_playground::base::Amnesia;
 use paxos_playground::checker::{Limits, Property, Symmetry, check};
@@ -109,8 +112,10 @@ fn no_single_decree_check_passes_with_an_unsafe_rule_or_a_foreign_property() {
                     };
                     question.quorums.phase2 = sets;
                     let found = check_single_decree(&question, Some(&scenario), 20_000);
+                    // `FirstVoteOnly` is a broken rule, but it only prevents progress.
                     let safe =
                         rule.is_none_or(|its| its.is_variant() || its == Mutation::FirstVoteOnly);
+                    // Whether the property includes an invariant that this protocol has.
                     let applies = protocol.invariants().iter().any(|one| property.asks(one));
                     assert_ne!(found, Incomplete, "{protocol:?} {question:?}");
                     assert!(
@@ -139,6 +144,7 @@ fn a_multi_paxos_check_passes_only_without_unsafe_rules() {
                 ..LogQuestion::default()
             };
             let found = check_multi_paxos(&question, None, 100_000);
+            // `GapGetsCommand` is a broken rule, but violates nothing on its own.
             let safe = rule
                 .is_none_or(|rule| rule.is_variant() || rule == multi::Mutation::GapGetsCommand);
             assert_ne!(found, Incomplete, "{rule:?} {property:?}");
@@ -190,6 +196,7 @@ fn assert_no_check_hides_violation(scenario: &Scenario) -> bool {
         "{found:?}\n{}",
         scenario.to_json()
     );
+    // A liveness check may pass, but its description must then mention the violation.
     if let Passed(says) = check_scenario(scenario, "decides", None) {
         assert!(says.contains(&format!("run violates {name}")), "{says}");
     }
@@ -225,6 +232,7 @@ fn random_scenario(protocol: ProtocolName, seed: u64) -> Scenario {
         let rules = picks.iter().map(|n| Mutation::ALL[n % Mutation::ALL.len()]);
         setup.mutations = Mutations::of(rules.filter(|rule| protocol.has_rule_of(*rule)));
     }
+    // What every crash in this scenario makes an acceptor forget.
     let lost = [Amnesia::NONE, Amnesia::ALL, Amnesia::PROMISE, Amnesia::VOTE][seed as usize % 4];
     let mut cluster = Cluster::new(&setup).unwrap();
     let mut script = Vec::new();

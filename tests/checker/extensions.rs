@@ -1,5 +1,6 @@
 //! Tests the models of leases and reconfiguration, and replays their counterexamples in the simulator. The expected
-//! state counts and trace lengths are TLC's; `script/validate-exports` compares more of them.
+//! state counts and trace lengths are those of TLC, the TLA+ model checker; `script/validate-exports` compares more of
+//! them.
 
 use paxos_playground::checker::{Limits, LogModel, Verdict, check};
 use paxos_playground::protocol::multi::Property;
@@ -7,6 +8,7 @@ use paxos_playground::protocol::{Invariant, ProtocolName};
 use paxos_playground::question::{Check, Extension, Query};
 use paxos_playground::scenario::{Scenario, built_in};
 
+/// Returns a lease query. The lease lasts `ticks`, and `clock_error` is in ticks too.
 fn lease(acceptors: u32, ticks: u32, clock_error: u32) -> Query {
     let mut query = Query::default();
     query.extension = Some(Extension::Lease);
@@ -29,12 +31,14 @@ fn with_broken_rule(mut query: Query, rule: &str) -> Query {
     query
 }
 
-/// Runs the check in two parts, exchanging messages between them as the page does with its workers.
+/// Runs the check as two workers ("parts") and a coordinator, passing messages between them as the page does with its
+/// web workers.
 fn run_in_parts(query: &Query) -> Box<dyn Check> {
     let mut check = query.start(None, Limits::default(), 1).unwrap();
     check.divide(2).unwrap();
     let mut parts = [0, 1].map(|me| query.part(None, Limits::default(), me, 2).unwrap());
     let (mut received, mut reports) = ([Vec::new(), Vec::new()], Vec::new());
+    // Each worker's answer is its report to the coordinator, followed by its new states for each worker.
     while let Some(order) = check.lead(&reports, 500) {
         let answers = [0, 1].map(|me| parts[me].round(&order, &received[me]));
         let sent_to = |to: usize| answers.iter().map(|answer| answer[to].clone()).collect();
@@ -79,6 +83,7 @@ fn assert_replays(check: &dyn Check, property: &str) {
 #[test]
 fn counterexamples_of_various_model_sizes_replay() {
     let mut played = 0;
+    // The change takes effect `alpha` slots after its own, so the model needs one more slot than that.
     let wide = |alpha| {
         let mut query = change("A", "B");
         (query.alpha, query.slots, query.values) = (Some(alpha), Some(alpha + 1), Some(1));
@@ -96,6 +101,7 @@ fn counterexamples_of_various_model_sizes_replay() {
         let extension = query.extension.unwrap();
         for (rule, _) in extension.rules() {
             let mut query = with_broken_rule(query.clone(), rule);
+            // Reconfiguration is checked with one value. The lease model takes no number of values.
             query.values = query
                 .values
                 .or(Some(1))

@@ -136,7 +136,9 @@ fn amnesia_or_non_intersecting_quorums_choose_two_values() {
     // Two proposals, two votes, a crash that forgets one of them, and two more votes.
     let forgetful = |model: &mut Model| model.mutations = Mutations::of([Mutation::AmnesiaVote]);
     assert_eq!(broken(forgetful), Some(7));
+    // If one vote chooses a value, two proposals and two votes suffice.
     assert_eq!(broken(|model| model.phase2 = 1), Some(4));
+    // `forgets` limits how often each acceptor may forget: here only the third, and only once.
     let once = |model: &mut Model| {
         model.mutations = Mutations::of([Mutation::Amnesia]);
         model.forgets = Some(vec![0, 0, 1]);

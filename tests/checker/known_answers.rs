@@ -1,5 +1,8 @@
-//! Pins the answers to typical model checker queries. The expected numbers come from TLC and from searches independent
-//! of this project.
+//! Pins the answers to typical model checker queries. The expected numbers come from TLC, the TLA+ model checker, and
+//! from searches independent of this project.
+//!
+//! The default model has 3 acceptors, 2 values and 2 ballots, and correct Paxos has 3,921 states in it. A mutation
+//! breaks a rule of Paxos or replaces it with a safe variant.
 
 use paxos_playground::checker::{Limits, Property, Verdict, check};
 use paxos_playground::protocol::{Invariant, Mutation};
@@ -91,6 +94,7 @@ fn reachability_queries_find_the_shortest_trace_or_none() {
             ..Question::default()
         })
     };
+    // "A=1:x" means that A's latest vote is for x in ballot 1, and "C=-" that C has not voted.
     assert_eq!(reach("A=1:x, B=2:y, C=-", None), Steps(10));
     assert_eq!(reach("A=2:x, B=2:y", None), States(3_921));
     assert_eq!(reach("A=1:x, B=2:x, C=3:x", None), Steps(15));
@@ -103,6 +107,8 @@ fn reachability_queries_find_the_shortest_trace_or_none() {
 
 #[test]
 fn liveness_depends_on_which_processes_are_fair() {
+    // A fair process keeps taking steps, while the others may stop. A letter names an acceptor, and a ballot names its
+    // proposer. An empty list means the default: the highest ballot's proposer and a quorum of acceptors.
     for (fair, expected) in [
         (&[][..], States(3_921)),
         (&["A", "B"], Steps(0)),

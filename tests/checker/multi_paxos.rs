@@ -1,5 +1,9 @@
-//! Tests the model of Multi-Paxos: its state counts must equal TLC's for `MultiPaxos.tla` and `MultiPaxosExec.tla`, and
-//! each broken rule must have a counterexample of the known shortest length.
+//! Tests the model of Multi-Paxos: its state counts must equal those that TLC, the TLA+ model checker, finds for
+//! `MultiPaxos.tla` and `MultiPaxosExec.tla`, and each broken rule (`Mutation`) must have a counterexample of the known
+//! shortest length.
+//!
+//! A `Style` says how closely the model's leaders follow a real implementation. `Free` leaders treat slots
+//! independently, `Log` leaders fill them in order, and `View` leaders also use one quorum of promises for all slots.
 
 use paxos_playground::checker::{Limits, LogModel, Symmetry, Verdict, check, search_on};
 use paxos_playground::protocol::multi::{Mutation, Mutations, Property, Style};
@@ -20,6 +24,7 @@ fn steps(model: &LogModel) -> Option<usize> {
     }
 }
 
+/// Returns a model with three acceptors and two commands.
 fn model_with(mutations: &[Mutation], property: Property, [slots, ballots]: [u32; 2]) -> LogModel {
     LogModel {
         mutations: Mutations::of(mutations.iter().copied()),
@@ -31,6 +36,7 @@ fn model_with(mutations: &[Mutation], property: Property, [slots, ballots]: [u32
 #[test]
 fn multi_paxos_has_as_many_states_as_tlc_counts() {
     use Style::{Free, Log, View};
+    // Acceptors, commands, slots and ballots; the style; distinct states and depth.
     let cases = [
         ([3, 2, 1, 2], Free, (3_921, 17)),
         ([3, 2, 2, 1], Free, (1_161, 13)),
@@ -74,6 +80,7 @@ fn multi_paxos_with_execution_has_as_many_states_as_tlc_counts() {
 fn each_broken_rule_has_a_counterexample_of_the_known_length() {
     use Mutation::*;
     use Property::*;
+    // The broken rules, the violated property, `[slots, ballots]`, and the counterexample's length.
     let cases: [(&[Mutation], Property, [u32; 2], usize); 12] = [
         (&[NoPhase1], Agreement, [2, 2], 10),
         (&[OwnValueAlways], Agreement, [2, 2], 12),
@@ -146,6 +153,7 @@ fn symmetry_reduces_the_state_count_and_preserves_counterexample_lengths() {
     };
     let (states, depth) = count_states(&symmetric);
     assert_eq!(depth, 25);
+    // The model has 447,633 states without symmetry.
     assert!(states < 447_633 / 10, "{states}");
 }
 
@@ -157,6 +165,7 @@ fn three_threads_count_the_same_states() {
     assert_eq!(search.progress().distinct, 447_633);
 }
 
+/// This holds only for two ballots. With three, `AckWhenChosen` reorders commands on its own.
 #[test]
 fn two_rules_that_are_harmless_alone_reorder_commands_together() {
     use Mutation::{AckWhenChosen, GapGetsCommand};

@@ -1,5 +1,5 @@
-//! Tests the model checker's options on Multi-Paxos. With one slot in the `free` style, the results must equal those of
-//! single-decree Paxos, and every counterexample must replay in the simulator.
+//! Tests the model checker's options on Multi-Paxos. With one slot in the `free` style, in which slots are independent,
+//! the results must equal those of single-decree Paxos. Every counterexample must replay in the simulator.
 
 use paxos_playground::checker::{Limits, Symmetry};
 use paxos_playground::protocol::multi::{self, Style};
@@ -197,6 +197,8 @@ fn property_all_reports_the_first_violated_invariant() {
 
 #[test]
 fn reachability_terms_can_name_a_slot() {
+    // "A[2]=1:x" means that A's latest vote in slot 2 is for x in ballot 1, and "-" means none. A term without a slot
+    // is about slot 1. The number is the length of the shortest trace to such a state.
     let cases = [
         ("A=1:x", Some(5)),
         ("A[1]=1:x", Some(5)),
@@ -277,6 +279,7 @@ fn random_counterexamples_replay_in_the_simulator() {
             )
         });
         let rules = rules.each_ref().map(String::as_str);
+        // Any rule; one of the amnesia rules and safe variants, which start at index 18; quorums; and a property.
         let options = [
             pick(&rules),
             pick(&rules[18..]),

@@ -52,6 +52,7 @@ fn violated_in_random_run(scenario: &Scenario, seed: u64) -> Vec<Invariant> {
     setup.seed = seed;
     let mut cluster = Cluster::new(&setup).unwrap();
     cluster.schedule_all(scenario.script.iter().cloned());
+    // Inverting the seed keeps these draws independent of those that built the scenario.
     let (mut nemesis, mut events) = (Nemesis::new(!seed), Vec::new());
     for _ in 0..30 {
         let pause = u64::from(nemesis.between(0, 30));
@@ -62,6 +63,7 @@ fn violated_in_random_run(scenario: &Scenario, seed: u64) -> Vec<Invariant> {
             &mut events,
         );
         let command = nemesis.command(&cluster);
+        // Skip the commands that would start more ballots than the check has.
         if !matches!(command, Command::Propose { .. } | Command::Timeout { .. }) {
             cluster.apply(command, &mut events);
         }

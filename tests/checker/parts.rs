@@ -1,12 +1,13 @@
-//! Checks that a search split into parts gives the same results as a single search. The parts share no memory and
-//! exchange only bytes, like the page's web workers.
+//! Checks that a search split among several workers gives the same results as a single search. The API calls a worker a
+//! `part` and their coordinator the `lead`. The workers share no memory and exchange only bytes, like the page's web
+//! workers.
 
 use paxos_playground::checker::{
     Limits, Model, Outcome, Progress, Property, Stop, Term, Verdict, Wanted, check, lead, part,
 };
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 
-/// Runs the search in `parts` parts, passing messages between them as the page does with its workers.
+/// Runs the search on `parts` workers, passing messages between them as the page does with its web workers.
 fn search_in_parts(parts: usize, model: &Model, limits: Limits) -> Outcome {
     let mut lead = lead(model, limits, parts).unwrap();
     let mut searchers: Vec<_> = (0..parts)
@@ -20,6 +21,7 @@ fn search_in_parts(parts: usize, model: &Model, limits: Limits) -> Outcome {
             .zip(&received)
             .map(|(searcher, received)| searcher.round(&order, received))
             .collect();
+        // Each worker's answer is its report to the coordinator, followed by its new states for each worker.
         received = (1..=parts)
             .map(|to| answers.iter().map(|answer| answer[to].clone()).collect())
             .collect();
@@ -91,6 +93,7 @@ fn a_liveness_violation_is_found() {
     let mut model = Model::new(2, 2, 2);
     model.mutations = Mutations::of([Mutation::FirstVoteOnly]);
     model.property = Property::Decides;
+    // Search for a terminal state: nothing is chosen, and no process can take a step.
     model.wanted = Some(Wanted::Rest(paxos_playground::checker::Fair::ALL));
     let alone = check(&model, Limits::default()).unwrap();
     let found = search_in_parts(2, &model, Limits::default());

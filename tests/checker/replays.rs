@@ -1,5 +1,8 @@
 //! Replays the model checker's counterexamples in the simulator, which must reach the same violation at the last step
 //! and no earlier. Also checks the processes and commands that a replay consists of.
+//!
+//! A replay gives each step of the counterexample 100 ms. A mutation breaks a rule of Paxos or replaces it with a safe
+//! variant. The arguments of `Model::new` are the numbers of acceptors, values and ballots.
 
 use paxos_playground::checker::{
     Action, Limits, Model, ModelNames, Property, Symmetry, Verdict, check,
@@ -28,6 +31,7 @@ fn check_and_replay_with_names(model: &Model, model_names: &ModelNames) -> bool 
     let scenario = Scenario::new(replay.setup, replay.script);
     let scenario = Scenario::parse(&scenario.to_json()).unwrap();
     let mut early = None;
+    // The time at which the last step begins.
     let last = replay.end.0 - 100;
     let played = scenario.play(|cluster: &Cluster, _| {
         if cluster
@@ -174,6 +178,7 @@ fn an_added_learner_gets_an_unused_name_and_process_id() {
     let mut model_names = ModelNames::usual(&model);
     model_names.acceptors[0] = "L".into();
     assert!(check_and_replay_with_names(&model, &model_names));
+    // Try again with a cluster that is about as large as `PROCESS_LIMIT` allows.
     model_names.learners = (0..996).map(|number| format!("L{number}").into()).collect();
     assert!(check_and_replay_with_names(&model, &model_names));
 }

@@ -1,5 +1,6 @@
-//! Checks that the default symmetry reduction is sound: a search with it reaches the same verdict, with a
-//! counterexample of the same length, as a search without it.
+//! Checks that the default symmetry reduction, which merges states that differ only in the names of acceptors or
+//! values, is sound: a search with it reaches the same verdict, with a counterexample of the same length, as a search
+//! without it.
 
 use paxos_playground::checker::{Limits, Model, Property, Symmetry, Verdict, check};
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
@@ -40,7 +41,7 @@ fn compare_searches(model: &Model) -> bool {
     }
 }
 
-/// Returns the empty set of mutations, followed by each single mutation.
+/// Returns the empty set of mutations, followed by each single mutation (a broken rule or a safe variant of one).
 fn mutations() -> impl Iterator<Item = Mutations> {
     let one = Mutation::ALL
         .into_iter()
@@ -84,6 +85,7 @@ fn symmetry_preserves_the_verdict_with_unequal_amnesia_budgets() {
         Mutation::AmnesiaPromise,
         Mutation::AmnesiaVote,
     ] {
+        // How often each of the two acceptors may forget.
         for budgets in [[1, 0], [0, 1], [2, 1], [1, 1]] {
             for (phase1, phase2) in [(2, 2), (1, 2), (2, 1)] {
                 let model = Model {

@@ -88,7 +88,8 @@ fn the_memory_limit_applies_to_all_threads_together() {
             assert_eq!(verdict, Verdict::Incomplete(Stop::Memory));
             let case = format!("{threads} threads, {bytes}: {progress:?}");
             assert!(progress.bytes <= bytes, "{case}");
-            // A fair share of the allowed memory is actually used for states.
+            // The search must not stop much too early: at a generous 80 bytes each, its states fill more than half of
+            // the limit.
             assert!(progress.distinct * 80 > bytes / 2, "{case}");
         }
     }
@@ -110,6 +111,7 @@ fn a_threaded_search_stops_at_its_limits() {
         let bytes = progress.bytes;
         assert_eq!(progress, Progress { bytes, ..alone }, "{threads}");
     }
+    // This model has exactly 3,921 states, so a limit of that many must not stop the search.
     let enough = Limits {
         states: 3_921,
         ..Limits::default()
@@ -132,6 +134,7 @@ fn advance_expands_exactly_the_requested_number_of_states() {
     let model = Model::new(3, 2, 2);
     for threads in [1, 2, 3] {
         let mut search = search_on(threads, &model, Limits::default()).unwrap();
+        // The model has exactly 3,921 states.
         assert_eq!(
             search.advance(3_921),
             None,

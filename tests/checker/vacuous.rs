@@ -63,6 +63,7 @@ fn intersecting_quorums(acceptors: u32) -> impl Iterator<Item = (u32, u32)> {
 #[test]
 fn a_check_with_a_broken_rule_is_vacuous_exactly_if_it_holds() {
     let (mut decided, mut undecided) = (0, 0);
+    // `sample` takes only some of the pairs, except in the long test run.
     for (mutation, property) in sample(rules_and_properties(), 7) {
         for acceptors in 2..=3 {
             for (phase1, phase2) in intersecting_quorums(acceptors) {
@@ -188,7 +189,8 @@ fn paxos_with_two_values_two_ballots_and_several_acceptors_is_not_vacuous() {
             assert_eq!(model.vacuous(), None, "{model:?}");
         }
     }
-    // With correct rules, a check is meaningful if some mistake could have violated the invariant.
+    // With correct rules, a check is meaningful if some mistake could have violated the invariant. `always` lists the
+    // invariants for which the check is vacuous even so.
     for invariant in Invariant::ALL {
         let model = model_of(None, Property::One(invariant), (3, 2, 2));
         let always = [Invariant::Validity, Invariant::LearnedImpliesChosen];

@@ -1,4 +1,5 @@
-//! Pins the length of the shortest counterexample for broken rules and non-intersecting quorums in single-decree Paxos.
+//! Pins the length of the shortest counterexample for broken rules (`Mutation`) and non-intersecting quorums in
+//! single-decree Paxos.
 
 use paxos_playground::checker::{Limits, Model, Property, Stop, Verdict, check};
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
@@ -21,6 +22,7 @@ fn shortest(model: &Model) -> Option<(Invariant, usize)> {
     }
 }
 
+/// Returns a model with three acceptors and two values.
 fn with_broken_rule(mutation: Mutation, ballots: u32) -> Model {
     Model {
         mutations: Mutations::of([mutation]),
@@ -28,7 +30,8 @@ fn with_broken_rule(mutation: Mutation, ballots: u32) -> Model {
     }
 }
 
-/// Returns the length of the shortest counterexample, which must violate agreement.
+/// Returns the length of the shortest counterexample, or `None` if the property holds. Asserts that the violated
+/// invariant is agreement.
 fn steps(model: &Model) -> Option<usize> {
     shortest(model).map(|(invariant, steps)| {
         assert_eq!(invariant, Invariant::Agreement);

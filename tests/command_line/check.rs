@@ -1,4 +1,7 @@
 //! Tests `paxos check` on single-decree Paxos: verdicts, exit statuses, limits, saved counterexamples and usage errors.
+//!
+//! The exit status is 0 if the property holds, 1 for a violation, 2 for an error, and 3 if the check is incomplete or
+//! vacuous (it could not have failed). The default model has 3,921 states.
 
 use serde_json::Value;
 
@@ -34,6 +37,7 @@ fn a_passing_check_prints_its_counts_and_exits_0() {
     assert_eq!(line["steps"], Value::Null);
     assert_eq!(line["trace"], Value::Array(Vec::new()));
     assert!(line["generated"].as_u64() > Some(3_921));
+    // Each state needs at least an eight-byte key and a four-byte index of its parent.
     assert!(line["bytes"].as_u64() > Some(3_921 * 12));
     assert!(line["seconds"].as_f64() > Some(0.0));
 }
@@ -188,7 +192,7 @@ fn a_limit_exits_3_and_says_what_was_covered() {
 #[test]
 fn the_number_of_threads_changes_no_count() {
     let with = |threads| check(&["--ballots", "3", "--threads", threads]).1;
-    // Far more threads than cores must not make the search crawl.
+    // `most` has far more threads than there are cores, which must not make the search crawl.
     let (one, four, most) = (with("1"), with("4"), with("256"));
     let names = ["verdict", "distinct", "generated", "depth", "frontier"];
     for name in names {

@@ -6,6 +6,7 @@ use super::run;
 
 #[test]
 fn reach_reports_reachable_unreachable_or_incomplete() {
+    // "A=1:x" means that A's latest vote is for x in ballot 1, and "C=-" that C has not voted.
     let (status, line) = check(&["--reach", "A=1:x, B=2:y, C=-"]);
     assert_eq!((status, &line["verdict"]), (0, &"reachable".into()));
     assert_eq!(line["steps"], 10);
@@ -80,6 +81,7 @@ fn liveness_checks_find_livelocks_and_respect_fairness() {
     }
     let (status, line) = check(&["--property", "decides"]);
     assert_eq!((status, &line["verdict"]), (0, &"holds".into()));
+    // Only the fair processes must keep taking steps, and here those are two acceptors.
     let fair = ["--fair", "A", "--fair", "B"];
     let (status, line) = check(&[&["--property", "decides"], &fair[..]].concat());
     assert_eq!(

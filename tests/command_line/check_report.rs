@@ -90,7 +90,7 @@ fn the_output_lists_ballots_omitted_proposals_and_symmetry() {
 }
 
 /// Only the model's bounds are checked here. The page's tests, which are compiled for speed, search all 1,868,881
-/// states.
+/// states of this model.
 #[test]
 fn the_model_has_no_more_ballots_or_values_than_the_scenario_has_proposals() {
     let all = |n| format!(r#"{{"id": "n{n}", "roles": ["proposer", "acceptor", "learner"]}}"#);
@@ -112,6 +112,7 @@ fn the_model_has_no_more_ballots_or_values_than_the_scenario_has_proposals() {
 /// With a ballot for each proposal, the search would take an hour, or be refused because a state is too wide to encode.
 #[test]
 fn the_default_number_of_ballots_falls_as_acceptors_are_added() {
+    // Returns a scenario with five proposals. `rest` holds further JSON fields.
     let many = |acceptors: usize, rest: &str| {
         let proposers = (0..5).map(|n| format!(r#"{{"id": "P{n}", "roles": ["proposer"]}}"#));
         let acceptors =

@@ -1,5 +1,8 @@
-//! Tests `paxos conform`, which validates a trace: its verdicts, options, input encodings and errors. The traces are in
-//! `tests/conform`.
+//! Tests `paxos conform`, which validates a trace of a Paxos implementation: its verdicts, options, input encodings and
+//! errors. The traces are in `tests/conform`.
+//!
+//! The exit status is 0 if the trace conforms, 1 for a violation, 2 for bad input, and 3 if the trace leaves the answer
+//! undecided.
 
 use std::io::Write as _;
 
@@ -7,7 +10,9 @@ use serde_json::Value;
 
 use super::run;
 
+/// A trace in which, on line 6, an acceptor's promise does not report its earlier vote.
 const HIDES: &str = include_str!("../conform/cases/hides.jsonl");
+/// A trace of correct Paxos.
 const GOOD: &str = include_str!("../conform/cases/good.jsonl");
 
 #[test]
@@ -55,6 +60,7 @@ fn the_json_names_the_violated_rule_and_the_counterexample_length() {
     for (field, value) in expected {
         assert_eq!(answer[field], value, "{field}");
     }
+    // `harm` is the shortest counterexample of the broken rule.
     assert_eq!(answer["harm"]["steps"], 12);
 }
 
@@ -115,6 +121,7 @@ fn every_sample_trace_gets_its_verdict() {
             panic!("{row}")
         };
         let path = |arg: &str| format!("tests/conform/traces/{arg}");
+        // Turn the names of sample traces, and of the file that `--save` writes, into paths.
         let args: Vec<String> = args
             .split(' ')
             .map(|arg| {

@@ -38,6 +38,7 @@ fn read(path: &Path) -> Page {
             Event::Text(text) | Event::Code(text) => inner += &text,
             Event::End(TagEnd::CodeBlock) => page.blocks.push((language.clone(), inner.clone())),
             Event::End(TagEnd::Heading(_)) => {
+                // Derive the heading's anchor as GitHub does.
                 let anchor = inner.to_lowercase().replace(' ', "-");
                 page.anchors
                     .push(anchor.replace(|c: char| !c.is_alphanumeric() && c != '-', ""));
@@ -133,6 +134,7 @@ fn commands_exit_as_documented() {
         else {
             continue;
         };
+        // A documented command is expected to exit with 0, unless it ends in a comment such as `# exit 1`.
         let status = line
             .split_once("# exit ")
             .map_or(0, |(_, rest)| rest[..1].parse().unwrap());
@@ -162,6 +164,7 @@ fn the_picture_in_the_readme_is_what_the_exporter_draws() {
 
 #[test]
 fn the_scenario_reference_has_a_working_example_and_every_field_and_command() {
+    /// Appends the names of all properties in a JSON schema, at any depth.
     fn names(schema: &Value, found: &mut Vec<String>) {
         found.extend(
             schema["properties"]
@@ -213,7 +216,8 @@ fn headline_figures_are_those_of_the_benchmarks() {
         let (_, rest) = benchmarks.split_once(&format!("\n## {heading}\n")).unwrap();
         numbers(rest.split("\n## ").next().unwrap())
     };
-    // A row of the README's table, the benchmark sections that it quotes, and the factor between their units.
+    // Each entry has the start of a row in the README's table, the sections of the benchmarks that the row quotes, and
+    // the factor between their units.
     let rows: [(&str, &[&str], f64); 3] = [
         ("| Model checking", &["Model checker"], 1.0),
         ("| Script time per frame", &["Script time per frame"], 1.0),

@@ -142,6 +142,7 @@ fn an_oversized_mermaid_diagram_warns_and_can_be_cut_to_a_time_range() {
     assert_eq!((status, printed.as_str()), (0, ""));
     assert!(short.starts_with("sequenceDiagram\n") && short.len() < 50_000);
     assert!(short.contains("Note over p0,p3: from 500 ms to 2000 ms of the run\n"));
+    // Returns the time with which each message arrow's label ends.
     let times = |text: &str| -> Vec<u64> {
         let arrows = text
             .lines()

@@ -56,7 +56,8 @@ fn a_counterexample_is_saved_and_runs() {
 
 const HEADER: &str = r#"{"paxos":1,"protocol":"multi-paxos","acceptors":["A"],"complete":true}"#;
 
-/// Returns a trace in which A decides slot 1 and B slot 2. `promiser` is the acceptor whose promise covers slot 2.
+/// Returns a trace in which a value is chosen by A in slot 1 and by B in slot 2, with the line `declaration` between
+/// the two. `promiser` is the acceptor whose promise covers slot 2.
 fn trace(declaration: &str, promiser: &str) -> String {
     let promise = |node, ballot| {
         format!(

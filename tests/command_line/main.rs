@@ -41,7 +41,7 @@ fn paxos(args: &[&str], input: &str) -> Output {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // The write fails if the command exits without reading its input.
+    // Ignore a failed write, which happens if the command exits without reading its input.
     let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
     child.wait_with_output().unwrap()
 }

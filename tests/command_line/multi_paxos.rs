@@ -1,4 +1,7 @@
 //! Tests `paxos check` and `paxos run` on Multi-Paxos: verdicts, options, saved counterexamples and summaries.
+//!
+//! The exit status is 0 for success, 1 for a violation, 2 for an error, and 3 if a check is incomplete or vacuous (it
+//! could not have failed).
 
 use super::check::{check, refused};
 use super::run;

@@ -41,7 +41,7 @@ fn every_option_in_the_help_is_accepted() {
             "{command}: {options:?}"
         );
         for (option, takes) in options {
-            // The option comes last, so that no argument can become its value.
+            // The option comes last, so the command reports a missing argument exactly if the option takes a value.
             let (_, _, err) = run(&[command, &option], "");
             assert!(!err.contains("invalid option"), "{command} {option}: {err}");
             assert_eq!(

@@ -51,6 +51,7 @@ fn statistics_match_running_each_seed_separately() {
         (&mut messages, "messagesToChoose"),
     ] {
         list.sort_unstable();
+        // The percentile by the nearest-rank method.
         let rank = |percent: usize| list[(list.len() * percent).div_ceil(100) - 1];
         assert_eq!(
             all[name],
@@ -194,7 +195,8 @@ fn ctrl_c_reports_the_seeds_completed_so_far() {
         .spawn()
         .unwrap();
     let pid = paxos.id().to_string();
-    // The workers start after the signal handler is installed. With five threads, at least one must be a worker.
+    // Wait until the signal handler is installed, which happens before the workers start. Once the process has five
+    // threads, at least one of them is a worker.
     let threads = || {
         std::fs::read_dir(format!("/proc/{pid}/task"))
             .unwrap()

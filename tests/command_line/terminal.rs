@@ -29,7 +29,7 @@ fn scenario_with_control_text() -> String {
         "notes": [{"at": 0, "title": CONTROL_TEXT, "text": CONTROL_TEXT}],
         "expect": {"chosen": format!("w{CONTROL_TEXT}"), "learned": CONTROL_TEXT}
     });
-    // The file escapes only what JSON requires.
+    // JSON does not require these two characters to be escaped, so they appear raw in the file.
     let text = scenario.to_string();
     assert!(text.contains('\u{9b}') && text.contains('\u{202e}'));
     text
@@ -48,6 +48,7 @@ fn run_and_check_print_no_control_characters() {
         let (status, out, err) = run(args, &file);
         // A check with one acceptor is vacuous and exits with 3, so only a usage error counts as a failure.
         assert_ne!(status, 2, "{err}");
+        // With `--color always`, the command's own color codes are allowed.
         let ours = out.replace("\u{1b}[", "");
         let text = if args.contains(&"always") {
             &ours

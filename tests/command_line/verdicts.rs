@@ -156,6 +156,7 @@ fn a_hundred_concurrent_clients_are_linearizable() {
 fn a_client_may_read_what_was_proposed_directly_to_a_server() {
     let script = [propose(0, "S0", "set x 7"), propose(900, "c0", "get x")];
     let log = &summary(&scenario(3, 1, json!({"script": script})))["log"];
+    // `told` is the answer that the client received.
     assert_eq!(log["clients"][0]["told"], 7);
     assert_eq!(log["linearizability"], "holds");
 }

@@ -1,4 +1,5 @@
-//! Replays recorded command lines and compares exit codes, JSON output and the names of written files.
+//! Replays the command lines that were recorded with earlier releases, and compares exit codes, JSON output and the
+//! names of written files with the recordings.
 
 use std::fs;
 use std::path::Path;
@@ -31,7 +32,8 @@ fn traces_get_the_same_verdicts() {
     }
 }
 
-/// Runs each case in the release's folder. `<out>` in an argument stands for an empty folder.
+/// Runs each case of `file`, with the release's folder as the working directory. `<out>` in an argument stands for an
+/// empty folder.
 fn replay(release: &str, file: &str) {
     let out =
         Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("compat-{}-{file}", process::id()));

@@ -1,4 +1,6 @@
-//! Describes the contents of a run as JSON. The recordings come from this file, compiled against each release.
+//! Describes the contents of a run as JSON, so that what the current code reads from a share link or saved session can
+//! be compared with what an earlier release read. The recorded descriptions were made by compiling this file against
+//! each release.
 
 use paxos_playground::history::{Position, Run};
 use paxos_playground::scenario::{Scenario, built_in};
@@ -14,6 +16,7 @@ pub fn describe(run: &Run) -> Value {
         let commands = run
             .commands()
             .map(|(at, command)| (at.time, command.clone()));
+        // Wrap the branch's commands in a scenario, only to serialize them as its script.
         let script = Scenario::new(run.scenario().setup.clone(), commands.collect());
         json!({
             "id": branch.id().0,
@@ -39,7 +42,8 @@ pub fn file(scenario: &Scenario) -> Value {
     serde_json::from_str(&scenario.to_json()).unwrap()
 }
 
-/// The library's prose may be reworded, but text that a user wrote must survive.
+/// Returns the scenario's JSON without the title, summary and notes that equal those of the built-in scenario with the
+/// same id. Built-in prose may be reworded, but text that a user wrote must survive.
 fn without_library_prose(scenario: &Scenario) -> Value {
     let mut own = file(scenario);
     let library = built_in(&scenario.id).map_or(Value::Null, |known| file(&known));

@@ -1,4 +1,5 @@
-//! Loads the fixtures of each release.
+//! Loads the inputs and results that were recorded with earlier releases. Each release has a folder in `tests/compat`,
+//! named after its commit.
 
 use std::fs;
 use std::path::{Path, PathBuf};

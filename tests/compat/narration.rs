@@ -1,4 +1,6 @@
-//! Opens the narrated runs and program files of `03d36b2c`. `tests/site` opens its editor's links and storage.
+//! Checks that the share links, sessions and program files that release `03d36b2c` wrote still open with their
+//! narration, which is the notes that a user attached to a run. `tests/site` covers the links and storage of that
+//! release's code editor.
 
 use std::process::Command;
 
@@ -18,6 +20,7 @@ fn narrated_cases(file: &str) -> Vec<Value> {
     cases
 }
 
+/// Compares a run's state, title and narration with the recorded case, and round-trips the narration through JSON.
 fn assert_narrated(case: &Value, run: &Run) {
     let name = case["name"].as_str().unwrap();
     assert_compatible(&case["expect"], &attributes(run), name);

@@ -1,4 +1,5 @@
-//! Opens the links, saved sessions and scenario files of each release.
+//! Checks that the share links, saved sessions and scenario files of each earlier release still open as they did in
+//! that release.
 
 use std::fs;
 
@@ -41,7 +42,7 @@ fn sessions_open_without_loss_and_can_be_saved_again() {
     }
 }
 
-/// `cli` runs these files. This test covers the fields that do not affect a run.
+/// The tests in `cli.rs` run these files. This test covers the fields that do not affect a run.
 #[test]
 fn scenario_files_keep_their_text_and_layout() {
     for release in RELEASES {
@@ -66,11 +67,11 @@ fn links_show_what_the_released_page_showed() {
     let mut opened = 0;
     for release in RELEASES {
         for case in json(release, "page-links.json").as_array().unwrap() {
-            // One case is a query string, which `urls` covers.
+            // One case has a query string instead of a share link. The tests in `urls.rs` cover those.
             let Some(links) = case["fragment"].as_str().unwrap().strip_prefix('#') else {
                 continue;
             };
-            // A comparison has two links, and the page's attributes describe the second.
+            // The URL of a comparison holds two share links, and the recorded attributes describe the second.
             let link = links.rsplit(address::BETWEEN).next().unwrap();
             assert_compatible(
                 &case["expect"],

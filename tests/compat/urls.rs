@@ -4,7 +4,7 @@ use paxos_playground::view::address::{self, Controls, Wanted};
 
 use crate::fixtures::{RELEASES, json, strings};
 
-/// Parses a query string and asserts that the page has no complaint about it.
+/// Parses a query string into the settings that it asks for, and asserts that the page has no complaint about it.
 fn open(query: &str) -> Wanted {
     let pairs = query
         .split('&')
@@ -29,6 +29,7 @@ fn released_ids_still_resolve() {
         for id in strings(&ids["scenario"]) {
             assert_eq!(open(&format!("scenario={id}")).scenario.id, id);
         }
+        // A goal is a challenge.
         for id in strings(&ids["goal"]) {
             assert_eq!(open(&format!("goal={id}")).goal.unwrap().id, id);
         }
@@ -49,6 +50,7 @@ fn switches_accept_every_released_spelling() {
         ("=0", false),
     ] {
         assert_eq!(open(&format!("autoplay{value}")).autoplay, on);
+        // `predict` turns on quiz mode, and `present` presentation mode.
         assert_eq!(open(&format!("predict{value}")).asks, Some(on));
         assert_eq!(open(&format!("present{value}")).presents, on);
     }
@@ -70,5 +72,6 @@ fn display_options_keep_their_meaning() {
     ] {
         assert_eq!(open(query).embed, Some(controls));
     }
+    // With `inline`, the page waits for the embedding page to send the scenario.
     assert!(open("embed=inline").awaited);
 }

@@ -1,7 +1,11 @@
 //! Validates random runs of the independent implementation in `implementation.rs` after disturbing their traces with
 //! repeated lines, clock skew, noise and missing lines.
 //!
-//! No disturbance may make a correct run "violated", and a run that learns two values for one slot must never conform.
+//! No disturbance may make a correct run "violated", and a run that diverges (learns two values for one slot) must
+//! never conform.
+//!
+//! Each test ends by checking that its seeds covered the interesting cases. `seeds(2).count() < 2` waives that check
+//! when only one seed is run.
 
 use std::collections::BTreeMap;
 
@@ -12,6 +16,7 @@ use super::implementation::{BUGS, Run, run};
 use super::support::nemesis::Nemesis;
 use super::support::seeds::seeds;
 
+/// Lines that are not steps of Paxos, which the reader must skip.
 const NOISE: [&str; 4] = [
     "listening on :7000",
     r#"{"level":"info","msg":"tick"}"#,
@@ -19,7 +24,8 @@ const NOISE: [&str; 4] = [
     "",
 ];
 
-/// Returns a run's files after retransmissions, clock skew, splitting and noise. With `loses`, lines go missing too.
+/// Returns a run's trace as one file or one per node, with repeated lines, clock skew and noise. With `loses_lines`,
+/// lines go missing too; otherwise the header claims that the trace is complete.
 fn disturb(run: &Run, seed: u64, loses: bool) -> Vec<String> {
     let random = &mut Nemesis::new(!seed);
     let mut pick = |count: usize| random.between(0, count as u32 - 1) as usize;
@@ -37,6 +43,7 @@ fn disturb(run: &Run, seed: u64, loses: bool) -> Vec<String> {
     let mut files: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for (time, mut line) in lines.into_iter().enumerate() {
         let node = line["node"].as_str().unwrap().to_owned();
+        // Skew each node's clock by a fixed offset below 40, derived from its name and the seed.
         line["t"] = (time as u64 + u64::from(node.as_bytes()[0]) * seed % 40).into();
         let file = files
             .entry(if splits { node } else { String::new() })
@@ -48,6 +55,7 @@ fn disturb(run: &Run, seed: u64, loses: bool) -> Vec<String> {
         let mut header = run.header.clone();
         let mut cut = 0;
         if loses {
+            // Lose the end, the start, random lines, part of the last line, or all promises.
             match pick(5) {
                 0 => lines.truncate(pick(lines.len()) + 1),
                 1 => drop(lines.drain(..pick(lines.len()))),
@@ -133,7 +141,8 @@ fn a_bug_that_diverges_is_always_violated() {
                     "{bug:?}, PAXOS_SEED={seed}: {answer:?}"
                 );
             }
-            // The `learn` lines alone reveal the divergence, so check that the other lines are enough without them.
+            // The `learn` lines alone reveal the divergence, so check that the other lines are enough without them. The
+            // exception is the bug that affects only learning.
             let without_learn_lines = files.iter().map(|text| {
                 text.lines()
                     .filter(|line| !line.contains("learn"))

@@ -8,7 +8,9 @@ use serde_json::{Value, json};
 use super::support::nemesis::Nemesis;
 use super::support::seeds::seeds;
 
+/// A trace of correct Paxos.
 const GOOD: &str = include_str!("cases/good.jsonl");
+/// A trace in which an acceptor's promise does not report its earlier vote.
 const HIDES: &str = include_str!("cases/hides.jsonl");
 const HEADER: &str = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
 
@@ -28,7 +30,8 @@ fn map_lines(text: &str, change: impl Fn(&str) -> String) -> String {
     text.lines().map(|line| change(line) + "\n").collect()
 }
 
-/// Asserts that applying `rewrite` to a conforming and a violating trace does not change their results.
+/// Asserts that applying `rewrite` to a conforming and a violating trace does not change their results, and that the
+/// text is still recognized as a trace (`is_log`). `map` is as for `read`.
 #[track_caller]
 fn assert_same_result(map: &[&str], rewrite: impl Fn(&str) -> String) {
     for clean in [GOOD, HIDES] {
@@ -144,6 +147,7 @@ fn logfmt_and_mapped_fields_are_read() {
 
 #[test]
 fn ballots_and_missing_votes_have_many_spellings() {
+    // Each pair is a lower and a higher ballot in one notation.
     for [low, high] in [
         ["7", "8.0"],
         [r#""(1, 'P')""#, r#""1:Q""#],
@@ -309,6 +313,7 @@ fn a_reported_vote_that_was_never_cast_does_not_conform() {
         report(r#"{"ballot":[1,"P"],"value":"y"}"#),
         report(r#"{"ballot":[2,"P"],"value":"y"}"#),
     ] {
+        // A3 is the line of the pseudocode in which an acceptor reports its vote.
         assert_eq!(read(&trace, &[]).unwrap().rule, Some("A3"), "{trace}");
     }
 }
@@ -376,6 +381,7 @@ fn long_odd_lines_are_skipped_and_mutated_traces_never_panic() {
         .iter()
         .filter_map(|path| std::fs::read_to_string(path).ok())
         .collect();
+    // How many mutated traces got each verdict.
     let mut verdicts = [0; 3];
     for seed in seeds(5_000) {
         let random = &mut Nemesis::new(seed);
@@ -387,6 +393,7 @@ fn long_odd_lines_are_skipped_and_mutated_traces_never_panic() {
                 .split_inclusive(|byte| *byte == b'\n')
                 .nth(pick(6))
                 .unwrap_or_default();
+            // Change a digit or an acceptor's name, copy a byte from another trace, or append one of its lines.
             match bytes[at] {
                 b'0'..=b'9' => bytes[at] = b'0' + pick(4) as u8,
                 b'A'..=b'C' => bytes[at] = b'A' + pick(3) as u8,
@@ -410,6 +417,7 @@ fn long_odd_lines_are_skipped_and_mutated_traces_never_panic() {
             .verdict as usize] += 1;
         }
     }
+    // Every verdict must occur, unless only one seed is run.
     assert!(
         verdicts.iter().all(|&count| count > 0) || seeds(2).count() < 2,
         "{verdicts:?}"

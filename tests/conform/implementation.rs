@@ -1,5 +1,6 @@
-//! A small implementation of Paxos and Multi-Paxos that shares no code with the simulator and generates random traces.
-//! It can follow the safe variants, or have a planted bug.
+//! A small implementation of Paxos and Multi-Paxos that shares no code with the simulator and generates random traces
+//! for the tests of trace validation. It can follow safe variants of the acceptor's rules, or have a planted bug.
+//! `Nemesis` serves only as a random number generator here.
 
 use std::collections::BTreeMap;
 
@@ -49,8 +50,11 @@ struct Acceptor {
 /// The proposer's state in one ballot.
 #[derive(Default)]
 struct Round {
+    /// The acceptors whose promises have arrived, each with the votes that it reported.
     promises: Vec<(usize, Votes)>,
+    /// The value proposed in each slot.
     sent: BTreeMap<u32, u32>,
+    /// The acceptors that have voted in each slot.
     voters: BTreeMap<u32, Vec<usize>>,
 }
 
@@ -86,11 +90,12 @@ struct Cluster {
     random: Nemesis,
     bug: Option<Bug>,
     slots: usize,
-    /// Whether acceptors follow the safe variant `answers-equal-prepare`.
+    /// Whether acceptors answer a `Prepare` equal to their promise, as in the safe variant `answers-equal-prepare`.
     answers_equal: bool,
     /// Whether acceptors answer a `Prepare` below their promise, as in the safe variant `answers-any-prepare`.
     answers_any: bool,
-    /// Whether acceptors follow the safe variant `keeps-highest-vote`.
+    /// Whether acceptors leave their promise unchanged when they vote, and keep only their highest vote, as in the safe
+    /// variant `keeps-highest-vote`.
     keeps_highest: bool,
     /// Whether the trace has `propose` lines.
     logs_proposer: bool,
@@ -175,6 +180,7 @@ impl Cluster {
         }
     }
 
+    /// Starts a new ballot. Each round number is used by both proposers, in random order.
     fn start_ballot(&mut self) {
         let who = self.pick(2);
         let round = self.rounds.len() as u32 / 2 + 1;
@@ -219,7 +225,8 @@ impl Cluster {
         }
     }
 
-    /// Picks the value for `slot` in `rounds[which]`. A proposer's own value is `which`.
+    /// Picks the value for `slot` in `rounds[which]`. If no vote is adopted, the value is the number `which`, so that
+    /// it differs from ballot to ballot.
     fn propose(&mut self, which: usize, slot: u32) {
         let (ballot, round) = &self.rounds[which];
         let ballot = *ballot;

@@ -1,6 +1,6 @@
 //! Tests trace validation (`paxos_playground::conform`), which checks a recorded trace of a Paxos implementation
-//! against the protocol. The verdict may depend only on the order of each process's own lines, and a violation must be
-//! explained.
+//! against the protocol. How the lines of different processes are interleaved must not affect the verdict, and a
+//! violation must be explained.
 
 mod disturbed;
 mod example;

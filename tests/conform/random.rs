@@ -1,5 +1,5 @@
-//! Validates the traces of random simulator runs. Correct runs must conform. With a broken rule, the verdict is
-//! compared with that of Lamport's specification.
+//! Validates the traces of random simulator runs. Correct runs must conform. With a broken rule (`Mutation`), the
+//! verdict is compared with whether the run follows Lamport's TLA+ specification of Paxos.
 
 use paxos_playground::conform::Verdict;
 use paxos_playground::protocol::single::{Mutation, Mutations};
@@ -46,7 +46,7 @@ const MAY_GO_UNNOTICED: [Mutation; 9] = [
     Mutation::LearnerAddsBallots,
     Mutation::OneVoteLearns,
     Mutation::StalePromise,
-    // The missing promise may come later, in which case only the order was wrong.
+    // The missing promise may come later in the trace, in which case only the order of events was wrong.
     Mutation::CountsMessages,
     // The acceptor merely fails to answer.
     Mutation::FirstVoteOnly,
@@ -57,9 +57,11 @@ fn a_broken_rule_is_detected_and_named_as_a_likely_cause() {
     for mutation in Mutation::broken_rules() {
         let mut found = 0;
         for seed in seeds(60) {
+            // A random run on a cluster that is set up to expose broken rules quickly.
             let trial = Trial::of_fragile(seed, Mutations::of([mutation]));
             let answer = answer(&lines(&trial));
-            // The independent reference is Lamport's specification, tracked through the states of the processes.
+            // The independent reference: `Shadow` checks that each change in the processes' states is a step of
+            // Lamport's specification.
             let mut shadow = Shadow::new(&trial.cluster, false);
             let violates_spec = shadow.apply(&trial.cluster, &trial.events).is_err();
             let name = mutation.name();

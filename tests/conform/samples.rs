@@ -1,5 +1,6 @@
 //! Validates handwritten sample traces, some of them from `cases/`, and checks their verdicts, explanations, parse
-//! errors and replays in the simulator.
+//! errors and replays in the simulator. A rule such as "A3" is a line of the page's pseudocode. In the API, `Judging`
+//! holds the options, `is_played` asks for a replay, and `is_log` recognizes a trace.
 
 use paxos_playground::conform::{Answer, Judging, Verdict, is_log};
 use paxos_playground::export::{Format, export};
@@ -22,7 +23,7 @@ fn validate_text(text: &str) -> Answer {
     answer(&text.lines().collect::<Vec<_>>())
 }
 
-/// Returns the lines in a random order that preserves the order of each process's own lines.
+/// Returns the header, and then the other lines in a random order that preserves the order of each process's own lines.
 fn shuffled(text: &str, random: &mut Nemesis) -> Vec<String> {
     let mut lines = text.lines();
     let mut shuffled = vec![lines.next().unwrap().to_owned()];
@@ -107,7 +108,7 @@ fn the_order_in_which_processes_are_interleaved_changes_no_answer() {
                 lines[answer.line.unwrap() as usize - 1].to_owned()
             };
             let lines: Vec<&str> = lines.iter().map(String::as_str).collect();
-            // Two acceptors vote for the wrong value, and the first one in the trace is blamed.
+            // `OWN_VALUE` is exempt: two acceptors vote for the wrong value, and whichever comes first is blamed.
             if trace != OWN_VALUE {
                 let before: Vec<&str> = trace.lines().collect();
                 assert_eq!(line(&other, &lines), line(&usual, &before));
@@ -337,6 +338,7 @@ fn the_trace_in_the_docs_conforms() {
 
 #[test]
 fn shorthand_and_tlc_traces_are_read() {
+    // In the shorthand, "p1" is a promise for ballot 1, and "a1x" a vote for x in ballot 1.
     let shorthand = ["A: p1 a1x p2 a2x", "B: p1 p2 a2x", "C: p2"];
     assert!(answer(&shorthand).says.ends_with("chosen: \"x\""));
     let wrong = ["A: p1 a1x p2", "B: p1 p2 a2y", "C: p1"];

@@ -1,5 +1,8 @@
 //! Tests traces whose verdict or likely cause depends on a subtle detail. Most are validated four ways: as Paxos and as
 //! Multi-Paxos, in one file and in one file per node.
+//!
+//! A rule such as "A3" is a line of the page's pseudocode, and a `mutation` is a broken rule that is the likely cause.
+//! In the shorthand notation, "p1" is a promise for ballot 1, and "a1x" a vote for x in ballot 1.
 
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict, is_log};
 use serde_json::{Value, json};
@@ -19,6 +22,7 @@ fn learn(value: &str) -> Value {
     json!({"node": "L", "step": "learn", "value": value})
 }
 
+/// Adds a timestamp to a line.
 fn at(time: u32, mut line: Value) -> Value {
     line["t"] = time.into();
     line
@@ -135,7 +139,8 @@ fn a_promise_may_be_logged_before_the_votes_that_it_reports() {
         validate_four_ways(json!({}), &two).verdict,
         Verdict::Conforms
     );
-    // Now nothing shows that the lower vote came before the promise.
+    // Move A's vote in ballot 2 to the front of its three lines. Its vote in ballot 1 then comes after that and after
+    // the promise, and nothing shows that it was cast earlier.
     two[4..].rotate_right(1);
     assert_eq!(validate_four_ways(json!({}), &two).rule, Some("A5"));
 }
@@ -239,6 +244,7 @@ fn a_late_promise_does_not_excuse_an_ignored_vote() {
     );
 }
 
+/// A standby is a node that promises and votes although the header does not list it as an acceptor: here, D.
 #[test]
 fn a_standby_is_named_and_never_counted() {
     let mut lines = vec![
@@ -369,6 +375,7 @@ fn a_line_break_counts_once_wherever_a_chunk_ends() {
                 .chunks(size)
                 .for_each(|chunk| reader.bytes(chunk).unwrap());
             let found = Answer::of(&reader.finish().unwrap(), Judging::default());
+            // The violation is on line 6 of the file, which the doubled line breaks move to line 11.
             assert_eq!(found.line, Some(11), "{end:?} in chunks of {size}");
         }
     }
@@ -403,6 +410,7 @@ fn timestamps_keep_their_nanoseconds() {
 #[test]
 fn steps_that_would_be_misread_are_refused() {
     let line = vote("A", 1, "x").to_string();
+    // `wide` is the line in UTF-16, read as UTF-8. `narrow` is the line in UTF-8, read as UTF-16.
     let wide: String = line.chars().flat_map(|letter| [letter, '\0']).collect();
     let pairs = line
         .as_bytes()

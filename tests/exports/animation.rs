@@ -23,6 +23,7 @@ struct Flight {
 }
 
 impl Flight {
+    /// Returns the time of the last keyframe, in milliseconds.
     fn arrives(&self) -> f64 {
         self.keyframes.last().unwrap().0
     }
@@ -35,6 +36,7 @@ impl Flight {
     }
 }
 
+/// A parsed animation.
 struct Film {
     /// The length of the animation in milliseconds.
     duration: f64,
@@ -74,13 +76,15 @@ fn read(svg: &str) -> Film {
         keyframes_by_name.insert(name, moves.map(at).collect());
     }
     let tree = Document::parse(svg).unwrap();
+    // A moving element has the class "f NAME", where NAME names its keyframes. It is either a message's marker, which
+    // contains a "sign", or the message's label.
     let moving = tree
         .descendants()
         .filter(|node| class(node).starts_with("f "));
     let has = |node: &Node, part: &str| node.descendants().any(|it| class(&it) == part);
     let (markers, labels): (Vec<_>, Vec<_>) = moving.partition(|node| has(node, "sign"));
     let flights = markers.iter().map(|node| {
-        // A label has the keyframes of its marker.
+        // A label has the same class as its marker, because they share their keyframes.
         let label = labels.iter().find(|it| class(it) == class(node));
         let classes = class(&node.first_element_child().unwrap());
         Flight {
@@ -96,6 +100,7 @@ fn read(svg: &str) -> Film {
     }
 }
 
+/// Returns the run's animated SVG.
 fn film(played: &Played) -> String {
     export_text(played, Format::SvgAnimated)
 }

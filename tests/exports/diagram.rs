@@ -54,6 +54,7 @@ fn read(svg: &str) -> Drawing {
     let labels = labels.map(|node| {
         let matrix = numbers(node.attribute("transform").unwrap());
         let text = node.text().unwrap().to_owned();
+        // A character is assumed to be at least 5.2 pixels wide. The transform rotates the label and moves its center.
         Label {
             half_width: text.chars().count() as f64 * 2.6,
             text,
@@ -77,6 +78,7 @@ fn read(svg: &str) -> Drawing {
         let (count, _) = text
             .split_once(" lines have no room")
             .or(text.split_once(" line has no room"))?;
+        // The singular sentence has a word in place of the number.
         Some(count.parse().unwrap_or(1))
     });
     Drawing {
@@ -176,7 +178,8 @@ fn labels_do_not_overlap_and_stay_near_their_lines() {
 
 #[test]
 fn almost_all_message_lines_have_a_label() {
-    // Multi-Paxos votes on several slots at once, so its lines are close together and more labels are dropped.
+    // Fewer than one line in `one_in` may lack a label. Multi-Paxos votes on several slots at once, so its lines are
+    // close together and more labels are dropped.
     for (is_log, most) in [(false, 50), (true, 6)] {
         let (mut lines, mut unlabeled) = (0, 0);
         let protocol = |played: &Played| played.scenario().setup.protocol;

@@ -1,4 +1,5 @@
-//! Tests the self-contained HTML figure export, and how it shows the narration of a scenario file.
+//! Tests the self-contained HTML figure export, and how it shows a scenario file's narration: the title and notes that
+//! a user attached to a run, and the events at which it starts and ends.
 
 use std::io::Write as _;
 
@@ -59,7 +60,7 @@ fn a_figure_is_two_lines_with_no_requests_ids_or_template_syntax() {
     }
 }
 
-/// WordPress takes a `<` in a script or style for a tag, and rewrites each `&` in a tag.
+/// WordPress mistakes a `<` in a script or style for the start of a tag, and rewrites each `&` in a tag.
 #[test]
 fn inline_code_has_nothing_that_wordpress_rewrites() {
     for (id, played) in all_runs() {
@@ -98,6 +99,7 @@ fn markup_in_notes_and_titles_is_escaped() {
     let caption = format!("<li>{}</li>", captions(&html)[0]);
     let parsed = roxmltree::Document::parse(&caption).unwrap();
     let text = parsed.root_element().text().unwrap();
+    // Ignore the Unicode isolates that keep right-to-left text from reordering its surroundings.
     assert_eq!(text.replace(['\u{2068}', '\u{2069}'], ""), AWKWARD);
     let svg = export_text(&played, Format::SvgAnimated);
     let svg = roxmltree::Document::parse(&svg).unwrap();

@@ -1,5 +1,9 @@
 //! Tests the export to ITF, the Informal Trace Format: numbers are `#bigint`, functions are `#map` and sets are `#set`,
 //! and the last state must match the simulated cluster.
+//!
+//! The variables are those of Lamport's TLA+ specification: `maxBal` is an acceptor's promise, and `maxVBal` and
+//! `maxVal` are the ballot and value of its latest vote. The message types 1a, 1b, 2a and 2b are `Prepare`, `Promise`,
+//! `Accept` and `Accepted`.
 
 use std::collections::BTreeSet;
 
@@ -11,8 +15,9 @@ use serde_json::{Map, Value};
 
 use super::{all_runs, export_text, play, runs_exportable_as};
 
-/// The state variables of single-decree Paxos and, below, of Multi-Paxos.
+/// The state variables of single-decree Paxos.
 const PAXOS_VARS: [&str; 4] = ["maxBal", "maxVBal", "maxVal", "msgs"];
+/// The state variables of Multi-Paxos. `view` holds the quorum of promises that each ballot's leader relies on.
 const MULTI_PAXOS_VARS: [&str; 4] = ["maxBal", "vote", "view", "msgs"];
 
 fn vars(played: &Played) -> [&'static str; 4] {
@@ -164,7 +169,7 @@ fn the_last_multi_paxos_state_matches_the_cluster() {
     assert!(voted > 50, "{voted}");
 }
 
-/// A user may propose the text "(none)", which ITF uses for the absence of a value.
+/// A user may propose the text "(none)", which the export uses for the absence of a value.
 #[test]
 fn a_value_named_none_is_distinguished_from_no_value() {
     let (_, awkward) = all_runs().last().unwrap();
@@ -179,7 +184,7 @@ fn a_value_named_none_is_distinguished_from_no_value() {
     assert!(!values.iter().any(|value| value.starts_with("\"(none)\"")));
 }
 
-/// The specification's integer ballots preserve the order of ours: by round, then by proposer.
+/// The export numbers ballots with integers, which must preserve the simulator's order: by round, then by proposer.
 #[test]
 fn ballots_are_numbered_in_their_order() {
     let text = export_text(&play("duel"), Format::Itf);

@@ -38,6 +38,7 @@ fn play(id: &str) -> Played {
 /// Returns the runs of [`all_runs`] that `format` can export.
 fn runs_exportable_as(format: Format) -> impl Iterator<Item = (&'static str, Played)> {
     all_runs().filter(move |(id, played)| {
+        // This scenario breaks a lease rule that has no TLA+ module, so its export must be refused.
         if (format, *id) == (Format::Tla, "log-early-read") {
             let why = export(format, played).unwrap_err().to_string();
             assert!(why.contains("has no exported module"), "{why}");
@@ -47,7 +48,8 @@ fn runs_exportable_as(format: Format) -> impl Iterator<Item = (&'static str, Pla
     })
 }
 
-/// Returns a run of every built-in scenario, followed by runs whose names and values need escaping.
+/// Returns a run of every built-in scenario, followed by runs whose names and values need escaping (`nasty` and
+/// `awkward`), each with a name for error messages.
 fn all_runs() -> impl Iterator<Item = (&'static str, Played)> {
     let built_in = BUILT_IN.iter().map(|(id, _)| (*id, play(id)));
     let nasty = nasty::nasty().into_iter().map(|played| ("nasty", played));

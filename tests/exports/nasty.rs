@@ -78,6 +78,7 @@ fn a_tla_module_has_only_characters_that_tlc_can_parse() {
             } else if line.starts_with("Acceptors == ") || line.starts_with("Values == ") {
                 let strings: Vec<&str> = line.split('"').collect();
                 assert!(strings.len() % 2 == 1 && !line.contains('\\'), "{line}");
+                // The odd-numbered pieces are the contents of the string literals.
                 let inside = strings.iter().skip(1).step_by(2);
                 let distinct: BTreeSet<&&str> = inside.clone().collect();
                 assert_eq!(distinct.len(), inside.clone().count(), "{line}");
@@ -89,12 +90,14 @@ fn a_tla_module_has_only_characters_that_tlc_can_parse() {
     }
 }
 
-/// In JavaScript, `.` also stops at `\r`, U+2028 and U+2029, and U+FEFF counts as whitespace.
+/// ShiViz parses its log with a JavaScript regular expression, in which `.` also stops at `\r`, U+2028 and U+2029, and
+/// U+FEFF counts as whitespace.
 #[test]
 fn a_shiviz_log_is_safe_to_parse_in_javascript() {
     for played in nasty() {
         let log = export_text(&played, Format::ShiViz);
         assert!(!log.contains(['\r', '\u{2028}', '\u{2029}']));
+        // After two header lines, every other line is a host name and its vector clock.
         for line in log.lines().skip(2).step_by(2) {
             let (host, clock) = line.split_once(" {").unwrap();
             let space = |c: char| c.is_whitespace() || matches!(c, '\u{feff}' | '{' | '}');
@@ -156,7 +159,7 @@ fn names_round_trip_through_the_json_formats() {
     }
 }
 
-/// Devices of Windows, which are no files there with any ending.
+/// Windows treats these names as devices, whatever their extension, so a file cannot have them.
 #[test]
 fn no_file_has_a_reserved_windows_device_name() {
     for name in ["con", "NUL", "aux", "prn", "com1", "LPT9"] {

@@ -17,6 +17,7 @@ use super::support::trial::{random_setup, replay};
 
 /// Returns a run after random user actions: playing, stepping, stepping back, undoing, and commands of every kind.
 fn random_session(seed: u64) -> Run {
+    // Every third seed changes one rule, cycling through all of them.
     let broken = match seed % 3 {
         0 => Mutations::of(
             Mutation::ALL
@@ -112,6 +113,7 @@ fn a_link_keeps_the_commands_of_an_exported_session() {
         let mut run = Run::new(Arc::new(scenario.clone())).unwrap();
         run.run_until(Millis(70));
         let linked = Run::from_link(&run.to_link()).unwrap();
+        // `asked` holds the user's commands, as opposed to the script's.
         assert_eq!(linked.scenario().asked, scenario.asked, "PAXOS_SEED={seed}");
         assert_eq!(linked.recorded().to_vec(), run.recorded().to_vec());
     }

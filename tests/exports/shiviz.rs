@@ -1,4 +1,5 @@
-//! Tests the ShiViz export against ShiViz's published rules for host names and vector clocks.
+//! Tests the export for ShiViz, a viewer of distributed logs, against its published rules for host names and vector
+//! clocks.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -60,6 +60,7 @@ fn a_mermaid_diagram_escapes_all_special_characters() {
                 None => line.trim_start(),
             };
             let mut rest = text;
+            // A special character may appear only as part of an entity code such as `#59;`.
             while let Some(at) = rest.find(['#', ';', '<', '>', '"', '%', '{', ':', '&', '\\']) {
                 assert!(rest[at..].starts_with('#'), "{id}: {line}");
                 let number = rest[at + 1..].split(';').next().unwrap();
@@ -79,6 +80,7 @@ fn a_mermaid_diagram_has_every_process_and_every_delivered_or_lost_message() {
             events.filter(|event| kind(&event.fact)).count()
         };
         let lines = |what: &str| diagram.lines().filter(|line| line.contains(what)).count();
+        // Participants are named p0, p1, …. The arrow `-)` is a delivery, and `-x` a lost message.
         let delivered = count(|fact| matches!(fact, Fact::Delivered(_)));
         assert_eq!(lines("-)p"), delivered, "{id}");
         let lost = count(|fact| matches!(fact, Fact::Lost { .. }));

@@ -1,5 +1,5 @@
 //! Tests processes that join a run in progress, which must not change its past, and the cancellation of scripted
-//! commands.
+//! commands. The oracle replays a run's commands from the start, without using `Run`.
 
 use std::sync::Arc;
 
@@ -13,6 +13,7 @@ use paxos_playground::simulation::{
 
 use super::oracle::{Dice, commands, oracle, random_command, scenario, snapshot};
 
+/// The position at which a joining process is drawn.
 const SPOT: Place = Place { x: 500.0, y: 300.0 };
 
 fn hello() -> Run {
@@ -171,6 +172,7 @@ fn a_process_takes_no_commands_or_messages_before_it_joins() {
     assert!(!events.iter().any(|event| is_to(&event.fact)));
     // Joining again reuses the same process.
     assert_eq!(run.join(Roles::LEARNER, SPOT), Ok(late));
+    // The five processes of `hello`, and one late learner.
     assert_eq!(run.scenario().setup.processes.len(), 6);
     propose(&mut run, ProcessId(0), "World");
     run.run_until(Millis(2_000));
@@ -287,6 +289,7 @@ fn script_entries_can_be_canceled_one_by_one_or_all_at_once() {
     scenario.script.truncate(2);
     let count = scenario.script.len();
     let mut run = Run::new(Arc::new(scenario)).unwrap();
+    // Returns the indices of the script entries that are still to come.
     let planned = |run: &Run| -> Vec<u32> {
         let all = run.cluster().planned();
         all.filter_map(|(_, entry, _)| entry).collect()

@@ -1,4 +1,5 @@
-//! Tests the memory use of very long runs, and seeking far within them.
+//! Tests the memory use of very long runs, and seeking far within them. A run stores keyframes, which are copies of the
+//! cluster to seek from. The oracle instead replays all commands from the start.
 
 use paxos_playground::history::{BranchId, Run};
 use paxos_playground::simulation::{Command, Millis};

@@ -1,4 +1,5 @@
-//! Tests switching a run to manual delivery, which must preserve its processes and messages in flight.
+//! Tests switching a run to manual delivery, in which the user picks each message to deliver. The switch
+//! (`Run::in_hand`) must preserve the processes and the messages in flight.
 
 use std::sync::Arc;
 
@@ -71,6 +72,7 @@ fn a_manual_run_exports_one_action_per_time_unit() {
     let mut run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
     run.run_until(Millis(70));
     let mut manual = run.in_hand().unwrap();
+    // `possible` lists the actions that the user can pick next.
     manual.apply(manual.cluster().possible()[0].clone());
     let played = manual.played().unwrap();
     let scenario = played.scenario();

@@ -1,5 +1,6 @@
 //! Tests `history::Run`: seeking, branches, undo, late joins and saved sessions. Many tests compare a run with an
-//! oracle that replays its commands from the start, without keyframes or branches.
+//! oracle that replays its commands from the start, without branches or keyframes (the copies of the cluster that make
+//! seeking fast).
 
 mod joining;
 mod long_runs;

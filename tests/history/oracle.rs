@@ -27,6 +27,7 @@ pub fn scenario(seed: u64) -> Arc<Scenario> {
     Arc::new(scenario)
 }
 
+/// Returns a proposal by the first, second or third proposer of [`scenario`], counted from 0.
 pub fn propose(proposer: u16, value: &str) -> Command {
     let process = ProcessId([0, 5, 6][usize::from(proposer)]);
     let value = value.into();
@@ -71,6 +72,7 @@ pub fn oracle(
     }
     let mut events = Vec::new();
     let mut steps = 0;
+    // Advances the cluster to the position `to`. The command that follows counts as one more step.
     let mut go = |cluster: &mut Cluster, events: &mut Vec<Event>, to: Position| {
         while steps < to.steps {
             assert!(cluster.step(events));

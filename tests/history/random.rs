@@ -1,5 +1,6 @@
-//! Applies random user actions to a run and compares it with the oracle after each one. Also checks that sessions and
-//! links restore such runs, and that corrupted sessions are refused.
+//! Applies random user actions to a run, and after each one compares it with the oracle, which replays the run's
+//! commands from the start. Also checks that saved sessions and share links restore such runs, and that a corrupted
+//! session is either refused or restored as a consistent run.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -109,6 +110,7 @@ fn random_action(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
 fn check_random_session(seed: u64, actions: u64) {
     println!("seed {seed}");
     let dice = &mut Dice(seed);
+    // Vary how often the run stores a copy of its cluster to seek from, and how much memory those copies may take.
     let policy = KeyframePolicy {
         every: 1 + dice.below(40) as u32,
         bytes: 1 << (10 + dice.below(8)),
@@ -118,6 +120,7 @@ fn check_random_session(seed: u64, actions: u64) {
     for action in 0..actions {
         let deleted = random_action(&mut run, dice);
         assert_matches_oracle(&run);
+        // Check all branches only after every eighth action and after a deletion.
         if action % 8 != 7 && deleted.is_none() {
             continue;
         }
@@ -206,6 +209,7 @@ fn random_runs_round_trip_through_sessions_and_links() {
         let link = run.to_link();
         let linked = Run::from_link(&link).unwrap_or_else(|error| panic!("{error}\n{link}"));
         assert!(saved(&linked) == text, "seed {seed}");
+        // `is_same_choice` compares what the user chose: the setup, script, narration and commands.
         assert!(linked.is_same_choice(&run));
         assert_eq!(linked.to_link(), link);
     }
@@ -216,6 +220,7 @@ fn runs_whose_scenarios_have_different_user_commands_are_not_the_same_choice() {
     let mut scenario = built_in("hello").unwrap();
     let plain = Run::new(scenario.clone().into()).unwrap();
     assert!(plain.is_same_choice(&plain.clone()));
+    // `asked` holds the commands that a user gave during a recorded run.
     scenario.asked.push(Asked {
         at: Millis(1),
         after: 1,
@@ -229,7 +234,8 @@ fn runs_whose_scenarios_have_different_user_commands_are_not_the_same_choice() {
 fn a_corrupted_session_never_panics() {
     let dice = &mut Dice(11);
     let mut texts: Vec<String> = (0..8).map(|seed| saved(&random_run(seed, 40))).collect();
-    // Corrupting a link mostly just fails its checksum. The JSON of version 1 exposes each field to corruption.
+    // A current session is a list of share links, so corrupting it mostly just fails a link's checksum. A version 1
+    // session is plain JSON, which exposes each field to corruption.
     let old = include_str!("../links/session-of-version-1.json");
     texts.extend(std::iter::repeat_n(old.to_owned(), 8));
     let mut errors = 0;
@@ -270,6 +276,7 @@ fn a_session_with_many_runs_branches_and_long_values_is_restored() {
         });
         run.run_until(Millis(run.cursor().time.0 + 500));
     }
+    // With `true`, the new run is added beside the current one instead of replacing it.
     session.begin(scenario(2), true).unwrap();
     let run = session.run_mut();
     for _ in 0..201 {

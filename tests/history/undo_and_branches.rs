@@ -9,6 +9,7 @@ use paxos_playground::simulation::Millis;
 
 use super::oracle::{crash, propose, scenario, snapshot};
 
+/// Returns a run whose script has a proposal at 30 ms and a crash at 200 ms.
 fn run() -> Run {
     Run::new(scenario(1)).unwrap()
 }

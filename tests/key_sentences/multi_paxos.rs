@@ -1,4 +1,5 @@
-//! The key sentences of the built-in scenarios for Multi-Paxos.
+//! The key sentences of the built-in scenarios for Multi-Paxos: the events that each scenario exists to show. A leading
+//! number is a time in milliseconds.
 
 /// Each scenario's id, and the sentences that its transcript must contain in this order.
 pub const KEY_SENTENCES: &[(&str, &[&str])] = &[

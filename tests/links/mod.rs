@@ -1,4 +1,5 @@
-//! Checks that old links keep opening, and that bad links are refused with a reason.
+//! Checks that old share links, which encode a run in a URL, keep opening, and that bad links are refused with a
+//! reason.
 //!
 //! Each `.txt` file in this folder holds a link on its first line, followed by a description of the run that it opens.
 //! Never regenerate the link: if it no longer opens, or opens another run, then users' links are broken.
@@ -57,6 +58,7 @@ fn describe(run: &Run) -> String {
         )
         .unwrap();
         for (given, command) in shown.commands() {
+            // Serialize the command as the only script entry of a scenario, and keep just that line.
             let script = vec![(given.time, command.clone())];
             let file = Scenario::new(scenario.setup.clone(), script).to_json();
             let entry = file.lines().find(|line| line.contains("\"do\"")).unwrap();
@@ -203,6 +205,7 @@ fn edited_notes_and_their_subjects_are_stored_in_the_link() {
     let run = Run::new(Arc::new(scenario)).unwrap();
     let again = Run::from_link(&run.to_link()).unwrap();
     assert_eq!(again.scenario().notes, run.scenario().notes);
+    // A beat is a note at its point in the run, and `about` lists what the note highlights.
     assert!(again.beats().iter().any(|beat| beat.about.len() > 2));
 }
 
@@ -305,14 +308,16 @@ fn a_version_1_session_opens_and_can_be_saved_in_the_current_format() {
     ];
     assert_eq!(session.runs().len(), made.len());
     assert_eq!(session.number(), 4);
-    // Links are far smaller than the old format, partly because the library's notes take no room in them.
+    // Share links are far smaller than the old session format, partly because they do not store the notes of built-in
+    // scenarios.
     let links: usize = made.iter().map(|run| run.to_link().len()).sum();
     assert!(3 * links < old_session.len(), "{links} characters");
     let now = session.save();
     for session in [&session, &Session::restore(&now).unwrap()] {
         for (run, made) in session.runs().iter().zip(&made) {
             sample_runs::assert_same_run_ignoring_prose(run, made);
-            // A saved run keeps the wording it was saved with, even if the library's has changed.
+            // A saved run keeps the title and summary that it was saved with, even if those of the built-in scenario
+            // have changed since.
             let (saved, now) = (run.scenario(), made.scenario());
             let expected = match &*saved.id {
                 "duel" => (

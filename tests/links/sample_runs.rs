@@ -1,4 +1,4 @@
-//! Sample runs that together use every feature of the link format, and assertions that compare two runs. The link
+//! Sample runs that together use every feature of the share link format, and assertions that compare two runs. The link
 //! fuzzer uses them too.
 
 use std::sync::Arc;
@@ -312,7 +312,7 @@ pub fn crowd(processes: usize) -> Run {
     run
 }
 
-/// Returns the first `steps` steps of an endless duel.
+/// Returns a run of the first `steps` steps of the scenario `duel`, in which two proposers preempt each other forever.
 pub fn endless(steps: u32) -> Run {
     let mut run = open(built_in("duel").unwrap());
     for _ in 0..steps {

@@ -1,5 +1,6 @@
 //! Tests chaos mode, in which `Cluster::fault` picks the faults: a correct cluster must stay safe and make progress,
-//! and broken rules must be exposed.
+//! and broken rules must be exposed. `live` is the built-in Multi-Paxos cluster whose client sends commands
+//! continuously.
 
 use std::collections::BTreeSet;
 
@@ -18,6 +19,7 @@ fn chaos(mut scenario: Scenario, seed: u64) -> (Cluster, BTreeSet<&'static str>)
         if is_violated(&cluster) {
             break;
         }
+        // A copy of the cluster must pick the same fault.
         assert_eq!(cluster.fault(seed), cluster.clone().fault(seed));
         if let Some(fault) = cluster.fault(seed) {
             kinds.insert(fault.name());

@@ -69,6 +69,7 @@ fn client_replies_are_linearizable_in_every_schedule() {
             .filter(|its| its.answer.is_some())
             .count();
         let operations = cluster.operations();
+        // Count the operations that began before the previous one got its reply (`told`).
         overlapping += operations
             .windows(2)
             .filter(|two| two[0].told.is_none_or(|told| told.at > two[1].asked))
@@ -91,6 +92,7 @@ fn after_healing_every_client_gets_its_replies() {
         cluster.run_until(until, &mut events);
         for (_, process) in cluster.processes() {
             let client = process.node.multi().and_then(|node| node.client.as_ref());
+            // `wanted` lists the commands that still await a reply.
             let waits = client
                 .into_iter()
                 .flat_map(|client| client.wanted())
@@ -122,6 +124,7 @@ fn broken_rules_are_visible_in_client_replies() {
 
 #[test]
 fn two_rules_that_are_harmless_alone_reorder_commands_together() {
+    // One rule fills gaps with new commands instead of no-ops. The other answers before a command is executed.
     let both = Mutations::of([Mutation::GapGetsCommand, Mutation::AckWhenChosen]);
     let reorders = |seed: &u64| {
         let mut setup = with_clients(*seed);

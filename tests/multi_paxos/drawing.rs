@@ -1,5 +1,7 @@
 //! Tests how a Multi-Paxos cluster is drawn: its status sentences, the roles shown for servers, the layout, and the
-//! marks in the log table.
+//! marks in the table of the replicated log.
+//!
+//! `live` is the built-in cluster with the servers 0 to 4 and the client Ann. A is its first leader.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;
@@ -26,6 +28,7 @@ fn status_sentences(run: &Run) -> [String; 2] {
     ]
 }
 
+/// Returns the role shown for each server: the true one, or the one that the process `viewer` believes it has.
 fn roles(run: &Run, viewer: Option<ProcessId>) -> Vec<Role> {
     let known = viewer.map(|id| run.known_by(id));
     let cluster = known.as_ref().unwrap_or(run.cluster());
@@ -103,7 +106,8 @@ fn cluster(servers: usize, clients: usize) -> Scenario {
 
 #[test]
 fn no_process_or_caption_covers_another_process_or_leaves_the_stage() {
-    // The canvas on two laptops, on a phone, and in a 680 px embed.
+    // The size in pixels of the area in which the cluster is drawn (the stage) on two laptops, on a phone, and in a 680
+    // px embed.
     for size in [
         (690.0, 620.0),
         (737.0, 470.0),
@@ -143,6 +147,7 @@ fn no_process_or_caption_covers_another_process_or_leaves_the_stage() {
 #[test]
 fn a_client_that_reaches_both_sides_does_not_join_them() {
     let mut run = until(live(), 700);
+    // Ann is process 5, so she is in both groups.
     let groups = vec![vec![A, ProcessId(1), ANN], (2..=5).map(ProcessId).collect()];
     run.apply(Command::Partition { groups });
     let figure = |_| (Point { x: 0.0, y: 0.0 }, Shape::Circle(1.0));

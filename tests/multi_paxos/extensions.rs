@@ -26,6 +26,7 @@ const TERMS: LeaseTerms = LeaseTerms {
 };
 const PLACE: Place = Place { x: 500.0, y: 300.0 };
 
+/// Returns a command that changes the membership, given the ids of the servers to add and to remove.
 fn change(add: &[u16], remove: &[u16]) -> Command {
     let ids = |ids: &[u16]| ids.iter().copied().map(ProcessId).collect();
     Command::Reconfigure {
@@ -61,7 +62,8 @@ fn count_steps(events: &[Event], name: &str) -> usize {
     events.iter().filter(is_meant).count()
 }
 
-/// Returns the live cluster, reduced to the servers 0 to 2 and the client 3.
+/// Returns the built-in cluster whose client sends commands continuously, reduced to the servers 0 to 2 and the client
+/// 3.
 fn three_servers() -> Scenario {
     let mut scenario = live();
     scenario.remove(ProcessId(4));
@@ -293,7 +295,8 @@ fn every_broken_rule_has_a_scenario_that_is_safe_without_it() {
 fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>) {
     Nemesis::heal(cluster, events);
     let servers: Vec<_> = members(cluster).into_iter().map(ProcessId).collect();
-    // Clients are kept out, because a leader that cannot finish a write soon steps down by itself.
+    // Cut the clients off first. Otherwise the leaseholder would have a write that it cannot finish, and would soon
+    // step down by itself.
     cluster.apply(
         Command::Partition {
             groups: vec![servers.clone()],
@@ -323,7 +326,7 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
     Nemesis::heal(cluster, events);
 }
 
-/// Cuts the links from `holder` to the servers, and later those back to it.
+/// Cuts the network links from `holder` to the servers, and later those back to it.
 fn isolate(
     holder: ProcessId,
     servers: &[ProcessId],
@@ -331,7 +334,8 @@ fn isolate(
     cluster: &mut Cluster,
     events: &mut Vec<Event>,
 ) {
-    // The links to the holder are cut later, so grants that are in flight still arrive.
+    // Half the time, delay the lease grants that are in flight by `late` milliseconds. The links to the holder are cut
+    // only after that, so the grants still arrive.
     let late = nemesis.between(0, 1) * nemesis.between(1, 1_500);
     let grants = cluster
         .under_way()
@@ -421,8 +425,8 @@ fn try_apply(cluster: &mut Cluster, events: &mut Vec<Event>, command: Command) {
     }
 }
 
-/// Runs three servers and two busy clients under random faults. With `has_window`, membership changes bring in up to
-/// five spare servers; with `has_lease`, leaseholders are cut off.
+/// Runs three servers and two busy clients under random faults, with `rule` broken. With `has_window`, membership
+/// changes are enabled and bring in up to five spare servers; with `has_lease`, leaseholders are cut off.
 fn run_with_faults(
     seed: u64,
     has_window: bool,
@@ -459,7 +463,7 @@ fn run_with_faults(
             1 => change(&spare[..spare.len().min(2)], &now[..now.len().min(2)]),
             2 => change(&spare[..spare.len().min(1)], &[]),
             3 => change(&[], &[old]),
-            // At half speed, a clock loses exactly the clock error.
+            // The clock error is half the lease's duration, so half speed is the slowest that is still safe.
             4..8 => Command::Clock {
                 process: ProcessId(old),
                 speed: [50, 50, 73, 100][nemesis.between(0, 3) as usize],

@@ -145,6 +145,7 @@ fn a_command_lost_on_its_way_to_the_leader_is_forwarded_again() {
     let forwarded = transcript.matches("B forwards “add x 1” to A").count();
     assert!(forwarded > 1, "{transcript}");
     assert!(transcript.contains("B tells the client that “add x 1” is done"));
+    // A ballot is written as round.proposer, so these would be new ballots.
     assert!(
         !transcript.contains("2.A") && !transcript.contains(".B"),
         "A stays the leader"

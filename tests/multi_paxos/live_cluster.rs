@@ -1,5 +1,5 @@
-//! Tests the built-in live cluster, whose client sends commands continuously, and the `Ledger` of that client's
-//! operations.
+//! Tests the built-in live cluster: five Multi-Paxos servers and the client Ann, who sends commands continuously (a
+//! workload). Also tests the `Ledger`, which lists the clients' operations and checks that they are linearizable.
 
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::clients::{Answer, Linearizability};
@@ -10,6 +10,7 @@ use paxos_playground::simulation::{Command, Millis, Roles};
 use paxos_playground::view::ledger::Ledger;
 use paxos_playground::view::log_table::LogTable;
 
+/// The server that is the first leader.
 pub const A: ProcessId = ProcessId(0);
 pub const ANN: ProcessId = ProcessId(5);
 
@@ -41,6 +42,7 @@ fn ledger(run: &Run) -> Ledger {
 fn a_client_sends_its_next_command_one_pause_after_each_reply() {
     let ledger = ledger(&until(live(), 5_000));
     assert!(ledger.operations.len() > 20);
+    // The scenario's pause is 40 ms.
     for pair in ledger.operations.windows(2) {
         assert_eq!(pair[0].ended.unwrap().0 + 40, pair[1].asked.0);
     }
@@ -159,6 +161,7 @@ fn a_workload_survives_a_file_a_link_and_manual_delivery() {
         Run::from_link(&run.to_link()).unwrap().cluster(),
         run.cluster()
     );
+    // `in_hand` returns the run switched to manual delivery.
     assert_eq!(
         run.in_hand().unwrap().cluster().operations(),
         run.cluster().operations()

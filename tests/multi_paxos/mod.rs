@@ -1,5 +1,6 @@
 //! Tests Multi-Paxos in the simulator. Under random faults, the replicated log must stay consistent, and once the
 //! faults are healed, every command must be executed. This file also has the helpers that the submodules share.
+//! `Nemesis` injects the random faults, and a `Mutation` breaks a rule.
 
 mod chaos;
 mod clients;
@@ -49,7 +50,7 @@ fn setup(seed: u64, servers: u16) -> Setup {
     setup
 }
 
-/// Runs `commands` random commands, including faults, and returns the cluster and its events.
+/// Runs `commands` random commands, including faults, up to 60 ms apart. Returns the cluster and its events.
 fn run_with_faults(setup: &Setup, seed: u64, commands: u32) -> (Cluster, Vec<Event>) {
     let mut cluster = Cluster::new(setup).unwrap();
     let (mut nemesis, mut events) = (Nemesis::new(seed), Vec::new());
@@ -77,6 +78,7 @@ fn replicas(cluster: &Cluster) -> Vec<(ProcessId, &Replica)> {
 
 #[test]
 fn no_schedule_violates_an_invariant() {
+    // The lowest bit of the seed picks how roles are distributed, so the cluster size (3 to 5) uses the other bits.
     let mut chosen = 0;
     for seed in seeds(3_000) {
         let setup = setup(seed, 3 + (seed / 2 % 3) as u16);
@@ -124,7 +126,8 @@ fn after_healing_every_command_is_executed_and_answered() {
             .find(|(id, _)| *id == process)
             .unwrap();
         let is_done = |slot: &Slot| matches!(slot, Slot::Chosen(_, true));
-        // A vote that no later quorum reported can remain beyond the last chosen slot.
+        // Count only the leading slots that are chosen and executed. Beyond them, a vote that no later quorum reported
+        // can remain.
         assert_eq!(
             replica_of_proposer
                 .slots()

@@ -17,10 +17,11 @@ type Votes = BTreeMap<(u32, Ballot), (Value, ProcessSet)>;
 /// What the messages reveal about the leader of one ballot.
 #[derive(Default)]
 struct Leader {
-    /// The first slot that its `Prepare` covers.
+    /// The first slot that the leader's `Prepare` covers.
     from: u32,
+    /// The votes that each acceptor reported in its promise.
     promises: BTreeMap<ProcessId, Vec<SlotVote>>,
-    /// The quorums of promises that justify all its `Accept`s so far, or `None` before the first one.
+    /// The quorums of promises that justify all the leader's `Accept`s so far, or `None` before its first `Accept`.
     views: Option<Vec<Vec<ProcessId>>>,
 }
 
@@ -30,6 +31,7 @@ pub struct Record {
     votes: Votes,
     /// The highest ballot that each acceptor has promised or voted in.
     promised: BTreeMap<ProcessId, Ballot>,
+    /// The value proposed in each slot and ballot.
     proposed: BTreeMap<(u32, Ballot), Value>,
     leaders: BTreeMap<Ballot, Leader>,
     /// A description of each rule violation found.
@@ -49,6 +51,8 @@ impl Leader {
         let here = reports().filter(|report| report.slot == slot);
         let best = here.max_by_key(|report| report.vote.ballot);
         let top = reports().map(|report| report.slot).max().unwrap_or(0);
+        // The highest reported vote must be adopted, and a gap below the last reported slot gets a no-op. Any other
+        // slot needs a command that is new in this ballot, after all earlier slots have been proposed.
         match best {
             Some(report) => report.vote.value == value,
             None if slot < top => value == NOOP,
@@ -71,11 +75,11 @@ impl Record {
             leaders: BTreeMap::new(),
             problems: Vec::new(),
         };
+        // A broadcast, or any other repeat of a message by its sender, counts as one message.
         let mut seen = BTreeSet::new();
         for event in events {
             if let Fact::Sent(envelope) = &event.fact
                 && let AnyMessage::Multi(message) = &envelope.message
-                // A broadcast counts as one message.
                 && seen.insert((envelope.from, format!("{message:?}")))
             {
                 record.sent(envelope, message);
@@ -100,6 +104,7 @@ impl Record {
         self.quorums.votes().is_filled_by(voted_by)
     }
 
+    /// Checks a message that was sent against the rules, and adds it to the record.
     fn sent(&mut self, envelope: &Envelope, message: &Message) {
         let from = envelope.from;
         match *message {
@@ -141,6 +146,7 @@ impl Record {
                 let known = self.votes.get(&(slot, ballot));
                 let again = known.is_some_and(|(_, voted_by)| voted_by.contains(from));
                 let promised = self.promised.get(&from).copied();
+                // Repeating an earlier vote is allowed, even after a higher promise.
                 if promised > Some(ballot) && !again {
                     self.problems
                         .push(format!("{from:?} votes below its promise"));
@@ -189,6 +195,8 @@ impl Record {
             .collect();
         let need = usize::from(self.quorums.phase1());
         let leader = self.leaders.entry(ballot).or_default();
+        // At the ballot's first `Accept`, every quorum among the promises so far is a candidate. The subsets are
+        // enumerated as bit masks.
         let mut views = leader.views.take().unwrap_or_else(|| {
             let promised: Vec<ProcessId> = leader.promises.keys().copied().collect();
             let sets = 0..1_u32 << promised.len();
@@ -218,7 +226,8 @@ impl Record {
             if *of != slot || *lower >= ballot || *other == value {
                 continue;
             }
-            // An acceptor that has not promised a higher ballot may still vote in the lower one.
+            // The lower ballot could still choose its other value if a quorum has voted in it or may yet do so. An
+            // acceptor may as long as it has not promised a higher ballot.
             let may = self.quorums.acceptors().iter().filter(|id| {
                 voted_by.contains(*id) || self.promised.get(id).is_none_or(|its| its <= lower)
             });

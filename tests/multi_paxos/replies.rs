@@ -1,5 +1,5 @@
-//! Tests how Multi-Paxos reports results: every answered command is in the history, and sentences and tables show the
-//! right results, quorums and conflicts.
+//! Tests how Multi-Paxos reports results: every answered command is in the clients' history, and event sentences and
+//! the table of the replicated log show the right results, quorums and conflicts.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::clients::{Answer, History, Linearizability};
@@ -54,6 +54,7 @@ fn a_stale_read_at_a_server_is_not_linearizable() {
         )
     );
     let log = LogState::of(&scenario.setup, &cluster).unwrap();
+    // `direct` lists the commands that were proposed at a server instead of a client.
     assert_eq!(
         (log.clients.len(), log.direct.len()),
         (cluster.operations().len(), 1)

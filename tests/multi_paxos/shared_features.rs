@@ -1,5 +1,8 @@
 //! Checks that features shared with single-decree Paxos are correct for Multi-Paxos too: comparisons, quizzes,
 //! challenges, exports, expectations and trace validation.
+//!
+//! The API calls a challenge a goal. `Side::standing(usize::MAX)` is the outcome of a compared run after all its
+//! events, and its field `wrong` says whether an invariant is violated.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::compare::{Comparison, Side};
@@ -15,6 +18,7 @@ use paxos_playground::simulation::{Command, Millis, Nth, Selector};
 
 use super::live_cluster::{A, ANN, crash, live, until};
 
+/// Returns a built-in scenario's run at time 0.
 fn fresh(id: &str) -> Run {
     until(built_in(id).unwrap(), 0)
 }
@@ -72,7 +76,8 @@ fn the_quiz_covers_the_gap_and_has_questions_for_every_scenario() {
     }
 }
 
-/// Returns whether the challenge is solved with `commands` and not solved without them.
+/// Returns whether the challenge `id`, with `rule` broken, is solved with `commands` and not solved without them. Each
+/// command comes with its time in milliseconds.
 fn solves(id: &str, rule: Option<Mutation>, commands: Vec<(u64, Command)>) -> bool {
     let (started, mut scenario) =
         StartedGoal::begin(GOALS.iter().find(|challenge| challenge.id == id).unwrap());
@@ -101,6 +106,7 @@ fn solves(id: &str, rule: Option<Mutation>, commands: Vec<(u64, Command)>) -> bo
 
 #[test]
 fn each_challenge_is_solved_by_following_its_hint() {
+    // Drops the nth message of this kind from A to `to`, once it is sent.
     let drop = |kind, to, nth| {
         (
             0,
@@ -164,6 +170,7 @@ fn exports_draw_servers_slots_and_requests() {
             .lines()
             .find(|line| line.contains(&format!(": {kind}")))
             .unwrap();
+        // `--)` is Mermaid's dashed arrow.
         assert_eq!(line.contains("--)"), is_reply, "{line}");
     }
 }
@@ -259,6 +266,7 @@ fn a_validated_trace_replays_the_slot_with_the_violation() {
     ];
     let promise = |votes: &str| format!(r#""step": "promise", "ballot": 2, "votes": [{votes}]"#);
     let overwrite = r#""step": "accept", "ballot": 2, "slot": 11, "value": "z""#;
+    // A correct trace; one that overwrites slot 11; and two whose promise hides the vote in slot 10 or 11.
     for (lines, verdict, slot, chosen) in [
         (vec![], Verdict::Conforms, 10, "x"),
         (
@@ -278,6 +286,7 @@ fn a_validated_trace_replays_the_slot_with_the_violation() {
         );
         let cluster = scenario.play(|_, _| ()).unwrap();
         assert_eq!(&**cluster.text(cluster.chosen().unwrap().value), chosen);
+        // Only the case with two lines, the overwrite, goes on to choose a second value.
         assert_eq!(
             cluster.failure(Invariant::Agreement).is_some(),
             lines.len() == 2

@@ -21,7 +21,8 @@ pub fn pick<T>(dice: &mut Dice, options: impl IntoIterator<Item = T>) -> T {
     options.swap_remove(dice.below(options.len() as u64) as usize)
 }
 
-/// Returns a random action. With `edits` off the run stays unchanged, so its notes and questions still apply.
+/// Returns a random action. Without `edits`, it does not change the run, so the run's notes and quiz questions still
+/// apply.
 pub fn any(dice: &mut Dice, user: &User, edits: bool) -> Action {
     match dice.below(if edits { 20 } else { 10 }) {
         0..=2 => Action::Time(time(dice, user)),
@@ -36,11 +37,13 @@ pub fn any(dice: &mut Dice, user: &User, edits: bool) -> Action {
     }
 }
 
+/// Returns a random process id, which may be one past the last process.
 fn process(dice: &mut Dice, user: &User) -> ProcessId {
     let count = user.run().scenario().setup.processes.len();
     ProcessId(dice.below(count as u64 + 1) as u16)
 }
 
+/// Returns the id of a message in flight, or the id 0, whose message may be long gone.
 fn message(dice: &mut Dice, user: &User) -> MessageId {
     let run = user.run();
     let ids = run.cluster().under_way().map(|envelope| envelope.id);
@@ -283,7 +286,7 @@ fn history(dice: &mut Dice, user: &User) -> HistoryAction {
     use HistoryAction::*;
     let session = user.page.session.borrow();
     let run = pick(dice, session.runs());
-    // The page offers a replay only after an edit, which keeps the protocol.
+    // The page offers to replay an earlier run's commands only after a cluster edit, which keeps the protocol.
     let is_similar = run.scenario().setup.protocol == session.run().scenario().setup.protocol;
     let replay = if is_similar { Replay(run.id()) } else { Redo };
     let branch = pick(dice, session.run().branches()).id();

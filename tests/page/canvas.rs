@@ -1,4 +1,8 @@
-//! Tests that the sandbox has no dead ends, and loses nothing that the user did.
+//! Tests that the sandbox, in which users build their own cluster, has no dead ends and loses nothing that the user
+//! did.
+//!
+//! A draft is a value that is typed into a proposer's field but not yet proposed; `Page::prepared` lists them.
+//! `Page::as_played` is the scenario that the page gives to the model checker.
 
 use paxos_playground::base::Value;
 use paxos_playground::scenario::Place;
@@ -24,6 +28,7 @@ fn prepared() -> User {
     user
 }
 
+/// Partitions the processes in `side` from all others.
 fn partition(user: &mut User, side: &[&str]) {
     let side: Vec<_> = side.iter().map(|name| user.id(name)).collect();
     let rest = user
@@ -38,7 +43,7 @@ fn partition(user: &mut User, side: &[&str]) {
     }));
 }
 
-/// Takes the first move that the status line offers, and returns its label.
+/// Performs the first action that the status line suggests, and returns its label.
 fn follow_advice(user: &mut User) -> String {
     let (label, action) = user
         .page
@@ -249,6 +254,7 @@ fn dropping_or_removing_a_node_moves_no_other() {
     }
 }
 
+/// Selecting a process opens a card with its details and actions.
 #[test]
 fn playback_waits_while_a_card_is_open() {
     let mut user = prepared();

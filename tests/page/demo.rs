@@ -1,4 +1,4 @@
-//! Tests the cluster on the front page.
+//! Tests the demo cluster on the front page, in which a click crashes or restarts a process.
 
 use std::rc::Rc;
 
@@ -17,6 +17,7 @@ fn click(user: &mut User, name: &str) {
 fn clicks_crash_and_restart_processes_and_a_majority_still_chooses() {
     for reduced_motion in [|| false, || true] {
         let mut user = User::open("");
+        // A starts out crashed.
         user.page = Rc::new(Page::demo(&["A".into()], reduced_motion));
         user.settle();
         assert_eq!(user.learned().as_deref(), Some("Hello"));
@@ -35,6 +36,7 @@ fn clicks_crash_and_restart_processes_and_a_majority_still_chooses() {
     }
 }
 
+/// `index.html` shows a static picture of the cluster until the live one has loaded, so the two must match.
 #[test]
 fn the_still_picture_has_every_process_where_the_stage_puts_it() {
     let html = include_str!("../../index.html");
@@ -57,6 +59,7 @@ fn the_still_picture_has_every_process_where_the_stage_puts_it() {
         let figures = layout.placement(&[]).figures;
         assert_eq!(boxes.len(), figures.len());
         for (checkbox, (at, _)) in boxes.into_iter().zip(figures) {
+            // The first four numeric attributes are x, y, width and height.
             let values =
                 Vec::from_iter(checkbox.split('"').filter_map(|it| it.parse::<f64>().ok()));
             let (x, y) = (values[0] + values[2] / 2.0, values[1] + values[3] / 2.0);

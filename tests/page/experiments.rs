@@ -1,4 +1,5 @@
-//! Tests that each experiment on the live cluster shows what it promises, whenever it is clicked.
+//! Tests the experiments: buttons that stage a fault, such as crashing the leader, in the live cluster (a built-in
+//! Multi-Paxos cluster that runs continuously). Each must show what it promises, whenever it is clicked.
 
 use paxos_playground::protocol::Invariant;
 use paxos_playground::simulation::Millis;
@@ -7,6 +8,7 @@ use paxos_ui::state::{Action, ClusterAction, Experiment, Mode, TimeAction, Timin
 
 use crate::user::User;
 
+/// Opens the live cluster and runs it to `time`, in milliseconds.
 fn live_at(time: u64) -> User {
     let mut user = User::open("scenario=live-cluster");
     user.act(Action::Time(TimeAction::RunTo(Millis(time))));
@@ -19,6 +21,7 @@ fn play_for(user: &mut User, millis: u64) {
     ))));
 }
 
+/// Asserts that the caption of a finished experiment matches the cluster's state.
 fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
     let (result, run) = (user.page.experiment_caption().expect(context), user.run());
     let name = |id| run.scenario().setup.spec(id).shown();
@@ -89,6 +92,7 @@ fn every_experiment_works_at_any_moment() {
 
 #[test]
 fn experiments_work_one_after_another() {
+    // All experiments but the stale read, which violates an invariant.
     let safe = &Experiment::ALL[..4];
     for (first, _) in safe {
         for (second, _) in Experiment::ALL {
@@ -148,6 +152,7 @@ fn a_paused_client_sends_nothing_and_the_cluster_keeps_running() {
 #[test]
 fn with_reduced_motion_an_experiment_takes_no_longer() {
     for (experiment, _) in Experiment::ALL {
+        // The closure says that the user prefers reduced motion.
         let mut user = User::open_with("scenario=live-cluster", || true);
         try_out(&mut user, experiment, "with reduced motion");
     }

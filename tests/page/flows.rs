@@ -1,4 +1,5 @@
-//! Tests the sandbox's main flows. They run for built-in Paxos here, and for `paxos.js` in `paxos-ui-programs`.
+//! Tests the main flows of the sandbox, in which users build their own cluster. This file is compiled twice: here for
+//! built-in Paxos, and in `paxos-ui-programs` for the JavaScript implementation `paxos.js`.
 
 use paxos_scenario::scenario::Place;
 use paxos_sim::simulation::{Command, Fact, Millis, Roles, Selector};
@@ -34,7 +35,7 @@ fn command(user: &mut User, command: Command) {
     user.edit(ClusterAction::Do(command));
 }
 
-/// Lets a second of virtual time pass, which is enough for any round.
+/// Lets a second of virtual time pass, which is enough for any ballot to finish.
 fn finish(user: &mut User) {
     user.act(Action::Time(TimeAction::RunTo(Millis(user.time() + 1_000))));
 }
@@ -147,6 +148,7 @@ fn a_fault_in_the_past_can_be_compared_undone_and_redone() {
     user.act(Action::Time(TimeAction::Pause));
     assert_eq!(user.run().branches().len(), 2);
     user.act(Action::Compare(CompareAction::Automatic));
+    // `parting` is the point at which the compared runs diverge.
     assert!(
         user.page
             .side_by_side()
@@ -238,6 +240,7 @@ fn a_typed_value_is_among_the_next_actions() {
     assert_eq!(first.says.to_string(), "P will propose “tea”");
     command(&mut user, first.command);
     assert_eq!(user.run().cluster().count_under_way(), 5);
+    // No typed value is left to propose.
     assert_eq!(user.page.prepared(), []);
 }
 

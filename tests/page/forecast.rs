@@ -1,4 +1,5 @@
-//! Tests the forecast of a run: the end and the marks that the scrubber shows.
+//! Tests the forecast of a run, which the time slider shows before the run has played: when it ends, and marks at its
+//! notes, its faults and the moment a value is chosen.
 
 use paxos_playground::scenario::BUILT_IN;
 use paxos_playground::simulation::Millis;

@@ -1,4 +1,5 @@
-//! Tests lessons, quiz mode and presentation mode.
+//! Tests lessons (built-in scenarios whose notes are shown step by step), quiz mode and presentation mode. The URL
+//! parameter `predict` turns on quiz mode, and `Run::beats` lists a run's notes in the order in which they are shown.
 
 use paxos_playground::scenario::{BUILT_IN, COURSE};
 use paxos_playground::simulation::Millis;
@@ -9,6 +10,7 @@ use paxos_ui::state::{
 
 use crate::user::User;
 
+/// Returns the text of the quiz question that is waiting for an answer, if any.
 fn open_question(user: &User) -> Option<String> {
     let asked = user.page.teaching.asked.as_ref()?;
     (asked.phase == QuestionPhase::Open).then(|| asked.question.asks.clone())
@@ -160,6 +162,7 @@ fn a_lesson_always_has_a_caption_and_no_note_outlasts_a_choice() {
         user.act(Action::Lesson(LessonAction::Begin));
         let mut notes = Vec::new();
         while user.page.time.mode.is_playing() {
+            // Commentary is the automatic caption that replaces a note once the note is out of date.
             let (note, commentary) = (
                 user.page.latest_note(&user.run()),
                 user.page.commentary(&user.run()),

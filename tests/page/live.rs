@@ -1,4 +1,5 @@
-//! Tests the live Multi-Paxos cluster and chaos.
+//! Tests the live cluster, a built-in Multi-Paxos cluster whose client sends commands continuously, and chaos mode,
+//! which injects random faults.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;
@@ -106,6 +107,7 @@ fn chaos_stops_at_a_violation_and_is_refused_where_it_cannot_work() {
 
 #[test]
 fn a_log_is_compared_with_one_of_its_own_rules() {
+    // The rule that differs between the compared runs. Its `single()` is `None` for a rule of Multi-Paxos.
     let rule = |user: &User| {
         user.page
             .side_by_side()
@@ -137,6 +139,7 @@ fn a_server_that_is_added_joins_the_running_cluster() {
 #[test]
 fn without_a_window_adding_a_server_starts_a_new_run_that_keeps_playing() {
     let mut user = live();
+    // The default has no reconfiguration window, which turns membership changes off.
     user.edit(ClusterAction::SetExtensions(Default::default()));
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());
     user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
@@ -226,6 +229,7 @@ fn step_to_lost_disk(user: &mut User) {
     }
 }
 
+/// Returns the labels of the actions that the status line suggests.
 fn offers(user: &User) -> Vec<String> {
     let moves = user.page.advice().moves;
     moves.into_iter().map(|(label, _)| label).collect()

@@ -1,4 +1,5 @@
-//! The page's reducer and clock, driven natively the way a user drives the page.
+//! Tests the web page's state without a browser. The tests send its reducer the actions that a user would cause, and
+//! drive its clock with simulated time.
 
 mod actions;
 mod ballots;

@@ -1,4 +1,7 @@
-//! Tests writing notes on a run, and that links, files and embeds preserve them.
+//! Tests writing notes on a run, and that share links, files and embeds preserve them.
+//!
+//! A run's narration is its notes and title, and the events at which it is trimmed to start and end. `Run::beats` lists
+//! the notes whose events happen, in order. Commentary is the automatic caption that is shown between notes.
 
 use paxos_playground::export::{Format, export, figure};
 use paxos_playground::history::{Run, Session};
@@ -16,6 +19,7 @@ fn seek(user: &mut User, time: u64) {
     user.act(Action::Time(TimeAction::RunTo(Millis(time))));
 }
 
+/// Goes to the step at which a value is first chosen.
 fn seek_to_choice(user: &mut User) {
     seek(user, 0);
     while user.run().cluster().chosen().is_none() {
@@ -23,12 +27,14 @@ fn seek_to_choice(user: &mut User) {
     }
 }
 
+/// Adds a note with this text at the current moment.
 fn add(user: &mut User, text: &str) {
     narrate(user, NarrateAction::Add);
     let index = user.page.notes.selected.unwrap();
     narrate(user, NarrateAction::SetText(index, text.into()));
 }
 
+/// Returns the text of each note, without its heading, in the order in which they are shown.
 fn captions(run: &Run) -> Vec<String> {
     let timed_notes = run.beats().iter();
     timed_notes
@@ -179,6 +185,7 @@ fn the_notes_of_every_lesson_become_editable() {
         let steps =
             |run: &Run| Vec::from_iter(run.beats().iter().map(|timed_note| timed_note.steps));
         let mut before = (captions(&user.run()), steps(&user.run()));
+        // A lesson's closing suggestion of what to try does not become an editable note.
         if user.run().ends_with_suggestion() {
             before.0.pop();
             before.1.pop();
@@ -190,6 +197,7 @@ fn the_notes_of_every_lesson_become_editable() {
     }
 }
 
+/// Pages through the run in presentation mode, and returns the note that is shown after each key press.
 fn present(user: &mut User) -> Vec<String> {
     user.act(Action::Teach(TeachAction::SetQuiz(false)));
     user.act(Action::Teach(TeachAction::Present(true)));

@@ -1,4 +1,5 @@
-//! Tests that changing a rule or running a check keeps the user's processes and values, whenever they were added.
+//! Tests that changing a rule or running the model checker keeps the user's processes and values, whenever they were
+//! added.
 
 use paxos_playground::protocol::AnyMutation;
 use paxos_playground::question::Question;
@@ -36,6 +37,7 @@ fn break_rule(user: &mut User) {
     user.edit(ClusterAction::SetMutation(rule, true));
 }
 
+/// Things that the user may have done first.
 const BEFORE: [Step; 5] = [
     |_| {},
     User::play,
@@ -47,6 +49,7 @@ const BEFORE: [Step; 5] = [
     },
 ];
 
+/// Asserts that the model checker would get the proposer Q and both values. `case` only labels a failure.
 #[track_caller]
 fn assert_checks_both_values(user: &User, case: (usize, usize)) {
     let scenario = user.page.as_played();

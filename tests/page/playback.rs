@@ -1,4 +1,4 @@
-//! Tests playing, stepping and seeking.
+//! Tests playing, stepping and seeking. Without URL parameters, the page opens the scenario `hello`.
 
 use paxos_playground::simulation::Millis;
 use paxos_ui::state::{Action, Clock, DeliveryAction, Mode, TimeAction};
@@ -27,6 +27,7 @@ fn the_speed_in_the_url_sets_the_pace() {
         user.step();
         user.act(Action::Time(TimeAction::Play));
         user.wait(1000 / speed);
+        // At speed 1, a real second shows 40 ms of the run.
         assert_eq!(user.page.shown_instant().round(), 40.0);
     }
 }

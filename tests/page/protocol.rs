@@ -1,4 +1,5 @@
-//! Adapts the shared `user` and `flows` modules to the built-in protocols.
+//! The `protocol` module that the shared `user` and `flows` modules expect, here for the built-in protocols.
+//! `crates/ui-programs/tests/page` has its counterpart for users' programs.
 
 use std::rc::Rc;
 

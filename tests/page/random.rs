@@ -1,4 +1,4 @@
-//! Tests random action sequences, starting from every library scenario and a blank cluster, in every mode.
+//! Tests random action sequences, starting from every built-in scenario and a blank cluster, in every mode.
 //!
 //! `PAXOS_SEEDS=20000` tries more sequences. `PAXOS_SEED=7` replays one and prints its actions.
 
@@ -22,7 +22,7 @@ use crate::dice::Dice;
 use crate::seeds::{number, seeds};
 use crate::user::{FRAME, User};
 
-/// URL parameters, and the action that enters the mode.
+/// The modes, each as URL parameters and an optional action that enters it. `predict` is quiz mode.
 const MODES: [(&str, Option<Action>); 8] = [
     ("", None),
     (
@@ -36,7 +36,9 @@ const MODES: [(&str, Option<Action>); 8] = [
     ("embed&controls=full&predict", None),
     ("embed&controls=none&autoplay", None),
 ];
+/// The number of starting points: each built-in scenario, and a blank cluster.
 const STARTS: usize = BUILT_IN.len() + 1;
+/// The number of random actions in a sequence.
 const ACTIONS: usize = 40;
 /// Real milliseconds between actions. Most of these pauses end during an animation.
 const PAUSES: [u32; 6] = [0, 0, FRAME, 200, 800, 4000];
@@ -122,9 +124,11 @@ fn playback_in_manual_delivery_stops_at_the_answer_to_a_question() {
     );
 }
 
+/// Runs one random sequence, with checks after each action and at the end.
 fn explore(seed: u64) {
     let mut dice = Dice(seed);
     let mut user = start(seed as usize, &mut dice);
+    // Some sequences change the run only halfway through, or never, so that lessons and quizzes get exercised too.
     let first_edit = pick(&mut dice, [0, 0, ACTIONS / 2, ACTIONS]);
     let verbose = number("PAXOS_SEED").is_some();
     for index in 0..ACTIONS {
@@ -157,6 +161,7 @@ fn explore(seed: u64) {
     assert_can_continue(&mut user, &mut dice);
 }
 
+/// Opens the page with the scenario and mode that `case` selects, and one time in four with reduced motion.
 fn start(case: usize, dice: &mut Dice) -> User {
     let (query, enter) = MODES[case / STARTS % MODES.len()].clone();
     let motion: fn() -> bool = if dice.below(4) == 0 {
@@ -181,7 +186,7 @@ fn start(case: usize, dice: &mut Dice) -> User {
 
 /// Returns whether Undo covers this action. It does not cover navigation.
 fn is_edit(action: &Action) -> bool {
-    // Like Play, the chaos switch only starts playback. Each fault is undone separately.
+    // Like Play, the chaos switch only starts playback. The faults that it then injects are undone one by one.
     !matches!(action, Action::Cluster(ClusterAction::SetChaos(_)))
         && matches!(
             action,
@@ -191,7 +196,8 @@ fn is_edit(action: &Action) -> bool {
 
 /// Returns the cluster's configuration, state, past and script, as text.
 fn snapshot(user: &mut User) -> String {
-    // Any action first brings the run up to the animated instant; this one does nothing else.
+    // Any action first brings the run up to the instant that the animation shows. Dismissing a notice that does not
+    // exist has no other effect.
     user.act(Action::Notice(NoticeAction::Dismiss(u32::MAX)));
     let run = user.run();
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
@@ -212,6 +218,7 @@ fn snapshot(user: &mut User) -> String {
     )
 }
 
+/// Performs the action, and asserts that Undo and Redo restore the states before and after it, if they differ.
 fn assert_undoable(user: &mut User, action: Action) {
     let is_layout = matches!(
         action,
@@ -229,7 +236,8 @@ fn assert_undoable(user: &mut User, action: Action) {
     let after = snapshot(user);
     if after != before {
         user.undo();
-        // An experiment may let time pass until there is a leader, and Undo takes back only commands.
+        // An experiment (a button that stages a fault) may let time pass until there is a leader, and Undo takes back
+        // only commands.
         if matches!(action, Action::Cluster(ClusterAction::Experiment(_))) {
             assert_eq!(user.run().commands_done(), commands, "undo of {action:?}");
         } else {
@@ -259,7 +267,8 @@ fn assert_clock_advances(user: &mut User) {
     });
 }
 
-/// Asserts that the scenario to check is valid. The model checker's panel reads it on every rendering.
+/// Asserts that the scenario which the page would give to the model checker is valid. The checker's panel reads it on
+/// every rendering.
 fn assert_checkable(user: &User) {
     let scenario = user.page.as_played();
     for (_, command) in &scenario.script {

@@ -10,6 +10,8 @@ use paxos_ui::state::{
 
 use crate::user::User;
 
+/// Simulates a reload, in which the page starts from its saved session and the browser's history entry. `wanted` holds
+/// the URL's parameters, which must no longer describe what is shown.
 fn reload(user: &mut User, wanted: &Wanted) {
     assert!(
         user.page

@@ -1,4 +1,5 @@
-//! Tests that one click leads from any experiment back to the original lesson.
+//! Tests that one click (Resume) leads from any experiment back to the original lesson. An experiment is a lesson that
+//! the user has changed, for example by crashing a process.
 
 use paxos_playground::scenario::{COURSE, built_in};
 use paxos_playground::simulation::Millis;
@@ -12,6 +13,7 @@ use crate::dice::Dice;
 use crate::seeds::seeds;
 use crate::user::User;
 
+/// Opens a lesson at the note with the index `step`.
 fn at_step(id: &'static str, step: usize) -> User {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::BuiltIn(id)));
@@ -49,6 +51,7 @@ fn one_click_resumes_every_step_of_every_lesson() {
             if seed % 2 == 1 {
                 user.act(Action::Screen(ScreenAction::Enter(Screen::Build)));
             }
+            // Start the experiment with an action that changes the cluster, and not just its layout or playback.
             while !user.page.is_experiment() {
                 let action = experiment(&mut dice, &user);
                 if matches!(
@@ -76,6 +79,7 @@ fn one_click_resumes_every_step_of_every_lesson() {
             user.act(Action::Lesson(LessonAction::Resume));
             assert!(!user.page.is_experiment(), "{context}");
             assert_eq!(user.run().scenario().setup, original.setup, "{context}");
+            // If nothing followed the first change, Resume returns to exactly the step that was left.
             if seed % 4 == 0 {
                 assert_eq!(
                     (user.note(), user.events()),

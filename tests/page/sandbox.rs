@@ -1,4 +1,5 @@
-//! Tests building a cluster and proposing values.
+//! Tests building a cluster and proposing values. Without URL parameters, the page opens the scenario `hello`, which
+//! has the proposer P, the acceptors A to C and the learner L.
 
 use paxos_playground::history::Run;
 use paxos_playground::scenario::BUILT_IN;
@@ -46,7 +47,7 @@ fn a_link_records_which_script_entry_was_removed() {
     user.step();
     let entry = user.run().cluster().planned().last().unwrap().1;
     user.edit(ClusterAction::Do(Command::Cancel { entry }));
-    // A link from an earlier version (commit 3deb79d), after the same two actions.
+    // A share link that an earlier version (commit 3deb79d) made after the same two actions.
     let released = "2Agxsb2ctZWxlY3Rpb24AAAAAAAMHDw8BAUEAvgUAADIyAAAgAKwCAGQCB3NldCB4IDEHYWRkIHggMQUAAAAAyAYBAADQCgABAawCAgCcBAEBAAEAAAAAAAEBAAAQAQcCAAMAAwAAAAAAso8";
     assert_eq!(user.run().to_link(), released);
     let shared = Run::from_link(released).unwrap();

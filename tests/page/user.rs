@@ -22,7 +22,7 @@ pub const FRAME: u32 = 20;
 
 pub struct User {
     pub page: Rc<Page>,
-    /// Real milliseconds since the timer started or last fired.
+    /// Real milliseconds since the page's timer started or last fired.
     timer: u32,
 }
 
@@ -32,6 +32,7 @@ impl User {
         Self::open_with(query, || false)
     }
 
+    /// Like [`User::open`], but `reduced_motion` says whether the user prefers reduced motion.
     pub fn open_with(query: &str, reduced_motion: fn() -> bool) -> Self {
         let pairs = query
             .split('&')
@@ -46,6 +47,7 @@ impl User {
         Self { page, timer: 0 }
     }
 
+    /// Sends an action to the reducer. The timer restarts if the kind of clock or the shown note changes.
     pub fn act(&mut self, action: Action) {
         let before = (self.page.clock(), self.page.notes.shown);
         self.page = protocol::reduce(self.page.clone(), action);
@@ -73,7 +75,7 @@ impl User {
         }
     }
 
-    /// Waits for at most ten simulated minutes.
+    /// Lets real time pass until `holds` is true, and panics after ten simulated minutes.
     #[track_caller]
     pub fn wait_until(&mut self, what: &str, holds: impl Fn(&Self) -> bool) {
         for _ in 0..600_000 / FRAME {
@@ -85,6 +87,7 @@ impl User {
         panic!("timed out waiting until {what}");
     }
 
+    /// Waits until playback pauses.
     #[track_caller]
     pub fn settle(&mut self) {
         self.wait_until("playback stops", |user| user.page.time.mode == Mode::Paused);
@@ -149,7 +152,7 @@ impl User {
         self.act(Action::History(HistoryAction::ShowRun(id)));
     }
 
-    /// Accepts the notice that offers to replay the previous run.
+    /// Accepts the notice that offers to replay the previous run's commands on the edited cluster.
     pub fn replay(&mut self) {
         let offered = self
             .page
@@ -181,11 +184,12 @@ impl User {
             .expect("the process exists")
     }
 
+    /// Returns the virtual time that is shown, in milliseconds.
     pub fn time(&self) -> u64 {
         self.page.shown_instant() as u64
     }
 
-    /// Returns the names of the processes on the stage, sorted.
+    /// Returns the names of the cluster's current processes, sorted.
     pub fn processes(&self) -> Vec<String> {
         let run = self.run();
         let name = |(id, _)| run.scenario().setup.spec(id).shown();
@@ -204,6 +208,7 @@ impl User {
             .collect()
     }
 
+    /// Returns whether a row of the event list contains `words`.
     pub fn sees(&self, words: &str) -> bool {
         self.events().iter().any(|row| row.contains(words))
     }
@@ -224,6 +229,7 @@ impl User {
         self.page.decided()[1].clone()
     }
 
+    /// Returns the index of the note that is shown, if any.
     pub fn note(&self) -> Option<usize> {
         self.page.shown_note(&self.run())
     }

@@ -47,6 +47,7 @@ impl Shadow {
         Ok(())
     }
 
+    /// Checks the first of `events`. The mapping may look ahead at the others.
     fn fact(&mut self, cluster: &Cluster, events: &[Event]) -> Result<(), String> {
         let fact = &events[0].fact;
         if let Fact::Delivered(envelope) | Fact::Duplicated { envelope, .. } = fact {
@@ -94,6 +95,7 @@ impl Shadow {
         }
     }
 
+    /// Moves to the state `after`, or fails if the specification has no such step.
     fn step(&mut self, after: State) -> Result<(), String> {
         let step = self.paxos.is_step(&self.state, &after);
         let step = step.ok_or("is not a step of the specification")?;
@@ -107,7 +109,7 @@ impl Shadow {
     }
 }
 
-/// Returns whether the specification must allow this fact as a step even if it changes no variable.
+/// Returns whether this fact must be checked as a step of the specification even if it changes no variable.
 fn is_a_step(fact: &Fact) -> bool {
     let acceptor = |step: &AcceptorStep| {
         matches!(

@@ -3,7 +3,8 @@
 //!
 //! Random runs with every fault are mapped, event by event, to `maxBal`, `maxVBal`, `maxVal` and `msgs` (see
 //! `mapping`), and each step is checked against the specification's `Next` (see `spec`). A value that a process
-//! believes to be chosen must be chosen in the specification.
+//! believes to be chosen must be chosen in the specification. With `forgets`, the specification also has a `Forget`
+//! step, in which an acceptor loses stored state.
 //!
 //! `PAXOS_SEEDS=100000` tries more runs, and `PAXOS_SEED=17` just one. A failure is printed with its seed.
 
@@ -38,7 +39,8 @@ impl Session {
         }
     }
 
-    /// Does the same as `Nemesis::inject`, but checks each step. With `loses`, crashes may lose stored state.
+    /// Does the same as `Nemesis::inject`, but checks each step: runs for up to `longest` milliseconds, and applies a
+    /// random command. With `loses_state`, crashes may lose stored state.
     fn inject(&mut self, nemesis: &mut Nemesis, longest: u32, loses: bool) -> Result<(), String> {
         let pause = Millis(u64::from(nemesis.between(0, longest)));
         let until = self.cluster.now().after(pause);
@@ -59,6 +61,7 @@ impl Session {
         self.apply(&mut events)
     }
 
+    /// Counts the faults among `events`, checks the events against the specification, and clears the list.
     fn apply(&mut self, events: &mut Vec<Event>) -> Result<(), String> {
         for event in events.iter() {
             if let Some(fault) = fault(&event.fact) {
@@ -104,7 +107,8 @@ fn fault(fact: &Fact) -> Option<&'static str> {
     })
 }
 
-/// Runs the same schedule as `Trial::of_fragile`, checking each step.
+/// Runs the same schedule as `Trial::of_fragile`, on a cluster that is set up to expose broken rules quickly, and
+/// checks each step.
 fn of_fragile(seed: u64, mutations: Mutations, forgets: bool) -> Result<Session, String> {
     let mut session = Session::new(&fragile(seed, mutations), forgets);
     session.run(!seed, 40, 150, false).map(|()| session)
@@ -143,7 +147,7 @@ fn every_step_of_a_fragile_cluster_refines_the_specification() {
     }
 }
 
-/// Safety needs quorums to intersect, but the specification's steps do not.
+/// Safety needs quorums to intersect, but the definition of the specification's steps does not.
 #[test]
 fn non_intersecting_quorums_still_refine_the_specification() {
     for seed in seeds(300) {

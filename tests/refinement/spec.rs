@@ -1,5 +1,8 @@
 //! Lamport's TLA+ specification of Paxos as a predicate: decides whether a change from one state to another is a step
 //! that the specification allows.
+//!
+//! Its messages 1a, 1b, 2a and 2b are `Prepare`, `Promise`, `Accept` and `Accepted`. `maxBal` is an acceptor's promise,
+//! and `msgs` is the set of all messages ever sent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -94,6 +97,7 @@ impl Paxos {
         })
     }
 
+    /// Returns whether `val` is the value of the highest reported vote, or may be proposed if no vote is reported.
     fn allows(&self, reported: &[Option<Vote>], val: Value) -> bool {
         let votes: Vec<Vote> = reported.iter().flatten().copied().collect();
         let highest = votes.iter().map(|vote| vote.0).max();
@@ -141,6 +145,7 @@ fn phase2b(before: &State, after: &State, a: ProcessId, bal: Ballot, val: Value)
 fn forget(before: &State, after: &State) -> bool {
     before.acceptors.iter().any(|(&a, was)| {
         let fallen = |vote: Option<Vote>| vote.map(|(ballot, _)| ballot);
+        // The `(maxBal, vote)` that remains after losing the vote, the promise, or both.
         let lost = [
             (was.max_bal, None),
             (fallen(was.vote), was.vote),

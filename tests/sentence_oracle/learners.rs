@@ -1,4 +1,5 @@
-//! The oracle's model of a learner: computes the sentence for each vote that a learner receives.
+//! The learner in the oracle that predicts event sentences: computes the sentence for each vote that a learner
+//! receives. A sentence's kind is a label that shows which cases the tests have covered.
 
 use paxos_playground::base::{Ballot, ProcessId, Value, Vote};
 use paxos_playground::protocol::single::{Invariant, Mutation};
@@ -14,7 +15,8 @@ pub struct Heard {
 }
 
 impl Heard {
-    /// Returns each acceptor's first vote that counts together with `vote`. With `adds`, votes of any ballot count.
+    /// Returns the voter and ballot of each acceptor's first vote that counts toward the same quorum as `vote`. With
+    /// `adds_ballots`, votes for the same value in any ballot count.
     fn counted_with(&self, vote: Vote, adds: bool) -> Vec<(ProcessId, Ballot)> {
         let counts_with =
             |other: &Vote| other.value == vote.value && (adds || other.ballot == vote.ballot);
@@ -29,7 +31,8 @@ impl Heard {
 }
 
 impl Record {
-    /// Records a vote that reaches a learner, and returns the kind and text of the expected sentence.
+    /// Records a vote that reaches a learner, and returns the kind and text of the expected sentence. `next` is the
+    /// following event's fact.
     pub fn learner(
         &mut self,
         process: ProcessId,

@@ -2,8 +2,8 @@
 //! and quorums of every size.
 //!
 //! An oracle ([`record`]) reimplements Paxos from the papers, follows the delivered messages, and computes the sentence
-//! that each event must have. It also evaluates some invariants itself, and compares the results with the monitor's.
-//! `PAXOS_SEEDS=100000` tries more schedules, and `PAXOS_SEED=17` just one.
+//! that each event must have. It also evaluates some invariants itself, and compares the results with the violations
+//! that the simulator reports. `PAXOS_SEEDS=100000` tries more schedules, and `PAXOS_SEED=17` just one.
 
 mod learners;
 mod obstacles;
@@ -98,7 +98,7 @@ fn forget(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
     }
 }
 
-/// The number of schedules per broken rule.
+/// The number of schedules for each changed rule.
 const SEEDS_PER_RULE: u64 = 300;
 
 #[test]
@@ -123,6 +123,7 @@ fn sentences_match_the_oracle_with_any_two_rules_changed() {
     for (first, one) in (0..).zip(Mutation::ALL) {
         for (second, two) in (0..first).zip(Mutation::ALL) {
             for seed in seeds(6) {
+                // Spread the pairs of rules over different ranges of seeds.
                 let seed = (100 + 20 * first + second) * 1_000_000 + seed;
                 compare_sentences(seed, Mutations::of([one, two]), &mut seen);
             }

@@ -1,5 +1,5 @@
-//! Checks `Cluster::obstacle`, which says that no value can be chosen. Whenever it does, the test heals the network and
-//! lets the run continue without restarts, and still no ballot may succeed.
+//! Checks `Cluster::obstacle`, which reports why the processes that are up cannot choose a value. Whenever there is an
+//! obstacle, the test heals the network and lets the run continue without restarts, and still no ballot may succeed.
 
 use paxos_playground::protocol::single::{Mutation, Mutations};
 use paxos_playground::simulation::{Cluster, Command, Event, Fact, Selector};

@@ -1,4 +1,6 @@
-//! The oracle's model of a proposer: tracks its current ballot, and computes the sentence for each of its steps.
+//! The proposer in the oracle that predicts event sentences: tracks its current ballot, and computes the sentence for
+//! each of its steps. A sentence's kind is a label that shows which cases the tests have covered, and `next` is always
+//! the following event's fact.
 
 use paxos_playground::base::{Ballot, ProcessId, Value, Vote};
 use paxos_playground::protocol::single::{Invariant, Message, Mutation, Mutations, ProposerStep};
@@ -12,7 +14,8 @@ type Expected = Option<(&'static str, String)>;
 /// A proposer's state in its current ballot, reconstructed from the messages that it sent and received.
 #[derive(Clone, Debug)]
 pub struct Attempt {
-    /// The process id in this proposer's ballots. With shared ballots, it is the first proposer's.
+    /// The process id that this proposer puts in its ballots. If the rule `SharedBallots` is on, that is the first
+    /// proposer's id.
     pub ballot_owner: ProcessId,
     /// The highest round that the proposer remembers using.
     pub last_round: u32,
@@ -20,9 +23,12 @@ pub struct Attempt {
     own_value: Option<Value>,
     /// The recipients of this ballot's `Prepare`.
     prepared: Vec<ProcessId>,
+    /// The promises counted so far: the acceptor, the ballot that it promised, and the vote that it reported.
     promises: Vec<(ProcessId, Ballot, Option<Vote>)>,
+    /// The value sent in `Accept`, or `None` during phase 1.
     pub value: Option<Value>,
     votes: Vec<ProcessId>,
+    /// Whether the proposer has a quorum of votes.
     done: bool,
     refusals: Vec<ProcessId>,
 }
@@ -54,6 +60,7 @@ impl Attempt {
         self.ballot.filter(|_| !self.done)
     }
 
+    /// Records the recipient if the message is a `Prepare` of the current ballot.
     pub fn sends(&mut self, envelope: &Envelope) {
         if let Some(&Message::Prepare { ballot }) = envelope.message.single()
             && Some(ballot) == self.ballot
@@ -86,8 +93,8 @@ impl Attempt {
         (highest, taken)
     }
 
-    /// Returns the acceptors that have promised, and a clause on why they are not a true quorum for the ballot `of`,
-    /// which is empty if they are.
+    /// Returns the acceptors that have promised, and a clause on why they are not a true quorum for `ballot`. The
+    /// clause is empty if they are.
     fn quorum(&self, of: Ballot, need: usize, names: &Names) -> (Vec<ProcessId>, String) {
         let mut who: Vec<ProcessId> = self.promises.iter().map(|(who, ..)| *who).collect();
         who.sort();
@@ -120,6 +127,8 @@ impl Attempt {
 }
 
 impl Record {
+    /// Records a proposer's step and returns its expected sentence. `arrived` is the last delivered message, with its
+    /// sender.
     pub fn proposer(
         &mut self,
         process: ProcessId,
@@ -144,6 +153,7 @@ impl Record {
             _ => ("nack-ignored", "ignores a Nack for"),
         };
         let ignored = |why: &str| Some((kind.0, format!("{me} {} {ballot}: {why}", kind.1)));
+        // With `StalePromise`, a promise for one of the proposer's own earlier ballots is counted too.
         let stale = |current: Ballot| {
             matches!(message, Message::Promise { .. })
                 && self.mutations.has(Mutation::StalePromise)
@@ -329,6 +339,7 @@ impl Record {
             }
             Some(_) => (attempt.votes.clone(), self.acceptors.clone(), self.phase2),
         };
+        // The acceptors that can still be part of a quorum: those already counted, and those that have not refused.
         let others = prepared
             .iter()
             .filter(|who| counted.contains(who) || !attempt.refusals.contains(who));

@@ -1,5 +1,6 @@
-//! The oracle: reconstructs every promise and vote of a run from its messages, and computes the sentence that each
-//! event must have. This file covers acceptors, chosen values, crashes and timeouts.
+//! The oracle that predicts event sentences: reconstructs every promise and vote of a run from its messages, and
+//! computes the sentence that each event must have. This file covers acceptors, chosen values, crashes and timeouts. A
+//! `Mutation` breaks a rule of Paxos or replaces it with a safe variant.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,7 @@ use paxos_playground::simulation::{Envelope, Event, Fact, Millis, Names, Prepare
 use super::learners::Heard;
 use super::proposers::Attempt;
 
-/// The kinds of sentences that are compared.
+/// The kinds of sentences that are compared. The tests require each kind to occur.
 pub const KINDS: &[&str] = &[
     "promised",
     "already",
@@ -77,10 +78,13 @@ pub struct Record {
     /// The ballot and value of every `Accept` sent.
     pub sent: Vec<Vote>,
     pub proposed_values: BTreeSet<Value>,
+    /// The state of each proposer.
     pub attempts: BTreeMap<ProcessId, Attempt>,
+    /// The state of each learner.
     pub heard: BTreeMap<ProcessId, Heard>,
     /// The message delivered last, which the next step handles.
     arrived: Option<Envelope>,
+    /// The time at which each proposer that is backing off will retry.
     retries: BTreeMap<ProcessId, Millis>,
     /// The names of the invariants that have failed.
     pub failed: BTreeSet<&'static str>,
@@ -405,6 +409,7 @@ impl Record {
         self.cast.iter().filter(of).map(|&(.., who)| who).collect()
     }
 
+    /// Records that a vote is chosen, and returns the kind and text of the expected sentence.
     fn choice(&mut self, vote: Vote, names: &Names) -> (&'static str, String) {
         let others = self.chosen.iter().find(|old| old.value != vote.value);
         let again = self.chosen.iter().any(|old| old.value == vote.value);
@@ -431,6 +436,7 @@ impl Record {
         )
     }
 
+    /// Records a crash and returns its sentence. `promise` and `vote` say which stored state is lost.
     fn crash(&mut self, who: ProcessId, promise: bool, vote: bool, names: &Names) -> String {
         let forgets = self.mutations.has(Mutation::ForgetfulProposer);
         let proposes = self.attempts.contains_key(&who);

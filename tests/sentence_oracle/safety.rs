@@ -1,4 +1,5 @@
-//! The oracle's own evaluation of invariants, which is compared with the violations that the simulator reports.
+//! The invariants as evaluated by the oracle that predicts event sentences. Its results are compared with the
+//! violations that the simulator reports.
 
 use paxos_playground::base::{Ballot, ProcessId, Round, Value, Vote};
 use paxos_playground::protocol::single::Invariant;
@@ -17,7 +18,9 @@ impl Record {
         assert_eq!(new, said, "{invariant:?}, and then {next:?}");
     }
 
-    /// Evaluates `AcceptIsSafe` literally, by enumerating every possible lower ballot.
+    /// Evaluates `AcceptIsSafe` literally, by enumerating every possible lower ballot. An `Accept` is safe if no lower
+    /// ballot can still choose another value, and if its own ballot cannot choose a value that a higher `Accept`
+    /// contradicts.
     pub fn is_safe(&self, accept: Vote) -> bool {
         let Vote { ballot, value } = accept;
         let other = |other: &Value| *other != value;
@@ -47,8 +50,8 @@ impl Record {
         all.filter(|lower| *lower < ballot).collect()
     }
 
-    /// Returns whether an `Accept` may still be sent in `ballot`: its proposer is in its phase 1, or has not reached
-    /// its round.
+    /// Returns whether an `Accept` may still be sent in `ballot`: the proposer is in phase 1 of that ballot, or has not
+    /// reached its round yet.
     fn is_undecided(&self, ballot: Ballot) -> bool {
         self.attempts.values().any(|its| {
             let preparing = its.ballot == Some(ballot) && its.value.is_none();

@@ -1,4 +1,5 @@
-//! Pins the wording of the sentences for faults, retries, broken rules and refused commands.
+//! Pins the wording of the sentences for faults, retries, broken rules and refused commands. `n(2)` is the ballot 2.P,
+//! and `by_hand` means that the user caused an event.
 
 use paxos_playground::protocol::single::{
     Acceptor, AcceptorStep, Amnesia, Invariant, Kind, Message, ProposerStep, Report, ValueSource,

@@ -1,5 +1,5 @@
-//! Pins the exact wording of the sentences that describe events, in tables of facts and their sentences. This file
-//! covers messages, chosen values and commands.
+//! Pins the exact wording of the sentences that describe events, in tables of facts (what an event records) and their
+//! sentences. This file covers messages, chosen values and commands.
 
 mod faults;
 mod steps;
@@ -23,6 +23,7 @@ const HELLO: Value = Value(0);
 const WORLD: Value = Value(1);
 const LONG: Value = Value(2);
 
+/// Returns P's ballot in this round.
 fn n(round: u32) -> Ballot {
     Ballot {
         round: Round(round),

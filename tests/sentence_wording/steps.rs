@@ -1,4 +1,4 @@
-//! Pins the wording of the sentences for the steps of proposers, acceptors and learners.
+//! Pins the wording of the sentences for the steps of proposers, acceptors and learners. `n(2)` is the ballot 2.P.
 
 use paxos_playground::base::ProcessSet;
 use paxos_playground::protocol::single::{

@@ -1,4 +1,7 @@
 //! Checks that this project's checker and `stateright` count the same states, transitions and depth.
+//!
+//! Our checker has two encodings of a state: a compact one that suffices for agreement, and a full one for the other
+//! invariants. The arguments of `Question::new` are the numbers of acceptors, values and ballots.
 
 use paxos_playground::checker::Verdict;
 use paxos_playground::protocol::single::Invariant;

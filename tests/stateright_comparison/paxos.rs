@@ -1,5 +1,7 @@
 //! Lamport's Paxos as a `stateright` model. It shares no code with this project's checker and uses plain sets instead
 //! of bit fields, so it is slow but can be read side by side with his TLA+ module.
+//!
+//! The messages 1a, 1b, 2a and 2b are `Prepare`, `Promise`, `Accept` and `Accepted`. `maxBal` is an acceptor's promise.
 
 use std::collections::BTreeSet;
 
@@ -48,8 +50,9 @@ pub struct Paxos {
     pub acceptors: usize,
     pub values: Value,
     pub ballots: Ballot,
-    /// The quorums of phase 1 and, below, of phase 2.
+    /// The quorums of phase 1.
     pub quorums1: Vec<Vec<Acceptor>>,
+    /// The quorums of phase 2.
     pub quorums2: Vec<Vec<Acceptor>>,
     /// The value that each ballot proposes if no vote is reported. `None` allows any value.
     pub own_values: Option<Vec<Value>>,
@@ -156,6 +159,8 @@ impl Paxos {
         })
     }
 
+    /// An acceptor loses its promise, its vote or both, if the matching rule is broken. A lost promise falls back to
+    /// the vote's ballot.
     fn forget(&self, state: &State, a: Acceptor, promise: bool, vote: bool) -> Option<State> {
         let rule = match (promise, vote) {
             (true, true) => "amnesia",

@@ -14,10 +14,12 @@ pub fn uses() -> BTreeMap<String, BTreeSet<String>> {
         read(&layer.unwrap().path(), Path::new("src"), &mut modules);
     }
     read(Path::new("."), Path::new("src"), &mut modules);
-    // Each crate imports lower layers under their own names, so one root stands for all crates.
+    // A crate's root imports the modules of lower crates under their own names. Dropping those imports lets all crates
+    // be treated as one module tree.
     modules.get_mut(&Vec::new()).unwrap().imports.clear();
     let mut uses = BTreeMap::<String, BTreeSet<String>>::new();
-    // The page is compiled twice, and `app::specific` names a different module in each build.
+    // The page is compiled twice, and `app::specific` names a different module in each build, so collect the imports of
+    // both.
     for build in ["built_in", "program"] {
         let app = modules.get_mut(&vec!["app".to_owned()]).unwrap();
         app.imports
@@ -52,11 +54,12 @@ struct Module {
     imports: BTreeMap<String, (Vec<String>, bool)>,
 }
 
+/// Adds the modules in a folder of a package, recursively.
 fn read(package: &Path, folder: &Path, modules: &mut Modules) {
     for entry in fs::read_dir(package.join(folder)).unwrap() {
         let path = folder.join(entry.unwrap().file_name());
         let stem = path.file_stem().unwrap().to_str().unwrap();
-        // Deprecated names belong to no layer.
+        // Skip unit tests, and `compat`, whose deprecated names belong to no layer.
         if stem == "tests" || stem == "compat" {
             continue;
         }
@@ -77,6 +80,7 @@ fn read(package: &Path, folder: &Path, modules: &mut Modules) {
     }
 }
 
+/// Reads a file, and separates its imports from its other code.
 fn module(package: &Path, path: &Path) -> Module {
     let text = fs::read_to_string(package.join(path)).unwrap();
     let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
@@ -104,7 +108,8 @@ fn module(package: &Path, path: &Path) -> Module {
     module
 }
 
-/// Adds the names that one `use` tree imports: `a::{b, c::d as e}` imports `b` and `e`.
+/// Adds the names that one `use` tree imports: `a::{b, c::d as e}` imports `b` and `e`. `before` is the path that leads
+/// to the tree.
 fn import(
     before: &[String],
     tree: &str,
@@ -128,6 +133,7 @@ fn import(
         };
         imports.insert(name.to_owned(), (path.clone(), public));
     }
+    // Split the contents of the braces at the top-level commas, and recurse into each part.
     let (mut depth, mut start) = (0, 0);
     for (at, sign) in inner.char_indices() {
         let ends = depth == 0 && (sign == ',' || sign == '}');
@@ -160,6 +166,7 @@ fn inline_paths(code: &str) -> impl Iterator<Item = Vec<String>> {
 /// Resolves `path` from within `module` to the file that defines it, or `None` if it is external.
 fn defined_in<'a>(modules: &'a Modules, module: &[String], path: &[String]) -> Option<&'a str> {
     let (first, mut rest) = path.split_first()?;
+    // Find the module at which the path starts. A first name that is not a child module must have been imported.
     let mut at = match first.as_str() {
         "crate" if module.first().is_some_and(|first| first == "bin") => module[..2].to_vec(),
         "crate" | "paxos_playground" => Vec::new(),
@@ -176,6 +183,7 @@ fn defined_in<'a>(modules: &'a Modules, module: &[String], path: &[String]) -> O
             child
         }
     };
+    // Descend as long as the path names modules.
     while let Some((name, more)) = rest.split_first() {
         if name == "super" {
             at.pop();
@@ -189,6 +197,7 @@ fn defined_in<'a>(modules: &'a Modules, module: &[String], path: &[String]) -> O
         rest = more;
     }
     let found = modules.get(&at)?;
+    // If that module only imports the item, follow the import.
     match rest.first().and_then(|name| found.imports.get(name)) {
         Some((path, _)) if at != module => defined_in(modules, &at, &[path, &rest[1..]].concat()),
         _ => Some(&found.file),

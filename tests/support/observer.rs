@@ -15,14 +15,18 @@ pub struct Observer {
     phase1: usize,
     phase2: usize,
     now: Millis,
+    /// The time at which each message in flight is due.
     in_flight: BTreeMap<MessageId, Millis>,
+    /// The value that each ballot's proposer wanted to propose.
     own_values: BTreeMap<Ballot, Value>,
+    /// The vote that each acceptor reported in its promise for each ballot.
     reports: BTreeMap<(Ballot, ProcessId), Option<Vote>>,
     proposals: BTreeMap<Ballot, Value>,
     votes: BTreeMap<(Ballot, Value), BTreeSet<ProcessId>>,
     chosen: BTreeMap<Ballot, Value>,
     /// A vote that has just reached a quorum. The next event must report it as chosen.
     unreported: Option<Vote>,
+    /// Each acceptor's promise and vote when it was last checked.
     promises: BTreeMap<ProcessId, (Option<Ballot>, Option<Vote>)>,
 }
 
@@ -95,7 +99,8 @@ impl Observer {
                 })?;
                 self.check_voters(voted_by, *vote)?;
             }
-            // These schedules have no other faults than crashes. The caller compares the monitor's findings at the end.
+            // The other events need no check: the schedules that use this observer have no faults but crashes, and
+            // their runner checks the monitor's findings at the end.
             _ => {}
         }
         Ok(())
@@ -168,8 +173,8 @@ impl Observer {
         }
     }
 
-    /// Checks P2c of Lamport's paper: a proposal has the value of the highest vote that a quorum reports, or else the
-    /// proposer's own.
+    /// Checks P2c of Lamport's *Paxos Made Simple*: a proposal has the value of the highest vote that a quorum reports,
+    /// or else the proposer's own.
     fn check_p2c(&self, ballot: Ballot, value: Value, promised_by: &ProcessSet) -> Verdict {
         fail_if(usize::from(promised_by.len()) < self.phase1, || {
             format!("{promised_by:?} are no quorum to promise {ballot:?}")
@@ -220,6 +225,8 @@ impl Observer {
         }
     }
 
+    /// Records a chosen vote. Checks that no other value is chosen, that some proposer wanted this value, and that
+    /// every higher proposal has it.
     fn choose(&mut self, vote: Vote) -> Verdict {
         let other = self.chosen.iter().find(|&(_, &value)| value != vote.value);
         fail_if(other.is_some(), || {
@@ -240,7 +247,7 @@ impl Observer {
         })
     }
 
-    /// Checks P2b of Lamport's paper: every proposal above a chosen ballot has the chosen value.
+    /// Checks P2b of *Paxos Made Simple*: every proposal above a chosen ballot has the chosen value.
     fn check_p2b(&self, ballot: Ballot, value: Value) -> Verdict {
         let mut lower = self.chosen.range(..ballot);
         let broken = lower.find(|&(_, &chosen)| chosen != value);

@@ -102,7 +102,8 @@ impl Play {
                 text += "\n";
             }
             text += &entry.text;
-            // The commands were scheduled before any message was sent, so each runs first at its time.
+            // The commands were scheduled before any message was sent, so each command runs before the other events of
+            // its millisecond.
             text += &step(&self.setup, &mut cluster);
             let next = self.entries.get(index + 1).map(|entry| entry.at);
             while cluster
@@ -122,6 +123,7 @@ impl Play {
     }
 }
 
+/// Executes one step and returns the transcript of its events.
 fn step(setup: &Setup, cluster: &mut Cluster) -> String {
     let mut events = Vec::new();
     cluster.step(&mut events);

@@ -24,9 +24,9 @@ pub fn digest() -> u64 {
     for seed in 0..100 {
         let run = Schedule::random(seed).run();
         let events = run.unwrap_or_else(|why| panic!("seed {seed}: {why}"));
-        // Omit the field that only Multi-Paxos uses.
+        // Omit the field that only Multi-Paxos uses, so that the text is as it was when `DIGEST` was recorded.
         for byte in format!("{events:?}").replace("slot: None, ", "").bytes() {
-            // FNV-1a.
+            // The 64-bit FNV-1a hash.
             hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
         }
     }
@@ -177,7 +177,8 @@ fn random_setup(dice: &mut Dice) -> Setup {
     setup
 }
 
-/// Adds a role either to an existing process that lacks it, or as a new process.
+/// Adds a role either to an existing process that lacks it, or as a new process with the roles `alone`. `role` selects
+/// the role's flag.
 fn add_role(
     dice: &mut Dice,
     machines: &mut Vec<Roles>,

@@ -1,5 +1,5 @@
-//! Trials: runs of a cluster under random commands from a `Nemesis`. A trial records its commands, so that a failure
-//! can be printed as a scenario file.
+//! Trials: runs of a cluster under random commands from a `Nemesis`, the seeded fault injector. A trial records its
+//! commands, so that a failure can be printed as a scenario file.
 
 use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
 use paxos_playground::scenario::{Expected, Scenario};
@@ -10,8 +10,8 @@ use paxos_playground::simulation::{
 use super::nemesis::Nemesis;
 use super::shrink::shrink;
 
-/// Returns whether random schedules expose this broken rule. `ForgetfulProposer` needs a crash between its votes and
-/// another proposal, which only the model checker finds reliably.
+/// Returns whether random schedules expose this broken rule. `ForgetfulProposer` needs the proposer to crash after its
+/// `Accept` has won votes and then to propose again, which only the model checker finds reliably.
 pub fn is_found_by_random_runs(mutation: &Mutation) -> bool {
     *mutation != Mutation::ForgetfulProposer
 }
@@ -46,6 +46,7 @@ impl Trial {
     /// has the same value.
     pub fn of_fragile(seed: u64, mutations: Mutations) -> Self {
         let mut trial = Self::new(fragile(seed, mutations));
+        // Inverting the seed keeps the commands independent of the network's delays, which use the seed itself.
         trial.run(&mut Nemesis::new(!seed), 40, 150);
         trial
     }

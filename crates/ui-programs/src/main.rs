@@ -1,5 +1,5 @@
-//! The executable of the page for users' programs. Its worker loads the same module for searches, so a visitor
-//! downloads only one.
+//! The executable of the page on which users write and run their own algorithms in JavaScript. The page's web worker
+//! loads the same WebAssembly module to search for violations, so a visitor downloads only one module.
 
 #[cfg(target_arch = "wasm32")]
 #[path = "../../../src/api/program/searches.rs"]

@@ -1,4 +1,6 @@
-//! Tests the notes that explain a program's counterexample, and that links and figures preserve them.
+//! Tests the notes that explain a program's counterexample, and that share links and exported figures preserve them.
+//!
+//! A program is a user's algorithm in JavaScript. A card is the box that shows one process and its variables.
 
 use paxos_sim::simulation::Roles;
 use paxos_ui::Active;
@@ -19,6 +21,7 @@ fn suggested_bug() -> User {
     user
 }
 
+/// Returns the first note that starts with `heading`, and panics if there is none.
 #[track_caller]
 fn caption(user: &User, heading: &str) -> String {
     let found = user
@@ -62,6 +65,7 @@ fn compare_shows_the_code_that_passed_beside_the_edit() {
     let mut user = suggested_bug();
     user.act(Action::Compare(CompareAction::AnyRule));
     let comparison = user.page.side_by_side().unwrap().comparison.clone();
+    // By the end of both runs, only the edited code has violated an invariant.
     assert_eq!(
         comparison
             .sides
@@ -69,6 +73,7 @@ fn compare_shows_the_code_that_passed_beside_the_edit() {
             .map(|it| it.standing(usize::MAX).wrong),
         [false, true]
     );
+    // `parting` is the event at which the runs diverge, with a sentence about it for each run.
     let says = comparison
         .parting
         .as_ref()
@@ -90,6 +95,7 @@ fn a_link_opens_at_the_first_note_with_the_changed_line() {
     );
     assert_eq!(reader.captions(), author.captions());
     assert_eq!(reader.page.editor.changed_lines(), [39]);
+    // The first element is the kind of the verdict.
     assert_eq!(reader.check().0, "violated");
 }
 
@@ -160,6 +166,7 @@ fn no_check_is_shown_as_passed_while_the_run_violates_a_property() {
     user.propose("Q", "z");
     user.play();
     assert_eq!(user.check().0, "contradicted");
+    // Each stage of the check is listed with its CSS class first.
     assert!(
         user.page
             .verdict()
@@ -232,6 +239,7 @@ fn sharing_offers_a_counterexample_until_it_is_shown() {
     let mut user = paxos();
     user.retype("promised = n;\n    accepted", "accepted");
     user.check();
+    // The index of the stage of the check that found the counterexample.
     let stage = user.page.unshown_counterexample().unwrap();
     user.code(CodeAction::Play(stage));
     assert_eq!(user.page.unshown_counterexample(), None);
@@ -246,7 +254,8 @@ fn a_card_counts_the_variables_that_have_no_room() {
     );
     let film = user.page.film(true).unwrap();
     let still = film.still(film.duration());
-    // A video's cards have room for three variables. A proposer's third is the one that changed last.
+    // A card in a video has room for three variables. On a proposer's card, the third is the variable that changed
+    // last.
     let expected = [">g<", ">+4 more<", ">j<", ">+3<"];
     assert!(expected.iter().all(|it| still.contains(it)), "{still}");
     assert!(!still.contains(">d<") && !still.contains(">k<"), "{still}");
@@ -356,7 +365,8 @@ fn compare_names_the_messages_if_only_they_differ() {
         before.contains("Accept(3, \"x\")") && after.contains("Accept(3, 2)"),
         "{before}\n{after}"
     );
-    // The messages that never arrive stay on their side of the fork.
+    // In the space-time diagram, a message that was held before the runs diverge, and never arrives, ends in the part
+    // that both runs share (the trunk).
     let same = comparison.parting.as_ref().unwrap().event;
     let diagram = Diagram::of_events(comparison.sides[1].run.recorded());
     let mut held = diagram

@@ -4,6 +4,7 @@ use paxos_ui::state::program::{CodeAction, Document};
 
 use crate::protocol::{catalog, example, with_document};
 
+/// Opens an exercise as if the browser's storage held the documents in `saved`.
 fn open(id: &str, saved: &[&Document]) -> Document {
     let find = |id: &str| Document::parse(id, &saved.iter().find(|it| it.id == id)?.to_json());
     catalog().open(id, find, false).unwrap()
@@ -16,7 +17,8 @@ fn an_exercise_starts_from_the_users_answer_and_plays_the_run_that_breaks_it() {
     assert_eq!(user.check().0, "passed");
     let (answer, unchanged) = (user.page.document(), open("majorities", &[]));
     assert_eq!(*unchanged.source, catalog().course[0].solution);
-    // In the second case, an earlier visit to the exercise has saved the previous solution as its code.
+    // In the second case, the user has opened this exercise before, which saved the previous exercise's solution as its
+    // code. The user's own answer must still take precedence.
     for saved in [&[&answer][..], &[&answer, &unchanged]] {
         let mut user = with_document(open("majorities", saved));
         assert_eq!(user.source(), *answer.source);
@@ -45,6 +47,7 @@ fn a_failing_answer_is_not_carried_over_and_a_started_one_is_restored() {
 fn the_first_log_is_added_to_the_users_paxos_and_cannot_be_left_out() {
     let mut previous = open("retry", &[]);
     let solution = &catalog().get("retry").unwrap().solution.clone();
+    // `passed` is the latest code that passed the checks.
     previous.passed = Some(format!("// Mine.\n{solution}").into());
     let mut user = with_document(open("slots", &[&previous]));
     assert!(user.source().starts_with("// Mine.") && user.source().contains("function request"));

@@ -1,4 +1,7 @@
-//! Tests saved programs, links and files, including those of earlier releases.
+//! Tests saved programs (users' algorithms in JavaScript), their share links and their files, including those of
+//! earlier releases.
+//!
+//! The last argument of `Document::from_link` and `Document::of_file` is `is_embedded`, which is always `false` here.
 
 use paxos_program::is_program;
 use paxos_ui::state::program::{CodeAction, Document};
@@ -11,12 +14,14 @@ use crate::user::User;
 const LINKS: &str = include_str!("../../../../tests/compat/03d36b2c/page-links.json");
 const STORAGE: &str = include_str!("../../../../tests/compat/03d36b2c/page-storage.json");
 
-/// Compares the run on the stage with a recorded one.
+/// Compares the shown run with one that an earlier release recorded: its number of steps, and the note at each step.
 fn assert_run(user: &mut User, expected: &Value) {
+    // Seek past the last step, to the end of the run.
     user.code(CodeAction::Seek(10_000));
     assert_eq!(user.run().cursor().steps, expected["steps"]);
     for (step, note) in expected["notes"].as_object().unwrap() {
         let run = user.run();
+        // A beat is a point at which playback pauses to show a note. The note's caption is `[heading, text]`.
         let mut here = run
             .beats()
             .iter()
@@ -29,6 +34,7 @@ fn assert_run(user: &mut User, expected: &Value) {
     }
 }
 
+/// Compares the code, title, number of runs, shown run and verdict with those that an earlier release recorded.
 fn assert_document(user: &mut User, expected: &Value) {
     assert_eq!(
         (json!(user.source()), json!(user.page.editor.document.title)),
@@ -54,6 +60,7 @@ fn released_links_open_without_loss() {
 #[test]
 fn released_storage_is_opened_and_saved_without_loss() {
     let case = serde_json::from_str::<Value>(STORAGE).unwrap()[0].take();
+    // Opens a document from the recorded storage, saves it in the current format, and opens the result.
     let open = |query: &Value| {
         let id = query.as_str().unwrap().trim_start_matches("?code=");
         let saved = Document::parse(

@@ -1,4 +1,5 @@
-//! Tests what code edits and faults do to a program's run, and programs that misbehave.
+//! Tests what code edits and faults do to the run of a program (a user's algorithm in JavaScript), and programs that
+//! misbehave.
 
 use paxos_sim::simulation::{Command, Millis, Roles};
 use paxos_ui::state::program::{CodeAction, Document, Request, Rewind};
@@ -43,6 +44,7 @@ fn each_example_plays_its_whole_script_with_its_notes() {
 fn a_step_marks_its_handler_its_cause_and_its_calls() {
     let mut user = paxos();
     user.code(CodeAction::Seek(2));
+    // The marks are the line numbers that the editor highlights for the current step.
     let marks = user.page.marks();
     assert_eq!(
         (marks.handler, marks.cause, marks.calls),
@@ -128,6 +130,7 @@ fn a_program_that_never_ends_is_stopped() {
     user.play();
     assert_eq!(user.page.stopped().unwrap().line, Some(2));
     let mut user = echo("send(acceptors, 'Go');");
+    // Each message causes three more, so the run stops just past the limit of 1,000 messages in flight.
     user.act(Action::Time(TimeAction::RunTo(Millis(100_000))));
     assert!((1_001..1_010).contains(&user.run().cluster().count_under_way()));
     assert!(
@@ -183,7 +186,8 @@ fn code_for_servers_gets_a_cluster_of_its_own() {
     assert!(user.learned().is_some());
 }
 
-/// Presses Undo or Redo, expects that it is the code's turn, and answers as the code editor would.
+/// Presses Undo or Redo, asserts that the page passes the request on to the code editor, and answers as the editor
+/// would, with `source` as the resulting code.
 #[track_caller]
 fn rewind_code(user: &mut User, step: Rewind, source: &str) {
     let before = user.page.editor.request.clone();
@@ -206,6 +210,7 @@ fn edit_between_crashes(user: &mut User) -> [String; 2] {
     [original, user.source()]
 }
 
+/// Counts the user's commands on the shown branch. In these tests they are all crashes.
 fn faults(user: &User) -> usize {
     user.run().commands().count()
 }
@@ -241,7 +246,7 @@ fn undo_keeps_its_order_after_a_reload() {
     let mut author = paxos();
     let [original, _] = edit_between_crashes(&mut author);
     let saved = Document::parse("my-1", &author.page.document().to_json()).unwrap();
-    // Without `can_undo`, this is another tab, whose editor has no history.
+    // `can_undo: false` simulates opening the document in another tab, whose code editor has no undo history.
     for can_undo in [true, false] {
         let mut user = with_document(saved.clone());
         user.code(CodeAction::History {
@@ -408,6 +413,7 @@ fn a_document_that_is_left_has_its_last_edit_and_its_faults() {
 #[test]
 fn an_open_card_stays_open_through_an_edit() {
     let mut user = paxos();
+    // Selecting a process opens a card with its details.
     let card = Some(StageItem::Process(user.id("A")));
     user.act(Action::View(ViewAction::Select(card)));
     user.retype("let round", "let mine; let round");

@@ -1,5 +1,6 @@
-//! Tests programs with a replicated log and clients: their table, their random runs, the famous bugs, and Paxos beside
-//! Raft.
+//! Tests programs (users' algorithms in JavaScript) that have a replicated log and clients: the table of the servers'
+//! logs, random test runs, the catalog of famous bugs, and the "pair", which plays one scenario in Multi-Paxos and Raft
+//! side by side.
 
 use paxos_program::playground::{Clients, log_table};
 use paxos_sim::clients::Linearizability;
@@ -13,13 +14,14 @@ use paxos_view::view::table::{Mark, Tone};
 use crate::protocol::{catalog, example, with_document};
 use crate::user::User;
 
+/// The body of the Raft example's `status()` function, which tells the page how to draw a server.
 const STATUS: &str = "return { role, term: disk.currentTerm, log: disk.log };";
 
 fn run_to(user: &mut User, time: u64) {
     user.act(Action::Time(TimeAction::RunTo(Millis(time))));
 }
 
-/// Returns each server's cells, as "command term".
+/// Returns a row of the log table for each server, with each cell as "command term".
 fn rows(user: &User) -> Vec<Vec<String>> {
     let table = log_table(user.run().cluster(), 4);
     let cells = table.rows.iter().map(|row| {
@@ -74,7 +76,8 @@ fn a_live_cluster_has_a_leader_a_log_and_answered_clients() {
 #[test]
 fn chaos_does_not_break_raft() {
     let mut user = example("raft");
-    // At this speed, a fault and an unknown step fall into one frame.
+    // At this speed, one frame both injects a fault and needs a step of the program that the worker has not computed
+    // yet.
     user.act(Action::Time(TimeAction::SetSpeed(10.0)));
     user.edit(ClusterAction::SetChaos(true));
     user.wait_until("five seconds have passed", |it| it.time() > 5_000);
@@ -177,7 +180,8 @@ fn random_runs_continue_in_the_background_and_then_stop() {
     let mut user = example("raft");
     let original = user.page.editor.document.passed.clone();
     user.retype("isFree && isUpToDate", "isFree");
-    // Give the first job the correct code, so that only the background runs find the bug.
+    // Give the first search job the correct code and a small budget, so that only the later background job finds the
+    // bug.
     let (number, mut job) = user.job().unwrap();
     job["text"] = job["text"]
         .as_str()
@@ -217,6 +221,7 @@ fn each_famous_bug_shows_its_violation_and_its_switch_fixes_it() {
         user.finish();
         assert!(user.violation().is_some(), "{}", bug.id);
         for has_bug in [true, false] {
+            // `switched` returns whether the code has the bug, and the code with the bug toggled.
             let (is_on, flipped) = bug.switched(&user.source()).unwrap();
             assert_eq!(is_on, has_bug);
             user.code(CodeAction::Edited(flipped.into(), None));
@@ -268,6 +273,7 @@ fn a_counterexample_names_its_leaders_and_its_first_commit() {
     assert!(captions.contains("A value is committed"), "{captions}");
 }
 
+/// Returns the time that the side-by-side view shows, in milliseconds.
 fn instant(user: &User) -> u64 {
     user.page.side_by_side().unwrap().instant.get() as u64
 }

@@ -1,4 +1,5 @@
-//! The page for programs, driven natively the way a user drives it. The native engine stands in for the workers.
+//! Tests the page on which users write their own algorithms in JavaScript ("programs"). The tests run natively and send
+//! the page the actions that a user would cause. An in-process JavaScript engine replaces the web workers.
 #![cfg(not(target_arch = "wasm32"))]
 
 extern crate paxos_ui_programs as paxos_ui;

@@ -1,4 +1,6 @@
-//! Adapts the shared `user` and `flows` modules to programs, and adds the user's actions in the code editor.
+//! The `protocol` module that the shared `user` and `flows` modules in `tests/page` expect, here for programs (users'
+//! algorithms in JavaScript). It also adds the user's actions in the code editor, and does the web workers' jobs in
+//! this process.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -14,6 +16,8 @@ use crate::user::User;
 
 pub const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/programs");
 
+/// Reads the catalog entries in a subfolder of `FOLDER`, in their listed order. A `.js` file has its metadata in a
+/// trailing `playground` comment, and a `.json` file has only metadata.
 fn entries(folder: &str) -> Vec<Value> {
     let entry = |file: std::fs::DirEntry| {
         let name = file.file_name().into_string().unwrap();
@@ -51,7 +55,8 @@ pub fn open(wanted: &Wanted, reduced_motion: fn() -> bool) -> Page {
     Page::open(wanted, catalog(), reduced_motion)
 }
 
-/// Applies an action, and answers every batch that follows from it.
+/// Applies an action, and then answers the page's requests to the JavaScript engine, as a worker would, until there are
+/// none left.
 pub fn reduce(page: Rc<Page>, action: Action) -> Rc<Page> {
     thread_local! {
         static ENGINE: RefCell<Option<Box<dyn Engine>>> = const { RefCell::new(None) };
@@ -95,7 +100,8 @@ pub fn with_code(source: &str) -> User {
     with_document(Document::of_file("my.js", source, false).unwrap())
 }
 
-/// Runs a job as `www/program-jobs.js` does.
+/// Runs a search job, which is an exhaustive check or a random test, as `www/program-jobs.js` does. Returns its report
+/// as JSON.
 fn search(job: &Value) -> Result<String, ProgramError> {
     let file = ProgramFile::parse("program", job["text"].as_str().unwrap())?;
     let bounds = serde_json::from_value(job["options"].clone()).unwrap();
@@ -133,12 +139,13 @@ impl User {
         self.code(CodeAction::Settle);
     }
 
-    /// Returns the running job, with its number.
+    /// Returns the number and the JSON description of the search job that the page is waiting for.
     pub fn job(&self) -> Option<(u32, Value)> {
         let (_, job) = self.page.editor.checks.as_ref()?.running.as_ref()?;
         Some((job.number, serde_json::from_str(&job.json).unwrap()))
     }
 
+    /// Runs a search job to its end and gives the page the result.
     pub fn finish_job(&mut self, number: u32, job: &Value) {
         self.code(CodeAction::Finished(
             number,
@@ -155,6 +162,7 @@ impl User {
 
     /// Runs the checks, except for the background runs, and returns the verdict's kind and its whole text.
     pub fn check(&mut self) -> (&'static str, String) {
+        // The background runs are recognized by their budget of 500,000 steps.
         while self
             .job()
             .is_some_and(|it| it.1["options"]["steps"] != 500_000)
@@ -187,7 +195,7 @@ impl User {
         ))));
     }
 
-    /// Returns the heading and the text of each note.
+    /// Returns each note of the shown run as "heading: text".
     pub fn captions(&self) -> Vec<String> {
         let run = self.run();
         run.beats()
@@ -196,6 +204,7 @@ impl User {
             .collect()
     }
 
+    /// Returns the name of the property that the shown run has violated, if any.
     pub fn violation(&self) -> Option<&'static str> {
         Some(Page::violation(&self.run())?.0)
     }
