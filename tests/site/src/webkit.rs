@@ -76,9 +76,13 @@ impl WebKit {
         let console = console.map_err(|error| error.to_string())?;
         // Return only the complete lines that are new since the last call.
         let end = console.rfind('\n').map_or(0, |last| last + 1);
-        let news = &console[self.console_offset.replace(end)..end];
-        let of_pages = |line: &&str| line.contains("CONSOLE ") || line.starts_with("LOAD ");
-        Ok(news.lines().filter(of_pages).map(str::to_owned).collect())
+        let new_text = &console[self.console_offset.replace(end)..end];
+        let is_from_page = |line: &&str| line.contains("CONSOLE ") || line.starts_with("LOAD ");
+        Ok(new_text
+            .lines()
+            .filter(is_from_page)
+            .map(str::to_owned)
+            .collect())
     }
 
     pub async fn set_viewport(&self, width: u32, height: u32) -> BrowserResult<()> {

@@ -356,8 +356,8 @@ fn lesson_narrates_a_user_crash_and_share_offers_embedding() {
         page.select_process("A").await;
         page.click_button("Crash A").await;
         page.click_button("Play").await;
-        let said = "/You crashed A.*is lost.*is chosen: B and C/.test(document.querySelector('.telling .note')?.textContent)";
-        wait_for_js(&page, "the note describes the crash", said).await;
+        let narrates_crash = "/You crashed A.*is lost.*is chosen: B and C/.test(document.querySelector('.telling .note')?.textContent)";
+        wait_for_js(&page, "the note describes the crash", narrates_crash).await;
         page.click_button("Share").await;
         page.click_button("Embed in your page").await;
         page.button("Close embed").await;

@@ -37,10 +37,10 @@ fn reachable_state_is_found_and_its_run_plays() {
         );
         assert_eq!(page.select_option("C voted for", 1).await, "no vote");
         page.click_button("Is this possible?").await;
-        let words = wait_for_check(&page, "reachable").await;
+        let verdict = wait_for_check(&page, "reachable").await;
         assert!(
-            words.contains("Possible. The shortest run has 10 steps."),
-            "{words}"
+            verdict.contains("Possible. The shortest run has 10 steps."),
+            "{verdict}"
         );
         page.click_button("Play it").await;
         page.wait_until("the run plays", async |page| page.time().await > 0.0)
@@ -55,8 +55,8 @@ fn unreachable_state_is_reported_as_impossible() {
         page.select_option("A voted for", 2).await;
         page.select_option("B voted for", 3).await;
         page.click_button("Is this possible?").await;
-        let words = wait_for_check(&page, "unreachable").await;
-        assert!(words.contains("Not possible: "), "{words}");
+        let verdict = wait_for_check(&page, "unreachable").await;
+        assert!(verdict.contains("Not possible: "), "{verdict}");
     });
 }
 
@@ -65,10 +65,10 @@ fn find_a_run_reports_possible_and_impossible_outcomes() {
     browser_test(async |page| {
         open_query(&page, "?scenario=late-proposer", "Find a run in which …").await;
         page.click_button("a value is chosen in two ballots").await;
-        let words = wait_for_check(&page, "reachable").await;
+        let verdict = wait_for_check(&page, "reachable").await;
         assert!(
-            words.contains("Possible. The shortest run has 12 steps."),
-            "{words}"
+            verdict.contains("Possible. The shortest run has 12 steps."),
+            "{verdict}"
         );
         page.click_button("nothing is chosen, and no step is possible")
             .await;
@@ -86,13 +86,13 @@ fn livelock_is_found_and_plays_in_a_loop() {
         )
         .await;
         page.click_button("each waits for the other").await;
-        let words = wait_for_check(&page, "holds").await;
-        assert!(words.contains("It always terminates"), "{words}");
+        let verdict = wait_for_check(&page, "holds").await;
+        assert!(verdict.contains("It always terminates"), "{verdict}");
         page.click_button("both retry immediately").await;
-        let words = wait_for_check(&page, "violated").await;
+        let verdict = wait_for_check(&page, "violated").await;
         assert!(
-            words.contains("after 2 steps, the same 6 steps can repeat forever"),
-            "{words}"
+            verdict.contains("after 2 steps, the same 6 steps can repeat forever"),
+            "{verdict}"
         );
         page.click_button("Play the livelock").await;
         let patient = page.with_timeout(Duration::from_secs(60));

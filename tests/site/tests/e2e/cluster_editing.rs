@@ -41,8 +41,8 @@ fn adding_an_acceptor_starts_a_new_run_with_a_larger_quorum() {
         let state = page.state().await;
         assert_eq!((state.time, state.chosen, state.learned), (0.0, None, None));
         page.wait_until("a notice explains the new run", async |page| {
-            let said = page.notices().await.join(" ");
-            said.contains("Acceptors are fixed within a run, so this is run 2. Run 1 is saved.")
+            let notices = page.notices().await.join(" ");
+            notices.contains("Acceptors are fixed within a run, so this is run 2. Run 1 is saved.")
         })
         .await;
         assert!(

@@ -268,7 +268,7 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
             .unwrap();
         page.click_button("Close share").await;
         edit(&page, None, LEARNS_AT_ONCE).await;
-        let own: String = page.eval("return location.search").await;
+        let own_query: String = page.eval("return location.search").await;
 
         page.visit(&link).await;
         wait_for_text(&page, ".cm-content", markup).await;
@@ -289,7 +289,7 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
         wait_for_text(&page, ".problem", "does not end").await;
         page.open("?code=first-vote").await;
         wait_for_text(&page, ".cm-content", "receiveAsk").await;
-        page.open(&own).await;
+        page.open(&own_query).await;
         assert_eq!(text(&page, ".cm-content").await, LEARNS_AT_ONCE);
         page.visit(&link[..link.len() - 20]).await;
         wait_for_text(&page, "[role=alert]", "damaged or cut off").await;

@@ -57,9 +57,9 @@ fn title_changed_in_another_tab_survives_an_edit() {
     browser_test(async |page| {
         let page = open(page, "first-vote").await;
         start_new_program(&page).await;
-        let own: String = page.eval("return location.search").await;
+        let own_query: String = page.eval("return location.search").await;
         page.open_tab().await;
-        page.open(&own).await;
+        page.open(&own_query).await;
         page.click_button("Programs: My program").await;
         page.type_into("Title", "Renamed").await;
         page.press_key(key::TAB).await;

@@ -36,9 +36,9 @@ fn assert_superset(one: &Value, other: &Value, place: &str) {
     match (one, other) {
         (Value::Object(one), Value::Object(other)) => {
             for (name, value) in other {
-                let own = one.get(name);
-                let own = own.unwrap_or_else(|| panic!("{place}.{name} is missing"));
-                assert_superset(own, value, &format!("{place}.{name}"));
+                let found = one.get(name);
+                let found = found.unwrap_or_else(|| panic!("{place}.{name} is missing"));
+                assert_superset(found, value, &format!("{place}.{name}"));
             }
         }
         (Value::Array(one), Value::Array(other)) => {

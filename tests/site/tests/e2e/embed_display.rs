@@ -288,8 +288,8 @@ fn embed_without_controls_ignores_input_but_obeys_the_api() {
         for key in [key::SPACE, ".", key::END, key::HOME, "n", "h", "3"] {
             page.press_key(key).await;
         }
-        let while_ago = Duration::from_millis(300);
-        page.assert_stable("the state", while_ago, async |page| page.state().await)
+        let a_while = Duration::from_millis(300);
+        page.assert_stable("the state", a_while, async |page| page.state().await)
             .await;
         assert_eq!(page.state().await, before, "keys do nothing either");
         page.leave_frame().await;

@@ -220,8 +220,8 @@ fn methods_control_playback_and_reject_bad_arguments() {
         let far = call(&page, "seek(1e12)").await;
         let reached = far["time"].as_f64().expect("a time");
         assert!((1e5..1e6).contains(&reached), "{far}");
-        let own = call(&page, &format!("load({CUSTOM})")).await;
-        assert_eq!(own["scenario"]["title"], "Mine");
+        let loaded = call(&page, &format!("load({CUSTOM})")).await;
+        assert_eq!(loaded["scenario"]["title"], "Mine");
         for (bad, word) in [
             ("seek('soon')", "seek"),
             ("seek(-1)", "seek"),

@@ -117,7 +117,7 @@ fn malformed_messages_and_a_navigated_frame_are_ignored() {
             "{from:?}"
         );
         assert!(
-            from.iter().all(|(_, said)| said.is_object()),
+            from.iter().all(|(_, data)| data.is_object()),
             "nothing is sent to the foreign page: {from:?}"
         );
         let now = page.eval::<(usize, f64)>(EVENTS_AND_HEIGHT).await;
@@ -227,10 +227,13 @@ fn crash_is_reported_and_reload_restores_the_same_scenario() {
             if time == 1 {
                 assert_accessible(&page, "a failure in an embed").await;
             }
-            let words: String = page
+            let dialog_text: String = page
                 .eval("return document.querySelector('[role=alertdialog]').innerText")
                 .await;
-            assert!(!words.contains("saved"), "an embed saves nothing: {words}");
+            assert!(
+                !dialog_text.contains("saved"),
+                "an embed saves nothing: {dialog_text}"
+            );
             page.click_button("Reload").await;
             page.wait_until("the frame has reloaded", async |page| {
                 let there =
@@ -238,10 +241,10 @@ fn crash_is_reported_and_reload_restores_the_same_scenario() {
                 page.eval::<Option<bool>>(there).await == Some(true)
             })
             .await;
-            let asked: String = page.eval("return location.search").await;
+            let query: String = page.eval("return location.search").await;
             assert!(
-                asked.contains("embed") && asked.contains("scenario=hello"),
-                "{asked}"
+                query.contains("embed") && query.contains("scenario=hello"),
+                "{query}"
             );
             let saved: Option<String> = page
                 .eval("return localStorage.getItem('paxos-session')")
@@ -298,9 +301,9 @@ fn crash_is_reported_only_after_the_parent_says_hello() {
             inside.dispatchEvent(new inside.CustomEvent('paxos:panic', { detail: 'a fault of the core' }));
             inside.dispatchEvent(new inside.ErrorEvent('error', { message: 'a fault of the core' }));
             return null").await;
-        let words = "return frames[0].document.querySelector('[role=alertdialog]') !== null";
+        let has_dialog = "return frames[0].document.querySelector('[role=alertdialog]') !== null";
         page.wait_until("the crash dialog is shown", async |page| {
-            page.eval(words).await
+            page.eval(has_dialog).await
         })
         .await;
         tokio::time::sleep(Duration::from_millis(300)).await;

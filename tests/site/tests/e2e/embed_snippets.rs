@@ -38,10 +38,10 @@ fn dialog_shows_the_snippet_and_a_preview() {
         assert_eq!(page.axe_violations().await, [""; 0]);
         page.click_button("Copy").await;
         page.wait_until("the result of copying is shown", async |page| {
-            let said: String = page
+            let status: String = page
                 .eval("return document.querySelector('dialog .actions [role=status]').textContent")
                 .await;
-            said == "Copied." || said.starts_with("The browser blocked copying")
+            status == "Copied." || status.starts_with("The browser blocked copying")
         })
         .await;
     });
@@ -64,9 +64,9 @@ fn snippet_falls_back_to_an_image_and_a_link() {
         let script = "const image = document.querySelector('img');
             await image.decode();
             return [image.naturalWidth, image.naturalHeight, document.querySelector('a').href]";
-        let (width, height, leads): (u32, u32, String) = page.eval_async(script).await;
+        let (width, height, href): (u32, u32, String) = page.eval_async(script).await;
         assert_eq!((width, height), (1200, 630));
-        page.visit(&leads).await;
+        page.visit(&href).await;
         page.wait_until("the playground is ready", async |page| {
             page.state().await.ready
         })
@@ -99,8 +99,8 @@ fn snippet_carries_a_custom_cluster_and_its_value() {
         assert_eq!(state["learned"], "</script><b>&");
 
         // The fallback link opens the same cluster.
-        let leads: String = page.eval("return document.querySelector('a').href").await;
-        page.visit(&leads).await;
+        let href: String = page.eval("return document.querySelector('a').href").await;
+        page.visit(&href).await;
         page.wait_until("the playground is ready", async |page| {
             page.state().await.ready
         })

@@ -9,7 +9,7 @@ const A_SECOND: Duration = Duration::from_secs(1);
 
 /// The number of consecutive polls with an unchanged callback count after which the page counts as idle. The page
 /// renders in several passes, with gaps between them on a slow machine.
-const SETTLED: u32 = 10;
+const SETTLED_POLLS: u32 = 10;
 
 /// Waits until the page is idle, and asserts that it schedules nothing for a second.
 async fn assert_idle(page: &Page) {
@@ -17,7 +17,7 @@ async fn assert_idle(page: &Page) {
     page.wait_until("the page has settled", async |page| {
         let before = std::mem::replace(&mut count, page.scheduled_callbacks().await);
         same = if before == count { same + 1 } else { 0 };
-        same == SETTLED
+        same == SETTLED_POLLS
     })
     .await;
     page.assert_stable("the count of frames and timers", A_SECOND, async |page| {

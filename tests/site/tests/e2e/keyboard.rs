@@ -186,17 +186,17 @@ fn whole_session_works_with_keys_alone() {
 
         // Presses a key and waits until the time satisfies `holds`. "n" goes to the next note, "." steps, and "," steps
         // back.
-        let times = async |page: &Page, key: &str, holds: fn(f64) -> bool| {
+        let press_until_time = async |page: &Page, key: &str, holds: fn(f64) -> bool| {
             page.press_key(key).await;
             page.wait_until(&format!("{key:?} moves time"), async |page| {
                 holds(page.time().await)
             })
             .await;
         };
-        times(&page, "n", |time| time > 0.0).await;
-        times(&page, key::HOME, |time| time == 0.0).await;
-        times(&page, ".", |time| time > 0.0).await;
-        times(&page, ",", |time| time == 0.0).await;
+        press_until_time(&page, "n", |time| time > 0.0).await;
+        press_until_time(&page, key::HOME, |time| time == 0.0).await;
+        press_until_time(&page, ".", |time| time > 0.0).await;
+        press_until_time(&page, ",", |time| time == 0.0).await;
         page.tab_to("Play").await;
         page.press_key(key::SPACE).await;
         page.wait_until("the run has ended with Hello learned", async |page| {

@@ -45,18 +45,18 @@ fn saved_session_over_the_replay_limit_is_backed_up_once() {
         let heavy = session(&scenario, 7, 9_000);
         store_session(&page, &heavy).await;
         page.open("").await;
-        let said = page.notices().await.join(" ");
+        let shown_text = page.notices().await.join(" ");
         assert!(
-            said.contains("branches[3] exceeds the replay limit of 2000000 events"),
-            "{said}"
+            shown_text.contains("branches[3] exceeds the replay limit of 2000000 events"),
+            "{shown_text}"
         );
         let aside = "return localStorage.getItem('paxos-session-broken')";
         assert_eq!(page.eval::<String>(aside).await, heavy, "nothing is lost");
         page.open("").await;
-        let said = page.notices().await.join(" ");
+        let shown_text = page.notices().await.join(" ");
         assert!(
-            !said.contains("cannot be read"),
-            "the error is not repeated: {said}"
+            !shown_text.contains("cannot be read"),
+            "the error is not repeated: {shown_text}"
         );
     });
 }

@@ -241,22 +241,27 @@ fn processes_outside_a_note_are_dimmed_only_in_a_lesson() {
 fn learner_view_hides_a_vote_until_the_learner_receives_it() {
     browser_test(async |page| {
         start_lesson(&page, "hello").await;
-        let said = "return document.querySelector('[data-process=C]').getAttribute('aria-label')";
+        let label_script =
+            "return document.querySelector('[data-process=C]').getAttribute('aria-label')";
         page.go_to_step(5).await;
         wait_for_note(&page, 4).await;
-        let all: String = page.eval(said).await;
+        let all: String = page.eval(label_script).await;
         assert!(all.contains("voted “Hello”"), "{all}");
         page.select_process("L").await;
         page.click_button("See what L knows").await;
         page.wait_until("C's vote is not seen", async |page| {
-            !page.eval::<String>(said).await.contains("voted")
+            !page.eval::<String>(label_script).await.contains("voted")
         })
         .await;
         assert_eq!(page.axe_violations().await, [""; 0]);
         // L receives C's vote in the next step.
         page.click_button("Next").await;
         wait_for_note(&page, 5).await;
-        assert!(page.eval::<String>(said).await.contains("voted “Hello”"));
+        assert!(
+            page.eval::<String>(label_script)
+                .await
+                .contains("voted “Hello”")
+        );
         page.click_button("See everything").await;
         page.wait_until("the full state is shown again", async |page| {
             page.eval::<bool>("return document.querySelector('.stage.known') === null")

@@ -110,13 +110,13 @@ fn several_dropped_files_open_and_failures_are_reported() {
         })
         .await;
         assert_eq!(page.title().await, "Other, run 3 – Paxos Playground");
-        let said = page.notices().await.join(" ");
+        let shown_text = page.notices().await.join(" ");
         for words in [
             "Opened 2 of 4 files",
             "odd.json cannot be opened",
             "no.json cannot be opened",
         ] {
-            assert!(said.contains(words), "{words}: {said}");
+            assert!(shown_text.contains(words), "{words}: {shown_text}");
         }
         let many: Vec<(&str, &str)> = vec![("mine.json", CUSTOM); 23];
         drop_files(&page, &many).await;
@@ -282,8 +282,8 @@ fn run_is_exported_in_every_format() {
         ] {
             page.click_button(label).await;
             page.wait_until(&format!("{label} is saved"), async |page| {
-                let said = page.notices().await.join(" ");
-                said.contains("Saved ") && !said.contains("Exporting")
+                let shown_text = page.notices().await.join(" ");
+                shown_text.contains("Saved ") && !shown_text.contains("Exporting")
             })
             .await;
         }
@@ -396,9 +396,9 @@ fn diagram_too_large_for_mermaid_is_saved_with_a_warning() {
         page.click_button("Share").await;
         page.click_button("Mermaid").await;
         page.wait_until("the warning is shown", async |page| {
-            let said = page.notices().await.join(" ");
-            said.contains(" Note: this diagram has")
-                && said.contains("Mermaid rejects more than 50000")
+            let shown_text = page.notices().await.join(" ");
+            shown_text.contains(" Note: this diagram has")
+                && shown_text.contains("Mermaid rejects more than 50000")
         })
         .await;
     });

@@ -59,7 +59,7 @@ fn every_scenario_has_a_page_with_a_preview() {
             let id = scenario["id"].as_str().expect("the scenario has an id");
             page.open_static(&format!("scenario/{id}.html")).await;
             assert_eq!(preview_problems(&page).await, [""; 0], "{id}");
-            let (title, summary, leads, seen): (String, String, String, bool) = page
+            let (title, summary, href, seen): (String, String, String, bool) = page
                 .eval("return [document.querySelector('h1').textContent, document.querySelector('.lede').textContent,
                     document.querySelector('a.open').getAttribute('href'), document.querySelector('figure img').naturalWidth > 0]")
                 .await;
@@ -75,7 +75,7 @@ fn every_scenario_has_a_page_with_a_preview() {
                     .as_str()
                     .expect("the scenario has a summary")
             );
-            assert_eq!(leads, format!("../?scenario={id}"));
+            assert_eq!(href, format!("../?scenario={id}"));
             assert!(seen, "{id}: the image loads");
             count += 1;
         }
@@ -141,7 +141,7 @@ fn build_with_paxos_url_writes_absolute_urls() {
         let host = Host::serve().await;
         host.rebuild_previews("https://example.org/tools/paxos")
             .expect("the URL is valid");
-        for (name, image, of_its_own) in [
+        for (name, image, page_path) in [
             ("index.html", "preview.png", ""),
             (
                 "paxos-explained.html",
@@ -155,7 +155,7 @@ fn build_with_paxos_url_writes_absolute_urls() {
             ),
         ] {
             let text = host.read(name);
-            for (property, path) in [("og:image", image), ("og:url", of_its_own)] {
+            for (property, path) in [("og:image", image), ("og:url", page_path)] {
                 let tag = format!(
                     "<meta property=\"{property}\" content=\"https://example.org/tools/paxos/{path}\" />"
                 );

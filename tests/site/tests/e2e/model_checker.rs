@@ -31,26 +31,26 @@ fn a_safe_cluster_is_found_safe_with_every_state_counted() {
         open_check(&page, "?scenario=duel").await;
         assert_eq!(page.focused_name().await, "Check every schedule");
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "holds").await;
+        let panel_text = wait_for_check(&page, "holds").await;
         assert!(
-            words.contains("Safe: 393 states, every schedule of up to 2 ballots (Paxos, 3 acceptors, 2 values)."),
-            "{words}"
+            panel_text.contains("Safe: 393 states, every schedule of up to 2 ballots (Paxos, 3 acceptors, 2 values)."),
+            "{panel_text}"
         );
-        assert!(words.contains("depth\n17"), "{words}");
+        assert!(panel_text.contains("depth\n17"), "{panel_text}");
         for says in [
             "ballot 1: P proposes “Hello”",
             "ballot 2: Q proposes “World”",
             "not checked: the 7 other invariants",
             "symmetry: acceptors; states that differ only in names are merged",
         ] {
-            assert!(words.contains(says), "{says}: {words}");
+            assert!(panel_text.contains(says), "{says}: {panel_text}");
         }
         assert!(!page.has_button("Play it").await);
         page.select_option("Symmetry", 1).await;
         page.click_button("Check").await;
         page.wait_until("every state is counted", async |page| {
-            let (status, words) = check_status(page).await;
-            status == "holds" && words.contains("Safe: 1,777 states")
+            let (status, panel_text) = check_status(page).await;
+            status == "holds" && panel_text.contains("Safe: 1,777 states")
         })
         .await;
     });
@@ -61,17 +61,17 @@ fn first_vote_protocol_is_safe_but_can_get_stuck() {
     browser_test(async |page| {
         open_check(&page, "?scenario=first-vote-wins").await;
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "holds").await;
+        let panel_text = wait_for_check(&page, "holds").await;
         for says in [
             "Safe: 63 states, every schedule of 3 proposals (first-vote, 3 acceptors).",
             "It can get stuck: after 6 steps nothing is chosen",
             "P proposes “Monday”",
         ] {
-            assert!(words.contains(says), "{says}: {words}");
+            assert!(panel_text.contains(says), "{says}: {panel_text}");
         }
         assert!(
-            !words.contains("ballot"),
-            "the protocol has no ballots: {words}"
+            !panel_text.contains("ballot"),
+            "the protocol has no ballots: {panel_text}"
         );
     });
 }
@@ -98,14 +98,14 @@ fn default_cluster_with_a_broken_rule_violates_agreement() {
         browser_test(async move |page| {
             page.open("?speed=50").await;
             break_rules(&page, &[mutation]).await;
-            let words = wait_for_check(&page, "violated").await;
+            let panel_text = wait_for_check(&page, "violated").await;
             assert!(
-                words.contains(&format!("Violated in {steps} steps: agreement.")),
-                "{words}"
+                panel_text.contains(&format!("Violated in {steps} steps: agreement.")),
+                "{panel_text}"
             );
             let added =
                 "added: Q, which proposes “World”, since agreement on a single value is trivial";
-            assert!(words.contains(added), "{words}");
+            assert!(panel_text.contains(added), "{panel_text}");
         });
     }
 }
@@ -116,16 +116,22 @@ fn vacuous_pass_is_shown_as_inconclusive() {
     browser_test(async |page| {
         page.open("?speed=50").await;
         break_rules(&page, &["learner-adds-ballots"]).await;
-        let words = wait_for_check(&page, "vacuous").await;
+        let panel_text = wait_for_check(&page, "vacuous").await;
         let says = "Inconclusive: learner-adds-ballots cannot violate agreement.";
-        assert!(words.contains(says) && !words.contains("Safe"), "{words}");
+        assert!(
+            panel_text.contains(says) && !panel_text.contains("Safe"),
+            "{panel_text}"
+        );
         let script =
             "return [...document.querySelectorAll('[data-check] .verdict')].map(v => v.className)";
         assert_eq!(page.eval::<Vec<String>>(script).await, ["verdict"]);
         page.select_option("Property", 1).await;
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "violated").await;
-        assert!(words.contains("learned-implies-chosen"), "{words}");
+        let panel_text = wait_for_check(&page, "violated").await;
+        assert!(
+            panel_text.contains("learned-implies-chosen"),
+            "{panel_text}"
+        );
     });
 }
 
@@ -135,10 +141,10 @@ fn check_with_one_ballot_is_inconclusive() {
         open_check(&page, "?scenario=duel").await;
         page.select_option("Ballots", 1).await;
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "vacuous").await;
+        let panel_text = wait_for_check(&page, "vacuous").await;
         assert!(
-            words.contains("Inconclusive: there is only one ballot"),
-            "{words}"
+            panel_text.contains("Inconclusive: there is only one ballot"),
+            "{panel_text}"
         );
     });
 }
@@ -148,13 +154,13 @@ fn default_property_is_the_one_that_the_scenario_expects_to_fail() {
     browser_test(async |page| {
         open_check(&page, "?scenario=learner-adds-ballots").await;
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "violated").await;
+        let panel_text = wait_for_check(&page, "violated").await;
         assert!(
-            words.contains("Violated in 10 steps: learned-implies-chosen."),
-            "{words}"
+            panel_text.contains("Violated in 10 steps: learned-implies-chosen."),
+            "{panel_text}"
         );
         let why = "property: learned-implies-chosen, which the scenario expects to fail";
-        assert!(words.contains(why), "{words}");
+        assert!(panel_text.contains(why), "{panel_text}");
     });
 }
 
@@ -163,10 +169,10 @@ fn counterexample_plays_as_an_ordinary_run() {
     browser_test(async |page| {
         open_check(&page, "?scenario=quorums-that-do-not-meet&speed=50").await;
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "violated").await;
+        let panel_text = wait_for_check(&page, "violated").await;
         assert!(
-            words.contains("Violated in 12 steps: agreement."),
-            "{words}"
+            panel_text.contains("Violated in 12 steps: agreement."),
+            "{panel_text}"
         );
         page.click_button("All 12 steps").await;
         let steps: usize = page
@@ -245,12 +251,12 @@ fn unsupported_cluster_is_reported_without_option_names() {
         page.click_button("Check every schedule").await;
         page.click_button("Check").await;
         wait_for_check(&page, "failed").await;
-        let said = page.alerts().await.join(" ");
+        let shown_text = page.alerts().await.join(" ");
         assert!(
-            said.contains("This cluster: 70 acceptors, but the model checker supports 1 to "),
-            "{said}"
+            shown_text.contains("This cluster: 70 acceptors, but the model checker supports 1 to "),
+            "{shown_text}"
         );
-        assert!(!said.contains("options."), "{said}");
+        assert!(!shown_text.contains("options."), "{shown_text}");
     });
 }
 
@@ -260,14 +266,14 @@ fn bug_that_needs_three_ballots_is_explained_and_found() {
         open_check(&page, "?scenario=accept-keeps-promise").await;
         page.select_option("Ballots", 2).await;
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "vacuous").await;
+        let panel_text = wait_for_check(&page, "vacuous").await;
         assert!(
-            words.contains("needs 3 ballots to cause a violation"),
-            "{words}"
+            panel_text.contains("needs 3 ballots to cause a violation"),
+            "{panel_text}"
         );
         page.click_button("Check 3 ballots").await;
-        let words = wait_for_check(&page, "violated").await;
-        assert!(words.contains("Violated in 17 steps"), "{words}");
+        let panel_text = wait_for_check(&page, "violated").await;
+        assert!(panel_text.contains("Violated in 17 steps"), "{panel_text}");
     });
 }
 
@@ -278,8 +284,8 @@ fn checking_all_invariants_finds_one_that_is_violated() {
         page.select_option("Ballots", 1).await;
         page.select_option("Property", 1).await;
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "violated").await;
-        assert!(words.contains("promise-at-least-vote"), "{words}");
+        let panel_text = wait_for_check(&page, "violated").await;
+        assert!(panel_text.contains("promise-at-least-vote"), "{panel_text}");
     });
 }
 
@@ -291,15 +297,18 @@ fn long_check_shows_progress_and_can_be_stopped() {
         page.select_option("Symmetry", 1).await;
         page.click_button("Check").await;
         page.wait_until("the check has found thousands of states", async |page| {
-            let (status, words) = check_status(page).await;
+            let (status, panel_text) = check_status(page).await;
             // Look for a count with a thousands separator.
             let is_number = |part: &str| part.starts_with(|c: char| c.is_ascii_digit());
-            status == "running" && words.split(',').skip(1).any(is_number)
+            status == "running" && panel_text.split(',').skip(1).any(is_number)
         })
         .await;
         page.click_button("Stop").await;
-        let words = wait_for_check(&page, "incomplete").await;
-        assert!(words.contains("Stopped: no violation in the"), "{words}");
+        let panel_text = wait_for_check(&page, "incomplete").await;
+        assert!(
+            panel_text.contains("Stopped: no violation in the"),
+            "{panel_text}"
+        );
         let quiet = page.with_timeout(Duration::from_secs(5));
         quiet
             .assert_stable("the panel", Duration::from_millis(400), async |page| {
@@ -326,10 +335,10 @@ fn result_is_marked_outdated_if_the_cluster_changed_during_the_check() {
         })
         .await;
         page.click_button("Stop").await;
-        let words = wait_for_check(&page, "incomplete").await;
+        let panel_text = wait_for_check(&page, "incomplete").await;
         assert!(
-            words.contains("a different cluster from the one on the stage"),
-            "{words}"
+            panel_text.contains("a different cluster from the one on the stage"),
+            "{panel_text}"
         );
     });
 }
@@ -341,8 +350,8 @@ fn panel_checks_an_edited_cluster_and_returns_the_focus() {
         page.click_button("Add proposer").await;
         page.click_button("Check every schedule").await;
         page.click_button("Check").await;
-        let words = wait_for_check(&page, "holds").await;
-        assert!(words.contains("up to 2 ballots"), "{words}");
+        let panel_text = wait_for_check(&page, "holds").await;
+        assert!(panel_text.contains("up to 2 ballots"), "{panel_text}");
         page.click_button("Close the model checker").await;
         assert_eq!(check_status(&page).await.0, "closed");
         assert_eq!(page.focused_name().await, "Check every schedule");
@@ -446,8 +455,8 @@ fn safe_verdict_is_withdrawn_after_a_crash_with_amnesia() {
         );
         page.click_button("Check").await;
         page.wait_until("the new result names amnesia", async |page| {
-            let (status, words) = check_status(page).await;
-            status == "violated" && words.contains("amnesia") && !words.contains("Safe")
+            let (status, panel_text) = check_status(page).await;
+            status == "violated" && panel_text.contains("amnesia") && !panel_text.contains("Safe")
         })
         .await;
     });

@@ -32,8 +32,8 @@ async fn wait_until_executed(page: &Page, slot: usize, command: &str) {
 async fn wait_until_all_chosen(page: &Page) {
     let says = "return document.querySelector('.status').innerText";
     page.wait_until("all slots are chosen", async |page| {
-        let said: String = page.eval(says).await;
-        said.contains("Slots 1 to 4 are chosen.")
+        let shown_text: String = page.eval(says).await;
+        shown_text.contains("Slots 1 to 4 are chosen.")
     })
     .await;
 }
@@ -68,10 +68,10 @@ fn valid_command_is_executed_and_an_invalid_one_is_explained() {
         page.select_process("B").await;
         page.type_into("Command", "put x 1").await;
         let why = "return document.querySelector('#propose-why').innerText";
-        let said: String = page.eval(why).await;
+        let shown_text: String = page.eval(why).await;
         assert!(
-            said.contains("expected set, get, add or cas at character 1"),
-            "{said}"
+            shown_text.contains("expected set, get, add or cas at character 1"),
+            "{shown_text}"
         );
         page.clear_field("Command").await;
         page.type_into("Command", "add x 5").await;

@@ -232,8 +232,8 @@ fn tapping_a_disabled_button_shows_the_reason() {
         let button = page.position_of_button("Fit: show everything").await;
         page.tap(Pointer::Touch, button).await;
         page.wait_until("the reason is shown", async |page| {
-            let said = page.notices().await.join(" ");
-            said.contains("Not possible now: everything is shown.")
+            let shown_text = page.notices().await.join(" ");
+            shown_text.contains("Not possible now: everything is shown.")
         })
         .await;
         assert!(page.alerts().await.is_empty(), "the reason is not an alert");
@@ -248,9 +248,9 @@ impl EventsTab for Page {
     /// Switches from the Messages tab to the event list and back, and returns whether an event contains `text`.
     async fn events_tab_has(&self, text: &str) -> bool {
         self.click_button("Events").await;
-        let said = self.has_event(text).await;
+        let is_listed = self.has_event(text).await;
         self.click_button("Messages").await;
-        said
+        is_listed
     }
 }
 

@@ -157,10 +157,10 @@ fn playback_stops_at_the_scenarios_end_and_can_continue() {
             !page.state().await.playing
         })
         .await;
-        let said = page.notices().await.join(" ");
+        let shown_text = page.notices().await.join(" ");
         assert!(
-            said.contains("The scenario ends here, at 1600 ms"),
-            "{said}"
+            shown_text.contains("The scenario ends here, at 1600 ms"),
+            "{shown_text}"
         );
         let end = page.time().await;
         assert!(end <= 1600.0);

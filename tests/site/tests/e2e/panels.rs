@@ -48,10 +48,7 @@ fn event_list_is_filtered_by_a_word() {
         page.type_into("Filter events", "votes").await;
         page.wait_until("only votes are listed", async |page| {
             let rows = page.events().await;
-            !rows.is_empty()
-                && rows
-                    .iter()
-                    .all(|click_event| click_event.text.contains("votes"))
+            !rows.is_empty() && rows.iter().all(|row| row.text.contains("votes"))
         })
         .await;
         page.type_into("Filter events", "nonsense").await;

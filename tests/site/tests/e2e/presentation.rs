@@ -49,13 +49,13 @@ fn text_is_large_enough_for_a_projector() {
             for (size, text) in &sizes {
                 assert!(*size >= 21.9, "{text:?} has {size} pixels");
             }
-            let of = |words: &str| {
+            let size_of = |words: &str| {
                 sizes
                     .iter()
                     .find(|(_, text)| text == words)
                     .map(|its| its.0)
             };
-            assert!(of("Q").is_some_and(|size| size >= 28.0), "{sizes:?}");
+            assert!(size_of("Q").is_some_and(|size| size >= 28.0), "{sizes:?}");
             let note: f64 = page
                 .eval("const scale = Math.min(innerWidth / 1920, innerHeight / 1080);
                 return parseFloat(getComputedStyle(document.querySelector('.telling .note p')).fontSize) / scale")

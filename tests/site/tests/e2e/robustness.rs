@@ -14,8 +14,8 @@ mod dice;
 use dice::Dice;
 
 /// Picks a random element.
-fn pick<'a, T>(dice: &mut Dice, of: &'a [T]) -> &'a T {
-    &of[dice.below(of.len() as u64) as usize]
+fn pick<'a, T>(dice: &mut Dice, items: &'a [T]) -> &'a T {
+    &items[dice.below(items.len() as u64) as usize]
 }
 
 /// A script that returns the name and center of a visible, uncovered control, and the viewport size. It searches from
@@ -214,9 +214,12 @@ async fn assert_works_without_storage(page: &Page) {
     page.eval::<()>(SIMULATE_CRASH).await;
     page.button("Reload").await;
     assert!(!page.has_button("Reload with the last session").await);
-    let words = "return document.querySelector('[role=alertdialog]').innerText";
-    let words: String = page.eval(words).await;
-    assert!(words.contains("did not save your work"), "{words}");
+    let dialog_text = "return document.querySelector('[role=alertdialog]').innerText";
+    let dialog_text: String = page.eval(dialog_text).await;
+    assert!(
+        dialog_text.contains("did not save your work"),
+        "{dialog_text}"
+    );
 }
 
 #[test]

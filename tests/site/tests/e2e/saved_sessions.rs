@@ -50,10 +50,10 @@ fn framed_page_neither_restores_nor_saves_a_session() {
             page.is_up("A").await,
             "the frame does not restore the session"
         );
-        let said = page.notices().await.join(" ");
+        let shown_text = page.notices().await.join(" ");
         assert!(
-            said.contains("saves and restores nothing inside another page"),
-            "{said}"
+            shown_text.contains("saves and restores nothing inside another page"),
+            "{shown_text}"
         );
         let keeps = "return document.documentElement.dataset.keeps";
         assert_eq!(page.eval::<String>(keeps).await, "false");
@@ -143,15 +143,15 @@ fn session_of_another_tab_is_backed_up_before_it_is_overwritten() {
         page.open_tab().await;
         page.open("").await;
         crash_a(&page).await;
-        let others = wait_until_saved(&page).await;
+        let other_session = wait_until_saved(&page).await;
         // The first tab was open all along and has not seen that session.
         page.switch_to_tab(0).await;
         page.step().await;
         page.wait_for_alert("Another tab had saved a session").await;
         assert!(page.is_up("A").await);
-        assert_ne!(wait_until_saved(&page).await, others);
+        assert_ne!(wait_until_saved(&page).await, other_session);
         let backup = "return localStorage.getItem('paxos-session-other')";
-        assert_eq!(page.eval::<String>(backup).await, others);
+        assert_eq!(page.eval::<String>(backup).await, other_session);
         page.click_button("Open it here too").await;
         page.wait_until("the other tab's session is open", async |page| {
             !page.is_up("A").await
@@ -192,10 +192,10 @@ fn unreadable_session_is_backed_up_and_reported() {
         page.eval::<()>("localStorage.setItem('paxos-session', '{\"version\":99}'); return null")
             .await;
         page.open("").await;
-        let said = page.alerts().await.join(" ");
+        let shown_text = page.alerts().await.join(" ");
         assert!(
-            said.contains("cannot be read") && said.contains("version"),
-            "{said}"
+            shown_text.contains("cannot be read") && shown_text.contains("version"),
+            "{shown_text}"
         );
         let backup = "return [localStorage.getItem('paxos-session-broken'), localStorage.getItem('paxos-session-broken-2')]";
         assert_eq!(
@@ -280,8 +280,8 @@ fn session_larger_than_half_the_quota_can_be_backed_up() {
         let length: usize = page.eval(STORE_LARGEST_SESSION).await;
         assert!(length > 1_000_000, "{length}");
         page.open("").await;
-        let said = page.alerts().await.join(" ");
-        assert!(said.contains("cannot be read"), "{said}");
+        let shown_text = page.alerts().await.join(" ");
+        assert!(shown_text.contains("cannot be read"), "{shown_text}");
         let backup = "return localStorage.getItem('paxos-session-broken')?.length ?? 0";
         assert_eq!(page.eval::<usize>(backup).await, length);
         // The crash dialog can back up a session of that size too.
@@ -316,10 +316,10 @@ fn session_is_restored_after_a_crash_of_the_core() {
             page.has_button("Copy the report").await
         })
         .await;
-        let words: String = page
+        let dialog_text: String = page
             .eval("return document.querySelector('[role=alertdialog]').innerText")
             .await;
-        assert!(words.contains("test crash"), "{words}");
+        assert!(dialog_text.contains("test crash"), "{dialog_text}");
         page.click_button("Reload with the last session").await;
         page.wait_until("the session is back", async |page| {
             page.eval::<bool>("return location.search === '' && document.documentElement.dataset.ready === 'true'")
@@ -357,9 +357,12 @@ fn session_that_crashes_repeatedly_is_backed_up_and_skipped() {
         page.eval::<()>(FAKE_CLIPBOARD).await;
         page.eval::<()>(SIMULATE_CRASH).await;
         page.button("Reload").await;
-        let words = "return document.querySelector('[role=alertdialog]').innerText";
-        let words: String = page.eval(words).await;
-        assert!(words.contains("save it from Recovered sessions"), "{words}");
+        let dialog_text = "return document.querySelector('[role=alertdialog]').innerText";
+        let dialog_text: String = page.eval(dialog_text).await;
+        assert!(
+            dialog_text.contains("save it from Recovered sessions"),
+            "{dialog_text}"
+        );
         assert!(!page.has_button("Reload with the last session").await);
 
         let report = "return window.copied ?? document.activeElement.value ?? ''";

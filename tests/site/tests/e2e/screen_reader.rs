@@ -99,9 +99,9 @@ fn session_can_be_operated_by_roles_and_names_alone() {
             ("textbox", "Value for P"),
             ("slider", "Position"),
         ] {
-            let is = |(r, n): &(String, String)| r == role && (name.is_empty() || n == name);
+            let is_match = |(r, n): &(String, String)| r == role && (name.is_empty() || n == name);
             assert!(
-                elements.iter().any(is),
+                elements.iter().any(is_match),
                 "no {role} {name:?} in {elements:#?}"
             );
         }

@@ -85,8 +85,11 @@ fn editing_the_cluster_removes_the_scripted_proposal() {
         })
         .await;
         // The scripted value moves to the proposer's field and waits for the user.
-        let said = page.notices().await.join(" ");
-        assert!(said.contains("Press Play to propose “Hello”"), "{said}");
+        let shown_text = page.notices().await.join(" ");
+        assert!(
+            shown_text.contains("Press Play to propose “Hello”"),
+            "{shown_text}"
+        );
         wait_for_pending(&page, &[]).await;
         assert_eq!(
             page.eval::<String>("return document.querySelector('.log .nothing').textContent")

@@ -212,10 +212,10 @@ fn a_broken_link_leaves_the_page_usable_and_says_why() {
         ];
         for (broken, why) in cases {
             open_as_new_visitor(&page, broken).await;
-            let said = page.alerts().await.join(" ");
+            let shown_text = page.alerts().await.join(" ");
             assert!(
-                said.contains("Cannot open") && said.contains(why),
-                "{broken:.40}: {said}"
+                shown_text.contains("Cannot open") && shown_text.contains(why),
+                "{broken:.40}: {shown_text}"
             );
             assert_eq!(page.processes().await, ["A", "B", "C", "L", "P"]);
             assert!(!page.state().await.playing);
@@ -287,8 +287,8 @@ fn opening_a_link_keeps_the_saved_session() {
         page.open(fragment(&url)).await;
         assert!(page.processes().await.contains(&"Q".into()));
         assert_eq!(page.run_count().await, 2);
-        let said = page.notices().await.join(" ");
-        assert!(said.contains("Run 1 is saved"), "{said}");
+        let shown_text = page.notices().await.join(" ");
+        assert!(shown_text.contains("Run 1 is saved"), "{shown_text}");
         page.open("").await;
         assert_eq!(
             snapshot(&page).await,

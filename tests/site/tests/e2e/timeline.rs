@@ -103,8 +103,8 @@ fn a_broken_rule_breaks_agreement_and_the_page_says_so() {
             page.eval::<Option<String>>(violation).await.as_deref() == Some("agreement")
         })
         .await;
-        let said = page.notices().await.join(" ");
-        assert!(said.contains("is chosen too: "), "{said}");
+        let shown_text = page.notices().await.join(" ");
+        assert!(shown_text.contains("is chosen too: "), "{shown_text}");
     });
 }
 

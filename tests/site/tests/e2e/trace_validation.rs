@@ -145,8 +145,8 @@ fn malformed_trace_is_reported_and_a_partial_one_needs_an_option() {
         let odd = GOOD.replace("\"node\":\"L\"", "\"nod\":\"L\"");
         drop_file(&page, "odd.txt", &odd).await;
         page.wait_until("line and field are named", async |page| {
-            let said = page.alerts().await.join(" ");
-            said.contains("odd.txt cannot be read: line 9: node is missing")
+            let shown_text = page.alerts().await.join(" ");
+            shown_text.contains("odd.txt cannot be read: line 9: node is missing")
         })
         .await;
         assert_eq!(page.run_count().await, 1);
