@@ -72,8 +72,11 @@ fn the_documentation_describes_the_same_ballot_order() {
             .replace("\n///", "")
             .replace("\n   *", "")
             .replace('’', "'");
-        let says = ["place in the list of processes", "place in this list"];
-        assert!(says.iter().any(|says| text.contains(says)), "{file}");
+        let phrases = ["place in the list of processes", "place in this list"];
+        assert!(
+            phrases.iter().any(|phrases| text.contains(phrases)),
+            "{file}"
+        );
         for wrong in ["joined later", "then the name", "compared by name"] {
             assert!(!text.contains(wrong), "{file}: {wrong}");
         }

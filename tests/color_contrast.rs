@@ -18,12 +18,12 @@ fn colors() -> BTreeMap<String, [u32; 2]> {
             let Some((name, value)) = part.split_once(": light-dark(#") else {
                 continue;
             };
-            let forms = value.split_once(')').unwrap().0.split(", #");
-            let forms: Vec<u32> = forms
+            let variants = value.split_once(')').unwrap().0.split(", #");
+            let variants: Vec<u32> = variants
                 .map(|form| u32::from_str_radix(form, 16).unwrap())
                 .collect();
             let name = name.to_owned() + &hue.map_or(String::new(), String::from);
-            let before = found.insert(name.clone(), [forms[0], forms[1]]);
+            let before = found.insert(name.clone(), [variants[0], variants[1]]);
             assert!(before.is_none(), "{name} is defined twice");
         }
     }

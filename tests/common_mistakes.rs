@@ -183,7 +183,7 @@ fn breaking_a_rule_can_cause_a_violation() {
     for mutation in rules.filter(support::trial::is_found_by_random_runs) {
         let mutations = Mutations::of([mutation]);
         let mut trials = (0..2_000).map(|seed| Trial::of_fragile(seed, mutations));
-        let won = trials.any(|trial| trial.first_failure().is_some());
-        assert!(won, "{}", mutation.name());
+        let is_violated = trials.any(|trial| trial.first_failure().is_some());
+        assert!(is_violated, "{}", mutation.name());
     }
 }

@@ -161,7 +161,7 @@ fn replay_failing_file(file: &str) -> (usize, Option<Invariant>) {
 }
 
 #[test]
-fn a_failing_schedule_is_printed_as_the_smallest_file_that_still_fails() {
+fn a_failing_schedule_is_printed_as_a_shrunk_file_that_still_fails() {
     let planted = Mutations::of([Mutation::OwnValueAlways]);
     let mut trials = (0..2_000).map(|seed| Trial::of_fragile(seed, planted));
     let failed = trials.find(|trial| trial.first_failure().is_some());
@@ -181,12 +181,12 @@ fn a_failing_schedule_is_printed_as_the_smallest_file_that_still_fails() {
 }
 
 #[test]
-fn the_random_search_finds_and_shrinks_a_violation_for_each_broken_rule() {
+fn the_random_search_finds_and_shrinks_violations_caused_by_broken_rules() {
     let limit = number("PAXOS_SEEDS").unwrap_or(0).max(20_000);
     // Some broken rules need a schedule that random runs almost never produce, and are skipped.
     for mutation in Mutation::ALL.into_iter().filter(is_found_by_random_runs) {
         // The invariant that the broken rule violates directly.
-        let own = match mutation {
+        let direct_invariant = match mutation {
             Mutation::SharedBallots => Invariant::OneValuePerBallot,
             Mutation::AcceptIgnoresPromise | Mutation::Amnesia | Mutation::AmnesiaPromise => {
                 Invariant::PromiseNeverFalls
@@ -214,8 +214,9 @@ fn the_random_search_finds_and_shrinks_a_violation_for_each_broken_rule() {
         };
         // The rule must also violate agreement, unless it only makes a learner learn too early, which does not affect
         // the chosen value.
-        let agreement = (own != Invariant::LearnedImpliesChosen).then_some(Invariant::Agreement);
-        for invariant in std::iter::once(own).chain(agreement) {
+        let agreement =
+            (direct_invariant != Invariant::LearnedImpliesChosen).then_some(Invariant::Agreement);
+        for invariant in std::iter::once(direct_invariant).chain(agreement) {
             let trials = (0..limit).map(|seed| Trial::of_fragile(seed, Mutations::of([mutation])));
             let found = find_and_shrink_violation(invariant, trials);
             assert!(
@@ -232,8 +233,8 @@ fn the_random_search_finds_and_shrinks_a_violation_for_each_broken_rule() {
 /// The same goes for `FirstVoteOnly`, which only prevents progress.
 #[test]
 fn no_variant_violates_agreement_or_learns_an_unchosen_value() {
-    let others = [Mutation::FirstVoteOnly].into_iter();
-    for mutation in Mutation::variants().chain(others) {
+    let harmless = [Mutation::FirstVoteOnly].into_iter();
+    for mutation in Mutation::variants().chain(harmless) {
         for seed in seeds(2_000) {
             let trial = Trial::of_fragile(seed, Mutations::of([mutation]));
             for invariant in [Invariant::Agreement, Invariant::LearnedImpliesChosen] {

@@ -22,7 +22,7 @@ use support::fuzz::{edited, try_all};
 use support::seeds::number;
 
 /// The number of threads that share the cases. Each has its own seed.
-const PARTS: u64 = 4;
+const THREADS: u64 = 4;
 const SEED: u64 = 0x5eed;
 
 /// Generates links from edited valid payloads, and sometimes from random bytes. Their checksums are correct, but one
@@ -47,13 +47,13 @@ fn links(valid_payloads: Vec<Vec<u8>>) -> impl Strategy<Value = String> {
 }
 
 #[test]
-fn no_link_causes_a_panic_and_every_opened_run_is_usable() {
+fn no_link_causes_a_panic_and_a_sample_of_the_opened_runs_is_usable() {
     let count = number("PAXOS_LINKS").unwrap_or(10_000);
     let count = u32::try_from(count).expect("PAXOS_LINKS fits in a u32");
-    let each = count / PARTS as u32;
+    let each = count / THREADS as u32;
     let valid_payloads = &valid_payloads();
     let read: u32 = thread::scope(|scope| {
-        let parts: Vec<_> = (0..PARTS)
+        let parts: Vec<_> = (0..THREADS)
             .map(|part| scope.spawn(move || fuzz(each, SEED + part, valid_payloads)))
             .collect();
         parts.into_iter().map(|part| part.join().unwrap()).sum()
@@ -107,17 +107,17 @@ fn assert_usable(run: Run, what: &str) {
 
 /// Returns the payloads of valid links, without their version and checksum.
 fn valid_payloads() -> Vec<Vec<u8>> {
-    let alone = |run: Run| run.to_link();
+    let link_of = |run: Run| run.to_link();
     let links = [
-        alone(sample_runs::custom_cluster()),
-        alone(sample_runs::hello()),
-        alone(sample_runs::broken_rules()),
-        alone(sample_runs::uneven_quorums()),
-        alone(sample_runs::branches()),
-        alone(sample_runs::messages()),
-        alone(sample_runs::crowd(30)),
-        alone(sample_runs::hundred_commands("duel")),
-        alone(sample_runs::hundred_commands("rough-network")),
+        link_of(sample_runs::custom_cluster()),
+        link_of(sample_runs::hello()),
+        link_of(sample_runs::broken_rules()),
+        link_of(sample_runs::uneven_quorums()),
+        link_of(sample_runs::branches()),
+        link_of(sample_runs::messages()),
+        link_of(sample_runs::crowd(30)),
+        link_of(sample_runs::hundred_commands("duel")),
+        link_of(sample_runs::hundred_commands("rough-network")),
     ];
     let payload = |link: &String| {
         let bytes = BASE64URL_NOPAD.decode(&link.as_bytes()[1..]).unwrap();

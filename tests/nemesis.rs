@@ -16,13 +16,13 @@ const DIGEST: u64 = 0x4fb8_bc34_86ee_6bfb;
 type CommandKind = (&'static str, bool);
 
 fn kind_of(command: &Command) -> CommandKind {
-    let special = match command {
+    let has_argument = match command {
         Command::Heal { link } => link.is_some(),
         Command::Hold { message } | Command::Release { message } => message.is_some(),
         Command::Link { delay, .. } => delay.is_some(),
         _ => false,
     };
-    (command.name(), special)
+    (command.name(), has_argument)
 }
 
 fn kinds_of(commands: &[(Millis, Command)]) -> BTreeSet<CommandKind> {
@@ -50,16 +50,16 @@ fn with_every_fault_uses_all_command_kinds_and_new_uses_a_subset() {
     let all = kinds_of(&run_with_faults(&mut Nemesis::with_every_fault(1), 1, 2_000).1);
     // 19 is the number of different `CommandKind`s that a nemesis can produce.
     assert_eq!(all.len(), 19, "{all:?}");
-    let others =
+    let subsets =
         (0..20).map(|seed| kinds_of(&run_with_faults(&mut Nemesis::new(seed), seed, 1_000).1));
-    let others: BTreeSet<_> = others.collect();
+    let subsets: BTreeSet<_> = subsets.collect();
     assert!(
-        others.len() > 10,
-        "seeds must omit different faults: {others:?}"
+        subsets.len() > 10,
+        "seeds must omit different faults: {subsets:?}"
     );
-    for sorts in others {
-        assert!(sorts.contains(&("propose", false)));
-        assert!(sorts.len() < 19, "{sorts:?}");
+    for kinds in subsets {
+        assert!(kinds.contains(&("propose", false)));
+        assert!(kinds.len() < 19, "{kinds:?}");
     }
 }
 
@@ -149,7 +149,7 @@ fn sample_text() -> String {
             (seed, Nemesis::with_every_fault(seed)),
         ]
     });
-    let words = all.map(|(seed, mut nemesis)| {
+    let texts = all.map(|(seed, mut nemesis)| {
         let (mut cluster, commands, mut events) = run_with_faults(&mut nemesis, seed, 100);
         let healed = Nemesis::heal(&mut cluster, &mut events);
         // The `Debug` output has changed since `DIGEST` was recorded. These replacements restore its old form.
@@ -159,7 +159,7 @@ fn sample_text() -> String {
             .replace("left: Ballot(Ballot {", "ballot: Ballot {")
             .replace(" }), by_hand", " }, by_hand")
     });
-    words.collect()
+    texts.collect()
 }
 
 #[test]

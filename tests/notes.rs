@@ -62,8 +62,8 @@ fn proposed_values(run: &Run) -> Vec<Arc<str>> {
 fn false_claims(run: &Run, text: &str) -> Vec<String> {
     let cluster = run.cluster();
     let mut wrong = Vec::new();
-    let mut claim = |is: bool, what: String| {
-        if !is {
+    let mut claim = |is_true: bool, what: String| {
+        if !is_true {
             wrong.push(what);
         }
     };
@@ -455,8 +455,11 @@ fn built_in_notes_follow_renamed_processes_and_changed_values() {
                 let is_article = **name == *"A" && !text.contains(" A ");
                 let first =
                     text.starts_with("A ") || text.contains(". A ") || text.contains(": A ");
-                let said = words(&text).contains(&&**name);
-                assert!(!said || is_article || first, "{id}: {name} in “{text}”");
+                let is_mentioned = words(&text).contains(&&**name);
+                assert!(
+                    !is_mentioned || is_article || first,
+                    "{id}: {name} in “{text}”"
+                );
             }
             for value in ["“Hello”", ", Hello)"] {
                 assert!(!text.contains(value), "{id}: {value} in “{text}”");

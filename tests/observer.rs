@@ -89,14 +89,14 @@ impl Run {
         let mut observer = observer();
         let last = self.0.len() - 1;
         for (index, fact) in self.0.into_iter().enumerate() {
-            let said = observer.check_event(&Event {
+            let result = observer.check_event(&Event {
                 at: Millis(0),
                 fact,
             });
             if index == last {
-                return said;
+                return result;
             }
-            assert_eq!(said, Ok(()), "rejected too early, at event {index}");
+            assert_eq!(result, Ok(()), "rejected too early, at event {index}");
         }
         Ok(())
     }

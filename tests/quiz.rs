@@ -151,9 +151,9 @@ fn actual_answers(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
         }
         Subject::Choice(_) => {
             assert!(!chosen_before);
-            let is = run.cluster().chosen().is_some();
+            let is_chosen = run.cluster().chosen().is_some();
             texts(&|text| {
-                if is {
+                if is_chosen {
                     text.starts_with("Yes")
                 } else {
                     text.contains("it needs")
@@ -228,12 +228,12 @@ fn every_question_has_a_right_and_a_wrong_answer() {
             let texts: BTreeSet<&str> = question.answers.iter().map(|its| &*its.text).collect();
             assert_eq!(texts.len(), question.answers.len(), "{question:#?}");
             for right in [true, false] {
-                let is = question.answers.iter().any(|answer| answer.right == right);
-                assert!(is, "{}: {question:#?}", run.scenario().id);
+                let has_one = question.answers.iter().any(|answer| answer.right == right);
+                assert!(has_one, "{}: {question:#?}", run.scenario().id);
             }
             // A `Memory` question has one answer per acceptor. Any other has at most three.
-            let pointed = matches!(question.subject, Subject::Memory(_));
-            assert!(pointed || texts.len() <= 3, "{question:#?}");
+            let is_about_promises = matches!(question.subject, Subject::Memory(_));
+            assert!(is_about_promises || texts.len() <= 3, "{question:#?}");
             let reasons = question.answers.iter().filter(|answer| answer.right);
             assert!(
                 reasons.clone().all(|answer| answer.why.ends_with('.')),
@@ -257,8 +257,8 @@ fn neither_the_wording_nor_the_position_of_an_answer_gives_it_away() {
                 .position(|answer| answer.right)
                 .unwrap();
             places[right] += 1;
-            let is_said = question.asks.contains(&question.answers[right].text);
-            assert!(!is_said, "{question:#?}");
+            let is_in_question = question.asks.contains(&question.answers[right].text);
+            assert!(!is_in_question, "{question:#?}");
         }
     }
     // Each of the three positions must hold at least an eighth of the right answers.
@@ -283,23 +283,23 @@ fn no_note_appears_between_a_question_and_its_outcome() {
 /// Returns the questions about a built-in scenario, each with its right answer.
 fn questions_and_answers(id: &str) -> Vec<(String, String)> {
     let (_, questions) = run_and_questions(built_in(id).unwrap());
-    let told = questions.into_iter().map(|question| {
+    let pairs = questions.into_iter().map(|question| {
         let verdict = question.verdict(None);
         (question.asks, verdict.answer)
     });
-    told.collect()
+    pairs.collect()
 }
 
 #[test]
 fn the_first_two_lessons_have_the_expected_questions() {
-    let own = |(question, answer): (&str, &str)| (question.to_owned(), answer.to_owned());
+    let to_owned_pair = |(question, answer): (&str, &str)| (question.to_owned(), answer.to_owned());
     assert_eq!(
         questions_and_answers("hello"),
         [(
             "A is about to vote for “Hello”. Will it then be chosen?",
             "Yes, permanently"
         )]
-        .map(own)
+        .map(to_owned_pair)
     );
     assert_eq!(
         questions_and_answers("late-proposer"),
@@ -310,15 +310,15 @@ fn the_first_two_lessons_have_the_expected_questions() {
             ),
             ("What will Q propose?", "“Hello”"),
         ]
-        .map(own)
+        .map(to_owned_pair)
     );
 }
 
 #[test]
 fn a_scenario_without_notes_has_questions_too() {
-    let mut own = built_in("late-proposer").unwrap();
-    own.notes.clear();
-    let (_, questions) = run_and_questions(own);
+    let mut scenario = built_in("late-proposer").unwrap();
+    scenario.notes.clear();
+    let (_, questions) = run_and_questions(scenario);
     assert!(questions.len() >= 2, "{questions:#?}");
 }
 

@@ -24,7 +24,7 @@ const ABC: [ProcessId; 3] = [ProcessId(1), ProcessId(2), ProcessId(3)];
 /// The value that the proposer wants to propose.
 const OWN: Value = Value(9);
 
-fn three() -> Quorums {
+fn majority_of_three() -> Quorums {
     Quorums::majority(ABC.into_iter().collect())
 }
 
@@ -110,7 +110,13 @@ fn a_proposer_takes_the_value_of_the_highest_vote_of_a_quorum_or_else_its_own() 
                     ballot: n(round),
                     value: Value(round),
                 });
-                proposer.on_promise(ABC[index], n(4), vote, &three(), Mutations::NONE);
+                proposer.on_promise(
+                    ABC[index],
+                    n(4),
+                    vote,
+                    &majority_of_three(),
+                    Mutations::NONE,
+                );
             }
             let quorum = order[..2].iter().map(|&index| cast[index]);
             let expected = quorum.max().flatten().map_or(OWN, Value);
@@ -123,9 +129,9 @@ fn a_proposer_takes_the_value_of_the_highest_vote_of_a_quorum_or_else_its_own() 
 }
 
 /// Returns all triples of the given items.
-fn triples<T: Copy>(of: [T; 4]) -> impl Iterator<Item = (T, T, T)> {
-    let pairs = of.into_iter().flat_map(move |a| of.map(|b| (a, b)));
-    pairs.flat_map(move |(a, b)| of.map(|c| (a, b, c)))
+fn triples<T: Copy>(items: [T; 4]) -> impl Iterator<Item = (T, T, T)> {
+    let pairs = items.into_iter().flat_map(move |a| items.map(|b| (a, b)));
+    pairs.flat_map(move |(a, b)| items.map(|c| (a, b, c)))
 }
 
 #[test]
@@ -133,7 +139,7 @@ fn a_duplicated_message_is_counted_once() {
     let mut acceptor = Acceptor::default();
     let mut proposer = Proposer::new(P);
     let mut learner = Learner::default();
-    let quorums = three();
+    let quorums = majority_of_three();
     proposer.propose(OWN);
     let [a, b, _] = ABC;
 
@@ -181,7 +187,7 @@ fn assert_unchanged<T: Clone + PartialEq + Debug, Step>(
 
 #[test]
 fn messages_of_an_old_ballot_change_nothing() {
-    let quorums = three();
+    let quorums = majority_of_three();
     let [a, b, c] = ABC;
     let mut proposer = Proposer::new(P);
     proposer.propose(OWN);

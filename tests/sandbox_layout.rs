@@ -22,7 +22,7 @@ use paxos_playground::view::outlines::islands;
 use paxos_playground::view::traffic::{Label, choose};
 use paxos_playground::view::wall::Split;
 
-use crate::stage_layout::{crowd, is_on};
+use crate::stage_layout::{is_on, scenario_with};
 
 /// Canvas sizes in pixels: in windows of 1280×800 and 1366×650, beside the event list, in a 680 px embed and on a
 /// phone.
@@ -61,7 +61,7 @@ fn layouts() -> Vec<(Scenario, Frame, Figures)> {
         } else {
             "cats"
         };
-        let scenario = crowd(proposers, acceptors, learners, "", value);
+        let scenario = scenario_with(proposers, acceptors, learners, "", value);
         for (width, height) in CANVASES {
             let frame = Frame::new(width, height).canvas(&scenario.setup.processes);
             let frame = frame.showing(View::default(), &arranged(&scenario));

@@ -199,7 +199,7 @@ fn nothing_overlaps_at_any_step_of_a_built_in_scenario() {
 
 /// Returns a scenario with the given numbers of processes. `name` is part of each process name, and `value` of each
 /// proposed value.
-pub fn crowd(
+pub fn scenario_with(
     proposers: usize,
     acceptors: usize,
     learners: usize,
@@ -243,7 +243,7 @@ fn nothing_overlaps_with_up_to_nine_acceptors_or_long_names() {
         (5, long),
         (3, right_to_left),
     ]) {
-        let scenario = crowd(2, acceptors, 1, name, value);
+        let scenario = scenario_with(2, acceptors, 1, name, value);
         for stage in STAGES {
             // On a phone, more than five acceptors in a row are drawn as symbols instead of cards.
             if acceptors > 5 && stage.0 < stage.1 {

@@ -47,8 +47,8 @@ fn click(element: &Element) {
 
 /// Waits for the player's button with this label, and clicks it.
 async fn press(label: &str) {
-    let is_meant = |it: &Element| it.text_content().unwrap() == label;
-    let find = || all(".player button").into_iter().find(is_meant);
+    let has_label = |it: &Element| it.text_content().unwrap() == label;
+    let find = || all(".player button").into_iter().find(has_label);
     until(label, || find().is_some()).await;
     click(&find().unwrap());
 }

@@ -82,8 +82,8 @@ fn exporting_an_endless_run_is_refused_at_the_event_limit() {
 /// Each event in a ShiViz log has a vector clock with an entry per process, and so does each message in flight.
 #[test]
 fn an_oversized_shiviz_export_is_refused() {
-    let crowd = |count| Played::of(read(&heavy::scenario(count, &heavy::proposals(1), 1_000)));
-    let log = |count| export(Format::ShiViz, &crowd(count).unwrap());
+    let played = |count| Played::of(read(&heavy::scenario(count, &heavy::proposals(1), 1_000)));
+    let log = |count| export(Format::ShiViz, &played(count).unwrap());
     assert!(log(20).unwrap()[0].text.len() > 100_000);
     let why = log(200).unwrap_err().to_string();
     let limit = "the run is too long for shiviz: the limit is 67108864 bytes";
@@ -292,8 +292,8 @@ fn all_commands_that_wait_for_the_same_message_are_executed() {
     let scenario = read(&heavy::scenario(2, &script, 2));
     let mut duplicated = 0;
     let count = |_: &Cluster, events: &[_]| {
-        let is = |event: &&Event| matches!(event.fact, Fact::Duplicated { .. });
-        duplicated += events.iter().filter(is).count();
+        let is_duplication = |event: &&Event| matches!(event.fact, Fact::Duplicated { .. });
+        duplicated += events.iter().filter(is_duplication).count();
     };
     scenario.play(count).unwrap();
     assert_eq!(duplicated, 3_000);
@@ -312,9 +312,9 @@ fn heartbeats(servers: usize, every: u32, until: u32) -> Scenario {
 
 #[test]
 fn endless_heartbeats_stop_at_the_event_limit() {
-    let crowd = heartbeats(100, 1, limits::MILLIS);
+    let scenario = heartbeats(100, 1, limits::MILLIS);
     let limit = Limit::of_events(100_000);
-    let (cluster, reached) = crowd.play_within(limit, |_, _| ()).unwrap();
+    let (cluster, reached) = scenario.play_within(limit, |_, _| ()).unwrap();
     let reached = reached.unwrap();
     assert!((100_000..100_500).contains(&reached.work), "{reached}");
     assert!(cluster.kept() < 100 * 200, "{}", cluster.kept());

@@ -178,7 +178,7 @@ fn correct_rules_hold_in_as_many_states_as_tlc_finds() {
 
 #[test]
 fn every_broken_rule_has_its_shortest_counterexample() {
-    let of_lease = [
+    let lease_rules = [
         ("reads-without-lease", 6),
         ("reads-before-recovery", 12),
         ("no-guard", 13),
@@ -186,15 +186,15 @@ fn every_broken_rule_has_its_shortest_counterexample() {
         ("restart-forgets-grant", 12),
         ("counts-from-the-answer", 13),
     ];
-    let of_change = [
+    let change_rules = [
         ("takes-effect-at-once", 10),
         ("window-ignored", 13),
         ("old-config-for-one-more-slot", 13),
         ("phase-1-in-old-config", 13),
     ];
     for (query, rules, property, last) in [
-        (lease(3, 2, 1), &of_lease[..], "fresh-reads", "Read"),
-        (change("A", "B"), &of_change[..], "agreement", "Decide"),
+        (lease(3, 2, 1), &lease_rules[..], "fresh-reads", "Read"),
+        (change("A", "B"), &change_rules[..], "agreement", "Decide"),
     ] {
         assert_eq!(rules.len(), query.extension.unwrap().rules().len());
         for &(rule, steps) in rules {

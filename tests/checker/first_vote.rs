@@ -148,15 +148,15 @@ fn amnesia_or_non_intersecting_quorums_choose_two_values() {
 
 #[test]
 fn a_property_about_ballots_is_vacuous_without_ballots() {
-    let says = |property| {
+    let vacuous_reason = |property| {
         let mut model = model(3, 2);
         model.property = property;
         model.vacuous().map(|why| why.to_string())
     };
-    assert_eq!(says(Property::All), None);
+    assert_eq!(vacuous_reason(Property::All), None);
     let about_ballots = "promise-never-falls is about ballots, and this protocol has none";
     let property = Property::One(Invariant::PromiseNeverFalls);
-    assert_eq!(says(property).as_deref(), Some(about_ballots));
+    assert_eq!(vacuous_reason(property).as_deref(), Some(about_ballots));
     let one_value = model(3, 1).vacuous().map(|why| why.to_string());
     assert!(one_value.unwrap().starts_with("only one value is proposed"));
 }

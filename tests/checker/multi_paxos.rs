@@ -167,7 +167,7 @@ fn three_threads_count_the_same_states() {
 
 /// This holds only for two ballots. With three, `AckWhenChosen` reorders commands on its own.
 #[test]
-fn two_rules_that_are_harmless_alone_reorder_commands_together() {
+fn with_two_ballots_it_takes_both_broken_rules_to_reorder_commands() {
     use Mutation::{AckWhenChosen, GapGetsCommand};
     // The third command comes from another client.
     let order = |mutations| {

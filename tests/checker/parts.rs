@@ -40,30 +40,32 @@ fn length(verdict: &Verdict) -> Option<usize> {
 #[test]
 fn counts_and_trace_lengths_match_a_single_search() {
     let mut models = vec![Model::new(1, 1, 2), Model::new(3, 2, 3)];
-    let of = |change: &dyn Fn(&mut Model)| {
+    let model_with = |change: &dyn Fn(&mut Model)| {
         let mut model = Model::new(3, 2, 2);
         change(&mut model);
         model
     };
-    models.push(of(&|model| model.property = Property::All));
-    models.push(of(&|model| model.symmetry.acceptors = true));
+    models.push(model_with(&|model| model.property = Property::All));
+    models.push(model_with(&|model| model.symmetry.acceptors = true));
     for mutation in [
         Mutation::SharedBallots,
         Mutation::OwnValueAlways,
         Mutation::Amnesia,
         Mutation::FirstVoteOnly,
     ] {
-        models.push(of(&|model| model.mutations = Mutations::of([mutation])));
+        models.push(model_with(&|model| {
+            model.mutations = Mutations::of([mutation])
+        }));
     }
-    let looking = |wanted: Vec<Term>| {
-        of(&|model| {
+    let reaching = |wanted: Vec<Term>| {
+        model_with(&|model| {
             model.property = Property::Reach;
             model.wanted = Some(Wanted::State(wanted.clone()));
         })
     };
-    models.push(looking(vec![Term::ChosenTwice]));
+    models.push(reaching(vec![Term::ChosenTwice]));
     // The initial state already satisfies this term.
-    models.push(looking(vec![Term::Chosen(None)]));
+    models.push(reaching(vec![Term::Chosen(None)]));
     for model in models {
         let alone = check(&model, Limits::default()).unwrap();
         for parts in [1, 2, 3] {

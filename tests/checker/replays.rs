@@ -77,8 +77,8 @@ fn every_unsafe_rule_has_a_counterexample_that_replays() {
             Mutation::FirstVoteOnly,
         ];
         let is_harmful = !mutation.is_variant() && !harmless.contains(&mutation);
-        let most = if is_harmful || is_long_run() { 3 } else { 2 };
-        let found = (1..=most)
+        let max_ballots = if is_harmful || is_long_run() { 3 } else { 2 };
+        let found = (1..=max_ballots)
             .any(|ballots| is_violated(&broken(ballots)) && check_and_replay(&broken(ballots)));
         assert_eq!(found, is_harmful, "{mutation:?}");
     }
@@ -214,8 +214,9 @@ const VOTED: [Action; 6] = [
 fn a_replay_has_only_the_processes_and_commands_that_the_trace_needs() {
     let mut model = Model::new(3, 2, 2);
     model.phase2 = 3;
-    let of = |invariant| replay(&model, &VOTED, invariant, &ModelNames::usual(&model)).unwrap();
-    let played = of(Invariant::Agreement);
+    let replay_for =
+        |invariant| replay(&model, &VOTED, invariant, &ModelNames::usual(&model)).unwrap();
+    let played = replay_for(Invariant::Agreement);
     let names: Vec<&str> = played
         .setup
         .processes
@@ -245,7 +246,7 @@ fn a_replay_has_only_the_processes_and_commands_that_the_trace_needs() {
     let times: Vec<u64> = played.script.iter().map(|(at, _)| at.0).collect();
     assert_eq!(times, [0, 100, 200, 300, 300, 400, 500]);
 
-    let with_learner = of(Invariant::LearnedImpliesChosen);
+    let with_learner = replay_for(Invariant::LearnedImpliesChosen);
     assert_eq!(&*with_learner.setup.processes.last().unwrap().name, "L");
     assert_eq!(
         with_learner.script.len(),
@@ -321,9 +322,9 @@ fn an_impossible_step_is_reported_with_its_number() {
     )
     .unwrap_err();
     assert_eq!((error.step, error.action), (2, early));
-    let words =
+    let expected =
         "step 2 of the trace, Phase1b { acceptor: 0, ballot: 1 }, cannot be replayed in a cluster";
-    assert_eq!(error.to_string(), words);
+    assert_eq!(error.to_string(), expected);
 }
 
 #[test]

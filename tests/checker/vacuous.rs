@@ -74,8 +74,12 @@ fn a_check_with_a_broken_rule_is_vacuous_exactly_if_it_holds() {
                         undecided += 1;
                         continue;
                     };
-                    let says = model.vacuous();
-                    assert_eq!(breaks, says.is_none(), "{says:?} of {model:?}");
+                    let vacuous_reason = model.vacuous();
+                    assert_eq!(
+                        breaks,
+                        vacuous_reason.is_none(),
+                        "{vacuous_reason:?} of {model:?}"
+                    );
                     decided += 1;
                 }
             }
@@ -169,10 +173,11 @@ fn agreement_is_vacuous_with_one_value_ballot_or_acceptor() {
             assert_eq!(model.vacuous(), Some(Vacuous::Validity));
         }
     }
-    let says = |values, ballots, acceptors| agreement(None, (acceptors, values, ballots)).vacuous();
-    assert_eq!(says(1, 2, 3), Some(Vacuous::OneValue));
-    assert_eq!(says(2, 1, 3), Some(Vacuous::OneBallot));
-    assert_eq!(says(2, 2, 1), Some(Vacuous::OneAcceptor));
+    let vacuous_reason =
+        |values, ballots, acceptors| agreement(None, (acceptors, values, ballots)).vacuous();
+    assert_eq!(vacuous_reason(1, 2, 3), Some(Vacuous::OneValue));
+    assert_eq!(vacuous_reason(2, 1, 3), Some(Vacuous::OneBallot));
+    assert_eq!(vacuous_reason(2, 2, 1), Some(Vacuous::OneAcceptor));
     let mut alike = agreement(None, (3, 2, 2));
     alike.own_values = Some(vec![1, 1]);
     assert_eq!(alike.vacuous(), Some(Vacuous::OneValue));

@@ -125,7 +125,7 @@ fn quorums_may_be_sets_and_weights() {
 
 #[test]
 fn usage_errors_name_the_option() {
-    for (args, says) in [
+    for (args, phrase) in [
         (
             &["--reach", "Z=1:x"][..],
             "--reach: \"Z=1:x\" names none of the acceptors A, B, C",
@@ -178,6 +178,6 @@ fn usage_errors_name_the_option() {
         ),
     ] {
         let why = refused(args);
-        assert!(why.contains(says), "{args:?}: {why}");
+        assert!(why.contains(phrase), "{args:?}: {why}");
     }
 }

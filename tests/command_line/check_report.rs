@@ -70,14 +70,14 @@ const TWO_ROLES: &str = r#"{"version": 1, "id": "two-roles", "title": "Two roles
 #[test]
 fn the_output_lists_ballots_omitted_proposals_and_symmetry() {
     let (_, out, _) = run(&["check", "-", "--ballots", "3"], TWO_ROLES);
-    for says in [
+    for phrase in [
         "ballot 1: P proposes “a”\n",
         "ballot 2: A·1 (a stand-in for A, which also votes) proposes “b”\n",
         "ballot 3: P·1 (P again) proposes “c”\n",
         "left out: “d” from P, since there are 3 ballots for 4 proposals; set ballots to 4 to include",
         "symmetry: acceptors; states that differ only in names are merged\n",
     ] {
-        assert!(out.contains(says), "{says}: {out}");
+        assert!(out.contains(phrase), "{phrase}: {out}");
     }
     let (_, out, _) = run(&["check", "duel", "--symmetry", "values"], "");
     let unused = "symmetry: values are not interchangeable here, since each ballot has its own";
@@ -113,7 +113,7 @@ fn the_model_has_no_more_ballots_or_values_than_the_scenario_has_proposals() {
 #[test]
 fn the_default_number_of_ballots_falls_as_acceptors_are_added() {
     // Returns a scenario with five proposals. `rest` holds further JSON fields.
-    let many = |acceptors: usize, rest: &str| {
+    let scenario_with = |acceptors: usize, rest: &str| {
         let proposers = (0..5).map(|n| format!(r#"{{"id": "P{n}", "roles": ["proposer"]}}"#));
         let acceptors =
             (0..acceptors).map(|n| format!(r#"{{"id": "A{n}", "roles": ["acceptor"]}}"#));
@@ -128,20 +128,23 @@ fn the_default_number_of_ballots_falls_as_acceptors_are_added() {
     };
     for (acceptors, ballots) in [(3, 4), (4, 4), (5, 3), (6, 3), (7, 2), (11, 2)] {
         let args = ["check", "-", "--json", "--max-states", "100"];
-        let (_, out, _) = run(&args, &many(acceptors, ""));
+        let (_, out, _) = run(&args, &scenario_with(acceptors, ""));
         assert_eq!(
             json_lines(&out)[0]["about"]["ballots"],
             ballots,
             "{acceptors} acceptors"
         );
     }
-    let (_, out, _) = run(&["check", "-", "--max-states", "100"], &many(5, ""));
-    let says = "left out: “3” from P3 and “4” from P4, since there are 3 ballots for 5 proposals";
-    assert!(out.contains(says), "{out}");
+    let (_, out, _) = run(
+        &["check", "-", "--max-states", "100"],
+        &scenario_with(5, ""),
+    );
+    let phrase = "left out: “3” from P3 and “4” from P4, since there are 3 ballots for 5 proposals";
+    assert!(out.contains(phrase), "{out}");
     let adds = r#", "rules": {"break": ["learner-adds-ballots"]},
         "expect": {"violation": "learned-implies-chosen"}"#;
     for acceptors in [5, 7, 11] {
-        let (status, out, err) = run(&["check", "-", "--json"], &many(acceptors, adds));
+        let (status, out, err) = run(&["check", "-", "--json"], &scenario_with(acceptors, adds));
         assert_eq!((status, err.as_str()), (1, ""), "{acceptors} acceptors");
         assert_eq!(json_lines(&out)[0]["property"], "learned-implies-chosen");
     }
@@ -201,25 +204,25 @@ fn too_many_acceptors_in_a_file_is_blamed_on_the_file_not_an_option() {
 fn an_incomplete_check_suggests_how_to_shrink_the_search() {
     let limit = ["--ballots", "4", "--max-states", "10000"];
     let (_, out, _) = run(&[&["check"], &limit[..]].concat(), "");
-    for says in [
+    for phrase in [
         "incomplete: max-states was reached; agreement holds in the 10000 states found",
         "symmetry both merges states that differ only in names",
         "3 ballots give far fewer states than 4",
     ] {
-        assert!(out.contains(says), "{says}: {out}");
+        assert!(out.contains(phrase), "{phrase}: {out}");
     }
     let (_, line) = check(&[&["duel"], &limit[..], &["--property", "all"]].concat());
     let advice = line["advice"].as_array().unwrap();
     assert!(
         !advice
             .iter()
-            .any(|says| says.as_str().unwrap().contains("symmetry")),
+            .any(|phrase| phrase.as_str().unwrap().contains("symmetry")),
         "{line}"
     );
     assert!(
         advice
             .iter()
-            .any(|says| says.as_str().unwrap().contains("TLC")),
+            .any(|phrase| phrase.as_str().unwrap().contains("TLC")),
         "{line}"
     );
 }

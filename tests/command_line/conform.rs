@@ -117,7 +117,7 @@ fn the_json_output_of_run_can_be_validated() {
 fn every_sample_trace_gets_its_verdict() {
     let table = include_str!("../conform/traces/expected.tsv");
     for row in table.lines().skip(1) {
-        let [args, status, says] = row.split('\t').collect::<Vec<_>>()[..] else {
+        let [args, status, phrase] = row.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{row}")
         };
         let path = |arg: &str| format!("tests/conform/traces/{arg}");
@@ -140,7 +140,7 @@ fn every_sample_trace_gets_its_verdict() {
             .collect();
         let (found, out, err) = run(&args, "");
         assert_eq!(found.to_string(), status, "{row}: {out}{err}");
-        assert!(out.contains(says), "{row}: {out}");
+        assert!(out.contains(phrase), "{row}: {out}");
     }
 }
 

@@ -93,7 +93,7 @@ fn tla_options_apply_only_to_their_own_protocol() {
     let (status, module, _) = run(&sought, "");
     assert_eq!(status, 0);
     assert!(module.contains("\nNotThere == ~ ("), "{module}");
-    for (id, option, value, protocols) in [
+    for (id, option, value, reason) in [
         (
             "hello",
             "slots",
@@ -108,7 +108,7 @@ fn tla_options_apply_only_to_their_own_protocol() {
         ),
     ] {
         let args = ["export", id, "--as", "tla", &format!("--{option}"), value];
-        let why = format!("paxos: --{option} {protocols}\n");
+        let why = format!("paxos: --{option} {reason}\n");
         assert_eq!(run(&args, ""), (2, String::new(), why));
     }
 }

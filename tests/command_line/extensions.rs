@@ -83,7 +83,7 @@ fn trace(declaration: &str, promiser: &str) -> String {
 #[test]
 fn a_trace_can_declare_new_acceptors() {
     let header = r#"{"paxos":1,"from":2,"acceptors":["B"]}"#;
-    for (declaration, promiser, status, says) in [
+    for (declaration, promiser, status, phrase) in [
         (header, "B", 0, "1 membership change"),
         (
             r#"{"node":"A","step":"reconfigure","from":2,"acceptors":"B"}"#,
@@ -126,7 +126,7 @@ fn a_trace_can_declare_new_acceptors() {
     ] {
         let (found, out, error) = run(&["conform", "-"], &trace(declaration, promiser));
         assert!(
-            found == status && (out.clone() + &error).contains(says),
+            found == status && (out.clone() + &error).contains(phrase),
             "{declaration}: {found} {out}{error}"
         );
     }
@@ -228,7 +228,7 @@ fn bad_input_is_refused_with_its_reason() {
             "window-ignored needs the model reconfiguration",
         ),
     ] {
-        let said = refused(&words(options));
-        assert!(said.contains(why), "{options}: {said}");
+        let error = refused(&words(options));
+        assert!(error.contains(why), "{options}: {error}");
     }
 }

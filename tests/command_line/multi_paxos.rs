@@ -41,14 +41,14 @@ fn the_text_report_names_slots() {
     let violated = ["--property", "decides", "--break", "gap-left-open"];
     let (status, out, _) = run(&[&["check"][..], &MULTI_PAXOS, &violated].concat(), "");
     assert_eq!(status, 1, "{out}");
-    for says in [
+    for phrase in [
         "multi-paxos: acceptors 3, commands 2, slots 2, ballots 2, quorums 2 and 2",
         "broken rule: gap-left-open",
         "violated: decides; after 12 steps the log is empty or has a gap",
         "and promises for all slots",
         "Accept(1.Q, slot 2, “set x 2”)",
     ] {
-        assert!(out.contains(says), "{says}: {out}");
+        assert!(out.contains(phrase), "{phrase}: {out}");
     }
 }
 
@@ -69,16 +69,17 @@ fn a_vacuous_check_exits_3_and_says_why() {
 
 #[test]
 fn options_of_one_protocol_are_refused_by_the_other() {
-    let log = |options: &[&str]| refused(&[&MULTI_PAXOS, options].concat());
+    let refusal = |options: &[&str]| refused(&[&MULTI_PAXOS, options].concat());
     let of_another = "belongs to another protocol: use --protocol paxos";
-    assert!(log(&["--break", "shared-ballots"]).contains(of_another));
+    assert!(refusal(&["--break", "shared-ballots"]).contains(of_another));
     assert!(
-        log(&["--model", "duel"]).contains("--model does not apply to the protocol multi-paxos")
+        refusal(&["--model", "duel"])
+            .contains("--model does not apply to the protocol multi-paxos")
     );
-    assert!(log(&["hello"]).contains("but the scenario uses paxos"));
-    assert!(log(&["--slots", "7"]).contains("--slots is 7, but must be from 1 to 6"));
-    assert!(log(&["--style", "raft"]).contains("must be one of free, log, view"));
-    let why = log(&["--break", "accept-ignores-promise", "--property", "decides"]);
+    assert!(refusal(&["hello"]).contains("but the scenario uses paxos"));
+    assert!(refusal(&["--slots", "7"]).contains("--slots is 7, but must be from 1 to 6"));
+    assert!(refusal(&["--style", "raft"]).contains("must be one of free, log, view"));
+    let why = refusal(&["--break", "accept-ignores-promise", "--property", "decides"]);
     assert!(why.contains("a run can loop forever"), "{why}");
     let why = refused(&["--break", "no-phase-1"]);
     assert!(why.contains("use --protocol multi-paxos"), "{why}");
@@ -99,11 +100,11 @@ fn built_in_scenarios_can_be_checked_and_their_runs_print_the_log() {
     assert_eq!((status, &line["verdict"]), (0, &"holds".into()));
     let (status, out, _) = run(&["run", "log-gap"], "");
     assert_eq!(status, 0);
-    for says in [
+    for phrase in [
         "slot 2: “no-op”",
         "C has executed 4 slots: x is 1, y is 9, z is 1",
     ] {
-        assert!(out.contains(says), "{says}: {out}");
+        assert!(out.contains(phrase), "{phrase}: {out}");
     }
     let (_, out, _) = run(&["run", "log-pipelining", "--json"], "");
     let last = out.lines().last().unwrap();
@@ -116,17 +117,17 @@ fn built_in_scenarios_can_be_checked_and_their_runs_print_the_log() {
 fn a_saved_counterexample_replays_to_the_violation() {
     let file = std::env::temp_dir().join(format!("paxos-log-{}.json", std::process::id()));
     let path = file.to_str().unwrap();
-    let found = ["--break", "takes-one-whole-log", "--save", path];
-    let (status, out, _) = run(&[&["check"][..], &MULTI_PAXOS, &found].concat(), "");
+    let options = ["--break", "takes-one-whole-log", "--save", path];
+    let (status, out, _) = run(&[&["check"][..], &MULTI_PAXOS, &options].concat(), "");
     assert_eq!(status, 1);
     assert!(out.contains("replay it with"), "{out}");
     let (status, out, _) = run(&["run", path], "");
     std::fs::remove_file(&file).unwrap();
     assert_eq!(status, 0, "{out}");
     assert!(out.contains("as expected: agreement violated"), "{out}");
-    let unseen = ["--break", "gap-left-open", "--property", "decides"];
+    let liveness = ["--break", "gap-left-open", "--property", "decides"];
     let (status, out, err) = run(
-        &[&["check"][..], &MULTI_PAXOS, &unseen, &["--save", path]].concat(),
+        &[&["check"][..], &MULTI_PAXOS, &liveness, &["--save", path]].concat(),
         "",
     );
     assert_eq!(status, 1, "{err}");

@@ -40,13 +40,13 @@ fn every_option_in_the_help_is_accepted() {
             options.contains(&("--help".into(), false)),
             "{command}: {options:?}"
         );
-        for (option, takes) in options {
+        for (option, takes_value) in options {
             // The option comes last, so the command reports a missing argument exactly if the option takes a value.
             let (_, _, err) = run(&[command, &option], "");
             assert!(!err.contains("invalid option"), "{command} {option}: {err}");
             assert_eq!(
                 err.contains("missing argument"),
-                takes,
+                takes_value,
                 "{command} {option}: {err}"
             );
         }

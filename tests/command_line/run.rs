@@ -145,10 +145,10 @@ fn a_value_named_nothing_is_distinguished_from_no_value() {
         "[\n        {\"at\"",
         r#"[{"at": 0, "do": "crash", "process": "A"}, {"at""#,
     );
-    for (text, says) in [(text, "chosen: “nothing”"), (&crashed, "chosen: nothing")] {
+    for (text, phrase) in [(text, "chosen: “nothing”"), (&crashed, "chosen: nothing")] {
         let (_, out, _) = run(&["run", "-"], text);
         let chosen = out.lines().find(|line| line.starts_with("chosen: "));
-        assert_eq!(chosen, Some(says));
+        assert_eq!(chosen, Some(phrase));
     }
 }
 
@@ -156,9 +156,9 @@ fn a_value_named_nothing_is_distinguished_from_no_value() {
 fn violations_other_than_the_expected_one_are_listed() {
     let (status, out, _) = run(&["run", "amnesia"], "");
     assert_eq!(status, 0);
-    let said = "\nas expected: “Hello” chosen, agreement violated\n\
+    let ending = "\nas expected: “Hello” chosen, agreement violated\n\
                 also failed: promise-never-falls, reported-votes-were-cast, accept-is-safe\n";
-    assert!(out.ends_with(said), "{out}");
+    assert!(out.ends_with(ending), "{out}");
     // In every scenario, each violated invariant is either the expected one or listed under "also failed".
     for (id, _) in BUILT_IN {
         let (_, out, _) = run(&["run", "--json", id], "");
@@ -223,11 +223,11 @@ fn a_closed_output_pipe_does_not_change_the_exit_status() {
 #[test]
 fn the_seed_option_overrides_the_scenario_seed() {
     let outcome = |args: &[&str]| run(&[&["run", "rough-network", "--json"], args].concat(), "").1;
-    let (own, other) = (outcome(&[]), outcome(&["--seed", "12"]));
-    assert_ne!(own, other);
+    let (default, other) = (outcome(&[]), outcome(&["--seed", "12"]));
+    assert_ne!(default, other);
     assert_eq!(json_lines(&other).pop().unwrap()["seed"], 12);
-    let seed = json_lines(&own).pop().unwrap()["seed"].to_string();
-    assert_eq!(outcome(&["--seed", &seed]), own);
+    let seed = json_lines(&default).pop().unwrap()["seed"].to_string();
+    assert_eq!(outcome(&["--seed", &seed]), default);
     let svg = |seed| {
         run(
             &["export", "rough-network", "--as", "svg", "--seed", seed],

@@ -49,9 +49,9 @@ fn run_and_check_print_no_control_characters() {
         // A check with one acceptor is vacuous and exits with 3, so only a usage error counts as a failure.
         assert_ne!(status, 2, "{err}");
         // With `--color always`, the command's own color codes are allowed.
-        let ours = out.replace("\u{1b}[", "");
+        let uncolored = out.replace("\u{1b}[", "");
         let text = if args.contains(&"always") {
-            &ours
+            &uncolored
         } else {
             &out
         };

@@ -24,8 +24,11 @@ fn propose(at: u32, process: &str, value: &str) -> Value {
 #[track_caller]
 fn assert_prints(args: &str, scenario: &str, status: i32, text: &str) {
     let (found, out, err) = run(&args.split(' ').collect::<Vec<_>>(), scenario);
-    let said = out + &err;
-    assert!(found == status && said.contains(text), "{found}: {said}");
+    let printed = out + &err;
+    assert!(
+        found == status && printed.contains(text),
+        "{found}: {printed}"
+    );
 }
 
 /// Returns the final JSON object that `paxos run --json` prints.

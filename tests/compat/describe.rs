@@ -45,10 +45,10 @@ pub fn file(scenario: &Scenario) -> Value {
 /// Returns the scenario's JSON without the title, summary and notes that equal those of the built-in scenario with the
 /// same id. Built-in prose may be reworded, but text that a user wrote must survive.
 fn without_library_prose(scenario: &Scenario) -> Value {
-    let mut own = file(scenario);
+    let mut fields = file(scenario);
     let library = built_in(&scenario.id).map_or(Value::Null, |known| file(&known));
-    own.as_object_mut().unwrap().retain(|key, value| {
+    fields.as_object_mut().unwrap().retain(|key, value| {
         !["title", "summary", "notes"].contains(&key.as_str()) || *value != library[key]
     });
-    own
+    fields
 }

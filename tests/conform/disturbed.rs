@@ -26,7 +26,7 @@ const NOISE: [&str; 4] = [
 
 /// Returns a run's trace as one file or one per node, with repeated lines, clock skew and noise. With `loses_lines`,
 /// lines go missing too; otherwise the header claims that the trace is complete.
-fn disturb(run: &Run, seed: u64, loses: bool) -> Vec<String> {
+fn disturb(run: &Run, seed: u64, loses_lines: bool) -> Vec<String> {
     let random = &mut Nemesis::new(!seed);
     let mut pick = |count: usize| random.between(0, count as u32 - 1) as usize;
     let (splits, prefix) = (
@@ -54,7 +54,7 @@ fn disturb(run: &Run, seed: u64, loses: bool) -> Vec<String> {
     let text = |mut lines: Vec<String>| {
         let mut header = run.header.clone();
         let mut cut = 0;
-        if loses {
+        if loses_lines {
             // Lose the end, the start, random lines, part of the last line, or all promises.
             match pick(5) {
                 0 => lines.truncate(pick(lines.len()) + 1),

@@ -74,7 +74,7 @@ fn read(svg: &str) -> Drawing {
         let lines = lines.collect();
         Some(Message { title, lines })
     });
-    let said = texts.filter_map(|node| node.text()).find_map(|text| {
+    let unlabeled_in_legend = texts.filter_map(|node| node.text()).find_map(|text| {
         let (count, _) = text
             .split_once(" lines have no room")
             .or(text.split_once(" line has no room"))?;
@@ -84,7 +84,7 @@ fn read(svg: &str) -> Drawing {
     Drawing {
         labels: labels.collect(),
         messages: messages.collect(),
-        unlabeled: said.unwrap_or(0),
+        unlabeled: unlabeled_in_legend.unwrap_or(0),
         size: (number("width"), number("height")),
     }
 }
@@ -125,12 +125,13 @@ fn hello(more: &str) -> Played {
     Played::of(Scenario::parse(&text).unwrap()).unwrap()
 }
 
-const FIVE: &str = r#""processes": [{"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]},
+const FIVE_PROCESSES: &str = r#""processes": [{"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]},
     {"id": "B", "roles": ["acceptor"]}, {"id": "C", "roles": ["acceptor"]}, {"id": "L", "roles": ["learner"]}]"#;
 
 /// Returns the diagram of a run whose message delays range from `least` to `most` milliseconds.
 fn delayed(least: u32, most: u32) -> Drawing {
-    let network = format!(r#"{FIVE}, "network": {{"delay": [{least}, {most}]}}, "until": 1000000"#);
+    let network =
+        format!(r#"{FIVE_PROCESSES}, "network": {{"delay": [{least}, {most}]}}, "until": 1000000"#);
     read(&export_text(&hello(&network), Format::Svg))
 }
 
@@ -157,11 +158,11 @@ fn labels_do_not_overlap_and_stay_near_their_lines() {
                 covers.unwrap().text
             );
             let kind = label.text.split(' ').next().unwrap();
-            let own = drawing
+            let same_kind = drawing
                 .messages
                 .iter()
                 .filter(|its| its.title.starts_with(kind));
-            let near = own
+            let near = same_kind
                 .flat_map(|its| &its.lines)
                 .map(|&line| distance_to_segment(label.middle, line));
             let near = near.fold(f64::INFINITY, f64::min);
@@ -180,18 +181,18 @@ fn labels_do_not_overlap_and_stay_near_their_lines() {
 fn almost_all_message_lines_have_a_label() {
     // Fewer than one line in `one_in` may lack a label. Multi-Paxos votes on several slots at once, so its lines are
     // close together and more labels are dropped.
-    for (is_log, most) in [(false, 50), (true, 6)] {
+    for (is_multi_paxos, one_in) in [(false, 50), (true, 6)] {
         let (mut lines, mut unlabeled) = (0, 0);
         let protocol = |played: &Played| played.scenario().setup.protocol;
-        let runs =
-            all_runs().filter(|(_, it)| (protocol(it) == ProtocolName::MultiPaxos) == is_log);
+        let runs = all_runs()
+            .filter(|(_, it)| (protocol(it) == ProtocolName::MultiPaxos) == is_multi_paxos);
         for (_, played) in runs {
             let drawing = read(&export_text(&played, Format::Svg));
             lines += drawing.messages.len();
             unlabeled += drawing.unlabeled;
         }
         assert!(
-            unlabeled * most < lines,
+            unlabeled * one_in < lines,
             "{unlabeled} of {lines} have no label"
         );
     }
@@ -268,7 +269,7 @@ fn diagrams_of_large_clusters_and_long_runs_fit_browser_size_limits() {
     assert!(drawing.labels.len() > 60, "{}", drawing.labels.len());
 
     let lossy = format!(
-        r#"{FIVE}, "network": {{"loss": 0.6}}, "retry": {{"timeout": 100, "backoff": "fixed"}}, "until": 120000"#
+        r#"{FIVE_PROCESSES}, "network": {{"loss": 0.6}}, "retry": {{"timeout": 100, "backoff": "fixed"}}, "until": 120000"#
     );
     let long = hello(&lossy);
     let drawing = read(&export_text(&long, Format::Svg));

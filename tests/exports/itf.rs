@@ -107,7 +107,7 @@ fn the_last_paxos_state_matches_the_cluster() {
         let trace: Value = serde_json::from_str(&text).unwrap();
         // A legend such as "0 is 1.P, 1 is 1.Q", or empty.
         let ballots = trace["#meta"]["ballots"].as_str().unwrap_or_default();
-        let called = |bal: i64| -> Option<&str> {
+        let ballot_name = |bal: i64| -> Option<&str> {
             let mut named = ballots.split(", ").filter_map(|one| one.split_once(" is "));
             named.find_map(|(number, name)| (number == bal.to_string()).then_some(name))
         };
@@ -120,7 +120,7 @@ fn the_last_paxos_state_matches_the_cluster() {
             let process = cluster.process(setup.id_of(name).unwrap()).unwrap();
             let acceptor = process.node.acceptor().unwrap();
             assert_eq!(
-                called(number(bal)).map(str::to_owned),
+                ballot_name(number(bal)).map(str::to_owned),
                 acceptor.promised().map(ballot),
                 "{id}"
             );
@@ -132,7 +132,11 @@ fn the_last_paxos_state_matches_the_cluster() {
                         text => text,
                     };
                     assert_eq!(val, &text);
-                    assert_eq!(called(number(vbal)), Some(&*ballot(vote.ballot)), "{id}");
+                    assert_eq!(
+                        ballot_name(number(vbal)),
+                        Some(&*ballot(vote.ballot)),
+                        "{id}"
+                    );
                 }
             }
         }

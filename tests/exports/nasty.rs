@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::{export_text, files};
 
 /// The number of processes per cluster: enough for a proposer, acceptors and a learner.
-const SIZE: usize = 5;
+const CLUSTER_SIZE: usize = 5;
 
 /// Returns runs that together use every name and value. `script/checks/nasty.mjs` builds the same clusters.
 pub fn nasty() -> Vec<Played> {
@@ -24,27 +24,30 @@ pub fn nasty() -> Vec<Played> {
             .collect()
     };
     let (names, values) = (list("names"), list("values"));
-    let clusters = names.chunks(SIZE).enumerate().map(|(index, names)| {
-        let roles = |place| match place {
-            0 => vec!["proposer"],
-            1 => vec!["acceptor", "learner"],
-            _ => vec!["acceptor"],
-        };
-        let processes = names.iter().enumerate();
-        let processes: Vec<Value> = processes
-            .map(|(place, name)| json!({"id": name, "roles": roles(place)}))
-            .collect();
-        let value = format!("x{}", values[index % values.len()]);
-        let scenario = json!({
-            "version": 1, "id": names[0], "title": value, "processes": processes,
-            "script": [
-                {"at": 0, "do": "propose", "process": names[0], "value": value},
-                {"at": 500, "do": "propose", "process": names[0], "value": names.concat()},
-            ],
+    let clusters = names
+        .chunks(CLUSTER_SIZE)
+        .enumerate()
+        .map(|(index, names)| {
+            let roles = |place| match place {
+                0 => vec!["proposer"],
+                1 => vec!["acceptor", "learner"],
+                _ => vec!["acceptor"],
+            };
+            let processes = names.iter().enumerate();
+            let processes: Vec<Value> = processes
+                .map(|(place, name)| json!({"id": name, "roles": roles(place)}))
+                .collect();
+            let value = format!("x{}", values[index % values.len()]);
+            let scenario = json!({
+                "version": 1, "id": names[0], "title": value, "processes": processes,
+                "script": [
+                    {"at": 0, "do": "propose", "process": names[0], "value": value},
+                    {"at": 500, "do": "propose", "process": names[0], "value": names.concat()},
+                ],
+            });
+            let scenario = Scenario::parse(&scenario.to_string());
+            Played::of(scenario.unwrap_or_else(|why| panic!("{names:?}: {why}"))).unwrap()
         });
-        let scenario = Scenario::parse(&scenario.to_string());
-        Played::of(scenario.unwrap_or_else(|why| panic!("{names:?}: {why}"))).unwrap()
-    });
     clusters.collect()
 }
 

@@ -33,10 +33,10 @@ fn vector_clocks_count_local_events_and_merge_on_delivery() {
         let mut history: BTreeMap<String, Vec<Clock>> = BTreeMap::new();
         for (host, clock, event) in read(&export_text(&played, Format::ShiViz)) {
             assert!(!event.is_empty());
-            let own = history.entry(host.clone()).or_default();
-            assert_eq!(clock[&host], own.len() as u64 + 1, "{id}: {event}");
+            let host_clocks = history.entry(host.clone()).or_default();
+            assert_eq!(clock[&host], host_clocks.len() as u64 + 1, "{id}: {event}");
             let empty = Clock::new();
-            let before = own.last().unwrap_or(&empty).clone();
+            let before = host_clocks.last().unwrap_or(&empty).clone();
             let mut heard = 0;
             for (other, &count) in &clock {
                 let known = before.get(other).copied().unwrap_or(0);

@@ -17,11 +17,11 @@ fn state(run: &Run) -> (Vec<String>, Vec<String>) {
     let processes = cluster.processes();
     let nodes = processes.map(|(id, process)| format!("{id:?} {} {:?}", process.up, process.node));
     let names = Names::new(&run.scenario().setup, cluster);
-    let words = |envelope: &Envelope| {
+    let describe = |envelope: &Envelope| {
         let route = names.travels(envelope);
         format!("{} {}", route, envelope.copy)
     };
-    let mut messages: Vec<String> = cluster.under_way().map(words).collect();
+    let mut messages: Vec<String> = cluster.under_way().map(describe).collect();
     messages.sort();
     (nodes.collect(), messages)
 }

@@ -73,7 +73,7 @@ pub fn oracle(
     let mut events = Vec::new();
     let mut steps = 0;
     // Advances the cluster to the position `to`. The command that follows counts as one more step.
-    let mut go = |cluster: &mut Cluster, events: &mut Vec<Event>, to: Position| {
+    let mut advance_to = |cluster: &mut Cluster, events: &mut Vec<Event>, to: Position| {
         while steps < to.steps {
             assert!(cluster.step(events));
             steps += 1;
@@ -86,10 +86,10 @@ pub fn oracle(
         steps += 1;
     };
     for (at, command) in commands.iter().filter(|(at, _)| at.steps < to.steps) {
-        go(&mut cluster, &mut events, *at);
+        advance_to(&mut cluster, &mut events, *at);
         cluster.apply(command.clone(), &mut events);
     }
-    go(&mut cluster, &mut events, to);
+    advance_to(&mut cluster, &mut events, to);
     (cluster, events)
 }
 

@@ -24,14 +24,14 @@ fn assert_matches_oracle(run: &Run) {
 
 /// Checks every branch against the oracle, and returns its commands and its length in steps.
 fn check_branches(run: &Run) -> BTreeMap<BranchId, (Commands, u64)> {
-    let futures = run.branches().iter().map(|branch| {
+    let summaries = run.branches().iter().map(|branch| {
         let mut copy = run.clone();
         copy.switch(branch.id()).unwrap();
         assert_eq!(copy.end(), branch.end());
         assert_matches_oracle(&copy);
         (branch.id(), (commands(&copy), copy.end().steps))
     });
-    futures.collect()
+    summaries.collect()
 }
 
 /// Performs a random user action. Returns the branch that it deleted, if any.
@@ -337,9 +337,18 @@ fn all_runs_of_a_session_share_one_replay_budget() {
     let one = saved(&run);
     let (head, rest) = one.split_once("\"runs\":[").unwrap();
     let item = rest.strip_suffix("]}").unwrap();
-    let of = |count: usize| format!("{head}\"runs\":[{}]}}", vec![item; count].join(","));
-    assert_eq!(Session::restore(&of(2)).unwrap().runs().len(), 2);
-    let error = Session::restore(&of(120)).unwrap_err().to_string();
+    let session_with_copies =
+        |count: usize| format!("{head}\"runs\":[{}]}}", vec![item; count].join(","));
+    assert_eq!(
+        Session::restore(&session_with_copies(2))
+            .unwrap()
+            .runs()
+            .len(),
+        2
+    );
+    let error = Session::restore(&session_with_copies(120))
+        .unwrap_err()
+        .to_string();
     assert!(
         error.contains("exceeds the replay limit of 2000000 events"),
         "{error}"

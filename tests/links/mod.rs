@@ -149,8 +149,11 @@ fn a_malformed_link_is_refused_with_a_reason() {
         "the link begins with “3”, but the known versions are 1 and 2"
     );
     for cut in 1..link.len() {
-        let said = error(&link[..cut]);
-        assert!(said.starts_with("the link is damaged: "), "{cut}: {said}");
+        let message = error(&link[..cut]);
+        assert!(
+            message.starts_with("the link is damaged: "),
+            "{cut}: {message}"
+        );
     }
     let mut damaged = link.clone().into_bytes();
     damaged.swap(20, 21);
@@ -230,13 +233,13 @@ fn old_names_with_invisible_characters_still_open_and_are_escaped() {
         specs.map(|spec| spec.name.to_string()).collect()
     };
     assert_eq!(names(&run), ["P", "A\u{202e}evil", "B", "C", "\u{3164}"]);
-    let said = {
+    let sentences = {
         let events = run.events().to_vec();
         transcript(&run.scenario().setup, run.cluster(), &events)
     };
-    assert!(said.contains("“Hello” is chosen: A\\u{202e}evil and C, 2 of 3, voted"));
-    assert!(said.contains("\\u{3164} learns “Hello”: B and C voted"));
-    assert!(!said.contains('\u{202e}') && !said.contains('\u{3164}'));
+    assert!(sentences.contains("“Hello” is chosen: A\\u{202e}evil and C, 2 of 3, voted"));
+    assert!(sentences.contains("\\u{3164} learns “Hello”: B and C voted"));
+    assert!(!sentences.contains('\u{202e}') && !sentences.contains('\u{3164}'));
 
     let session = Session::new(run.scenario().clone()).unwrap();
     let restored = Session::restore(&session.save()).unwrap();

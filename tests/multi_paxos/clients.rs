@@ -123,7 +123,7 @@ fn broken_rules_are_visible_in_client_replies() {
 }
 
 #[test]
-fn two_rules_that_are_harmless_alone_reorder_commands_together() {
+fn early_answers_and_commands_in_gaps_together_reorder_commands() {
     // One rule fills gaps with new commands instead of no-ops. The other answers before a command is executed.
     let both = Mutations::of([Mutation::GapGetsCommand, Mutation::AckWhenChosen]);
     let reorders = |seed: &u64| {

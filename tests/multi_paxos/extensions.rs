@@ -58,8 +58,8 @@ fn answers(cluster: &Cluster) -> usize {
 
 /// Returns the number of steps in `events` whose summary has this name.
 fn count_steps(events: &[Event], name: &str) -> usize {
-    let is_meant = |event: &&Event| matches!(&event.fact, Fact::Step { step, .. } if step.summary().name == name);
-    events.iter().filter(is_meant).count()
+    let has_name = |event: &&Event| matches!(&event.fact, Fact::Step { step, .. } if step.summary().name == name);
+    events.iter().filter(has_name).count()
 }
 
 /// Returns the built-in cluster whose client sends commands continuously, reduced to the servers 0 to 2 and the client
@@ -186,8 +186,8 @@ fn unusable_settings_are_refused_with_their_reason() {
         let file = format!(
             r#"{{"version": 1, "protocol": "multi-paxos", "processes": [{{"id": "A", "roles": ["acceptor"]}}], {fields}}}"#
         );
-        let said = Scenario::parse(&file).unwrap_err().0;
-        assert!(said.contains(why), "{fields}: {said}");
+        let error = Scenario::parse(&file).unwrap_err().0;
+        assert!(error.contains(why), "{fields}: {error}");
     }
 }
 

@@ -128,16 +128,16 @@ fn a_violation_names_the_operations_that_conflict() {
     let mut scenario = live();
     scenario.setup.set_rule(Mutation::NoSessions.into(), true);
     let mut run = until(scenario, 300);
-    let is_reply = |run: &Run| {
+    let reply_in_flight = |run: &Run| {
         run.cluster()
             .in_flight()
             .find(|its| its.to == ANN)
             .map(|its| its.id)
     };
-    while is_reply(&run).is_none() {
+    while reply_in_flight(&run).is_none() {
         run.step();
     }
-    let message = paxos_playground::simulation::Selector::Id(is_reply(&run).unwrap());
+    let message = paxos_playground::simulation::Selector::Id(reply_in_flight(&run).unwrap());
     run.apply(Command::Drop { message });
     run.run_until(Millis(2_000));
     let ledger = ledger(&run);

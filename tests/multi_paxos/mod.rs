@@ -141,7 +141,7 @@ fn after_healing_every_command_is_executed_and_answered() {
 }
 
 #[test]
-fn random_schedules_expose_each_broken_rule() {
+fn random_schedules_expose_the_listed_broken_rules() {
     let cases = [
         (Mutation::NoPhase1, Invariant::Agreement),
         (Mutation::OwnValueAlways, Invariant::Agreement),

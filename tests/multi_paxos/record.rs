@@ -50,12 +50,12 @@ impl Leader {
         let reports = || view.iter().flat_map(|who| &self.promises[who]);
         let here = reports().filter(|report| report.slot == slot);
         let best = here.max_by_key(|report| report.vote.ballot);
-        let top = reports().map(|report| report.slot).max().unwrap_or(0);
+        let last_slot = reports().map(|report| report.slot).max().unwrap_or(0);
         // The highest reported vote must be adopted, and a gap below the last reported slot gets a no-op. Any other
         // slot needs a command that is new in this ballot, after all earlier slots have been proposed.
         match best {
             Some(report) => report.vote.value == value,
-            None if slot < top => value == NOOP,
+            None if slot < last_slot => value == NOOP,
             None => {
                 let in_order = (self.from..slot).all(|before| sent.contains_key(&before));
                 value != NOOP && in_order && !sent.values().any(|other| *other == value)
@@ -190,7 +190,7 @@ impl Record {
         let sent: BTreeMap<u32, Value> = self
             .proposed
             .iter()
-            .filter(|((_, of), _)| *of == ballot)
+            .filter(|((_, proposed_in), _)| *proposed_in == ballot)
             .map(|((slot, _), value)| (*slot, *value))
             .collect();
         let need = usize::from(self.quorums.phase1());
@@ -222,16 +222,16 @@ impl Record {
             self.problems
                 .push(format!("slot {slot} has two values in {ballot:?}"));
         }
-        for ((of, lower), (other, voted_by)) in &self.votes {
-            if *of != slot || *lower >= ballot || *other == value {
+        for ((vote_slot, lower), (other, voted_by)) in &self.votes {
+            if *vote_slot != slot || *lower >= ballot || *other == value {
                 continue;
             }
             // The lower ballot could still choose its other value if a quorum has voted in it or may yet do so. An
             // acceptor may as long as it has not promised a higher ballot.
-            let may = self.quorums.acceptors().iter().filter(|id| {
+            let possible_voters = self.quorums.acceptors().iter().filter(|id| {
                 voted_by.contains(*id) || self.promised.get(id).is_none_or(|its| its <= lower)
             });
-            if self.is_quorum(&may.collect()) {
+            if self.is_quorum(&possible_voters.collect()) {
                 let what = format!("{value:?} is not safe in slot {slot}, {ballot:?}: {lower:?}");
                 self.problems.push(what);
             }

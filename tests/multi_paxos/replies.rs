@@ -158,17 +158,17 @@ fn a_repeated_command_says_that_its_result_is_from_the_earlier_execution() {
 
 #[test]
 fn a_conflict_names_a_command_that_no_log_holds_any_more() {
-    let says = |id: &str| {
+    let conflict_sentence = |id: &str| {
         let scenario = built_in(id).unwrap();
         let cluster = scenario.play(|_, _| {}).unwrap();
         let names = Names::new(&scenario.setup, &cluster);
         paxos_playground::view::log_status::conflicting_commands(&cluster, &names)
     };
-    let conflict = says("log-whole-log").unwrap();
+    let conflict = conflict_sentence("log-whole-log").unwrap();
     let commands: Vec<_> = conflict.split(['“', '”']).skip(1).step_by(2).collect();
     assert!(
         commands.len() == 2 && commands[0] != commands[1],
         "{conflict}"
     );
-    assert_eq!(says("log-gap"), None);
+    assert_eq!(conflict_sentence("log-gap"), None);
 }

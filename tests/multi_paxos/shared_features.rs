@@ -105,7 +105,7 @@ fn solves(id: &str, rule: Option<Mutation>, commands: Vec<(u64, Command)>) -> bo
 }
 
 #[test]
-fn each_challenge_is_solved_by_following_its_hint() {
+fn three_challenges_are_solved_by_their_intended_faults() {
     // Drops the nth message of this kind from A to `to`, once it is sent.
     let drop = |kind, to, nth| {
         (
@@ -157,12 +157,12 @@ fn exports_draw_servers_slots_and_requests() {
             .remove(0)
             .text
     };
-    let film = text(Format::SvgAnimated);
+    let animation = text(Format::SvgAnimated);
     assert!(
         [">leader ", ">follower ", ">slot 3<"]
             .iter()
-            .all(|part| film.contains(part))
-            && !film.contains(">promised<")
+            .all(|part| animation.contains(part))
+            && !animation.contains(">promised<")
     );
     let diagram = text(Format::Mermaid);
     for (kind, is_reply) in [("Request", false), ("Heartbeat", false), ("Reply", true)] {

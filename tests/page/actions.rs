@@ -26,7 +26,7 @@ pub fn pick<T>(dice: &mut Dice, options: impl IntoIterator<Item = T>) -> T {
 pub fn any(dice: &mut Dice, user: &User, edits: bool) -> Action {
     match dice.below(if edits { 20 } else { 10 }) {
         0..=2 => Action::Time(time(dice, user)),
-        3..=6 => Action::Lesson(story(dice)),
+        3..=6 => Action::Lesson(lesson(dice)),
         7 => Action::Teach(teach(dice)),
         8 => Action::View(view(dice, user)),
         9 => navigation(dice, user),
@@ -73,7 +73,7 @@ fn time(dice: &mut Dice, user: &User) -> TimeAction {
     )
 }
 
-fn story(dice: &mut Dice) -> LessonAction {
+fn lesson(dice: &mut Dice) -> LessonAction {
     use LessonAction::*;
     let note = dice.below(9) as usize;
     pick(

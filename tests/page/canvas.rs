@@ -284,10 +284,10 @@ fn a_changed_lesson_describes_the_effects_of_the_change() {
         "You crashed A. Press Play to continue."
     );
     user.play();
-    let told = narrate(&user.run());
+    let narration = narrate(&user.run());
     assert!(
-        told.contains("to A is lost: the receiver is down. “Hello” is chosen: B and C"),
-        "{told}"
+        narration.contains("to A is lost: the receiver is down. “Hello” is chosen: B and C"),
+        "{narration}"
     );
 }
 
@@ -361,7 +361,7 @@ fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() 
 
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Sandbox));
-    let (own, mut scenario) = (user.run().id(), user.page.as_played());
+    let (checked, mut scenario) = (user.run().id(), user.page.as_played());
     scenario.setup.mutations = Mutations::of(Mutation::named("own-value-always"));
     let posed = paxos_playground::question::Question::default()
         .pose(Some(&scenario))
@@ -374,7 +374,7 @@ fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() 
         .counterexample(&posed.model, &trace, Invariant::Agreement, &posed.names)
         .unwrap();
     user.act(Action::Open(OpenAction::Counterexample(found.into())));
-    assert_eq!(user.page.checked_run(), Some(own));
+    assert_eq!(user.page.checked_run(), Some(checked));
     let [p, q] = ["P", "Q"].map(|name| user.page.places()[usize::from(user.id(name).0)]);
     assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
 }

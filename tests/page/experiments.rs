@@ -43,7 +43,7 @@ fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
 fn try_out(user: &mut User, experiment: Experiment, context: &str) {
     user.edit(ClusterAction::Experiment(experiment));
     let context = format!("{experiment:?} {context}: {:?}", user.page.feedback.notices);
-    let watch = user.page.experiment_caption().expect(&context).to_owned();
+    let first_caption = user.page.experiment_caption().expect(&context).to_owned();
     assert_eq!(user.page.time.mode, Mode::Playing, "{context}");
     let before = user.events().len();
     user.wait(10_000);
@@ -70,7 +70,7 @@ fn try_out(user: &mut User, experiment: Experiment, context: &str) {
         .shown();
     let is_shown = match experiment {
         Experiment::CrashLeader | Experiment::IsolateLeader => {
-            !watch.starts_with(&new_leader) && sees("becomes leader")
+            !first_caption.starts_with(&new_leader) && sees("becomes leader")
         }
         Experiment::LeaveGap => {
             sees("no-op") && sees("executes “set z 2") && !sees("executes “set y 1")

@@ -41,7 +41,12 @@ impl Session {
 
     /// Does the same as `Nemesis::inject`, but checks each step: runs for up to `longest` milliseconds, and applies a
     /// random command. With `loses_state`, crashes may lose stored state.
-    fn inject(&mut self, nemesis: &mut Nemesis, longest: u32, loses: bool) -> Result<(), String> {
+    fn inject(
+        &mut self,
+        nemesis: &mut Nemesis,
+        longest: u32,
+        loses_state: bool,
+    ) -> Result<(), String> {
         let pause = Millis(u64::from(nemesis.between(0, longest)));
         let until = self.cluster.now().after(pause);
         let mut events = Vec::new();
@@ -52,7 +57,7 @@ impl Session {
         self.cluster.run_before(until, &mut events);
         let mut command = nemesis.command(&self.cluster);
         if let Command::Crash { amnesia, .. } = &mut command
-            && loses
+            && loses_state
         {
             let kinds = [Amnesia::NONE, Amnesia::ALL, Amnesia::PROMISE, Amnesia::VOTE];
             *amnesia = kinds[nemesis.between(0, 3) as usize];
@@ -74,10 +79,16 @@ impl Session {
     }
 
     /// Injects `commands` random commands. The error says where the cluster departed from the specification.
-    fn run(&mut self, seed: u64, commands: u32, longest: u32, loses: bool) -> Result<(), String> {
+    fn run(
+        &mut self,
+        seed: u64,
+        commands: u32,
+        longest: u32,
+        loses_state: bool,
+    ) -> Result<(), String> {
         let mut nemesis = Nemesis::new(seed);
         for _ in 0..commands {
-            self.inject(&mut nemesis, longest, loses)?;
+            self.inject(&mut nemesis, longest, loses_state)?;
         }
         Ok(())
     }
@@ -212,13 +223,13 @@ fn each_broken_rule_departs_from_the_specification() {
 
 #[test]
 fn allowing_the_forget_step_excuses_no_other_broken_rule() {
-    let others = [
+    let exempt = [
         Mutation::Amnesia,
         Mutation::AmnesiaPromise,
         Mutation::AmnesiaVote,
         Mutation::FirstVoteOnly,
     ];
-    let rules = Mutation::broken_rules().filter(|mutation| !others.contains(mutation));
+    let rules = Mutation::broken_rules().filter(|mutation| !exempt.contains(mutation));
     for mutation in rules.filter(is_found_by_random_runs) {
         assert!(departs_from_spec(mutation, true), "{}", mutation.name());
     }

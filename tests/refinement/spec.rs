@@ -54,8 +54,8 @@ impl Paxos {
             return Some(Step::Nothing);
         }
         // After forgetting, an acceptor can resend a message that is already in `msgs`.
-        let mut said = before.msgs.iter();
-        let again = said.find_map(|message| self.sends(before, after, *message));
+        let mut messages = before.msgs.iter();
+        let again = messages.find_map(|message| self.sends(before, after, *message));
         again.or_else(|| (self.forgets && forget(before, after)).then_some(Step::Forget))
     }
 

@@ -17,9 +17,10 @@ pub struct Heard {
 impl Heard {
     /// Returns the voter and ballot of each acceptor's first vote that counts toward the same quorum as `vote`. With
     /// `adds_ballots`, votes for the same value in any ballot count.
-    fn counted_with(&self, vote: Vote, adds: bool) -> Vec<(ProcessId, Ballot)> {
-        let counts_with =
-            |other: &Vote| other.value == vote.value && (adds || other.ballot == vote.ballot);
+    fn counted_with(&self, vote: Vote, adds_ballots: bool) -> Vec<(ProcessId, Ballot)> {
+        let counts_with = |other: &Vote| {
+            other.value == vote.value && (adds_ballots || other.ballot == vote.ballot)
+        };
         let mut counted: Vec<(ProcessId, Ballot)> = Vec::new();
         for (who, other) in self.votes.iter().filter(|(_, other)| counts_with(other)) {
             if counted.iter().all(|(known, _)| known != who) {
@@ -41,17 +42,17 @@ impl Record {
         next: Option<&Fact>,
         names: &Names,
     ) -> Option<(&'static str, String)> {
-        let adds = self.mutations.has(Mutation::LearnerAddsBallots);
+        let adds_ballots = self.mutations.has(Mutation::LearnerAddsBallots);
         let was_cast = self.cast.contains(&(vote.ballot, vote.value, from));
         assert!(was_cast, "{from:?} never voted for {vote:?}");
         let heard = self.heard.get_mut(&process).expect("it is a learner");
-        let mut counted = heard.counted_with(vote, adds);
+        let mut counted = heard.counted_with(vote, adds_ballots);
         heard.votes.push((from, vote));
         let (who, ballot) = (names.name(process), names.ballot_text(vote.ballot));
         let value = quoted(vote.value, names);
         let unneeded = |why: String| {
-            let said = format!("{who} ignores a vote in {ballot}: {why}");
-            Some(("unneeded", said))
+            let sentence = format!("{who} ignores a vote in {ballot}: {why}");
+            Some(("unneeded", sentence))
         };
         if let Some((_, known)) = counted.iter().find(|(known, _)| *known == from) {
             return unneeded(match *known == vote.ballot {
@@ -70,19 +71,19 @@ impl Record {
         };
         let have = counted.len();
         if have > need {
-            return unneeded(match adds {
+            return unneeded(match adds_ballots {
                 true => "it already had a quorum for that value".into(),
                 false => "it already had a quorum".into(),
             });
         }
         let voter = names.name(from);
         if have < need {
-            let said = format!(
+            let sentence = format!(
                 "{voter}’s vote for {value} in ballot {ballot} reaches {who}: {have} of {need} needed"
             );
-            return Some(match adds {
-                true => ("counted-in-any", said + " across all ballots"),
-                false => ("counted", said),
+            return Some(match adds_ballots {
+                true => ("counted-in-any", sentence + " across all ballots"),
+                false => ("counted", sentence),
             });
         }
         let before = heard.learned;
@@ -140,19 +141,22 @@ fn evidence(counted: &[(ProcessId, Ballot)], names: &Names) -> (bool, String) {
     let mut ballots: Vec<Ballot> = counted.iter().map(|(_, ballot)| *ballot).collect();
     ballots.sort();
     ballots.dedup();
-    let of = |ballot: Ballot| {
-        let of = counted.iter().filter(|(_, of)| *of == ballot);
-        let who: Vec<ProcessId> = of.map(|(who, _)| *who).collect();
+    let voters_in = |ballot: Ballot| {
+        let votes = counted.iter().filter(|(_, cast_in)| *cast_in == ballot);
+        let who: Vec<ProcessId> = votes.map(|(who, _)| *who).collect();
         (list(&who, names), names.ballot_text(ballot))
     };
-    let (who, ballot) = of(ballots[0]);
+    let (who, ballot) = voters_in(ballots[0]);
     if ballots.len() == 1 {
         return (false, format!("{who} voted in ballot {ballot}"));
     }
-    let mut said = format!("{who} voted in {ballot}");
+    let mut sentence = format!("{who} voted in {ballot}");
     for &other in &ballots[1..] {
-        let (who, ballot) = of(other);
-        said += &format!(", {who} in {ballot}");
+        let (who, ballot) = voters_in(other);
+        sentence += &format!(", {who} in {ballot}");
     }
-    (true, said + ", which are different ballots (broken rule)")
+    (
+        true,
+        sentence + ", which are different ballots (broken rule)",
+    )
 }

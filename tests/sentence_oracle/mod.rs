@@ -68,11 +68,11 @@ fn compare_sentences(seed: u64, mutations: Mutations, seen: &mut Seen) {
         }
         let names = Names::new(&setup, &cluster);
         for (index, event) in events.iter().enumerate() {
-            let said = names.fact(&event.fact).to_string();
+            let actual = names.fact(&event.fact).to_string();
             let next = events.get(index + 1).map(|event| &event.fact);
             let expected = record.observe(event, next, &names);
             if let Some((kind, expected)) = expected {
-                assert_eq!(said, expected, "PAXOS_SEED={seed}, {:?}", event);
+                assert_eq!(actual, expected, "PAXOS_SEED={seed}, {:?}", event);
                 seen.insert(kind);
             }
         }

@@ -95,11 +95,14 @@ impl Attempt {
 
     /// Returns the acceptors that have promised, and a clause on why they are not a true quorum for `ballot`. The
     /// clause is empty if they are.
-    fn quorum(&self, of: Ballot, need: usize, names: &Names) -> (Vec<ProcessId>, String) {
+    fn quorum(&self, ballot: Ballot, need: usize, names: &Names) -> (Vec<ProcessId>, String) {
         let mut who: Vec<ProcessId> = self.promises.iter().map(|(who, ..)| *who).collect();
         who.sort();
         who.dedup();
-        let older = self.promises.iter().filter(|(_, given, _)| *given != of);
+        let older = self
+            .promises
+            .iter()
+            .filter(|(_, given, _)| *given != ballot);
         let older: Vec<String> = older
             .map(|(who, given, _)| {
                 format!(
@@ -145,8 +148,8 @@ impl Record {
             return self.started(process, ballot, own_value, names);
         }
         let (from, message) = arrived.expect("a message was delivered before this step");
-        let (of, attempt) = (message.ballot(), &self.attempts[&process]);
-        let ballot = names.ballot_text(of);
+        let (message_ballot, attempt) = (message.ballot(), &self.attempts[&process]);
+        let ballot = names.ballot_text(message_ballot);
         let kind = match message {
             Message::Promise { .. } => ("promise-ignored", "ignores a promise for"),
             Message::Accepted { .. } => ("vote-ignored", "ignores a vote in"),
@@ -157,13 +160,13 @@ impl Record {
         let stale = |current: Ballot| {
             matches!(message, Message::Promise { .. })
                 && self.mutations.has(Mutation::StalePromise)
-                && of < current
-                && of.proposer == attempt.ballot_owner
+                && message_ballot < current
+                && message_ballot.proposer == attempt.ballot_owner
         };
         let forgets = self.mutations.has(Mutation::ForgetfulProposer);
         match attempt.ballot {
             None => return ignored("it has no active ballot"),
-            Some(current) if current != of && !stale(current) => {
+            Some(current) if current != message_ballot && !stale(current) => {
                 let current = names.ballot_text(current);
                 return ignored(&format!("it has moved on to {current}"));
             }
@@ -180,7 +183,9 @@ impl Record {
             {
                 ignored(repeated)
             }
-            Message::Promise { vote, .. } => self.promised(process, (from, of, vote), next, names),
+            Message::Promise { vote, .. } => {
+                self.promised(process, (from, message_ballot, vote), next, names)
+            }
             Message::Accepted { value, .. } => match attempt.value {
                 None if forgets => ignored("it does not remember sending that Accept"),
                 Some(own) if own != value && forgets => {
@@ -195,7 +200,11 @@ impl Record {
                 _ => self.voted_for(process, from, value, next, names),
             },
             Message::Nack { .. } if attempt.done => {
-                assert!(self.chosen.iter().any(|chosen| chosen.ballot == of));
+                assert!(
+                    self.chosen
+                        .iter()
+                        .any(|chosen| chosen.ballot == message_ballot)
+                );
                 ignored("it knows that ballot’s value is chosen")
             }
             Message::Nack { .. } if attempt.refusals.contains(&from) => ignored(repeated),
@@ -224,11 +233,11 @@ impl Record {
         let left = left.map(|left| format!(", and abandons {}", names.ballot_text(left)));
         let (me, ballot) = (names.name(process), names.ballot_text(ballot));
         let own_value = quoted(own_value, names);
-        let said = format!(
+        let sentence = format!(
             "{me} starts ballot {ballot} to propose {own_value}: it sends Prepare({ballot}) {whom}{}",
             left.unwrap_or_default()
         );
-        Some(("started", said))
+        Some(("started", sentence))
     }
 
     fn promised(
@@ -242,19 +251,19 @@ impl Record {
         let attempt = self.attempts.get_mut(&process).expect("it is a proposer");
         attempt.promises.push(promise);
         let (from, given, vote) = promise;
-        let (me, of) = (
+        let (me, current) = (
             names.name(process),
             attempt.ballot.expect("the proposer has a current ballot"),
         );
-        let ballot = names.ballot_text(of);
+        let ballot = names.ballot_text(current);
         let (have, need) = (attempt.promises.len(), self.phase1);
         if have < need {
             let voter = names.name(from);
             let vote =
                 vote.map(|vote| format!(". It reports a vote for {}", vote_text(vote, names)));
-            let said = format!(
+            let sentence = format!(
                 "{voter}’s promise reaches {me}: {have} of {need} needed for {ballot}{}{}",
-                match given == of {
+                match given == current {
                     true => String::new(),
                     false => format!(
                         ", although it was given for {} (broken rule)",
@@ -263,12 +272,12 @@ impl Record {
                 },
                 vote.unwrap_or_default()
             );
-            return Some(("promise-counted", said));
+            return Some(("promise-counted", sentence));
         }
         let own_value = attempt.own_value.expect("a ballot starts with a value");
         let (highest, taken) = attempt.reported_votes(mutations);
         let (kind, value, reason) = pick_value(highest, taken, own_value, mutations, names);
-        let (who, but) = attempt.quorum(of, need, names);
+        let (who, but) = attempt.quorum(current, need, names);
         attempt.value = Some(value);
         let accept = format!("Accept({ballot}, {})", names.value_text(value));
         let instead = match kind == "adopted" && value != own_value {
@@ -276,7 +285,10 @@ impl Record {
             false => String::new(),
         };
         let who = list(&who, names);
-        let sends = Vote { ballot: of, value };
+        let sends = Vote {
+            ballot: current,
+            value,
+        };
         self.expect(Invariant::AcceptIsSafe, self.is_safe(sends), next);
         self.sent.push(sends);
         let overruled = highest.is_some_and(|highest| highest.value != value);
@@ -284,10 +296,10 @@ impl Record {
             true => " (broken rule)",
             false => "",
         };
-        let said = format!(
+        let sentence = format!(
             "{me} has promises from {who}, a quorum for {ballot}{but}{reason}{accept}{instead}{broken}"
         );
-        Some((kind, said))
+        Some((kind, sentence))
     }
 
     fn voted_for(
@@ -299,28 +311,32 @@ impl Record {
         names: &Names,
     ) -> Expected {
         let attempt = self.attempts.get_mut(&process).expect("it is a proposer");
-        let of = attempt.ballot.expect("the proposer has a current ballot");
+        let current = attempt.ballot.expect("the proposer has a current ballot");
         assert!(
-            self.cast.contains(&(of, value, from)),
+            self.cast.contains(&(current, value, from)),
             "{from:?} did not vote"
         );
         attempt.votes.push(from);
         attempt.votes.sort();
-        let (me, ballot) = (names.name(process), names.ballot_text(of));
+        let (me, ballot) = (names.name(process), names.ballot_text(current));
         let (have, need) = (attempt.votes.len(), self.phase2);
         if have < need {
             let voter = names.name(from);
-            let said = format!("{voter}’s vote reaches {me}: {have} of {need} needed for {ballot}");
-            return Some(("vote-counted", said));
+            let sentence =
+                format!("{voter}’s vote reaches {me}: {have} of {need} needed for {ballot}");
+            return Some(("vote-counted", sentence));
         }
         attempt.done = true;
         let who = list(&attempt.votes, names);
         self.cancel_retry(process);
-        assert!(self.chosen.contains(&Vote { ballot: of, value }));
+        assert!(self.chosen.contains(&Vote {
+            ballot: current,
+            value
+        }));
         self.expect(Invariant::LearnedImpliesChosen, true, next);
         let value = quoted(value, names);
-        let said = format!("{me} knows that {value} is chosen: {who} voted in {ballot}");
-        Some(("vote-quorum", said))
+        let sentence = format!("{me} knows that {value} is chosen: {who} voted in {ballot}");
+        Some(("vote-quorum", sentence))
     }
 
     fn refused(
@@ -340,10 +356,10 @@ impl Record {
             Some(_) => (attempt.votes.clone(), self.acceptors.clone(), self.phase2),
         };
         // The acceptors that can still be part of a quorum: those already counted, and those that have not refused.
-        let others = prepared
+        let candidates = prepared
             .iter()
             .filter(|who| counted.contains(who) || !attempt.refusals.contains(who));
-        let (kind, rest) = match others.count() >= need {
+        let (kind, rest) = match candidates.count() >= need {
             true => ("nack-possible", "A quorum is still possible"),
             false => (
                 "nack-too-few",
@@ -353,9 +369,9 @@ impl Record {
         let (me, from) = (names.name(process), names.name(from));
         let ballot = names.ballot_text(attempt.ballot.expect("the proposer has a current ballot"));
         let promised = names.ballot_text(promised);
-        let said =
+        let sentence =
             format!("{me} hears that {from} refuses {ballot}: it has promised {promised}. {rest}");
-        Some((kind, said))
+        Some((kind, sentence))
     }
 }
 

@@ -172,8 +172,8 @@ impl Record {
             }
             Fact::Chosen { vote, .. } => Some(self.choice(*vote, names)),
             Fact::Crashed { process, lost, .. } => {
-                let said = self.crash(*process, lost.promise, lost.vote, names);
-                Some(("crashed", said))
+                let sentence = self.crash(*process, lost.promise, lost.vote, names);
+                Some(("crashed", sentence))
             }
             Fact::Restarted { process, .. } => Some(("restarted", self.restart(*process, names))),
             Fact::TimedOut {
@@ -212,11 +212,11 @@ impl Record {
             is_manual || due.is_none_or(|due| due == event.at),
             "{event:?}"
         );
-        let said = match is_manual {
+        let sentence = match is_manual {
             true => format!("{who} abandons ballot {ballot} early and tries a higher one"),
             false => format!("Ballot {ballot} times out: {who} tries a higher one"),
         };
-        Some(("timed-out", said))
+        Some(("timed-out", sentence))
     }
 
     /// Cancels the proposer's pending retry.
@@ -246,7 +246,7 @@ impl Record {
     fn on_prepare(&mut self, process: ProcessId, ballot: Ballot, names: &Names) -> Expected {
         let who = names.name(process);
         let (mutations, stored) = (self.mutations, self.stored[&process]);
-        let of = |ballot: Ballot| names.ballot_text(ballot);
+        let text_of = |ballot: Ballot| names.ballot_text(ballot);
         let has = self.has_or_remembers();
         let again = match stored.promised {
             Some(same) if same == ballot => mutations
@@ -254,31 +254,37 @@ impl Record {
                 .then(|| ", which it has already promised".to_owned()),
             Some(higher) if higher > ballot => mutations
                 .has(Mutation::AnswersAnyPrepare)
-                .then(|| format!(", and keeps its promise for {}", of(higher))),
+                .then(|| format!(", and keeps its promise for {}", text_of(higher))),
             _ => None,
         };
         if let Some(why) = again {
             let report = self.report(stored, names);
-            let said = format!("{who} answers the Prepare for {}{why}{report}", of(ballot));
-            return Some(("promised-again", said));
+            let sentence = format!(
+                "{who} answers the Prepare for {}{why}{report}",
+                text_of(ballot)
+            );
+            return Some(("promised-again", sentence));
         }
         if stored.promised == Some(ballot) {
-            let said = format!("{who} does nothing: it has already promised {}", of(ballot));
-            return Some(("already", said));
+            let sentence = format!(
+                "{who} does nothing: it has already promised {}",
+                text_of(ballot)
+            );
+            return Some(("already", sentence));
         }
         if let Some(higher) = stored.promised.filter(|promised| *promised > ballot) {
-            let (low, high) = (of(ballot), of(higher));
-            let said = format!("{who} refuses Prepare({low}): it has promised {high}");
-            return Some(("prepare-refused", said));
+            let (low, high) = (text_of(ballot), text_of(higher));
+            let sentence = format!("{who} refuses Prepare({low}): it has promised {high}");
+            return Some(("prepare-refused", sentence));
         }
         let reason = match stored.promised {
             None => format!(": it {has} no earlier promise"),
-            Some(lower) => format!(": higher than {}", of(lower)),
+            Some(lower) => format!(": higher than {}", text_of(lower)),
         };
         let report = self.report(stored, names);
         self.stored.get_mut(&process).unwrap().promised = Some(ballot);
-        let said = format!("{who} promises {}{reason}{report}", of(ballot));
-        Some(("promised", said))
+        let sentence = format!("{who} promises {}{reason}{report}", text_of(ballot));
+        Some(("promised", sentence))
     }
 
     fn on_accept(
@@ -290,7 +296,7 @@ impl Record {
     ) -> Expected {
         let who = names.name(process);
         let (mutations, stored) = (self.mutations, self.stored[&process]);
-        let of = |ballot: Ballot| names.ballot_text(ballot);
+        let text_of = |ballot: Ballot| names.ballot_text(ballot);
         let has = self.has_or_remembers();
         let ballot = vote.ballot;
         let ignores = mutations.has(Mutation::AcceptIgnoresPromise);
@@ -298,12 +304,12 @@ impl Record {
             .promised
             .filter(|promised| *promised > ballot && !ignores)
         {
-            let (low, high) = (of(ballot), of(higher));
-            let said = format!("{who} refuses to vote in ballot {low}: it has promised {high}");
-            return Some(("accept-refused", said));
+            let (low, high) = (text_of(ballot), text_of(higher));
+            let sentence = format!("{who} refuses to vote in ballot {low}: it has promised {high}");
+            return Some(("accept-refused", sentence));
         }
         if let Some((kind, why)) = self.reason_not_to_vote(stored, vote, names) {
-            let low = of(ballot);
+            let low = text_of(ballot);
             return Some((kind, format!("{who} does not vote in ballot {low}{why}")));
         }
         let keeps_highest = mutations.has(Mutation::KeepsHighestVote);
@@ -315,17 +321,17 @@ impl Record {
         };
         self.stored.insert(process, now);
         if now == stored && stored.vote == Some(vote) {
-            let said = format!("{who} repeats its vote for {}", vote_text(vote, names));
-            return Some(("voted-again", said));
+            let sentence = format!("{who} repeats its vote for {}", vote_text(vote, names));
+            return Some(("voted-again", sentence));
         }
         let reason = match stored.promised {
             None => format!(": it {has} no promise"),
             Some(same) if same == ballot => format!(": it {has} no higher promise"),
             Some(lower) if lower < ballot => {
-                format!(": higher than {}, its last promise", of(lower))
+                format!(": higher than {}, its last promise", text_of(lower))
             }
             Some(higher) => {
-                let high = of(higher);
+                let high = text_of(higher);
                 format!(" although it has promised {high} (broken rule)")
             }
         };
@@ -397,24 +403,29 @@ impl Record {
     fn votes(&mut self, process: ProcessId, vote: Vote, next: Option<&Fact>) {
         let new = self.cast.insert((vote.ballot, vote.value, process));
         let complete = new && self.voters(vote).len() == self.phase2;
-        let said = matches!(next, Some(Fact::Chosen { vote: said, .. }) if *said == vote);
-        assert_eq!(complete, said, "{vote:?} and then {next:?}");
+        let reported =
+            matches!(next, Some(Fact::Chosen { vote: reported, .. }) if *reported == vote);
+        assert_eq!(complete, reported, "{vote:?} and then {next:?}");
     }
 
     /// Returns the acceptors that voted for this value in this ballot.
     pub fn voters(&self, vote: Vote) -> Vec<ProcessId> {
-        let of = |&&(ballot, value, _): &&(Ballot, Value, ProcessId)| {
+        let is_this_vote = |&&(ballot, value, _): &&(Ballot, Value, ProcessId)| {
             (ballot, value) == (vote.ballot, vote.value)
         };
-        self.cast.iter().filter(of).map(|&(.., who)| who).collect()
+        self.cast
+            .iter()
+            .filter(is_this_vote)
+            .map(|&(.., who)| who)
+            .collect()
     }
 
     /// Records that a vote is chosen, and returns the kind and text of the expected sentence.
     fn choice(&mut self, vote: Vote, names: &Names) -> (&'static str, String) {
-        let others = self.chosen.iter().find(|old| old.value != vote.value);
+        let conflicting = self.chosen.iter().find(|old| old.value != vote.value);
         let again = self.chosen.iter().any(|old| old.value == vote.value);
         let value = quoted(vote.value, names);
-        let (kind, begin) = match others {
+        let (kind, begin) = match conflicting {
             Some(other) => {
                 let other = quoted(other.value, names);
                 let begin = format!("Two values are chosen! {other} earlier, and now {value}: ");
@@ -428,11 +439,11 @@ impl Record {
         };
         self.chosen.push(vote);
         let voters = self.voters(vote);
-        let (have, of) = (voters.len(), self.acceptors.len());
+        let (have, total) = (voters.len(), self.acceptors.len());
         let (who, ballot) = (list(&voters, names), names.ballot_text(vote.ballot));
         (
             kind,
-            format!("{begin}{who}, {have} of {of}, voted in ballot {ballot}"),
+            format!("{begin}{who}, {have} of {total}, voted in ballot {ballot}"),
         )
     }
 

@@ -11,11 +11,11 @@ impl Record {
     /// Asserts that the next event reports a violation of `invariant` exactly if it has just failed for the first time.
     pub fn expect(&mut self, invariant: Invariant, holds: bool, next: Option<&Fact>) {
         let new = !holds && self.failed.insert(invariant.name());
-        let mut said =
-            matches!(next, Some(Fact::Violated { invariant: said }) if *said == invariant);
+        let mut reported =
+            matches!(next, Some(Fact::Violated { invariant: reported }) if *reported == invariant);
         // If two invariants fail in one step, the other may be reported first.
-        said |= new && matches!(next, Some(Fact::Violated { .. }));
-        assert_eq!(new, said, "{invariant:?}, and then {next:?}");
+        reported |= new && matches!(next, Some(Fact::Violated { .. }));
+        assert_eq!(new, reported, "{invariant:?}, and then {next:?}");
     }
 
     /// Evaluates `AcceptIsSafe` literally, by enumerating every possible lower ballot. An `Accept` is safe if no lower

@@ -61,8 +61,8 @@ impl Observer {
     pub fn check_event(&mut self, event: &Event) -> Verdict {
         fail_if(event.at < self.now, || "time goes back".into())?;
         self.now = event.at;
-        let said = matches!(event.fact, Fact::Chosen { .. });
-        fail_if(self.unreported.is_some() && !said, || {
+        let is_chosen_event = matches!(event.fact, Fact::Chosen { .. });
+        fail_if(self.unreported.is_some() && !is_chosen_event, || {
             format!("nobody says that {:?} is chosen", self.unreported)
         })?;
         match &event.fact {

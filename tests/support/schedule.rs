@@ -119,7 +119,7 @@ impl Schedule {
                 Command::Propose { value, .. } => Some(&**value),
                 _ => None,
             })
-            .chain([LAST])
+            .chain([HEALING_VALUE])
             .collect();
         for &value in observed.observer.chosen().values() {
             let text = observed.cluster.text(value);
@@ -133,7 +133,7 @@ impl Schedule {
 
 const VALUES: [&str; 4] = ["ash", "elm", "oak", "yew"];
 /// The value proposed in the healing phase.
-const LAST: &str = "last";
+const HEALING_VALUE: &str = "last";
 
 fn random_setup(dice: &mut Dice) -> Setup {
     let acceptors = if dice.one_in(2) {
@@ -240,7 +240,7 @@ impl ObservedCluster {
         }
         // The first ballot may be too low; its refusals tell the proposer how high the second must be.
         for _ in 0..2 {
-            let value: Arc<str> = LAST.into();
+            let value: Arc<str> = HEALING_VALUE.into();
             let process = alone;
             let now = self.cluster.now();
             self.cluster

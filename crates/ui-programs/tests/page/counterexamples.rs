@@ -180,12 +180,12 @@ fn no_check_is_shown_as_passed_while_the_run_violates_a_property() {
 fn a_verdict_names_what_the_cluster_lacks() {
     let mut user = example("one-acceptor");
     user.retype("learn(value)", "learn(disk.first ??= value)");
-    let (_, words) = user.check();
-    assert!(words.contains("added a second learner, M"), "{words}");
+    let (_, text) = user.check();
+    assert!(text.contains("added a second learner, M"), "{text}");
     let mut user = example("first-vote");
     user.remove("L");
-    let (_, words) = user.check();
-    assert!(words.contains("The cluster has no learners"), "{words}");
+    let (_, text) = user.check();
+    assert!(text.contains("The cluster has no learners"), "{text}");
 }
 
 #[test]
@@ -318,7 +318,7 @@ fn a_link_to_an_answer_keeps_its_exercise_and_replaces_no_saved_answer() {
 
 #[test]
 fn a_stall_is_shown_as_a_violation_until_the_code_changes() {
-    for (old, new, words) in [
+    for (old, new, headline) in [
         ("n >= promised", "n > promised", "Termination is violated"),
         (
             "round += 1;",
@@ -332,7 +332,7 @@ fn a_stall_is_shown_as_a_violation_until_the_code_changes() {
         user.open_counterexample();
         caption(&user, "The edit first matters here");
         let film = user.page.film(true).unwrap();
-        assert!(film.still(film.duration()).contains(words));
+        assert!(film.still(film.duration()).contains(headline));
         let (broken, captions) = (user.source(), user.captions());
         user.retype(&broken, &original);
         assert_eq!(user.page.forecast().violation, None);
@@ -367,14 +367,14 @@ fn compare_names_the_messages_if_only_they_differ() {
     );
     // In the space-time diagram, a message that was held before the runs diverge, and never arrives, ends in the part
     // that both runs share (the trunk).
-    let same = comparison.parting.as_ref().unwrap().event;
+    let shared_events = comparison.parting.as_ref().unwrap().event;
     let diagram = Diagram::of_events(comparison.sides[1].run.recorded());
     let mut held = diagram
         .strokes()
         .iter()
-        .filter(|it| it.fate == Fate::Held && it.sent < same)
+        .filter(|it| it.fate == Fate::Held && it.sent < shared_events)
         .peekable();
-    assert!(held.peek().is_some() && held.all(|it| ends_in_trunk(it, same)));
+    assert!(held.peek().is_some() && held.all(|it| ends_in_trunk(it, shared_events)));
 }
 
 #[test]

@@ -103,10 +103,10 @@ fn an_exercise_that_leaves_agreement_for_later_says_so_when_the_stage_violates_i
     user.code(CodeAction::Settle);
     user.finish();
     assert_eq!(user.violation(), Some("agreement"));
-    let (kind, words) = user.check();
+    let (kind, verdict_text) = user.check();
     assert!(
-        kind == "passed" && words.contains("a later exercise"),
-        "{words}"
+        kind == "passed" && verdict_text.contains("a later exercise"),
+        "{verdict_text}"
     );
 }
 

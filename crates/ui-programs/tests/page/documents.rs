@@ -184,14 +184,14 @@ fn programs_are_distinguished_from_scenarios_and_traces() {
 
 #[test]
 fn the_editor_refuses_files_of_other_kinds() {
-    let built_in = "it has no program. The playground's front page opens other scenarios";
-    let other = Some("it is neither a program nor a scenario file");
+    let no_program_error = "it has no program. The playground's front page opens other scenarios";
+    let wrong_kind_error = Some("it is neither a program nor a scenario file");
     for (name, text, expected) in [
         ("photo.js", "GIF89a\0", Some("it is not a text file")),
-        ("figure.html", "<p>function propose()</p>", other),
-        ("figure.js", "\u{feff}\n<!doctype html>", other),
-        ("table.csv", "a,b", other),
-        ("hello.json", r#"{"version": 1}"#, Some(built_in)),
+        ("figure.html", "<p>function propose()</p>", wrong_kind_error),
+        ("figure.js", "\u{feff}\n<!doctype html>", wrong_kind_error),
+        ("table.csv", "a,b", wrong_kind_error),
+        ("hello.json", r#"{"version": 1}"#, Some(no_program_error)),
         ("draft.TXT", "let promised;", None),
         ("Draft 1.2 (copy)", "let promised;", None),
         (

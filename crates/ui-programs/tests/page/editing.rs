@@ -300,7 +300,7 @@ fn another_program_is_not_marked_as_an_edit() {
 
 #[test]
 fn only_a_program_with_a_disk_restarts_from_stored_state() {
-    for (id, words) in [
+    for (id, expected) in [
         ("paxos", "its initial state"),
         ("paxos-on-disk", "its stored state"),
     ] {
@@ -309,7 +309,7 @@ fn only_a_program_with_a_disk_restarts_from_stored_state() {
         user.edit(ClusterAction::Do(Command::Restart {
             process: user.id("A"),
         }));
-        assert!(user.sees(&format!("A restarts from {words}")));
+        assert!(user.sees(&format!("A restarts from {expected}")));
     }
 }
 

@@ -167,10 +167,10 @@ fn a_log_that_never_elects_or_never_answers_does_not_pass() {
     ] {
         let mut user = example("raft");
         user.retype(old, new);
-        let (kind, words) = user.check();
+        let (kind, verdict_text) = user.check();
         assert!(
-            kind == "violated" && words.contains("gets no reply"),
-            "{words}"
+            kind == "violated" && verdict_text.contains("gets no reply"),
+            "{verdict_text}"
         );
     }
 }
