@@ -45,6 +45,7 @@ fn run_with_faults(
     (cluster, commands, events)
 }
 
+/// Compares the two constructors, `Nemesis::with_every_fault` and `Nemesis::new`.
 #[test]
 fn with_every_fault_uses_all_command_kinds_and_new_uses_a_subset() {
     let all = kinds_of(&run_with_faults(&mut Nemesis::with_every_fault(1), 1, 2_000).1);

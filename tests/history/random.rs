@@ -215,6 +215,7 @@ fn random_runs_round_trip_through_sessions_and_links() {
     }
 }
 
+/// "Choice" here is what the user chose to run, as compared by `Run::is_same_choice`, and not a chosen value.
 #[test]
 fn runs_whose_scenarios_have_different_user_commands_are_not_the_same_choice() {
     let mut scenario = built_in("hello").unwrap();
