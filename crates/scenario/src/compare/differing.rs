@@ -5,10 +5,11 @@ use crate::history::Run;
 use crate::scenario::About;
 use crate::simulation::{Cluster, Envelope, Process, Setup};
 
-/// Returns, for each run at its cursor, the processes and messages that have no equal in the other run.
+/// Returns, for each run, the processes and messages that have no equal in the other run. Each run is taken at its
+/// cursor: the position that the user sees.
 ///
-/// Two messages are equal if they have the same sender, receiver and content and both or neither are held, no matter
-/// how far they have traveled.
+/// Two messages are equal if they have the same sender, receiver and content and the network holds back both or
+/// neither, no matter how far they have traveled.
 pub fn differing([one, other]: [&Run; 2]) -> [Vec<About>; 2] {
     [
         Pair::new(one, other).differing(),
@@ -29,7 +30,7 @@ impl<'a> Pair<'a> {
         let (mine, others) = (&here.scenario().setup, &there.scenario().setup);
         let namesake = |id: ProcessId| {
             let name = |setup: &Setup| Some(setup.processes.get(usize::from(id.0))?.name.clone());
-            // Usually both runs have the same processes, which saves the search by name.
+            // Usually the same id has the same name in both runs, which saves the search by name.
             match name(mine) == name(others) {
                 true => Some(id),
                 false => others.id_of(&mine.spec(id).name),
@@ -42,6 +43,7 @@ impl<'a> Pair<'a> {
         }
     }
 
+    /// Returns the processes and messages of `here` that have no equal in `there`.
     fn differing(&self) -> Vec<About> {
         let mut all = Vec::new();
         for (id, process) in self.here.processes() {
@@ -106,6 +108,7 @@ impl<'a> Pair<'a> {
         let (Some(one), Some(other)) = (one.node.attempt(), other.node.attempt()) else {
             return one.node.attempt().is_some() == other.node.attempt().is_some();
         };
+        // Count the votes if the proposer is collecting them, and otherwise the promises.
         let answers = [&one, &other].map(|its| its.voted_by.or(its.promised_by).map(|by| by.len()));
         one.phase == other.phase
             && answers[0] == answers[1]
@@ -124,6 +127,7 @@ impl<'a> Pair<'a> {
             && self.votes(a.reported(), b.reported())
     }
 
+    /// Returns whether process `one` of `here` has the same name as process `other` of `there`.
     fn is_namesake(&self, one: ProcessId, other: ProcessId) -> bool {
         self.namesakes.get(usize::from(one.0)) == Some(&Some(other))
     }
@@ -138,6 +142,7 @@ impl<'a> Pair<'a> {
         }
     }
 
+    /// Compares two values by their text, because each run numbers its values separately.
     fn values(&self, one: Option<Value>, other: Option<Value>) -> bool {
         one.map(|value| self.here.text(value)) == other.map(|value| self.there.text(value))
     }

@@ -5,7 +5,7 @@ use crate::history::Run;
 use crate::protocol::Protocol;
 use crate::simulation::{Event, Fact, Millis, Names};
 
-/// The point where two runs diverge: the first event that is not the same in both.
+/// The point where two runs diverge, or "part": the first event that is not the same in both.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Parting {
     /// The time of the differing event, in the run where it comes first.
@@ -39,7 +39,8 @@ impl Parting {
         let at = first.iter().flatten().map(|event| event.at).min()?;
         let process = first.iter().flatten().find_map(|event| event.fact.actor());
         let mut says = [0, 1].map(|side| first[side].map(|event| describers[side].describe(event)));
-        // Two steps of a user's program may differ only in what they send, which their sentences leave out.
+        // If the runs execute a user's JavaScript program, two steps may differ only in what they send, which their
+        // sentences leave out. Append the message that each step sends first.
         if says[0] == says[1] {
             for (side, events) in [its, others].iter().enumerate() {
                 let sent = events
@@ -59,7 +60,7 @@ impl Parting {
     }
 }
 
-/// Turns the events of a run into sentences, including the events after its cursor.
+/// Turns the events of a run into sentences, including recorded events that lie after the position shown.
 struct Describer<'a, P: Protocol> {
     run: &'a Run<P>,
     names: Names<'a, P>,
@@ -71,8 +72,8 @@ impl<'a, P: Protocol + 'static> Describer<'a, P> {
         Self { run, names }
     }
 
-    /// Returns the text by which an event is compared. For a step of a user's program this is not the sentence, which
-    /// has line numbers that any edit may shift.
+    /// Returns the text by which an event is compared: usually its sentence. A step of a user's program is compared by
+    /// its handler and effects instead, because its sentence has line numbers that any edit may shift.
     fn key(&self, event: &Event<P>) -> String {
         match &event.fact {
             Fact::Step { process, step } => P::step_key(step).map(|(handler, _, effects)| {

@@ -51,11 +51,11 @@ pub struct Side<P: Protocol = Any> {
 impl<P: Protocol + 'static> Side<P> {
     /// Creates a side, and plays the run to its end so that its outcome is known.
     pub fn new(run: Run<P>, name: String, title: String) -> Self {
-        // The work limit of a link is low enough that the user does not have to wait.
+        // Use the work limit for replaying a share link, which is low enough that the user does not have to wait.
         Self::within(run, name, title, limits::LINK_EVENTS)
     }
 
-    /// Like [`Side::new`], but plays at most `most` events' worth of additional work.
+    /// Like [`Side::new`], but plays on for at most `max_work` more work, which is measured in events.
     fn within(mut run: Run<P>, name: String, title: String, most: u64) -> Self {
         run.seek_event(usize::MAX);
         let until = run.scenario().until;
@@ -86,7 +86,8 @@ impl<P: Protocol + 'static> Side<P> {
 pub struct Comparison<P: Protocol = Any> {
     /// The left side and the right side.
     pub sides: [Side<P>; 2],
-    /// The single-decree rule that the two sides differ in, if this compares a run with and without a rule.
+    /// The single-decree rule that the two sides differ in, if this compares a run with and without a rule. A
+    /// `Mutation` names a rule by the way in which it is broken.
     pub rule: Option<Mutation>,
     /// Like `rule`, but for a rule of any protocol.
     pub any_rule: Option<AnyMutation>,
@@ -109,7 +110,7 @@ impl<P: Protocol + 'static> Comparison<P> {
         }
     }
 
-    /// Formats a time for display: "120 ms", or "act 3" in manual delivery.
+    /// Formats a time for display: "120 ms", or "act 3" in manual delivery, where time counts the user's actions.
     pub fn moment(&self, at: Millis) -> String {
         self.sides[0].run.cluster().moment(at)
     }
@@ -154,8 +155,10 @@ impl Comparison {
         Self::of_rule_within(run, own.unwrap_or(rule), limits::LINK_EVENTS)
     }
 
+    /// Compares the run with and without `rule`, and plays each side on for at most `max_work` more work.
     fn of_rule_within(run: &Run, rule: AnyMutation, most: u64) -> Result<Self, SetupError> {
         let (run, other) = (run.clone(), rule::toggled(run, rule)?);
+        // `has_rule` is true if the setup has the mutation, that is, if it breaks the rule.
         let (intact, broken) = match run.scenario().setup.has_rule(rule) {
             true => (other, run),
             false => (run, other),
@@ -185,6 +188,7 @@ impl Comparison {
         let setup = &run.scenario().setup;
         // Every rule is tried, so each gets only a fraction of the work limit.
         let most = limits::LINK_EVENTS / 10;
+        // A higher score is more instructive. The right side, `sides[1]`, is the run without the rule.
         let score = |rule: &AnyMutation| match Self::of_rule_within(run, *rule, most) {
             Ok(both) if both.sides[1].standing(usize::MAX).wrong => 3,
             Ok(both) if both.parting.is_some() => 2,

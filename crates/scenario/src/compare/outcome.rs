@@ -18,12 +18,14 @@ pub struct Standing {
 /// The choices and violations of a whole run, from which a [`Standing`] can be computed for any prefix.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// Each choice: the index of its event, the value's text, and its slot if there is a replicated log.
+    /// Each time a value was chosen: the index of the event, the value's text, and its slot if there is a replicated
+    /// log.
     choices: Vec<(usize, String, Option<u32>)>,
     /// The index of each event that chose a slot for the first time.
     slots: Vec<usize>,
     /// Each violated invariant, with the index of its event.
     broken: Vec<(usize, Invariant)>,
+    /// The number of events in the whole run.
     events: usize,
 }
 
@@ -63,6 +65,8 @@ impl Outcome {
             .iter()
             .find(|(index, invariant)| *index < events && *invariant == Invariant::Agreement);
         let slot = disputed.and_then(|(at, _)| so_far().rfind(|(index, ..)| index < at)?.2);
+        // This selects the values chosen in the disputed slot, or all chosen values if there is no replicated log. For
+        // a replicated log without a conflict, it selects nothing.
         let chosen = so_far().filter(|(.., its)| *its == slot);
         let chosen: Vec<&str> = chosen.map(|(_, value, _)| &**value).collect();
         let slots = self.slots.partition_point(|index| *index < events);
@@ -86,6 +90,7 @@ impl Outcome {
             ([one, other], _) => format!("Two values chosen: {one} and {other}."),
             (all, _) => format!("{} values chosen: {}.", all.len(), all.join(", ")),
         };
+        // Slots count from 1, so there is a gap if the highest chosen slot exceeds the number of chosen slots.
         let is_chosen = |slot| so_far().any(|(.., its)| *its == Some(slot));
         let last = so_far().filter_map(|(.., slot)| *slot).max();
         if let Some(slot) = slot {
@@ -95,7 +100,7 @@ impl Outcome {
         {
             says += &format!(" Slot {gap} is a gap.");
         }
-        // If two values are chosen, the sentence already shows the violation.
+        // If two values are chosen, the sentence already shows the violation. Otherwise name the violated invariant.
         if let (Some((_, invariant)), 0..=1) = (broken, values.len()) {
             let violated = format!("Invariant violated: {}.", invariant.name());
             says = match slots {

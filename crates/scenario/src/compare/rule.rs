@@ -1,4 +1,6 @@
 //! Helpers for comparing a run with and without one protocol rule.
+//!
+//! A rule is named by its *mutation*: the switch that breaks the rule, or replaces it with a safe variant.
 
 use crate::history::Run;
 use crate::protocol::{AnyMutation, Mutation};

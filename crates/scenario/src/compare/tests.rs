@@ -59,7 +59,7 @@ fn with_the_rule_one_value_is_chosen_and_without_it_two() {
         );
         assert!(!with.starts_with("Two"), "{id}: {with}");
         assert!(!broken.sides[0].standing(usize::MAX).wrong, "{id}");
-        // Starting from the other side gives the same comparison.
+        // Starting from the run that obeys the rule gives the same comparison.
         let intact = Comparison::of_rule(&broken.sides[0].run, rule).unwrap();
         assert_eq!(intact.parting, broken.parting);
         assert_eq!(ends(&intact), ends(&broken));

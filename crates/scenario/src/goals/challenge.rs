@@ -1,4 +1,6 @@
-//! Defines a challenge ([`Goal`]), builds its starting scenario, and checks whether an attempt solves it.
+//! Defines a challenge, builds its starting scenario, and checks whether an attempt solves it.
+//!
+//! A challenge is a task for the user. The released API calls it a [`Goal`], and its status a [`Standing`].
 
 use crate::base::{Amnesia, ProcessId};
 use crate::scenario::{FIRST, LIVE, Place, Scenario, built_in};
@@ -37,9 +39,9 @@ pub(super) enum StartingCluster {
     OneProposer,
     /// The cluster of the first lesson with a second proposer.
     TwoProposers,
-    /// The live Multi-Paxos cluster.
+    /// The cluster of the built-in scenario [`LIVE`]: Multi-Paxos servers, and clients that keep sending commands.
     Live,
-    /// Three servers of the live cluster, of which the first receives two commands at once.
+    /// Three servers of that Multi-Paxos cluster, without clients. The first server receives two commands at once.
     Pipeline,
 }
 
@@ -91,7 +93,7 @@ impl Goal {
         // The notes and expectations describe a run in which the user does not interfere.
         scenario.notes.clear();
         scenario.expect = Default::default();
-        // A challenge is about one fixed cluster.
+        // A challenge is about one fixed cluster, so turn off membership changes and leases.
         scenario.setup.extensions = Default::default();
         if self.cluster == StartingCluster::Pipeline {
             let mut setup = scenario.setup.clone();
@@ -171,16 +173,17 @@ impl StartedGoal {
         }
     }
 
-    /// Returns whether a run from elsewhere counts as an attempt: the challenge and the run both use manual delivery,
-    /// in the same cluster.
+    /// Returns whether a run that was not started as this challenge still counts as an attempt: the challenge and the
+    /// run both use manual delivery, in the same cluster.
     pub fn is_attempted(&self, cluster: &Cluster, setup: &Setup) -> bool {
         self.goal.by_hand && cluster.is_in_hand() && self.has_same_cluster(setup)
     }
 
+    /// Returns whether `setup` has the same roles and quorums as the setup in which the challenge started.
     fn has_same_cluster(&self, setup: &Setup) -> bool {
         let same = |one: &Setup, other: &Setup| {
             let roles = |setup: &Setup| -> Vec<Roles> {
-                // A process that may join later changes nothing until it does.
+                // Skip the `late` processes, which are absent until they join.
                 let there = setup.ids().filter(|&id| !setup.late.contains(id));
                 there.map(|id| setup.spec(id).roles).collect()
             };
@@ -220,6 +223,7 @@ impl StartedGoal {
 }
 
 impl Attempt<'_> {
+    /// Returns the text of the first chosen value.
     pub(super) fn chosen(&self) -> Option<&str> {
         let vote = self.cluster.chosen()?;
         Some(self.cluster.text(vote.value))
@@ -228,6 +232,7 @@ impl Attempt<'_> {
 
 /// Switches a challenge's scenario to manual delivery, and gives each proposer a value to propose.
 fn use_manual_delivery(scenario: &mut Scenario) {
+    // `in_hand` is the released name for manual delivery.
     scenario.setup.network = Network::in_hand();
     let ids: Vec<_> = scenario.setup.ids().collect();
     let proposal = |(place, value): (usize, &str)| {

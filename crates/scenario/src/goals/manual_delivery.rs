@@ -1,5 +1,8 @@
 //! Challenges in manual delivery, like the exercises of a course: the user picks which messages arrive, to reach a
 //! given state.
+//!
+//! The released API calls a challenge a [`Goal`], and manual delivery `by_hand`. In each challenge, P proposes X and Q
+//! proposes Y to the acceptors A, B and C.
 
 use super::challenge::{Goal, StartingCluster};
 

@@ -1,4 +1,4 @@
-//! The challenges about Multi-Paxos.
+//! The challenges about Multi-Paxos. A challenge is a task for the user, which the released API calls a [`Goal`].
 
 use crate::protocol::multi::{LeaderStep, NOOP, Step};
 use crate::protocol::{AnyStep, Invariant};
@@ -58,7 +58,8 @@ pub(super) const MULTI_PAXOS: [Goal; 3] = [
     },
 ];
 
-/// Every election briefly has two leaders, so both must have sent a heartbeat since the later one was elected.
+/// Checks for two leaders at once. Every election briefly has two, so that is not enough: a leader must send a
+/// heartbeat (`Beat`) after a leader with a higher ballot has sent one.
 fn two_leaders(attempt: &Attempt) -> Result<String, String> {
     let mut newest = None;
     for event in attempt.events {

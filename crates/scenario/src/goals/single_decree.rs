@@ -1,4 +1,6 @@
 //! Challenges about single-decree Paxos in which messages are delivered automatically and the user injects faults.
+//!
+//! The released API calls a challenge a [`Goal`]. P and Q are proposers, and L is the learner.
 
 use crate::protocol::{Invariant, Milestone};
 use crate::simulation::{Command, Event, Fact};

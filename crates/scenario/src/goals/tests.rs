@@ -1,4 +1,4 @@
-//! Tests that each challenge can be solved, and is not solved by accident.
+//! Tests that each challenge (a `Goal`) can be solved, and is not solved by accident.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::protocol::{Kind, Mutation, Mutations};
@@ -199,8 +199,8 @@ fn a_join_voids_the_attempt_until_it_is_undone() {
     assert!(matches!(standing(&run), Standing::Open(_)));
 }
 
-/// Returns a challenge's initial status in the setup that `tried` makes, after a proof about the setup that `checked`
-/// makes.
+/// Returns a challenge's status before any command. The model checker's proof is about the setup as changed by
+/// `checked`, and the attempt uses the setup as changed by `tried`.
 fn after_proof(id: &str, checked: fn(&mut Setup), tried: fn(&mut Setup)) -> Standing {
     let (mut started, mut scenario) = StartedGoal::begin(named(id));
     let mut proved = scenario.setup.clone();

@@ -33,9 +33,11 @@ impl Run {
     }
 
     fn played_without_narration(&self) -> Result<Played, PlayError> {
-        // Allow as much work as a saved session may hold.
+        // Allow as much work as a saved session may hold (`KEPT` means saved).
         let limit = Limit::of_events(limits::KEPT_EVENTS);
         if self.cluster().is_in_hand() {
+            // In manual delivery the user's actions become the script. If there are any, the original expectations no
+            // longer apply, so `expected` replaces them with the actual outcome.
             let played =
                 Played::with(limit, self.actions_as_script(), Vec::new(), self.end().time)?;
             return Ok(if self.is_touched() {

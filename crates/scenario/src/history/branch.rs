@@ -1,6 +1,7 @@
 //! A branch of a run: the user's commands from the start of the run, and how far they were played.
 //!
-//! Giving a command in the past opens a new branch, so that the old future is not lost.
+//! Giving a command in the past opens a new branch, so that the old future is not lost. A *step* is one command of the
+//! user, or one thing that the simulator does by itself. *Work* is the cost of a replay, measured in events.
 
 use std::fmt;
 
@@ -20,8 +21,8 @@ pub const BRANCH_NAME_LIMIT: usize = 60;
 pub struct BranchId(pub u32);
 
 impl BranchId {
-    /// The highest id that a link may contain. It is far below the limit of a session, so that the user can open more
-    /// branches after a link and still save them.
+    /// The highest id that a share link may contain. It is far below [`Self::MAX_IN_SESSION`], so that the user can
+    /// open a link, add more branches and still save them.
     pub(super) const MAX_IN_LINK: Self = Self(1_000_000);
     /// The highest id that a saved session may contain. It leaves room for new branches without overflow.
     pub(super) const MAX_IN_SESSION: Self = Self(u32::MAX / 2);
@@ -52,7 +53,7 @@ pub struct Branch {
     pub(super) end: Position,
     /// All commands from the start of the run, including those before the fork.
     pub(super) commands: SharedList<Recorded>,
-    /// The cursor at the time when the user last left this branch.
+    /// The position that was shown when the user last left this branch.
     pub(super) left_at: Position,
     /// The work of replaying the branch, in events.
     pub(super) work: u64,
@@ -135,6 +136,7 @@ impl Branch {
         let same = self
             .commands
             .common_prefix_len(&other.commands, Recorded::is_same);
+        // A branch shares its steps up to its next command, or up to its end if it has no more commands.
         let own = |branch: &Self| {
             let next = branch.commands.get(same);
             next.map_or(branch.end.steps, |recorded| recorded.at.steps)

@@ -20,7 +20,8 @@ impl RunId {
     }
 }
 
-/// Identifies one branch of one run. While the id stays the same, the recorded events only grow or are truncated.
+/// Identifies one branch (a "line") of one run. While the id stays the same, the recorded events only grow or are
+/// truncated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LineId {
     pub(super) run: RunId,

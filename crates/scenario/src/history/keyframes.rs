@@ -35,6 +35,7 @@ pub(super) struct Keyframe<P: Protocol> {
     pub(super) steps: u64,
     pub(super) events: usize,
     pub(super) cluster: Cluster<P>,
+    /// The estimated size of `cluster`.
     bytes: usize,
 }
 
@@ -45,6 +46,7 @@ pub(super) struct Keyframes<P: Protocol = Any> {
     policy: KeyframePolicy,
     /// The current distance between keyframes, in events.
     distance: usize,
+    /// The estimated size of all keyframes together.
     bytes: usize,
 }
 
@@ -133,6 +135,7 @@ mod tests {
     use super::*;
     use crate::scenario::built_in;
 
+    /// Returns the keyframes of a run of `events` events, where each keyframe counts as one byte of the budget.
     fn frames(every: u32, budget: usize, events: usize) -> Keyframes {
         let cluster = Cluster::new(&built_in("hello").unwrap().setup).unwrap();
         let policy = KeyframePolicy {

@@ -113,6 +113,7 @@ impl Run {
     }
 }
 
+/// Attaches the link's notes to a rebuilt run, or turns the error into a sentence that counts branches from 1.
 fn narrated<P: Protocol>(
     run: Result<Run<P>, RebuildError>,
     narration: Option<Narration>,
@@ -126,7 +127,7 @@ fn narrated<P: Protocol>(
 }
 
 /// A decoded link that has not been replayed yet. The caller replays it with a protocol that links cannot name, such as
-/// a user's program.
+/// a user's JavaScript program.
 #[doc(hidden)]
 #[derive(Clone)]
 pub struct Unplayed {
@@ -137,6 +138,7 @@ pub struct Unplayed {
 impl Unplayed {
     /// Decodes a link of any length.
     pub fn of(link: &str) -> Result<Self, ScenarioError> {
+        // Decoding replays nothing, so it needs no work budget.
         Self::read(link, &LinkLimits::of_sessions(0))
     }
 
@@ -157,7 +159,8 @@ impl Unplayed {
         self.inputs.branches.iter().map(commands_and_end).collect()
     }
 
-    /// Replays the link from `start`, a new run of its scenario. Fails if that takes more than `work`.
+    /// Replays the link from `start`, a new run of its scenario. Fails if that costs more than `work`, measured in
+    /// events.
     pub fn play<P: Protocol>(self, start: &Run<P>, work: u64) -> Result<Run<P>, ScenarioError> {
         narrated(
             Run::rebuild_from(start, self.inputs, &mut ReplayBudget::at_most(work)),
@@ -165,6 +168,7 @@ impl Unplayed {
         )
     }
 
+    /// Decodes and validates a link, but does not replay it.
     fn read(link: &str, limits: &LinkLimits) -> Result<Self, ScenarioError> {
         let error = |why: String| Err(ScenarioError(why));
         let mut versions = [Version::One, Version::Two].into_iter();

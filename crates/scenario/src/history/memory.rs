@@ -8,21 +8,21 @@ use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Process};
 /// The allocator's overhead per allocation, including rounding.
 const ALLOCATION: usize = 24;
 
-/// The message counters of one sender and receiver: one for each message kind.
+/// The size of the message counters of one sender and receiver: one counter for each message kind.
 const PAIR: usize = size_of::<u32>() * Kind::ALL.len();
-/// The state that the invariant monitor and the network's links store per process.
+/// The size of the state that the invariant monitor and the network links store per process.
 const MONITOR_PER_PROCESS: usize = 64;
 
-/// One entry of the invariant monitor. It stores one per `Accept` that may still get votes, one per slot for its votes,
-/// and one per executed slot.
+/// The size of one entry of the invariant monitor. The monitor stores an entry per `Accept` that may still get votes,
+/// per slot that has votes, and per executed slot.
 const MONITOR_ENTRY: usize = 96;
 
-/// Returns the heap size of a set of processes.
+/// Returns the heap size of a set of processes, which has one bit per process in 64-bit words.
 fn set(processes: usize) -> usize {
     processes.div_ceil(64) * 8 + ALLOCATION
 }
 
-/// One command of the script, which all states of a run share.
+/// The size of one command of the script, which all states of a run share.
 pub(super) const SCRIPT_ENTRY: usize = size_of::<Command>() + 16;
 
 /// Returns the size of a cluster, without its script.
@@ -35,7 +35,8 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
         .map(|learner| {
             let outside = learner.tallies().iter();
             let outside: usize = outside.map(|tally| tally.elsewhere.len()).sum();
-            // An entry of `elsewhere` is smaller than a tally, so counting it as one is safe.
+            // `elsewhere` lists the voters whose vote was in another ballot. Such an entry is smaller than a tally, so
+            // counting it as a tally errs on the high side.
             learner.tallies().len() + outside
         })
         .sum();
@@ -52,8 +53,8 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
     let pairs = 2 * has(|its| its.acceptor) * has(|its| its.proposer || its.learner);
     let nodes = cluster.processes().map(|(_, process)| &process.node);
     let logs: usize = nodes.map(P::heap_bytes).sum();
-    // The three sets per process are two for a proposer and one for its links. A list may have twice the capacity that
-    // it needs.
+    // The three sets per process are two for a proposer and one for its network links. A list may have twice the
+    // capacity that it needs.
     size_of::<Cluster<P>>()
         + count * (size_of::<Process<P>>() + ALLOCATION + 3 * set(count) + MONITOR_PER_PROCESS)
         + tallies * tally

@@ -1,5 +1,8 @@
-//! The recording of a run's current branch (its events, step boundaries and keyframes), and the function that replays a
-//! branch.
+//! The recording of a run's current branch, and the function that replays a branch.
+//!
+//! The recording has the events, the end of each step and keyframes. A *step* is one command of the user or one thing
+//! that the simulator does by itself, and produces events. A *keyframe* is a copy of the whole cluster, from which
+//! later states are replayed.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,13 @@
 //! [`Run`]: a recorded simulation with a cursor. This file has its construction, stepping and seeking, and each file in
 //! `run/` adds one more feature.
 //!
-//! [The parent module](super) defines *step*, *branch*, *cursor*, *cut*, *keyframe* and *work*.
+//! - A *step* is one command of the user, or one thing that the simulator does by itself.
+//! - A *branch* is one version of the run, and the *cursor* is the position on it that the user sees.
+//! - Undo *cuts* a branch: it hides the undone command and everything after it.
+//! - A *keyframe* is a copy of the whole cluster, from which seeking replays.
+//! - *Work* is the cost of a replay, measured in events.
+//!
+//! [The parent module](super) has the details.
 
 mod branches;
 mod carry_over;
@@ -37,7 +43,8 @@ pub use join::JoinError;
 pub use key_events::is_fault;
 pub use repeat::GivenCommand;
 
-/// The work limit for playing ahead when another thread computes the steps, so that each needs a round trip.
+/// The work limit for playing ahead when another thread computes the steps, as for a user's program. Each such step
+/// needs a round trip.
 const REMOTE_WORK: u64 = 1_500;
 
 /// The distance between keyframes, in events, when another thread computes the steps. Replaying such a step takes time
@@ -53,7 +60,7 @@ pub struct Run<P: Protocol = Any> {
     scenario: Arc<Scenario>,
     /// An author's notes, which replace the scenario's.
     narration: Option<Arc<Narration>>,
-    /// The cached playback stops of the narration, or else of the scenario's notes.
+    /// The cached positions at which playback pauses for a note of the narration, or else of the scenario.
     stops: OnceLock<Arc<Stops>>,
     /// All branches, sorted by id.
     branches: Vec<Branch>,
@@ -70,6 +77,7 @@ pub struct Run<P: Protocol = Any> {
     values: Vec<Arc<str>>,
     /// The redo stack, with the most recent undo last.
     undone: Vec<Undone>,
+    /// The id of the next branch to be opened.
     next_branch: u32,
 }
 
@@ -106,8 +114,8 @@ impl Run {
         if let (Some(narration), Some(old)) = (&mut self.narration, old) {
             Arc::make_mut(narration).rename(&old.name, name);
         }
-        // Membership changes put server names into the replicated log, so replay the run. If it is too long to replay,
-        // the log keeps the old names.
+        // If membership changes are on (there is a `window`), they put server names into the replicated log, so replay
+        // the run. If it is too long to replay, the log keeps the old names.
         if scenario.setup.extensions.window.is_some() && self.replay_as(scenario.clone()).is_ok() {
             return Ok(());
         }
@@ -168,6 +176,7 @@ impl<P: Protocol> Run<P> {
     pub fn with_cluster(scenario: Arc<Scenario>, cluster: Cluster<P>) -> Self {
         let cluster = scenario.scripted(cluster);
         let mut policy = KeyframePolicy::default();
+        // `Some` means that another thread computes the steps.
         if cluster.is_waiting().is_some() {
             policy.every = REMOTE_KEYFRAMES;
         }
@@ -183,6 +192,7 @@ impl<P: Protocol> Run<P> {
     /// Lets the cluster take a new step, and returns whether it did. Rolls the cluster back if the step has to wait for
     /// another thread.
     fn try_step(&mut self, step: impl FnOnce(&mut Cluster<P>) -> bool) -> bool {
+        // `Cluster::is_waiting` is `Some` exactly if another thread computes the steps. Only then is a copy needed.
         let before = self.cluster.is_waiting().map(|_| self.cluster.clone());
         let has_happened = step(&mut self.cluster);
         match before.filter(|_| self.is_waiting()) {
@@ -207,6 +217,7 @@ impl<P: Protocol> Run<P> {
             .map_or(work, |_| work.min(REMOTE_WORK))
     }
 
+    /// Creates a run from a new cluster in which the script is already scheduled.
     fn of_scripted(scenario: Arc<Scenario>, cluster: Cluster<P>, policy: KeyframePolicy) -> Self {
         let script = scenario.commands().count();
         Self {
@@ -231,8 +242,8 @@ impl<P: Protocol> Run<P> {
         &self.scenario
     }
 
-    /// Moves a process on the stage. The protocol ignores places, so the recording stays valid. Does nothing if the id
-    /// is unknown.
+    /// Moves a process in the drawing. The protocol ignores places, so the recording stays valid. Does nothing if the
+    /// id is unknown.
     pub fn move_process(&mut self, id: ProcessId, to: Place) {
         let places = &mut Arc::make_mut(&mut self.scenario).places;
         if let Some(place) = places.get_mut(usize::from(id.0)) {
@@ -364,7 +375,7 @@ impl<P: Protocol> Run<P> {
         let opened_from = inside.then(|| self.branch().id);
         self.record(&mut events);
         let branch = self.branch_mut();
-        // The branch now ends at this command, so its saved cursor must not lie at a later time.
+        // The branch now ends at this command, so the position at which the user last left it must not lie later.
         branch.left_at = branch.left_at.min(at);
         branch.commands.push(Recorded {
             at,
@@ -433,7 +444,7 @@ impl<P: Protocol> Run<P> {
         self.move_cursor(self.recording.at_event(index, self.end()));
     }
 
-    /// Moves the cursor to `position`, or to the nearest earlier position if that is not on the current branch.
+    /// Moves the cursor to `position`, or to the nearest position on the current branch.
     pub fn seek_to(&mut self, position: Position) {
         self.move_cursor(self.nearest(position));
     }
@@ -473,7 +484,7 @@ impl<P: Protocol> Run<P> {
         size_of::<Self>() + self.recording.bytes(&self.cluster) + branches + undone
     }
 
-    /// Returns the work of replaying all branches, as opening a link or saved session does, in events.
+    /// Returns the work of replaying all branches, as opening a share link or saved session does, in events.
     pub fn work(&self) -> u64 {
         let size = self.scenario.setup.processes.len() as u64;
         let branches = self.branches.iter();

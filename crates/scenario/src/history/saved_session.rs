@@ -1,7 +1,8 @@
-//! Saves and restores a session as JSON that contains one link per run.
+//! Saves and restores a session (the list of a user's runs) as JSON that contains one share link per run.
 //!
 //! Reusing the link format leaves a single way to serialize a run. Only the limits are higher: a link has to fit into
-//! mail and chat messages, while a session stays on the user's machine.
+//! mail and chat messages, while a session stays on the user's machine. `KEPT` is the limit on a session's size in
+//! bytes, and `KEPT_EVENTS` that on the cost of replaying it.
 
 use crate::scenario::fields::{Field, Read};
 use crate::scenario::limits::{KEPT, KEPT_EVENTS};
@@ -16,10 +17,10 @@ const VERSION: u32 = 2;
 impl Session {
     /// Serializes the session, with all of its runs and branches.
     pub fn save(&self) -> String {
+        // Links contain no characters that JSON has to escape.
         let runs: Vec<String> = self
             .runs()
             .iter()
-            // Links contain no characters that JSON has to escape.
             .map(|run| format!("\"{}\"", run.to_link()))
             .collect();
         let (current, runs) = (self.number() - 1, runs.join(",\n"));

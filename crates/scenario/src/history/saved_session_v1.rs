@@ -1,6 +1,7 @@
 //! Reads a run from a version 1 saved session: JSON in which each branch's commands are a scenario script.
 //!
 //! This format is no longer written, but must stay readable, because browsers and files still hold such sessions.
+//! `KEPT`, the size limit of a saved session, also bounds each list and string in it.
 
 use std::sync::Arc;
 
@@ -37,7 +38,7 @@ impl Run {
         };
         Run::rebuild(inputs, budget).or_else(|RebuildError { branch, why }| {
             // The replay reports only the branch's index. Look up its JSON field, so that the error has a line and
-            // column.
+            // column. Without an index, the error is about `shown`: `KEPT` is then past the end of any list.
             let item = list.items(KEPT)?.nth(branch.unwrap_or(KEPT));
             match item {
                 Some(item) => item.of(&list).wrong(why),
@@ -96,6 +97,7 @@ fn numbers(field: &Field, limit: usize) -> Read<Vec<u64>> {
     items.map(|item| item.of(field).whole(0..=LATEST)).collect()
 }
 
+/// Reads `N` positions from a flat list, in which each is a step count followed by a time.
 fn positions<const N: usize>(field: &Field) -> Read<[Position; N]> {
     let numbers = numbers(field, 2 * N)?;
     if numbers.len() != 2 * N {

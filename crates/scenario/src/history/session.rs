@@ -172,13 +172,13 @@ mod tests {
         for (id, _) in crate::scenario::BUILT_IN {
             let mut run = Run::new(Arc::new(built_in(id).unwrap())).unwrap();
             run.run_until(Millis(3_000));
+            // Leave out replies and results, because a result is known only once a server has computed it.
             let sentences = |run: &Run| -> Vec<String> {
                 let names = Names::new(&run.scenario().setup, run.cluster());
                 let names = names.knowing(run.values());
                 let recorded = run.recorded();
                 recorded
                     .iter()
-                    // The result in a reply is known once a server has computed it.
                     .map(|event| names.fact(&event.fact).to_string())
                     .filter(|says| !says.contains("Reply("))
                     .map(|says| says.split(". Result: ").next().unwrap().to_owned())

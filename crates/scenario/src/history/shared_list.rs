@@ -79,8 +79,8 @@ impl<T: Clone> SharedList<T> {
         range.filter_map(|index| self.get(index))
     }
 
-    /// Like [`slice::partition_point`] on the first `len` entries: returns the index of the first entry for which `is`
-    /// is false.
+    /// Like [`slice::partition_point`] on the first `len` entries: returns the index of the first entry for which
+    /// `predicate` is false.
     pub(super) fn partition_point(&self, len: usize, is: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, len.min(self.len));
         while low < high {
@@ -111,7 +111,7 @@ impl<T: Clone> SharedList<T> {
         seen: &mut BTreeSet<usize>,
         heap_size: impl Fn(&T) -> usize,
     ) -> usize {
-        // A chunk that several lists share is counted once.
+        // A chunk that several lists share is counted once. Each chunk also gets four words of overhead.
         let own = |chunk: &&Arc<Vec<T>>| seen.insert(Arc::as_ptr(chunk).addr());
         let chunks = self.chunks.iter().filter(own).map(|chunk| {
             let heap_size: usize = chunk.iter().map(&heap_size).sum();

@@ -1,5 +1,8 @@
 //! *Stops*: the positions at which playback pauses, and the caption that is shown at each. The page and all exports use
 //! the same stops.
+//!
+//! The released API calls a stop a [`Beat`], and the list of stops a [`Story`]. An author can *trim* a run, so that
+//! playback covers only a part of it.
 
 use std::sync::Arc;
 
@@ -18,7 +21,8 @@ pub struct Stops {
     pub story: Arc<Story>,
     /// The captions, indexed by [`Beat::note`].
     pub captions: Vec<Caption>,
-    /// The position of each of an author's notes, even if it is trimmed off.
+    /// The position of each of an author's notes, even if it is trimmed off. It is `None` if the note's event does not
+    /// happen.
     pub moments: Vec<Option<Position>>,
     /// The first position that is shown, if the start is trimmed.
     pub start: Option<Position>,

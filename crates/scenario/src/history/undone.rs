@@ -5,14 +5,15 @@ use crate::simulation::Command;
 use super::branch::BranchId;
 use super::position::Position;
 
-/// An undone command, and the view that redo returns to.
+/// An undone command, and the place in the run that redo returns to.
 #[derive(Clone, Debug)]
 pub(super) struct Undone {
     pub(super) from: Bookmark,
     pub(super) command: Command,
 }
 
-/// What the user is looking at in a run: a branch, the position where undo has cut it (if any), and the cursor.
+/// What the user is looking at in a run: a branch, the position from which undo has hidden the rest of it (if any), and
+/// the position shown.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Bookmark {
     pub(super) branch: BranchId,

@@ -26,8 +26,8 @@ const NOTES_PER_QUESTION: usize = 3;
 /// The maximum number of questions for a scenario without notes.
 const QUESTIONS_WITHOUT_NOTES: usize = 3;
 
-/// Generates the quiz questions for a scenario, in the order in which they are asked. `stops` says where its notes
-/// are shown.
+/// Generates the quiz questions for a scenario, in the order in which they are asked. `stops` has the positions at
+/// which playback pauses to show its notes.
 ///
 /// This plays the scenario up to its last note, within [`limits::STORY_EVENTS`].
 pub fn predictions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {
@@ -75,8 +75,8 @@ fn single_decree_questions(scenario: &Scenario, stops: &[Beat]) -> Vec<Predictio
     finder.finish()
 }
 
-/// Selects at most `most` questions, in run order: at most one of each kind, and none that would be asked while another
-/// is still open.
+/// Selects at most `limit` questions, in run order: at most one of each kind, and none that would be asked while
+/// another is still open.
 fn select(found: &[Prediction], most: usize) -> Vec<Prediction> {
     let mut selected: Vec<Prediction> = Vec::new();
     for rank in RANKS {

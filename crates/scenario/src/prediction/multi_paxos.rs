@@ -1,5 +1,8 @@
 //! Quiz questions about a Multi-Paxos run: what a new leader proposes, whether an acceptor votes, and when a slot is
 //! chosen.
+//!
+//! A quiz question is a [`Prediction`]. A [`Beat`], or *stop*, is a position at which playback pauses to show a note. A
+//! *gap* is a slot for which no promise reports a vote, although a later slot has one.
 
 use crate::base::{Ballot, ProcessId, Value};
 use crate::protocol::AnyStep;
@@ -9,6 +12,7 @@ use crate::simulation::{Cluster, Event, Fact, Names};
 
 use super::question::{Answer, Prediction, Subject};
 
+/// A question's kind, its text and its answers.
 type Question = (Subject, String, Vec<Answer>);
 
 /// Returns every question that can be asked, each about the very next step. Those about gaps come first.
@@ -65,7 +69,8 @@ struct StepQuestions<'a> {
 }
 
 impl StepQuestions<'_> {
-    /// Returns a question about this fact, and whether it is about a gap.
+    /// Returns whether the question about this fact is about a gap, and the question. Returns `None` if there is
+    /// nothing to ask.
     fn ask(&self, fact: &Fact) -> Option<(bool, Question)> {
         let &Fact::Step {
             process,
@@ -91,6 +96,7 @@ impl StepQuestions<'_> {
             Step::Acceptor(AcceptorStep::AcceptRefused { slot, ballot, .. }) => {
                 self.vote(process, slot, ballot, false, why())
             }
+            // A vote is in doubt only if the acceptor had promised another ballot `before`.
             Step::Acceptor(AcceptorStep::Voted { slot, vote, before })
                 if before.is_some_and(|before| before != vote.ballot) =>
             {
@@ -104,6 +110,7 @@ impl StepQuestions<'_> {
         Some((false, question))
     }
 
+    /// Asks what a new leader proposes in a slot. `why` explains the right answer.
     fn proposal(&self, leader: ProcessId, slot: u32, value: Value, why: String) -> Question {
         let name = self.names.name(leader);
         let mut answers = vec![Answer::new("A no-op", value == NOOP, "")];
@@ -129,6 +136,7 @@ impl StepQuestions<'_> {
         )
     }
 
+    /// Asks whether an acceptor votes. `votes` is the right answer, and `why` explains it.
     fn vote(
         &self,
         acceptor: ProcessId,
@@ -142,6 +150,7 @@ impl StepQuestions<'_> {
         (Subject::Vote(acceptor), prompt, yes_or_no(votes, why))
     }
 
+    /// Asks whether an acceptor's vote makes a slot chosen. Returns `None` if the slot was chosen before.
     fn choice(&self, acceptor: ProcessId, slot: u32, value: Value) -> Option<Question> {
         let choice = self
             .events

@@ -74,7 +74,7 @@ impl Answer {
 }
 
 impl Prediction {
-    /// Returns the feedback for the answer with index `said`, or for no answer.
+    /// Returns the feedback for the answer with index `picked`, or for no answer.
     pub fn verdict(&self, said: Option<usize>) -> Verdict {
         let said = said.and_then(|index| self.answers.get(index));
         let right = || self.answers.iter().filter(|answer| answer.right);

@@ -1,4 +1,6 @@
 //! Finds the quiz questions of a single-decree run by observing each step while the scenario is played.
+//!
+//! A quiz question is a [`Prediction`]. A [`Beat`], or *stop*, is a position at which playback pauses to show a note.
 
 use crate::base::{Ballot, Durable, ProcessId, ProcessSet, Vote};
 use crate::protocol::{Kind, Milestone};
@@ -233,6 +235,8 @@ impl<'s> QuestionFinder<'s> {
         let binding = counted.iter().copied().max_by_key(|its| its.vote.ballot);
         // With a broken rule, the highest vote may not be what decides.
         let adopted = binding.filter(|_| cluster.mutations().iter().next().is_none());
+        // Ask whose promise decides the value. The next question asks which value that is, before any reported vote
+        // arrives.
         let memory = adopted.and_then(|its| self.memory(&names, attempt, &counted, its.vote));
         let when = (attempt.first_report.unwrap_or(before).min(before), decided);
         let mut about = vec![About::Process(process)];
@@ -243,8 +247,8 @@ impl<'s> QuestionFinder<'s> {
         self.found.extend(question);
     }
 
-    /// Builds a question that is asked after `before` steps and revealed after `decided` steps. Returns `None` if it is
-    /// trivial or comes after the last note.
+    /// Builds a question that is asked after `before` steps and revealed after `decided` steps. Returns `None` if it
+    /// lacks a right or a wrong answer, or comes after the last note.
     fn question(
         &self,
         subject: Subject,

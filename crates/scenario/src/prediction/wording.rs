@@ -74,6 +74,7 @@ pub fn value(
             false => Answer::new(quoted(names, value), false, wrong_why(value)),
         })
         .collect();
+    // With only two values to pick from, add a third answer.
     if answers.len() == 2 {
         let why = format!("Enough acceptors have promised, so {name} continues.");
         answers.push(Answer::new("Nothing", false, why));
@@ -170,7 +171,7 @@ pub fn vote(
     (prompt, one_of(["It votes", "It refuses"], votes, why))
 }
 
-/// Returns two opposite answers, of which `yes` is right if `is` is set. Only the right one gets the explanation.
+/// Returns two opposite answers, of which `yes` is right if `is_yes` is set. Only the right one gets the explanation.
 fn one_of([yes, no]: [&str; 2], is: bool, why: String) -> Vec<Answer> {
     let answer = |text: &str, right: bool| {
         let why = if right { why.clone() } else { String::new() };
@@ -192,7 +193,7 @@ pub fn choice(
     let (all, needed) = (quorums.acceptors().len(), quorums.phase2());
     let tally = cluster.votes_cast().iter().find(|its| its.vote == vote);
     let have = tally.map_or(1, |tally| tally.voted_by.len());
-    // It is too obvious that a first vote alone is not a quorum.
+    // It is too obvious that a first vote alone is not a quorum. The caller drops a question without answers.
     if chosen.is_none() && have < 2 {
         return Wording::default();
     }

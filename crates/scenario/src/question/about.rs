@@ -249,6 +249,7 @@ pub(super) fn as_quorums(model: &Model) -> Option<Quorums> {
     let quorum = |size: u32, sets: &Sets| match sets.is_empty() {
         true => Quorum::Size(size as u16),
         false => {
+            // Bit i of a set stands for acceptor i.
             let members = |set: &u32| {
                 let places = (0..model.acceptors).filter(|place| set >> place & 1 == 1);
                 places.map(|place| ProcessId(place as u16)).collect()
@@ -261,6 +262,7 @@ pub(super) fn as_quorums(model: &Model) -> Option<Quorums> {
     Quorums::new(acceptors, promises, quorum(model.phase2, &model.vote_sets)).ok()
 }
 
+/// Returns the value of [`About::quorums`].
 #[cold]
 fn quorums(model: &Model, names: &ModelNames) -> Option<[String; 2]> {
     if model.promise_sets.is_empty() && model.vote_sets.is_empty() {
@@ -275,6 +277,7 @@ fn quorums(model: &Model, names: &ModelNames) -> Option<[String; 2]> {
     Some([says(quorums.promises()), says(quorums.votes())])
 }
 
+/// Returns the value of [`About::forgets`].
 #[cold]
 fn forgets(model: &Model, names: &ModelNames) -> Option<Forgets> {
     if model.mutations.amnesia().is_none() {

@@ -1,5 +1,8 @@
-//! Builds the [`About`] of a single-decree model, and writes the sentences in [`About::says`]. Multi-Paxos reuses those
-//! about quorums, fairness and amnesia.
+//! Builds the [`About`] of a single-decree model, which describes what a model check covers, and writes the sentences
+//! in [`About::says`]. Multi-Paxos reuses those about quorums, fairness and amnesia.
+//!
+//! The model has one proposer per ballot. A *stand-in* is such a proposer that represents a process of the scenario
+//! under another name.
 
 use crate::base::ProcessSet;
 use crate::checker::{BALLOT_LIMIT, Fair, Model, ModelNames, Property, Symmetry, Wanted};
@@ -133,6 +136,7 @@ impl About {
         ))
     }
 
+    /// Describes the proposals that the model adds to the scenario's, and those that it leaves out.
     #[cold]
     fn describe_changed_proposals(&self, model: &Model, proposals: &Proposals) -> Vec<String> {
         let mut says = Vec::new();
@@ -160,7 +164,7 @@ impl About {
         }
         if !self.left_out.is_empty() {
             let all = proposals.all;
-            // A long script may have thousands of proposals, so name only a few.
+            // The most proposals to name. A long script may have thousands.
             const NAMED: usize = 3;
             let mut out = Vec::new();
             for AboutProposal { proposer, value } in self.left_out.iter().take(NAMED) {
@@ -189,6 +193,7 @@ impl About {
         says
     }
 
+    /// Describes the property and what is not checked, or the fairness assumption if the property is liveness.
     #[cold]
     fn describe_property(&self, model: &Model) -> Vec<String> {
         if matches!(model.property, Property::All | Property::Reach) {
@@ -217,6 +222,7 @@ impl About {
             meant.map(|(_, name)| name.clone()).collect::<Vec<_>>()
         };
         let acceptors = bits(fair.acceptors, &self.acceptor_names);
+        // These proposers must start their ballots, but need not go on to phase 2.
         let starts = bits(fair.starts & !fair.proposes, &self.proposers);
         let proposes = bits(fair.proposes, &self.proposers);
         let starts = starts

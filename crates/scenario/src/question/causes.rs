@@ -1,7 +1,8 @@
 //! Points out where a single-decree counterexample relies on a broken rule.
 //!
-//! A model's action says only which message is sent. If only a broken rule allows that, the step's sentence must also
-//! say what happened: a crash, a second proposer, or a promise that was counted twice.
+//! The counterexample is a `trace`: a list of the model checker's actions. An action says only which message is sent.
+//! If only a broken rule allows that, the step's sentence must also say what happened: a crash, a second proposer, or a
+//! promise that was counted twice.
 
 use crate::checker::{Action, Model, ModelNames};
 use crate::protocol::Mutation;
@@ -14,6 +15,7 @@ use super::report::Step;
 #[cold]
 pub(super) fn explain(model: &Model, names: &ModelNames, trace: &[Action], steps: &mut [Step]) {
     let planned = planned_accepts(model, trace);
+    // Track each acceptor's highest promise, and the ballots that have already sent an `Accept`.
     let mut promised = vec![None; model.acceptors as usize];
     let mut used = Vec::new();
     for (action, step) in trace.iter().zip(steps) {

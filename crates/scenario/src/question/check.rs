@@ -1,4 +1,7 @@
 //! Starts and drives a model check of any protocol. The command line and the JavaScript module both use it.
+//!
+//! A query is first *posed*: turned into a bounded model with names for its parts. A parallel search has workers, which
+//! the released API calls [`Part`]s, and a coordinator, which it calls the [`Lead`].
 
 use paxos_sim::with_protocol;
 
@@ -35,7 +38,7 @@ pub trait Check {
     fn unite(&mut self);
 
     /// Takes the workers' replies to the previous order, and returns the next order for all of them, or `None` once the
-    /// check has ended.
+    /// check has ended. `states` is the number of states that each worker expands per order.
     fn lead(&mut self, answers: &[Vec<u8>], states: u32) -> Option<Vec<u8>>;
 
     /// Ends the check early, with an incomplete verdict.
@@ -47,12 +50,12 @@ pub trait Check {
     /// Returns the result once the check has ended. `seconds` is the elapsed time to report.
     fn report(&self, seconds: f64) -> Option<Report<'_>>;
 
-    /// Returns the trace as a scenario, if the check has ended with one. The error says why the simulator cannot follow
-    /// it.
+    /// Returns the path that the search found as a scenario, if the check has ended with one. The error says why the
+    /// simulator cannot follow it.
     fn counterexample(&self) -> Option<Result<Scenario, String>>;
 }
 
-/// Evaluates `$body` with the model that answers a query, whatever its type.
+/// Evaluates `$body` with `$posed` bound to the model that answers a query, whatever its type.
 macro_rules! with_posed {
     ($query:expr, $scenario:expr, $posed:pat => $body:expr) => {
         match $query.extension_for($scenario) {
@@ -76,7 +79,7 @@ macro_rules! with_posed {
     };
 }
 
-/// The model of an extension, for exports.
+/// The model of a Multi-Paxos extension, for exports.
 pub enum ExtensionModel {
     /// The model of leader leases.
     Lease(LeaseModel),
@@ -171,6 +174,7 @@ impl Query {
     }
 }
 
+/// The [`Check`] of one model.
 struct Running<P: PosedModel> {
     posed: P,
     scenario: Option<Scenario>,

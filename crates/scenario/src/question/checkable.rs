@@ -1,4 +1,8 @@
-//! [`Checkable`]: the trait through which each protocol turns a query into a model, and its implementations.
+//! [`Checkable`]: the trait through which each protocol turns a model-checker query into a model, and its
+//! implementations.
+//!
+//! A [`Query`] has the user's options as text. A *question* has them with their names resolved, and *posing* it builds
+//! the model. A `Mutation` is a broken rule or a safe variant of one.
 
 use std::sync::Arc;
 
@@ -62,11 +66,11 @@ pub struct Outline {
     pub values: Vec<Arc<str>>,
     /// The number of ballots.
     pub ballots: u32,
-    /// The number of slots, if the protocol has a log.
+    /// The number of slots, if the protocol has a replicated log.
     pub slots: Option<u32>,
     /// The name of the property.
     pub property: &'static str,
-    /// The broken rules and variants, including the storage rules that the script's crashes break.
+    /// The broken rules and variants, including amnesia if a crash in the script loses stored state.
     pub rules: Vec<AnyMutation>,
 }
 
@@ -141,6 +145,7 @@ fn property<T>(
     query.property.as_deref().map(resolve).transpose()
 }
 
+/// Returns the name and meaning of each property of a protocol that chooses a single value.
 fn decree_properties(protocol: ProtocolName) -> Vec<(&'static str, &'static str)> {
     let invariants = protocol.invariants().iter();
     let others = [
@@ -156,6 +161,7 @@ fn decree_properties(protocol: ProtocolName) -> Vec<(&'static str, &'static str)
         .collect()
 }
 
+/// Resolves a query for a protocol that chooses a single value.
 fn decree_question(query: &Query, protocol: ProtocolName) -> Result<Question, ModelError> {
     query.without_extension()?;
     for (field, is_given) in [
@@ -206,7 +212,7 @@ impl Checkable for Single {
         };
         let (model, _) = question.model(None).ok()?;
         question.ballots = model.takes_more_ballots().map(|(_, ballots)| ballots);
-        // A learner's mistake does not affect agreement among acceptors.
+        // A learner's mistake does not affect agreement among acceptors, so check what learners learn instead.
         if matches!(model.vacuous(), Some(Vacuous::Untouched(..))) {
             question.property = Some(Property::One(Invariant::LearnedImpliesChosen));
         }

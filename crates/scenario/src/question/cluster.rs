@@ -1,4 +1,5 @@
-//! Sets up the parts of a model that are the same for every protocol: acceptors, quorums and storage faults.
+//! Sets up the parts of a model checker's model that are the same for every protocol: acceptors, quorums and storage
+//! faults.
 
 use std::sync::Arc;
 
@@ -50,6 +51,7 @@ impl QuorumSets {
         let place = |name: &str| names.acceptors.iter().position(|its| **its == *name);
         let find = |name: &str| place(name).map(|place| ProcessId(place as u16));
         let wrong = |field, why| ModelError::Quorums { field, why };
+        // The model stores each quorum as a bit set of acceptor numbers.
         let sets = |sets: Vec<ProcessSet>| {
             let bits = |set: &ProcessSet| set.iter().fold(0, |all, id| all | 1 << id.0);
             Sets(sets.iter().map(bits).collect())
@@ -154,7 +156,8 @@ impl Scenario {
             && !commands().any(|its| *its == Command::Restart { process: server })
     }
 
-    /// Returns the storage rule that each of the scenario's crashes with amnesia breaks.
+    /// Returns the amnesia rule that each of the scenario's crashes with a loss of storage breaks. Crashes of retired
+    /// servers do not count.
     pub(super) fn storage_faults(&self) -> impl Iterator<Item = Mutation> {
         self.commands().filter_map(|(_, command)| match command {
             Command::Crash { process, amnesia }
@@ -188,6 +191,7 @@ impl Scenario {
                 Sets(sets.iter().map(bits).collect())
             }
             Quorum::Weight { need, .. } => {
+                // An acceptor's weight is what it counts for on its own.
                 let alone = |id| phase(&quorums).count(&[id].into_iter().collect()).0;
                 let weights: Vec<u32> = quorums
                     .acceptors()
@@ -195,7 +199,8 @@ impl Scenario {
                     .map(|id| alone(id).into())
                     .collect();
                 match weights.len() > WEIGHED_LIMIT as usize {
-                    // A model with this many acceptors is rejected elsewhere.
+                    // The weights of this many acceptors cannot be expanded to sets. Such a model is rejected
+                    // elsewhere.
                     true => Sets::default(),
                     false => Sets::weighing((*need).into(), &weights),
                 }
@@ -203,6 +208,7 @@ impl Scenario {
         }
     }
 
+    /// Returns the names of the processes whose roles are `wanted`.
     pub(super) fn names(&self, wanted: fn(&crate::simulation::Roles) -> bool) -> Vec<Arc<str>> {
         // An acceptor that joins later is not part of the first configuration.
         let ids = self

@@ -1,4 +1,6 @@
 //! Turns a single-decree trace from the model checker into a playable scenario with a title and notes.
+//!
+//! A *trace* is a list of the model's actions. [`Posed`] is the model together with the names of its parts.
 
 use crate::checker::{Action, Model, ModelNames, Verdict};
 use crate::protocol::Invariant;
@@ -12,7 +14,7 @@ use super::target;
 
 impl Posed {
     /// Returns the verdict's trace as a scenario, if it has one. The trace leads to a violation, to the state that was
-    /// searched for, or to a terminal state.
+    /// searched for, or to a terminal state in which nothing is chosen.
     pub fn played(
         &self,
         verdict: &Verdict,
@@ -51,8 +53,8 @@ impl Posed {
     }
 }
 
-/// Adds a title and notes to a scenario that leads to the state `reach`, or else gets stuck. `lack` completes "stuck
-/// with", as in "nothing chosen".
+/// Adds a title and notes to a scenario that leads to the state `reach`, or else gets stuck. `stuck_with` completes the
+/// phrase "stuck with", as in "nothing chosen".
 pub(super) fn annotate_path(
     scenario: &mut Scenario,
     reach: Option<&str>,
@@ -78,10 +80,10 @@ pub(super) fn annotate_path(
 }
 
 impl Scenario {
-    /// Moves each process of `other` to the place of the process with the same name in this scenario, unless that would
-    /// overlap one of the additional processes of `other`.
+    /// Moves each process of `other` to the place of the process with the same name in this scenario. Moves none if an
+    /// additional process of `other` is too close to one of this scenario's places.
     fn place(&self, other: &mut Scenario) {
-        /// The space that a process needs on the plane, horizontally and vertically.
+        /// The space that a process needs in the drawing, horizontally and vertically.
         const ROOM: f64 = 200.0;
         let specs = other.setup.processes.iter().zip(&other.places);
         let mut newcomers = specs.filter(|(spec, _)| self.setup.id_of(&spec.name).is_none());
@@ -118,8 +120,8 @@ impl Scenario {
     }
 }
 
-/// Extends the script to drop each message that would stay held until the end, right after it is sent. The trace never
-/// receives those messages, and they would clutter the stage.
+/// Extends the script to drop each message that the network would hold until the end, right after it is sent. The trace
+/// never receives those messages, and they would clutter the drawing.
 pub(super) fn drop_undelivered(scenario: &mut Scenario) {
     let Ok(cluster) = scenario.play(|_, _| ()) else {
         return;
@@ -131,8 +133,8 @@ pub(super) fn drop_undelivered(scenario: &mut Scenario) {
             Command::Release { message: named } => *named == Some(message),
             _ => false,
         };
-        // If the script duplicates or releases a message of this name, dropping it could remove the copy that the trace
-        // receives.
+        // If the script duplicates or releases a message with the same selector, dropping it could remove the copy that
+        // the trace receives.
         if !scenario.script.iter().any(|(_, command)| names(command)) {
             let after = Millis(envelope.sent.0 + 1);
             scenario.script.push((after, Command::Drop { message }));

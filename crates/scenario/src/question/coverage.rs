@@ -1,8 +1,10 @@
-//! Checks whether a model accounts for everything in a scenario.
+//! Checks whether a model checker's model accounts for everything in a scenario.
 //!
 //! A search that finds no violation shows that a scenario is safe only if the model contains everything that can affect
 //! the property. Every setting and command is therefore classified here, in patterns without `..` or wildcards: a new
 //! one does not compile until it has a [`Treatment`]. Anything left out makes a passing result inconclusive.
+//!
+//! Each protocol has a main model. Leases and membership changes are *extensions*, with smaller models of their own.
 
 use crate::base::{ProcessId, Quorums};
 use crate::protocol::multi::Property;
@@ -131,11 +133,12 @@ impl Coverage<'_> {
         spec.map_or_else(String::new, |spec| spec.shown())
     }
 
+    /// Classifies every setting and command of the scenario.
     #[cold]
     fn treatments(&self) -> Vec<Treatment> {
         let Scenario {
             setup,
-            script: _, // `Scenario::commands` below covers both lists.
+            script: _, // `Scenario::commands` below covers both `script` and `asked`.
             asked: _,
             // These describe a run, and do not change the cluster.
             id: _,
@@ -196,7 +199,7 @@ impl Coverage<'_> {
                 }
             });
         }
-        // Without a window, every change is refused.
+        // A `window` turns membership changes on. Without it, the cluster refuses every change.
         changes.retain(|_| window.is_some());
         all.push(self.membership(window.unwrap_or_default(), &changes));
         all
@@ -212,7 +215,8 @@ impl Coverage<'_> {
         match (&self.about.model, outsider) {
             // Classified by `Self::membership`.
             (Some(AboutModel::Reconfiguration { .. }), _) => Modeled,
-            // The model assumes that the leaseholder is an acceptor, and notices when that acceptor promises the rival.
+            // The model assumes that the leaseholder is an acceptor, and notices when that acceptor promises the rival
+            // leader's ballot.
             (Some(AboutModel::Lease { .. }), Some(id)) => LeftOut(format!(
                 "leader {}, which is not an acceptor",
                 self.name(id)
@@ -234,6 +238,7 @@ impl Coverage<'_> {
             return Irrelevant;
         };
         let members = quorums.acceptors();
+        // An extension's model has only majority quorums.
         modeled_if(
             self.is_general() || quorums == Quorums::majority(members.clone()),
             &|| match self.scenario.setup.uneven.is_none() {
@@ -263,7 +268,7 @@ impl Coverage<'_> {
     fn lease(&self, terms: Option<LeaseTerms>) -> Treatment {
         match terms {
             None => Irrelevant,
-            // The model scales both to ticks.
+            // The model represents the duration and the clock error in ticks.
             Some(LeaseTerms {
                 duration: _,
                 clock_error: _,
@@ -293,6 +298,8 @@ impl Coverage<'_> {
         let lost = u64::from(100_u8.saturating_sub(speed)) * u64::from(terms.duration);
         let is_bounded = lost <= 100 * u64::from(terms.clock_error);
         let is_asked = self.about.property_because == "asked" || self.about.reach.is_some();
+        // A slow clock affects only reads. Still, if it exceeds the clock error, it counts as left out unless the user
+        // explicitly asked for a property that ignores reads.
         match self.about.model {
             _ if lost == 0 || self.ignores_reads() && (is_bounded || is_asked) => Irrelevant,
             Some(AboutModel::Lease {
@@ -310,6 +317,8 @@ impl Coverage<'_> {
         }
     }
 
+    /// Classifies the scenario's membership changes. The reconfiguration model covers exactly one, with the same
+    /// acceptors before and after it and the same window.
     #[cold]
     fn membership(&self, window: u32, changes: &[&Change]) -> Treatment {
         let Some(AboutModel::Reconfiguration { old, new, alpha }) = &self.about.model else {
@@ -412,6 +421,7 @@ impl About {
         let violated = scenario.violations();
         let property = self.property;
         if !violated.is_empty() && property != "reach" {
+            // The run's violation does not call the check into question if the user asked for a different property.
             let relevant = self.property_because != "asked"
                 || property == "all"
                 || violated.iter().any(|name| name == property);

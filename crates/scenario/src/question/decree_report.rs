@@ -1,4 +1,7 @@
-//! Implements [`PosedModel`] for single-decree Paxos: the sentences, caveats and advice in its [`Report`].
+//! Implements [`PosedModel`] for single-decree Paxos: the sentences, caveats and advice in the [`Report`] of a model
+//! check.
+//!
+//! [`Posed`] is the model that answers a query, together with the names of its parts.
 
 use crate::checker::{
     Action, Model, Outcome, Progress, Property, Stop, Symmetry, Vacuous, Verdict,
@@ -117,7 +120,7 @@ fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> V
     advice.extend(raise_limit_advice(stop));
     // The TLA+ export needs a scenario.
     if about.scenario.is_some() && has_ballots {
-        // TLC keeps a fingerprint of 8 bytes for each state.
+        // TLC keeps a fingerprint of 8 bytes for each state, so 2^17 states take 1 MiB.
         let size = found.expected.map_or(String::new(), |all| {
             format!(
                 " ({} MiB for about {} million states)",

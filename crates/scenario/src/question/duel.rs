@@ -18,8 +18,9 @@ use super::counterexample::drop_undelivered;
 
 /// The number of times that the scenario repeats the cycle.
 const ROUNDS: usize = 4;
-/// The delay of each message. `STEP` leaves time for a request and its reply.
+/// The delay of each message.
 const DELAY: Millis = Millis(50);
+/// The time of one step, which is enough for a request and its reply.
 const STEP: Millis = Millis(120);
 
 /// The result of the livelock search, as one JSON object.
@@ -50,6 +51,7 @@ pub struct DuelReport {
 impl DuelReport {
     /// Builds the report for a search with this many acceptors.
     pub fn of(found: &Duel, acceptors: u32, patience: Patience, seconds: f64) -> Self {
+        // A lasso is a livelock: the steps that lead to a cycle (the stem), and the cycle.
         let lasso = found.lasso.as_ref();
         let models = Patience::MODELS.iter();
         let mut named = models.filter(|(_, its)| *its == patience);
@@ -220,10 +222,11 @@ impl Player {
             DuelStep::Promised { acceptor, .. }
             | DuelStep::Voted { acceptor, .. }
             | DuelStep::Refused { acceptor, .. } => {
-                // All acceptors act together with the first one, so that no message is lost and both proposers reach
-                // phase 2.
+                // In the step of acceptor 0, all acceptors act together, and the steps of the others are skipped. That
+                // way no message is lost, and both proposers reach phase 2.
                 let acceptors = self.setup.processes.iter();
                 let acceptors = acceptors.filter(|spec| spec.roles.acceptor).count() as u16;
+                // Ids 0 and 1 are the proposers.
                 let all = (0..acceptors).map(|its| ProcessId(its + 2));
                 if acceptor > 0 {
                     return;

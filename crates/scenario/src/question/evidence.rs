@@ -1,5 +1,5 @@
-//! Writes the notes of a counterexample's scenario: an opening that announces the violation, a note for each step, and
-//! a last note with the evidence.
+//! Writes the notes of a scenario that replays a model checker's counterexample: an opening that announces the
+//! violation, a note for each step, and a last note with the evidence.
 
 use crate::protocol::single::Invariant;
 use crate::simulation::{Command, Event, Fact, Millis, Names};
@@ -61,7 +61,7 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
 pub(super) fn cause(scenario: &Scenario) -> String {
     let mut rules = scenario.setup.rules();
     rules.retain(|rule| !rule.is_variant());
-    // In a counterexample, storage rules are not in the setup: each crash command specifies what it loses.
+    // In a counterexample, amnesia is not among the setup's broken rules: each crash command specifies what it loses.
     for rule in scenario.storage_faults().map(Into::into) {
         if !rules.contains(&rule) {
             rules.push(rule);
@@ -75,6 +75,7 @@ pub(super) fn cause(scenario: &Scenario) -> String {
         if let Command::Crash { process, amnesia } = command
             && !amnesia.is_none()
         {
+            // A name in braces is a reference to the process, which follows it when it is renamed.
             cause += &format!(
                 " {{{}}} loses stored state in a crash.",
                 scenario.setup.spec(*process).name
@@ -91,7 +92,7 @@ pub(super) fn cause(scenario: &Scenario) -> String {
     cause
 }
 
-/// Returns the notes for a scenario that reaches the state that `there` describes in `steps` steps.
+/// Returns the notes for a scenario that reaches a state in `steps` steps. `destination` describes that state.
 pub(super) fn notes_of_path(scenario: &Scenario, there: &str, steps: usize) -> Vec<Note> {
     let opening = Note {
         when: When::At(Millis(0)),

@@ -1,4 +1,5 @@
-//! Multi-Paxos extensions that have a model of their own, and the options that go with each.
+//! The Multi-Paxos extensions (leases and membership changes), for which the model checker has separate models, and the
+//! options that go with each.
 
 use crate::base::named_enum;
 use crate::checker::{LeaseProperty, ModelError};
@@ -25,7 +26,7 @@ named_enum! {
             subject: "leases",
             options: &["acceptors", "lease", "clock-error"],
         },
-        /// Changing the acceptors through the log.
+        /// Changing the acceptors through the replicated log.
         Reconfiguration = Row {
             name: "reconfiguration",
             subject: "membership changes",
@@ -53,12 +54,13 @@ impl Extension {
     }
 
     /// Returns the extension that a scenario is about: that of its first broken rule, or else the one that it uses.
+    /// Returns `None` if the scenario needs the main Multi-Paxos model.
     pub fn of_scenario(scenario: &Scenario) -> Option<Self> {
+        // Consider only rules that can cause a violation. On its own, filling a gap with a command is safe.
         let mut rules = scenario
             .setup
             .rules()
             .into_iter()
-            // On its own, filling a gap with a command is safe.
             .filter(|rule| !rule.is_variant() && *rule != Mutation::GapGetsCommand.into());
         let changes = scenario
             .commands()
@@ -106,7 +108,7 @@ impl Extension {
 /// The protocol that the extensions belong to.
 pub(super) const EXTENDED: ProtocolName = ProtocolName::MultiPaxos;
 
-/// Builds an error about the option `field`.
+/// Builds an error about the option `field`. Despite its name, `ModelError::Quorums` fits any option.
 pub(super) fn option_error(field: &'static str, why: String) -> ModelError {
     ModelError::Quorums { field, why }
 }

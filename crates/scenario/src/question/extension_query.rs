@@ -1,4 +1,7 @@
-//! Decides which extension's model, if any, answers a query, and checks that the model supports the query's options.
+//! Decides which extension's model, if any, answers a model-checker query, and checks that the model supports the
+//! query's options.
+//!
+//! The *extensions* of Multi-Paxos are leases and membership changes.
 
 use crate::checker::{ModelError, Symmetry};
 use crate::protocol::{ExtensionRule, ExtensionRules};

@@ -1,4 +1,5 @@
-//! The phrases of a verdict that the command line and the page share: what was searched, and what went wrong.
+//! The phrases of a model checker's verdict that the command line and the page share: what was searched, and what went
+//! wrong.
 
 use serde::{Serialize, Serializer};
 

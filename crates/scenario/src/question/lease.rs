@@ -1,4 +1,6 @@
-//! Builds the lease model for a query, and describes its steps for the report.
+//! Builds the model of leader leases for a model-checker query, and describes its steps for the report.
+//!
+//! To *pose* a query is to build its model, with names for the model's parts and a description.
 
 use crate::checker::{
     LeaseAction, LeaseModel, LeaseProperty, LogModel, Model, ModelError, ModelNames, Progress,
@@ -27,6 +29,7 @@ impl PosedLease {
     pub(super) fn new(query: &Query, scenario: Option<&Scenario>) -> Result<Self, ModelError> {
         Extension::Lease.accepts(query, scenario)?;
         let terms = scenario.and_then(|scenario| scenario.setup.extensions.lease);
+        // By default the lease lasts 2 ticks. The clock error is 1 tick, unless the scenario's clocks have none.
         let has_error = terms.is_none_or(|terms| terms.clock_error > 0);
         let (lease, clock_error) = (
             query.lease.unwrap_or(2),
@@ -39,6 +42,8 @@ impl PosedLease {
         model.property = property.unwrap_or_default();
         model.validate()?;
 
+        // A model with one value and two ballots supplies the names of the two leaders, and the common part of the
+        // description.
         let cluster = Model {
             protocol: EXTENDED,
             ..Model::new(model.acceptors, 1, 2)
@@ -114,7 +119,7 @@ pub(super) fn reads_before_recovery(query: &Query, scenario: Option<&Scenario>) 
 }
 
 /// Builds the Multi-Paxos model for `ReadsBeforeRecovery`: one slot, one write, and a second leader that holds a
-/// perfect lease.
+/// perfect lease. That rule lets a new leader answer reads before it has caught up with the replicated log.
 #[cold]
 pub(super) fn pose_recovery(
     query: &Query,

@@ -1,4 +1,5 @@
-//! Turns a stale read that the model checker found into a scenario.
+//! Turns a stale read that the model checker found into a scenario. A *trace* is the list of the model's actions that
+//! lead to that read.
 //!
 //! The model's steps take no time, but the simulator's do. One tick of the model therefore lasts longer than all steps
 //! together.
@@ -22,6 +23,7 @@ fn lease_cluster(
     let mut setup = two_leader_setup(names, &["Ann", "Ben"]);
     (setup.heartbeat, setup.retry.timeout) = (Some(Millis(quiet)), Millis(quiet + 1));
     (setup.extensions.lease, setup.extensions.broken) = (Some(terms), broken);
+    // The clients' ids follow those of the acceptors.
     let clients = [0, 1].map(|place| acceptor(names.acceptors.len() as u32 + place));
     Ok((ScriptBuilder::new(setup)?, clients))
 }
@@ -42,6 +44,7 @@ pub(super) fn of_lease(
     names: &ModelNames,
     trace: &[LeaseAction],
 ) -> Result<Scenario, String> {
+    // Besides the steps of the trace, allow for the election and the clients' messages.
     let tick = (trace.len() as u32 + 2 * model.acceptors + 4) * STEP.0 as u32;
     let terms = LeaseTerms {
         duration: model.lease * tick,
@@ -66,6 +69,7 @@ pub(super) fn of_lease(
     let mut has_rival = false;
     for action in trace {
         match *action {
+            // The election above has sent the request, and the read follows after the loop.
             LeaseAction::Request | LeaseAction::Read => {}
             LeaseAction::Grant(who) => {
                 script.deliver(Kind::Heartbeat, Some(holder), acceptor(who), None)
@@ -92,6 +96,7 @@ pub(super) fn of_lease(
                 script.command(Command::Restart { process });
             }
             LeaseAction::Promise(who) => {
+                // Before its first promise, the rival needs a reason to start a ballot: the client's write.
                 if !std::mem::replace(&mut has_rival, true) {
                     request(&mut script, writer, "set x 1", rival);
                 }
@@ -115,7 +120,7 @@ pub(super) fn of_lease(
     script.finish(Invariant::FreshReads, trace.len(), &summary)
 }
 
-/// Plays a trace in which a new leader reads before it has caught up.
+/// Plays a trace in which a new leader answers a read before it has caught up with the replicated log.
 pub(super) fn of_recovery(names: &ModelNames, trace: &[LogAction]) -> Result<Scenario, String> {
     let duration = (2 * trace.len() + 8) as u32 * STEP.0 as u32;
     let broken = ExtensionRules::default().with(ExtensionRule::ReadsBeforeRecovery, true);
@@ -157,6 +162,7 @@ pub(super) fn of_recovery(names: &ModelNames, trace: &[LogAction]) -> Result<Sce
             LogAction::Read { .. } | LogAction::Forget { .. } => {}
         }
     }
+    // The model has no steps for the lease. Elect the new leader, and let the acceptors that promised grant it one.
     script.deliver(Kind::Promise, None, new, None);
     for granter in promisers {
         script.deliver(Kind::Heartbeat, Some(new), granter, None);

@@ -1,4 +1,5 @@
-//! Builds the Multi-Paxos model for a query. "Log" in these names means the replicated log.
+//! Builds the Multi-Paxos model for a model-checker query. "Log" in these names means the replicated log, and to *pose*
+//! a query is to build its model. A [`Mutation`] is a broken rule or a safe variant.
 
 use crate::checker::{LOG_LIMIT, LogModel, Model, ModelError, ModelNames, Symmetry};
 use crate::protocol::Invariant;
@@ -109,6 +110,7 @@ impl LogQuestion {
             return Err(ModelError::Given { field: "acceptors" });
         }
         let reach = self.reach.as_deref();
+        // If the target names a slot beyond the default of 2, enlarge the model to include it.
         let named = reach
             .and_then(target::highest_slot)
             .filter(|slot| (3..=LOG_LIMIT).contains(slot));
@@ -116,6 +118,7 @@ impl LogQuestion {
         model.ballots = target::ballots(self.ballots, reach, LOG_LIMIT).unwrap_or(model.ballots);
         model.style = self.style;
         let sizes = [self.phase1, self.phase2];
+        // The quorum options work on a single-decree model, so apply them to the model of one slot and copy them back.
         let mut one_slot = model.one_slot();
         self.quorums.set_sizes(sizes, &mut one_slot);
         take_quorums(&mut model, &one_slot);
@@ -126,8 +129,9 @@ impl LogQuestion {
         take_quorums(&mut model, &one_slot);
         let asked = reach.map(|_| Property::Reach).or(self.property);
         model.property = asked.unwrap_or_else(|| default_property(scenario, &model));
-        // Checking the order takes three commands: two from one client and one from another. Try three, to see whether
-        // the model checks it.
+        // The default is three commands if the order of commands is checked (two from one client and one from another),
+        // and otherwise two. `is_sequential` says whether it is checked, but can be true only with three commands, so
+        // set that number first.
         model.commands = 3;
         model.commands = self.values.unwrap_or(2 + u32::from(model.is_sequential()));
         model.forgets = budgets(&self.forgets, &one_slot, &names)?;
@@ -189,8 +193,8 @@ impl Scenario {
     }
 }
 
-/// Returns the property that the scenario expects to fail, or else the first that the model's rules and quorums
-/// threaten.
+/// Returns the property that the scenario expects to fail, or else the first that the model's broken rules and quorums
+/// could violate.
 pub(super) fn default_property(scenario: Option<&Scenario>, model: &LogModel) -> Property {
     let expected = scenario
         .and_then(Scenario::expected_violation)

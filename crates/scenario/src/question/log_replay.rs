@@ -1,6 +1,8 @@
 //! Turns a trace of the Multi-Paxos model into a scenario in which a simulated cluster reaches the same violation.
 //!
-//! As for single-decree Paxos, the network holds every message, and the script releases those that the trace receives.
+//! A *trace* is the list of the model's actions that the model checker found. [`PosedLog`] is the model with the names
+//! of its parts. As for single-decree Paxos, the network holds every message, and the script releases those that the
+//! trace receives. The model counts slots from 0, and writes a no-op as the command `None`.
 
 use std::sync::Arc;
 
@@ -41,8 +43,9 @@ impl PosedLog {
         violated: Option<Invariant>,
     ) -> Result<Scenario, ReplayError<LogAction>> {
         let mut traces = vec![with_late_phase1(trace)];
-        // With this rule broken, the model's leader may send a no-op where the one log that it adopted is empty. A
-        // simulated leader proposes a command in that slot, which causes the same violation.
+        // With this rule broken, a leader adopts the votes of a single promise. In the model it may send a no-op in a
+        // slot where that promise has no vote. A simulated leader proposes a command in that slot, which causes the
+        // same violation.
         if self.model.mutations.has(Mutation::TakesOneWholeLog) && self.about.reach.is_none() {
             traces.push(without_noops(&traces[0], self.model.commands));
         }
@@ -99,7 +102,8 @@ impl PosedLog {
         );
         scenario.notes = match violated {
             Some(invariant) => evidence::notes(&scenario, invariant, steps),
-            // The simulator does not watch this: correct Multi-Paxos does it with three ballots.
+            // The simulator has no invariant against a command in two slots, because correct Multi-Paxos allows that
+            // with three ballots.
             None => evidence::notes_of_path(&scenario, "a command is chosen in two slots", steps),
         };
         scenario.expect.violation = violated.map_or(scenario.expect.violation, Expected::Just);
@@ -153,12 +157,12 @@ fn can_wait(step: LogAction, next: LogAction) -> bool {
     };
     match (step, next) {
         (LogAction::Phase1a { ballot }, _) => !needs(ballot),
-        // An acceptor's vote or crash depends on its own earlier promise. Promises of different acceptors are ordered
-        // by ballot.
+        // An acceptor's vote or crash depends on its own earlier promise, so the promise cannot move past it.
         (
             LogAction::Phase1b { acceptor, .. },
             LogAction::Phase2b { acceptor: who, .. } | LogAction::Forget { acceptor: who, .. },
         ) => who != acceptor,
+        // A promise moves past another acceptor's promise only if that is for a lower ballot.
         (
             LogAction::Phase1b { acceptor, ballot },
             LogAction::Phase1b {
@@ -171,7 +175,7 @@ fn can_wait(step: LogAction, next: LogAction) -> bool {
     }
 }
 
-/// The key that the commands of each slot use.
+/// The key in the key-value store that the commands of each slot use.
 const KEYS: [&str; LOG_LIMIT as usize] = ["x", "y", "z", "u", "v", "w"];
 
 /// Plays a trace on a simulated cluster, and records the commands as a script.
@@ -183,7 +187,8 @@ struct Player<'a> {
     cluster: Cluster,
     script: Vec<(Millis, Command)>,
     now: Millis,
-    /// Whether commands in different slots use different keys. A real leader proposes each command only once.
+    /// Whether commands in different slots use different keys. A simulated leader proposes each command only once,
+    /// while the model may use the same command in several slots.
     key_per_slot: bool,
     /// Whether a leader gets filler commands for the slots that the trace skips.
     pads: bool,
@@ -286,7 +291,7 @@ impl<'a> Player<'a> {
                 let waits = node.leader.as_ref()?.waiting().contains(&value);
                 (!waits).then_some(())
             })?,
-            // `lease_replay` plays those traces.
+            // Traces with lease reads are played by `lease_replay`.
             LogAction::Read { .. } => return None,
             LogAction::Forget { acceptor, lost } => self.crash_and_restart(acceptor, lost),
         }
@@ -303,11 +308,12 @@ impl<'a> Player<'a> {
         self.command(Command::Restart { process });
     }
 
-    /// Starts a ballot by giving its leader every command that it sends in the trace. It does no harm to include
-    /// commands that it adopts from votes.
+    /// Starts a ballot by giving its leader every command that it sends in the trace. Including commands that it adopts
+    /// from votes has no effect on the result.
     fn begin(&mut self, ballot: u32) {
         let mut wanted = self.sends(ballot);
         wanted.retain(|(_, command)| command.is_some());
+        // Even a leader that sends no command needs one to start its ballot.
         if wanted.is_empty() {
             wanted.push((0, Some(0)));
         }
@@ -526,7 +532,7 @@ fn setup(posed: &PosedLog, trace: &[LogAction]) -> Setup {
             ..Network::with_delay(DELAY.0 as u32, DELAY.0 as u32)
                 .expect("equal bounds are a valid range")
         },
-        // Each crash in the script specifies what it loses, so the storage rules are not needed.
+        // Each crash in the script specifies what it loses, so the amnesia rules are not needed.
         log_mutations: Mutations::of(
             model
                 .mutations

@@ -1,4 +1,6 @@
-//! Implements [`PosedModel`] for Multi-Paxos: the description, sentences and advice in its [`Report`].
+//! Implements [`PosedModel`] for Multi-Paxos: the description, sentences and advice in the [`Report`] of a model check.
+//!
+//! [`PosedLog`] is the model of a replicated log that answers a query, together with the names of its parts.
 
 use crate::base::Amnesia;
 use crate::checker::{
@@ -74,6 +76,7 @@ impl PosedModel for PosedLog {
 }
 
 impl About {
+    /// Describes the Multi-Paxos model that was built for a question.
     #[cold]
     pub(super) fn of_log(
         question: &LogQuestion,
@@ -96,7 +99,8 @@ impl About {
         let property = model.property.name();
         let is_skipped = |name: &&str| !Property::named(name).is_some_and(|its| model.checks(its));
         let invariants = one_slot.protocol.invariants().iter().map(Invariant::name);
-        // A scenario may expect a violation that Multi-Paxos has no property for.
+        // The scenario's expectation explains the choice of property only if it names that property. Multi-Paxos has no
+        // property for some invariants.
         let expecting =
             scenario.filter(|its| its.expected_violation().map(Invariant::name) == Some(property));
         let more = model.takes_more().map(|(_, ballots, _)| ballots);

@@ -1,5 +1,5 @@
-//! Builds the single-decree model for a [`Question`], from a scenario's cluster if there is one. The API calls this
-//! *posing* the question.
+//! Builds the single-decree model for a model-checker query (a [`Question`]), from a scenario's cluster if there is
+//! one. The API calls this *posing* the question. A [`Mutation`] is a broken rule or a safe variant.
 
 use std::sync::Arc;
 
@@ -108,7 +108,8 @@ impl Question {
         Ok((model, names, proposals))
     }
 
-    /// Sets the model's search target for a liveness check or a `reach` query.
+    /// Sets the model's search target for a liveness check or a `reach` query. Liveness fails if the search reaches a
+    /// terminal state in which nothing is chosen ([`Wanted::Rest`]).
     #[cold]
     fn set_target(&self, model: &mut Model, names: &ModelNames) -> Result<(), ModelError> {
         if model.property == Property::Decides {
@@ -119,7 +120,8 @@ impl Question {
                 Mutation::AmnesiaPromise,
                 Mutation::AmnesiaVote,
             ];
-            // These rules let an acceptor undo and repeat a step forever, so a run may never reach a terminal state.
+            // The rules above let an acceptor undo and repeat a step forever, so a run may never reach a terminal
+            // state. Amnesia is acceptable if the question limits how often it happens.
             let is_limited = |its: Mutation| {
                 !self.forgets.is_empty() && !Mutations::of([its]).amnesia().is_none()
             };
@@ -135,9 +137,11 @@ impl Question {
         let Some(text) = &self.reach else {
             return Ok(());
         };
+        // Single-decree Paxos has no no-op.
         let wanted = target::state(text, model, names, false)?;
         if wanted == Wanted::State(vec![Term::GaveWay]) && model.own_values.is_none() {
-            // A proposer can adopt a value other than its own only if it has one, so assign values to the ballots.
+            // `GaveWay` looks for a proposer that adopts a value other than its own. That needs own values, so assign
+            // one to each ballot.
             let own_values = (0..model.ballots).map(|ballot| ballot % model.values);
             model.own_values = Some(own_values.collect());
         }
@@ -145,6 +149,7 @@ impl Question {
         Ok(())
     }
 
+    /// Builds the model of a scenario's cluster, and rejects the options that do not fit the scenario.
     #[cold]
     fn of_scenario(
         &self,
@@ -250,9 +255,9 @@ impl Scenario {
         }
     }
 
-    /// Returns the setup's broken rules and variants, plus the storage rules that the script's crashes break.
+    /// Returns the setup's broken rules and variants, plus the amnesia rules that the script's crashes break.
     pub fn broken_rules(&self) -> Mutations {
-        // A protocol without promises has no rule about losing them.
+        // A protocol without promises has no rule about losing them, so keep only the rules that the protocol has.
         let lost = self
             .storage_faults()
             .filter(|mutation| self.setup.protocol.has_rule_of(*mutation));

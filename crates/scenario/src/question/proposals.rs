@@ -109,7 +109,7 @@ impl Proposals {
         // It takes at least two ballots for one to contradict another.
         let usual = (all.len() as u32).clamp(2, most);
         let count = ballots.unwrap_or(usual);
-        // The model rejects a higher count later.
+        // A higher count is rejected later, when the model is validated.
         let named = count.min(BALLOT_LIMIT) as usize;
         let mut names = Names::of(scenario, &added);
         // If there are more ballots than proposals, the same proposers retry, as they would in a run.
@@ -216,7 +216,9 @@ fn invented(taken: &mut Vec<Arc<str>>) -> Arc<str> {
 
 /// Gives each ballot's proposer a unique name.
 struct Names {
+    /// The names of all processes and stand-ins.
     taken: Vec<Arc<str>>,
+    /// The names that earlier ballots have.
     used: Vec<Arc<str>>,
 }
 

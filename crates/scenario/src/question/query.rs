@@ -21,9 +21,9 @@ pub struct Query {
     pub values: Option<u32>,
     /// The number of ballots.
     pub ballots: Option<u32>,
-    /// The number of slots in a log.
+    /// The number of slots in a replicated log.
     pub slots: Option<u32>,
-    /// How the leaders of a log fill slots.
+    /// How the leaders of a replicated log fill slots.
     pub style: Option<Style>,
     /// The size of a phase 1 quorum.
     pub phase1: Option<u32>,
@@ -43,11 +43,11 @@ pub struct Query {
     pub forgets: Vec<(String, u32)>,
     /// The state or event to search for.
     pub reach: Option<String>,
-    /// The processes that keep taking steps, for the property `decides`.
+    /// The processes that are assumed to keep taking steps, for the liveness property `decides`.
     pub fair: Vec<String>,
     /// The extension whose model is checked instead of the protocol's own.
     pub extension: Option<Extension>,
-    /// How many ticks a grant lasts; 2 by default.
+    /// The duration of a lease, in ticks of the model's clocks; 2 by default.
     pub lease: Option<u32>,
     /// How many ticks the leaseholder's clock may miss; 1 by default.
     pub clock_error: Option<u32>,
@@ -55,7 +55,7 @@ pub struct Query {
     pub old: Option<Vec<String>>,
     /// The acceptors after the change; B by default.
     pub new: Option<Vec<String>>,
-    /// How many slots after its own the change takes effect; 1 by default.
+    /// The window: a change that is chosen in slot s takes effect in slot s + `alpha`; 1 by default.
     pub alpha: Option<u32>,
 }
 

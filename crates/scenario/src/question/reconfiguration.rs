@@ -1,4 +1,7 @@
-//! Builds the model of a membership change for a query, and describes its steps for the report.
+//! Builds the model of a membership change for a model-checker query, and describes its steps for the report.
+//!
+//! A *configuration* is a set of acceptors. To *pose* a query is to build its model, with names for the model's parts
+//! and a description.
 
 use std::sync::Arc;
 
@@ -137,7 +140,7 @@ impl PosedReconfiguration {
                 .collect::<Vec<_>>()
         };
         let (old, new) = (members(old), members(new));
-        // One command and the change are already two values that can conflict.
+        // For a scenario, default to one command: it and the change are already two values that can conflict.
         model.commands = query
             .values
             .or(scenario.map(|_| 1))
@@ -149,6 +152,8 @@ impl PosedReconfiguration {
         model.validate()?;
 
         let majority = model.old.count_ones() / 2 + 1;
+        // This single-decree model only supplies names and the common part of the description. The change is its last
+        // value.
         let cluster = Model {
             protocol: EXTENDED,
             phase1: majority,

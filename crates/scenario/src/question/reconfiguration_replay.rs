@@ -1,8 +1,9 @@
 //! Turns an unsafe membership change that the model checker found into a scenario.
 //!
-//! The model's leaders pick any configuration that a broken rule allows, anew in each step, and may propose the change
-//! twice. The simulator's leaders do not, so they cannot follow every trace. But each violation needs two disjoint
-//! majorities, one of each configuration, so the scenario is scripted directly from such a pair.
+//! A *configuration* is a set of acceptors. The model's leaders pick any configuration that a broken rule allows, anew
+//! in each step, and may propose the change twice. The simulator's leaders do not, so they cannot follow every
+//! counterexample. But each violation needs two disjoint majorities, one of each configuration, so the scenario is
+//! scripted directly from such a pair.
 
 use crate::base::ProcessId;
 use crate::checker::{ModelNames, ReconfigurationModel};
@@ -23,6 +24,7 @@ fn members(set: u32) -> Vec<ProcessId> {
 /// Returns a majority of each configuration such that the two are disjoint, if there is such a pair.
 fn disjoint_majorities(old: u32, new: u32) -> Option<[Vec<ProcessId>; 2]> {
     let majority = |set: u32| set.count_ones() as usize / 2 + 1;
+    // Prefer members that are not in the new configuration, which leaves as many as possible for its majority.
     let mut of_old = [members(old & !new), members(old & new)].concat();
     of_old.truncate(majority(old));
     let mut of_new = members(new);
@@ -67,6 +69,8 @@ pub(super) fn replay(
         process: Some(first),
         change,
     };
+    // Get a value chosen in the slot `contested`, such that `promisers` have not voted there. The second leader then
+    // gets another value chosen in that slot.
     let (contested, promisers) = if rule == ExtensionRule::TakesEffectAtOnce {
         // The second leader hears of the change in slot 2 before it hears of slot 1.
         script.propose(first, "set x 1");
@@ -76,6 +80,7 @@ pub(super) fn replay(
         script.deliver(Kind::Accepted, None, second, Some(2));
         (1, &new)
     } else {
+        // The change is proposed in slot 1, so this is the first slot of the new configuration.
         let contested = 1 + model.alpha;
         script.command(reconfigure);
         (1..contested).for_each(|number| script.propose(first, &format!("set x {number}")));

@@ -1,8 +1,11 @@
 //! Turns a trace of the single-decree model into commands that make a simulated cluster take the same steps.
 //!
-//! The network holds every message, and the commands release those that the trace receives, one step at a time. Each
-//! ballot normally gets its own proposer, because the model can have several ballots in progress at once while a
-//! simulated proposer works on only one.
+//! A *trace* is the list of the model's actions that the model checker found. The network holds every message, and the
+//! commands release those that the trace receives, one step at a time. Each ballot normally gets its own proposer,
+//! because the model can have several ballots in progress at once while a simulated proposer works on only one.
+//!
+//! Two broken rules are exceptions. If a proposer counts promises for its own older ballots, one proposer has all
+//! ballots (`Model::has_one_proposer`). If ballots are shared, a ballot has one proposer for each value sent in it.
 
 pub(super) mod planned_accepts;
 
@@ -54,7 +57,7 @@ impl<A: fmt::Debug> std::error::Error for ReplayError<A> {}
 
 /// The delay of every message.
 pub(super) const DELAY: Millis = Millis(60);
-// The time per step of the trace. It exceeds the delay, so that a released message arrives before the next step.
+/// The time per step of the trace. It exceeds the delay, so that a released message arrives before the next step.
 pub(super) const STEP: Millis = Millis(100);
 
 /// Converts a trace into commands. A cluster that runs them violates the same invariant at the last step.
@@ -147,6 +150,7 @@ impl<'a> Player<'a> {
         }
     }
 
+    /// Applies and records a command, `after` milliseconds into the current step.
     fn command(&mut self, after: u64, command: Command) {
         let at = Millis(self.now.0 + after);
         self.cluster.run_until(at, &mut Vec::new());
@@ -386,13 +390,14 @@ impl<'a> Player<'a> {
     }
 }
 
+/// Returns the ballot that an action belongs to. In a protocol without ballots, the number of the proposal serves
+/// instead.
 fn ballot_of(action: &Action) -> Option<u32> {
     match *action {
         Action::Phase1a { ballot }
         | Action::Phase1b { ballot, .. }
         | Action::Phase2a { ballot, .. }
         | Action::Phase2b { ballot, .. }
-        // Without ballots, each proposal has its own proposer instead.
         | Action::Suggest {
             proposal: ballot, ..
         }
@@ -522,7 +527,7 @@ fn free_name(names: &ModelNames, before: &[ProcessSpec], name: &str) -> Arc<str>
     })
 }
 
-/// Removes the storage rules, because each crash in the script specifies what it loses.
+/// Removes the amnesia rules, because each crash in the script specifies what it loses.
 fn without_amnesia(mutations: Mutations) -> Mutations {
     let storage = [
         Mutation::Amnesia,

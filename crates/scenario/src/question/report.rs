@@ -1,5 +1,7 @@
 //! [`Report`]: the result of a model check in serializable form, and the trait through which each model supplies its
 //! parts.
+//!
+//! A *trace* is the list of steps that the search found. A *posed* model is one that was built to answer a query.
 
 use serde::Serialize;
 
@@ -167,6 +169,7 @@ impl<'a> Report<'a> {
             }
             Verdict::Holds => {
                 report.verdict = "holds";
+                // A broken rule should have caused a violation, so the bounds or the quorums may have hidden it.
                 let masked = || Some(no_effect(posed.threat()?, about.property));
                 report.vacuous = posed.vacuous().or_else(|| about.warning()).or_else(masked);
                 report.more_ballots = posed.more_ballots();

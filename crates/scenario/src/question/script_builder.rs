@@ -47,6 +47,7 @@ pub(super) fn two_leader_setup(names: &ModelNames, clients: &[&str]) -> Setup {
         .chain(clients.iter().map(|name| (*name, Roles::CLIENT)))
     {
         let mut name = name.to_owned();
+        // Make the name unique by adding primes.
         while processes.iter().any(|spec| *spec.name == name) {
             name.push('′');
         }
@@ -142,6 +143,8 @@ impl ScriptBuilder {
         scenario.id = format!("{name}-in-{steps}-steps");
         scenario.title = format!("Counterexample to {name}: {steps} steps in the model");
         scenario.summary = summary.into();
+        // The script has other steps than the model, so pass a step count that never matches. The opening note, which
+        // would show that count, is replaced below.
         scenario.notes = evidence::notes(&scenario, invariant, usize::MAX);
         let cause = evidence::cause(&scenario);
         if let Some(opening) = scenario.notes.first_mut() {

@@ -26,8 +26,8 @@ impl Step {
     }
 }
 
-/// Plays the scenario, and returns each crash and each step that sends a message. `steps` is the length of the model's
-/// trace, which may differ.
+/// Plays the scenario, and returns each crash and each step that sends a message. `steps` is the number of steps in the
+/// model checker's counterexample, which may differ.
 pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
     let (Ok(mut cluster), Ok(intact)) = (scenario.cluster(), intact(&scenario.setup)) else {
         return Vec::new();
@@ -40,7 +40,8 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
         described.extend(step(scenario, &cluster, &events, &mut correct));
         events.clear();
     }
-    // Skip the unused ballots that the replay starts before the first step of the trace.
+    // Skip the unused ballots that the replay starts before the counterexample's first step. They are all at the start,
+    // with that step last, so drop all but one, and no more than the excess over `steps`.
     let at_start = described
         .iter()
         .take_while(|step| step.note.when == When::At(Millis(1)));

@@ -1,4 +1,5 @@
-//! Parses the target of a search: the `reach` option and the fairness assumption.
+//! Parses the target of a model checker's search: the `reach` option, and the fairness assumption, which lists the
+//! processes that keep taking steps.
 //!
 //! A `reach` option is a name from [`EVENTS`], or a comma-separated list of terms:
 //!
@@ -11,6 +12,9 @@
 //! | `chosen=-` | nothing is chosen |
 //!
 //! For Multi-Paxos, a term may name a slot, as in `A[2]=1:x`.
+//!
+//! The checker calls a target [`Wanted`]. [`Wanted::Rest`] is a terminal state in which nothing is chosen, and
+//! [`Term::GaveWay`] means that a proposer has adopted a value other than its own.
 
 use crate::checker::{BALLOT_LIMIT, Fair, LOG_LIMIT, Model, ModelError, ModelNames, Term, Wanted};
 use crate::simulation::shorten_value;
@@ -77,6 +81,7 @@ pub(super) fn state_of_log(
 ) -> Result<Vec<(u32, Wanted)>, ModelError> {
     let mut terms = vec![Vec::new(); slots as usize];
     for written in text.split(',').map(str::trim) {
+        // An acceptor may itself have a name like `A[2]`, in which case the brackets are not a slot.
         let is_name = |name: &std::sync::Arc<str>| {
             written
                 .strip_prefix(&**name)
@@ -224,6 +229,7 @@ pub(super) fn fair(all: &[String], model: &Model, names: &ModelNames) -> Result<
         let Some(ballot) = reader.ballot(ballot).or_else(last_of) else {
             return Err(ModelError::Fair { name: name.clone() });
         };
+        // Both fields are bit sets of ballots: those that must send `Prepare`, and those that must also send `Accept`.
         fair.starts |= 1 << ballot;
         fair.proposes |= u32::from(!only_starts) << ballot;
     }
@@ -237,6 +243,7 @@ fn default_fairness(model: &Model) -> Fair {
         return Fair::ALL;
     }
     let last = 1 << (model.ballots - 1);
+    // `(1 << count) - 1` is the bit set of the first `count` acceptors.
     let is_enough = |count: &u32| model.has_quorums((1 << count) - 1);
     let acceptors = (1..model.acceptors)
         .find(is_enough)
@@ -265,7 +272,8 @@ fn contradict(one: Term, other: Term) -> bool {
                 ballot: its,
             },
         ) => acceptor == who && ballot != its,
-        // With a broken rule, two different values can both be chosen.
+        // "Nothing is chosen" contradicts a chosen value. Two different values do not contradict each other, because
+        // both can be chosen if a rule is broken.
         (Chosen(one), Chosen(other)) => one.is_none() != other.is_none(),
         _ => false,
     }
@@ -275,10 +283,11 @@ fn reach_error(why: String) -> ModelError {
     ModelError::Reach { why }
 }
 
+/// Parses terms, ballots and values against the names and bounds of a model.
 struct Reader<'a> {
     model: &'a Model,
     names: &'a ModelNames,
-    /// Whether `no-op` names the value after the last one.
+    /// Whether the model is of Multi-Paxos, where `no-op` names the value after the last one.
     has_noop: bool,
 }
 

@@ -1,4 +1,5 @@
-//! A run's acceptors and quorums, in the form of the first line of a trace for `paxos conform`.
+//! A run's acceptors and quorums, in the form of the first line of a trace: the file of protocol events that `paxos
+//! conform` validates.
 
 use std::collections::BTreeMap;
 
@@ -92,7 +93,8 @@ impl Configuration {
         json + "}"
     }
 
-    /// Returns the configuration as one line of JSON. It avoids serde_json, which the page does not include.
+    /// Returns the configuration as one line of JSON, without `complete`. It avoids serde_json, which the page does not
+    /// include.
     #[doc(hidden)]
     pub fn to_json(&self) -> String {
         let names =

@@ -34,7 +34,7 @@ pub struct LogState {
     /// The configurations so far, oldest first, if the membership can change.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub configurations: Vec<ConfigurationState>,
-    /// How many replies said only "done".
+    /// How many replies said only "done", without a result.
     #[serde(skip)]
     pub without_result: usize,
 }
@@ -76,7 +76,8 @@ pub struct ClientCommand {
     pub command: String,
     /// Whether the client has received a reply.
     pub answered: bool,
-    /// The number in the reply; `None` if the key has none, or if the reply says only "done".
+    /// The number in the reply. It is `None` if there is no reply, if the key has no number, or if the reply says only
+    /// "done".
     pub told: Option<Number>,
     /// Whether the reply says that the key has no number.
     #[serde(skip)]
@@ -178,6 +179,7 @@ impl LogState {
             configurations: configurations.collect(),
             slots: slots.map(|command| Some(command?.to_string())).collect(),
             servers: cluster.processes().filter_map(server).collect(),
+            // The history lists the clients' commands first, and then those that were proposed directly to a server.
             clients: commands.by_ref().take(cluster.operations().len()).collect(),
             direct: commands.collect(),
             unanswered: unanswered(cluster),

@@ -205,6 +205,7 @@ impl Record {
         self
     }
 
+    /// Fills in the fields of a step that a process took.
     fn step(&mut self, shapes: &Shapes, step: &AnyStep) {
         let summary = step.summary();
         self.ballot = summary.ballot.map(|ballot| shapes.ballot(ballot));

@@ -113,7 +113,8 @@ impl<'a> Shapes<'a> {
         Names::new(self.setup, self.cluster).whole_ballot(ballot)
     }
 
-    /// Returns the ballot of each voter's vote, unless all of them are `usual`.
+    /// Returns the ballot of each voter's vote, or `None` if all of them are `usual`. `elsewhere` lists the voters that
+    /// voted in another ballot.
     pub fn ballots(
         &self,
         usual: Ballot,

@@ -145,7 +145,7 @@ pub struct Settings {
     pub duplicate: f64,
     /// Whether every message is held.
     pub hold: bool,
-    /// Whether the network is in manual delivery.
+    /// Whether the network is in manual delivery, in which the user picks each message that arrives.
     pub hand: bool,
 }
 
@@ -195,7 +195,7 @@ impl Snapshot {
                 .collect(),
             log: LogState::of(&scenario.setup, cluster),
             in_flight: cluster.under_way().map(flight).collect(),
-            // Later ballots can only choose the same value again, so report the first choice.
+            // With correct rules, later ballots can only choose the same value again, so report the first choice.
             chosen: events.into_iter().find_map(|event| match event.fact {
                 Fact::Chosen { vote, .. } => Some(Choice {
                     value: shapes.value(vote.value),

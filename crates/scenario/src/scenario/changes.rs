@@ -1,4 +1,7 @@
 //! The methods that edit a scenario's processes and script while keeping process ids and entry numbers consistent.
+//!
+//! A *late* process is absent until a command makes it join. An *entry* is a command of the script, and `asked` has the
+//! commands that a user gave during a recorded run.
 
 use std::sync::Arc;
 
@@ -57,7 +60,8 @@ impl Scenario {
             let joins = Command::Join { process };
             scenario.commands().all(|(_, command)| *command != joins)
         };
-        // A server that joined through the log was never part of the first configuration.
+        // A server that joined through a membership change was never one of the initial acceptors, so it must not
+        // become present from the start.
         let servers = self
             .setup
             .processes
@@ -69,6 +73,7 @@ impl Scenario {
         });
     }
 
+    /// Like [`Scenario::settle`], but only for the late processes for which `is_selected` is true.
     fn settle_matching(
         &mut self,
         meant: &dyn Fn(&Self, ProcessId) -> bool,
@@ -108,6 +113,7 @@ impl Scenario {
         };
         self.keep_entries(&mut |_, command| stays(command));
         self.asked.retain(|asked| stays(&asked.command));
+        // Without membership changes a late acceptor can never join, so remove it.
         if extensions.window.is_none() {
             self.settle_matching(
                 &|scenario, id| scenario.setup.spec(id).roles.acceptor,
@@ -146,7 +152,7 @@ impl Scenario {
         let renumber = |command: &mut Command| match command {
             Command::Cancel { entry: Some(entry) } => {
                 let now = number(*entry);
-                // No script has an entry with this number.
+                // If the entry is gone, point at a number that is valid in a file, but beyond the end of any script.
                 *entry = now.unwrap_or(limits::KEPT as u32);
                 now.is_some()
             }

@@ -100,6 +100,7 @@ impl Expect {
         missed
     }
 
+    /// Calls `miss` for each unmet expectation about the replicated log and the clients' replies.
     fn miss_log(&self, cluster: &Cluster, miss: &mut impl FnMut(String)) {
         if let Some(expected) = &self.log {
             let chosen = chosen_log(cluster);
@@ -134,8 +135,11 @@ impl Expect {
         }
     }
 
+    /// Calls `miss` if the expectation about the learned value is not met.
     fn miss_learned(&self, cluster: &Cluster, miss: &mut impl FnMut(String)) {
         let learners = cluster.processes().filter(|(_, process)| process.up);
+        // This has one entry per running learner. If nothing may be learned, look at all slots of a Multi-Paxos
+        // replica.
         let learned: Vec<Option<&str>> = learners
             .filter_map(|(_, process)| match (process.node.multi(), &self.learned) {
                 (Some(node), Expected::Nothing) => Some(

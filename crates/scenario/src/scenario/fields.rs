@@ -44,6 +44,7 @@ impl Path<'_> {
     }
 }
 
+/// The result of reading a value from a file.
 pub type Read<T> = Result<T, ScenarioError>;
 
 impl<'n> Field<'n> {
@@ -71,6 +72,8 @@ impl<'n> Field<'n> {
         self.wrong_at(self.node.at, "", &why)
     }
 
+    /// Returns an error at the byte offset `at`, about this field or, unless `below` is empty, about its child of that
+    /// name.
     fn wrong_at<T>(&self, at: usize, below: &str, why: &dyn Display) -> Read<T> {
         let mut path = String::new();
         self.path.write(&mut path);

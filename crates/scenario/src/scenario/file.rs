@@ -62,8 +62,8 @@ impl Scenario {
         read(text, Strictness::Complete)
     }
 
-    /// Like [`Scenario::parse`], for a scenario from a link or saved session. It has higher limits, and need not have
-    /// an acceptor yet.
+    /// Like [`Scenario::parse`], for a scenario from a share link or saved session. It has higher limits, and need not
+    /// have an acceptor yet.
     ///
     /// # Errors
     /// Fails like [`Scenario::parse`].
@@ -148,6 +148,7 @@ const FIELDS: [&str; 22] = [
 fn scenario(root: &Field, strictness: Strictness) -> Read<Scenario> {
     // Check the version first, because another version may have other fields or other meanings.
     root.peek("version")?.whole(1..=1)?;
+    // A file with this field has a user's JavaScript program, which another crate runs.
     if let Ok(program) = root.peek("program") {
         return program.wrong("needs the paxos command or the module paxos-playground/program");
     }
@@ -300,7 +301,8 @@ fn processes(list: &Field, strictness: Strictness, setup: &mut Setup) -> Read<Ve
             );
         }
         let name = Arc::<str>::from(name);
-        // Names that look alike would make sentences ambiguous. Old links may have them, so only files are checked.
+        // Compare names as a reader sees them, since names that look alike would make sentences ambiguous. Old share
+        // links may have such names, so only files are checked this way.
         let read = match strictness {
             Strictness::Complete => as_read(&name),
             _ => name.to_string(),

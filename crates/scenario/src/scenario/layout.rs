@@ -1,7 +1,7 @@
-//! The automatic layout of processes on the stage, for scenarios that give no coordinates.
+//! The automatic layout of processes in the drawing, for scenarios that give no coordinates.
 //!
 //! Proposers go on the left and learners on the right. Acceptors go between them on an arc, so that they form a convex
-//! polygon and none lies inside the outline of a quorum of others.
+//! polygon. The outline that is drawn around a quorum then never encloses another acceptor.
 
 use std::f64::consts::TAU;
 
@@ -59,12 +59,14 @@ pub fn tidy(processes: &[ProcessSpec]) -> Vec<Place> {
         .collect()
 }
 
+/// Returns whether a process goes on the left: a proposer or client that is not also an acceptor.
 fn is_left(spec: &ProcessSpec) -> bool {
     spec.roles.can_be_asked() && !spec.roles.acceptor
 }
 
-/// Places an acceptor on an arc that bulges to the right, or on a full ellipse if there are many or they are `alone`.
+/// Places an acceptor on an arc that bulges to the right, or on a full ellipse if there are many or `is_ring` is set.
 fn on_arc(index: usize, count: usize, alone: bool) -> Place {
+    // These are the center as a fraction of the plane's width, the angle in full turns, and the horizontal radius.
     let (x, turn, wide) = if count > MAX_ON_ARC || alone {
         // Start a quarter turn back, so that the first acceptor is at the top.
         let turn = index as f64 / count as f64 - 0.25;
@@ -74,6 +76,7 @@ fn on_arc(index: usize, count: usize, alone: bool) -> Place {
         let share = (index as f64 + 0.5) / count as f64 - 0.5;
         (0.42, share / 2.0, 190.0)
     };
+    // The sine a quarter turn ahead is the cosine.
     place(
         PLANE_WIDTH * x + wide * sine(turn + 0.25),
         PLANE_HEIGHT / 2.0 + 230.0 * sine(turn),
@@ -90,12 +93,14 @@ fn in_rows(index: usize, count: usize) -> Place {
     let shift = if row % 2 == 0 { 0.25 } else { 0.75 };
     let across = (column as f64 + shift) / wide as f64;
     let down = (row as f64 + 0.5) / rows as f64;
+    // Leave 19% of the width on each side for the proposers and learners.
     place(PLANE_WIDTH * (0.19 + 0.62 * across), PLANE_HEIGHT * down)
 }
 
 /// Returns the sine of an angle given in full turns, accurate to far below a pixel. This Taylor series compiles to much
 /// less code than `f64::sin`.
 pub fn sine(turn: f64) -> f64 {
+    // Drop the whole turns, which leaves an angle from -0.5 to 0.5.
     let part = turn - (turn + 0.5).floor();
     // Reflect the angle to within a quarter turn of 0, where the series is accurate.
     let part = part.min(0.5 - part).max(-0.5 - part);

@@ -178,7 +178,8 @@ pub const LESSONS: [Lesson; 12] = [
     },
 ];
 
-/// The page's course: two simpler protocols that fail, and then [`LESSONS`], with one on promises after the second.
+/// The lessons that the page shows: two simpler protocols that fail, the first two of [`LESSONS`], a lesson on
+/// promises, and then the rest of [`LESSONS`].
 #[doc(hidden)]
 pub const COURSE: &[Lesson] = &{
     let mut course = [Lesson {

@@ -30,7 +30,7 @@ pub const ABOUT: usize = 20;
 pub const STORY_EVENTS: u64 = 50_000;
 /// The maximum time or delay in a scenario file, in milliseconds: more than eleven days.
 pub const MILLIS: u32 = 1_000_000_000;
-/// The maximum time in a link or saved session, in milliseconds. JavaScript numbers are not exact beyond it.
+/// The maximum time in a share link or saved session, in milliseconds. JavaScript numbers are not exact beyond it.
 pub const LATEST: u64 = 1 << 53;
 /// The maximum seed: the largest integer that every JSON parser reads exactly.
 pub const SEED: u64 = (1 << 53) - 1;
@@ -43,7 +43,7 @@ pub const EVENTS: u64 = 1_000_000;
 pub const KEPT_STATE: usize = 1_000_000;
 /// The maximum number of events that all clusters of the JavaScript module store together.
 pub const ALL_EVENTS: usize = 8_000_000;
-/// The maximum work of replaying all branches of a link.
+/// The maximum work of replaying all branches of a share link.
 pub const LINK_EVENTS: u64 = 50_000;
 /// The maximum work of replaying all runs of a saved session.
 pub const KEPT_EVENTS: u64 = 2_000_000;

@@ -73,7 +73,7 @@ pub use played::Played;
 pub use quorums::read as read_quorum;
 pub use stops::{About, Beat, LeftOut, Story, Watch, reading};
 
-/// The id of a scenario that plays a validated trace.
+/// The id of a scenario that replays a user's trace after trace validation.
 pub const TRACE: &str = "judged-log";
 
 /// A cluster's setup and layout, a script of commands, and notes and expectations about the resulting run.
@@ -87,7 +87,7 @@ pub struct Scenario {
     pub summary: String,
     /// The cluster's protocol, processes, quorums, network and rules.
     pub setup: Setup,
-    /// The place of each process on the stage, in the order of `setup.processes`.
+    /// The place of each process in the drawing, in the order of `setup.processes`.
     pub places: Vec<Place>,
     /// The scheduled commands, with their times.
     pub script: Vec<(Millis, Command)>,
@@ -102,7 +102,7 @@ pub struct Scenario {
     pub until: Millis,
 }
 
-/// The reason why a scenario, link or saved session is invalid, as one sentence.
+/// The reason why a scenario, share link or saved session is invalid, as one sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScenarioError(pub String);
 

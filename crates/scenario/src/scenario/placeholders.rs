@@ -12,10 +12,10 @@ use crate::simulation::{
 
 use super::{Note, Scenario, Subject, limits};
 
-/// The suffix that makes a reference mean a process's proposed value.
+/// The suffix that makes a placeholder mean a process's proposed value.
 const VALUE: &str = ".value";
 
-/// The most references that are expanded in one text. Each may need a search through a thousand names.
+/// The most placeholders that are expanded in one text. Each may need a search through a thousand names.
 const MAX_REFERENCES: usize = 40;
 
 /// The meaning of a placeholder in braces.
@@ -37,7 +37,8 @@ impl Reference {
     }
 }
 
-/// Replaces each reference in `text` with the result of `say`. A reference stays as it is if `say` returns `None`.
+/// Replaces each placeholder in `text` with the result of `expand`. A placeholder stays as it is if `expand` returns
+/// `None`.
 fn filled(text: &str, setup: &Setup, say: impl Fn(Reference) -> Option<String>) -> String {
     let mut filled = String::new();
     let mut rest = text;
@@ -45,7 +46,7 @@ fn filled(text: &str, setup: &Setup, say: impl Fn(Reference) -> Option<String>) 
         let Some((before, after)) = rest.split_once('}') else {
             break;
         };
-        // Only the last opening brace before this closing one can start a reference.
+        // Only the last opening brace before this closing one can start a placeholder.
         let said = before.rsplit_once('{').and_then(|(before, inside)| {
             let reference = Reference::read(inside, setup)?;
             Some((before, say(reference)?))
@@ -84,12 +85,12 @@ impl Scenario {
     /// Renames a process, including in the notes that refer to it.
     ///
     /// # Errors
-    /// Fails without changing anything if the name is empty, too long or already in use.
+    /// Fails without changing anything if the name is invalid, is already in use, or looks like a name that is.
     pub fn rename(&mut self, id: ProcessId, name: &str) -> Result<(), SetupError> {
         let mut setup = self.setup.clone();
         let index = usize::from(id.0);
         if let Some(ProcessSpec { name: old, .. }) = setup.processes.get_mut(index) {
-            // An old link may contain a name that is invalid today, so allow leaving it unchanged.
+            // An old share link may contain a name that is invalid today, so allow leaving it unchanged.
             if **old != *name && !is_name(name) {
                 return Err(SetupError::Name { index });
             }

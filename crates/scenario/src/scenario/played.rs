@@ -68,7 +68,7 @@ impl Played {
         // The sort is stable, so a new command precedes a recorded one at the same point.
         asked.sort_by_cached_key(|asked| (asked.at.0, asked.after));
         scenario.asked = asked;
-        // Remove the late processes that joined only on another branch.
+        // Remove the processes that are in the setup only because they joined on another branch of the run.
         scenario.settle_unscripted(&|_| false);
         let planned = std::mem::replace(&mut scenario.until, end);
         let mut played = Self::within(limit, scenario)?;

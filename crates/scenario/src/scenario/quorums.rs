@@ -1,4 +1,7 @@
 //! Reads and writes the `quorum` field of a scenario file: sizes, weights, sets and shapes.
+//!
+//! A *shape*, such as a grid, gives the sets of both phases at once. The setup stores weights and explicit sets in
+//! `uneven`, whose `promises` are the phase 1 sets and whose `votes` are the phase 2 sets.
 
 use crate::base::{ProcessId, ProcessSet};
 use crate::simulation::{SET_LIMIT, Setup, WEIGHT_LIMIT, read_quorums, read_shape};
@@ -39,6 +42,7 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
     }
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
     let acceptors = acceptors.count() as u32;
+    // Every acceptor weighs at least 1. Adding what they weigh beyond that gives the total weight.
     let others: u32 = uneven
         .weights
         .iter()
@@ -67,6 +71,7 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
     Ok(())
 }
 
+/// Reads a quorum size, which must not exceed the acceptors' total weight.
 fn size(field: &Field, acceptors: u32, most: u32) -> Read<u16> {
     match field.small(1..=u32::MAX) {
         Ok(whole) if whole > most => {
@@ -168,6 +173,7 @@ mod tests {
         }
         let weighed = scenario(r#"{"weights": {"A": 2, "B": 1}}"#).unwrap();
         assert_eq!(weighed.setup.uneven.weights, [(ProcessId(1), 2)]);
+        // `phase1` is the fewest acceptors that form a quorum, not their weight.
         assert_eq!(
             weighed.setup.quorums().unwrap().phase1(),
             2,

@@ -282,7 +282,8 @@ fn valid_files_are_accepted_by_parser_and_schema() {
     }
 }
 
-/// Calls `each` with copies of `whole` that each have one change at or below `path`, where `file` is.
+/// Calls `each` with copies of the file `whole` that each have one change at or below the JSON pointer `path`. `file`
+/// is the part of `whole` at that path.
 fn mutated(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, Value)) {
     // One character more than the longest text may have.
     let long = "x".repeat(2_001);

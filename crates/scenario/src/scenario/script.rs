@@ -68,8 +68,8 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// Like [`Names::of`], but validates log commands only in a scenario file. A saved run may contain anything that
-    /// the user typed.
+    /// Like [`Names::of`], but validates the commands of a replicated log only in a scenario file. A saved run may
+    /// contain anything that the user typed.
     pub fn with_strictness(setup: &'a Setup, strictness: Strictness) -> Self {
         let names = Self::of(setup);
         Self {
@@ -98,11 +98,12 @@ pub fn entry(field: &Field, names: &Names, strictness: Strictness) -> Read<(Mill
     Ok((at, command(what, field, &entry, names)?))
 }
 
-/// Reads one entry of `asked`, which also has the number of events before it.
+/// Reads one entry of `asked`, the commands that a user gave during a run. It also has the number of events before it.
 pub fn entry_after(field: &Field, names: &Names, strictness: Strictness) -> Read<Asked> {
     let (entry, what) = form(field, &["after"])?;
     Ok(Asked {
         at: millis(&entry.need("at")?, strictness)?,
+        // `SEED` is the largest integer that every JSON parser reads exactly.
         after: entry.need("after")?.whole(0..=limits::SEED)?,
         command: command(what, field, &entry, names)?,
     })
@@ -156,6 +157,7 @@ fn single(name: &str, needs: &str, setup: &Setup) -> Read<Command> {
     command(what, &field, &entry, &Names::of(setup))
 }
 
+/// Reads the arguments of a command of the kind `what`.
 fn command(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Command> {
     let process = || names.find(&entry.need("process")?);
     Ok(match what {

@@ -10,12 +10,13 @@ use super::limits;
 pub enum Strictness {
     /// For a scenario file: the normal limits apply, and there must be an acceptor.
     Complete,
-    /// For a link or saved session, whose cluster may be half built. Whatever the user did must be readable again, so
-    /// the limits are those of a session.
+    /// For a share link or saved session, whose cluster may be half built. Whatever the user did must be readable
+    /// again, so the limits are those of a session.
     Unfinished,
 }
 
 impl Strictness {
+    /// Returns the maximum size of the scenario's JSON text.
     pub fn bytes(self) -> usize {
         match self {
             Strictness::Complete => limits::FILE,

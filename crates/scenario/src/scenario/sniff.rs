@@ -31,6 +31,7 @@ fn declares_handler(text: &str) -> bool {
     let starts_with_handler = |rest: &str| {
         let after = rest.trim_start_matches(|it: char| it.is_alphanumeric() || it == '_');
         let name = &rest[..rest.len() - after.len()];
+        // Handlers have names such as `receive` or `receivePrepare`, but not `receiver`.
         let message = name.strip_prefix("receive");
         let receives = message.is_some_and(|it| !it.starts_with(char::is_lowercase));
         (name == "propose" || name == "request" || receives)

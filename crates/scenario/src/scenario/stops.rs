@@ -89,7 +89,9 @@ pub struct Watch<'s> {
     scenario: &'s Scenario,
     /// The time and index of each timed note that is not due yet, with the earliest last.
     ahead: Vec<(Millis, usize)>,
+    /// The point of each timed note that has come due, by the note's index.
     moments: Vec<Option<Moment>>,
+    /// The point at which each occasion first happened, in the order of [`Occasion::NAMES`].
     occasions: [Option<Moment>; Occasion::NAMES.len()],
     /// The messages that notes refer to, sorted by key.
     wanted: Vec<ReferencedMessage>,
@@ -201,6 +203,7 @@ impl<'s> Watch<'s> {
         story
     }
 
+    /// Returns the stop of the note with this index, or the reason why it has none.
     fn stop(&self, index: usize, whole: bool) -> Result<Beat, String> {
         let note = &self.scenario.notes[index];
         let moment = match note.when {
@@ -219,7 +222,7 @@ impl<'s> Watch<'s> {
                 }
             });
         };
-        // The note was written for a run without user commands.
+        // The note was written for a run without user commands, so it does not apply after the first one.
         let asked = self.scenario.asked.first();
         if asked.is_some_and(|its| its.at <= moment.time && its.after < moment.events) {
             return Err("a user command changed the run before the note was due".into());

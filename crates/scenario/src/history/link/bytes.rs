@@ -1,4 +1,4 @@
-//! The low-level encoding of links: integers, strings and lists as bytes, and bytes as base64url.
+//! The low-level encoding of share links: integers, strings and lists as bytes, and bytes as base64url.
 //!
 //! The bytes are those of the postcard format. An unsigned integer is a varint: seven bits per byte, lowest bits first.
 //! A signed integer is first zigzag-encoded (0, -1, 1, -2, … become 0, 1, 2, 3, …). Strings and lists start with their
@@ -14,7 +14,8 @@ pub fn to_base64url(bytes: &[u8], into: &mut String) {
         let bits = (0..3).fold(0, |bits, at| {
             bits << 8 | usize::from(*group.get(at).unwrap_or(&0))
         });
-        // A group of n bytes takes n + 1 characters.
+        // The 24 bits make four characters of six bits each, highest first. A group of n bytes needs only n + 1 of
+        // them.
         for place in 0..=group.len() {
             into.push(char::from(CHARACTERS[bits >> (18 - 6 * place) & 63]));
         }
@@ -52,6 +53,7 @@ pub fn from_base64url(text: &str) -> Option<Vec<u8>> {
         if count == 0 || bits & (0xff_ffff >> (8 * count)) != 0 {
             return None;
         }
+        // The 24 bits fill only the last three bytes of the `u32`.
         bytes.extend_from_slice(&(bits as u32).to_be_bytes()[1..=count]);
     }
     Some(bytes)
@@ -73,6 +75,7 @@ impl Writer {
 
     #[inline(never)]
     fn varint(&mut self, mut number: u64) {
+        // The high bit of a byte says that another byte follows.
         while number > 0x7f {
             self.byte(number as u8 | 0x80);
             number >>= 7;
@@ -187,6 +190,7 @@ impl<'a> Reader<'a> {
     #[inline(never)]
     pub fn signed(&mut self) -> i64 {
         let number = self.varint();
+        // Undo the zigzag encoding: the lowest bit is the sign.
         (number >> 1) as i64 ^ -((number & 1) as i64)
     }
 
@@ -238,7 +242,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Returns the index of `what` in one of the tables in `wire.rs`. A test checks that the tables are complete.
+/// Returns the index of `what` in one of the tables in `wire.rs`. The fallback of 0 is never used, because a test
+/// checks that the tables are complete.
 pub fn place<T: PartialEq>(list: &[T], what: &T) -> u8 {
     list.iter().position(|known| known == what).unwrap_or(0) as u8
 }

@@ -1,5 +1,5 @@
-//! Validates a decoded link by writing it as a scenario file and parsing that, so that links and files allow the same
-//! contents.
+//! Validates a decoded share link by writing it as a scenario file and parsing that, so that links and files allow the
+//! same contents.
 
 use crate::scenario::{Narration, Scenario, ScenarioError};
 use crate::simulation::{Command, Millis, Setup};
@@ -31,7 +31,7 @@ pub fn check(mut scenario: Scenario, script: &[(Millis, Command)]) -> Result<(),
     }
 }
 
-/// Validates a narration against the limits of a scenario file.
+/// Validates a narration (an author's notes on a run) against the limits of a scenario file.
 pub fn check_narration(narration: Option<&Narration>) -> Result<(), ScenarioError> {
     let file = narration.map(|it| it.to_json(&Scenario::new(Setup::default(), Vec::new())));
     file.map_or(Ok(()), |file| Narration::parse(&file).map(drop))
@@ -39,6 +39,7 @@ pub fn check_narration(narration: Option<&Narration>) -> Result<(), ScenarioErro
 
 /// Estimates the number of characters that a command takes in a scenario file.
 fn length_in_file(command: &Command) -> usize {
+    // The allowance for a command without its value, and for each process in a list.
     const WORDS: usize = 100;
     match command {
         Command::Propose { value, .. } => WORDS + value.len(),

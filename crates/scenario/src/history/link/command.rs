@@ -1,4 +1,7 @@
-//! Encodes and decodes the commands in a link. Each is an opcode byte followed by its arguments.
+//! Encodes and decodes the commands in a share link, the URL that holds a run. Each is an opcode byte followed by its
+//! arguments.
+//!
+//! `Link` and `opcode::LINK` mean something else: a network link between two processes.
 
 use std::sync::Arc;
 
@@ -39,7 +42,10 @@ mod opcode {
 pub struct CommandContext<'a> {
     pub values: Vec<Arc<str>>,
     pub setup: &'a Setup,
-    /// The number that links give to the first script entry. They count the cluster's initial election timers first.
+    /// The number that share links give to the first script entry, which `Command::Cancel` calls 0.
+    ///
+    /// The simulator once numbered a cluster's initial election timers before its script entries. Links keep that
+    /// numbering, so that released links still replay.
     first_entry: u32,
 }
 
@@ -55,7 +61,7 @@ impl<'a> CommandContext<'a> {
     }
 }
 
-/// The number of valid script entry numbers.
+/// The number of valid script entry numbers. A scenario file allows those from 0 to `limits::KEPT` inclusive.
 const ENTRIES: u32 = limits::KEPT as u32 + 1;
 
 /// Adds `by` to an entry number, wrapping around, so that a valid number stays valid and an invalid one stays invalid.
@@ -76,7 +82,8 @@ pub fn write(out: &mut Writer, command: &Command, context: &CommandContext) {
     match command {
         Command::Propose { process, value } => {
             about(out, opcode::PROPOSE, *process);
-            // A link stores each value once, however often it is proposed.
+            // A link stores each value once, however often it is proposed. The caller has put every proposed value into
+            // the list, so the search cannot fail.
             let place = context.values.iter().position(|text| text == value);
             out.number(place.unwrap_or(0) as u64);
         }
@@ -178,6 +185,7 @@ pub fn read(from: &mut Reader, context: &CommandContext) -> Command {
             process: process(from, context),
             speed: from.byte(),
         },
+        // Adding `ENTRIES - first_entry` with wraparound undoes the writer's shift.
         opcode::CANCEL => Command::Cancel {
             entry: from.option(|from| shifted(from.number(), ENTRIES - context.first_entry)),
         },
@@ -205,6 +213,7 @@ pub fn read(from: &mut Reader, context: &CommandContext) -> Command {
     }
 }
 
+/// Writes a command that applies to one message.
 fn write_on_message(out: &mut Writer, code: u8, message: Selector) {
     out.byte(code);
     write_message(out, message);
@@ -216,6 +225,7 @@ fn write_on_message_or_all(out: &mut Writer, code: u8, message: Option<Selector>
     out.option(message, write_message);
 }
 
+/// Reads the arguments of a command that applies to messages. Any other opcode is an error.
 fn read_on_message(code: u8, from: &mut Reader, context: &CommandContext) -> Command {
     match code {
         opcode::DROP => Command::Drop {
@@ -288,6 +298,8 @@ fn write_message(out: &mut Writer, message: Selector) {
     }
 }
 
+/// Reads which message a command applies to. An unknown kind records an error that rejects the whole link, so its
+/// placeholder is never used.
 fn read_message(from: &mut Reader, context: &CommandContext) -> Selector {
     match from.flag() {
         false => Selector::Id(MessageId(from.varint())),

@@ -1,4 +1,4 @@
-//! The versions of the link format, and the limits that apply when a link is opened.
+//! The versions of the share link format, and the limits that apply when a link is opened.
 
 use crate::scenario::limits;
 
@@ -27,7 +27,8 @@ impl Version {
     }
 }
 
-/// The limits on a link's number of processes, its highest branch id and the work of replaying it.
+/// The limits on a link's number of processes, its highest branch id and the work of replaying it, which is measured in
+/// events.
 pub(in super::super) struct LinkLimits {
     pub(super) processes: usize,
     pub(super) branch: BranchId,

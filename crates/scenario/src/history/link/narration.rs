@@ -1,4 +1,7 @@
-//! Encodes and decodes an author's notes ([`Narration`]), which are the last part of a link.
+//! Encodes and decodes an author's notes ([`Narration`]), which are the last part of a share link.
+//!
+//! An [`Anchor`] identifies the event that a note is attached to. A [`Subject`] is a process or message that it is
+//! about.
 
 use crate::protocol::Kind;
 use crate::scenario::{Anchor, EventNote, Narration, Subject};
@@ -33,6 +36,7 @@ pub fn read(from: &mut Reader) -> Narration {
             text: from.text().into(),
             about: from.list(read_subject),
         }),
+        // The writer omits a false flag, so a byte of 0 here is an error.
         notes_only: from.has_more() && (from.flag() || from.fail("narration has unknown flags")),
     }
 }

@@ -1,4 +1,8 @@
-//! Decodes the payload of a link into the inputs of a run. `wire.rs` describes the layout.
+//! Decodes the payload of a share link into the inputs of a run: its scenario and the user's commands on each branch.
+//! `wire.rs` describes the layout.
+//!
+//! `library` is the built-in scenario with the link's id, which supplies what the link omits. After an error the
+//! [`Reader`] returns placeholders, and [`inputs`] rejects the link at the end.
 
 use std::sync::Arc;
 
@@ -121,8 +125,8 @@ fn trailing_parts(from: &mut Reader, known: &CommandContext, scenario: &mut Scen
     }
 }
 
-/// If the link predates the renaming of a built-in scenario's values, puts the old values back into the notes and
-/// expectations that come from the library.
+/// If the link predates the renaming of a built-in scenario's values, puts the old values back into the scenario's
+/// notes and expectations.
 fn restore_old_values(scenario: &mut Scenario) {
     let renamed = RENAMED_VALUES.iter().filter(|(id, ..)| *id == scenario.id);
     for (_, now, then) in renamed.copied().collect::<Vec<_>>() {
@@ -149,7 +153,8 @@ fn restore_old_values(scenario: &mut Scenario) {
     }
 }
 
-/// Reads the current branch, the cursor, and the position where undo has cut the branch, if any.
+/// Reads the current branch, the cursor (the position shown), and the position from which undo has hidden the rest of
+/// the branch, if any.
 fn view(from: &mut Reader, branches: &[Branch]) -> (BranchId, Position, Option<Position>) {
     let shown: u32 = from.number();
     let (shown, end) = match branches.get(shown as usize) {
@@ -228,6 +233,7 @@ fn description(from: &mut Reader) -> (Scenario, Option<Scenario>) {
     (scenario, library)
 }
 
+/// Reads an expectation from two nested options: whether there is one, and whether it names a value.
 fn expected<T>(from: &mut Reader, read: impl Fn(&mut Reader) -> Option<T>) -> Expected<T> {
     match from.option(|from| from.option(read)) {
         None => Expected::Anything,
@@ -261,6 +267,8 @@ fn processes(from: &mut Reader, setup: &mut Setup) {
     }
 }
 
+/// Reads the processes that are not at their default place. Each has the number of processes to skip, then x and y in
+/// tenths.
 fn move_places(from: &mut Reader, places: &mut [Place]) {
     let mut rest = places.iter_mut();
     for _ in 0..from.count() {
@@ -327,6 +335,7 @@ fn settings(from: &mut Reader, setup: &mut Setup) {
     }
 }
 
+/// Reads custom quorums: the acceptors' weights, then the explicit sets of phase 1 and of phase 2.
 fn uneven(from: &mut Reader, processes: usize) -> Uneven {
     let member = |from: &mut Reader| {
         let id = from.number();
@@ -358,6 +367,7 @@ fn branch(
     given: &mut Vec<(Millis, Command)>,
 ) -> Branch {
     let mut branch = Branch::first();
+    // Ids increase, so the link stores only how many were skipped since the previous branch.
     let lowest = before.last().map_or(0, |last| last.id.0 + 1);
     let skipped = from.number();
     branch.id = match lowest.checked_add(skipped) {
@@ -367,7 +377,8 @@ fn branch(
     if from.flag() {
         branch.rename(from.text());
     }
-    // A branch refers to an earlier one by their distance in the list, which usually fits into one byte.
+    // A branch refers to an earlier one by their distance in the list, which usually fits into one byte. A distance of
+    // 0 means none.
     let back = |places: usize| {
         before
             .len()
@@ -377,7 +388,7 @@ fn branch(
     let parent: u32 = from.number();
     branch.parent = back(parent as usize).map(|parent| parent.id);
     let (like, same): (u32, u32) = (from.number(), from.number());
-    // Commands that the branch shares with an earlier one are stored only there.
+    // The first `shared_count` commands are stored only in the earlier branch at `shared_distance`.
     branch.commands = match back(like as usize) {
         Some(other) if same as usize <= other.commands.len() => {
             other.commands.prefix(same as usize)
@@ -393,6 +404,7 @@ fn branch(
     for _ in 0..from.count() {
         at.steps = at.steps.saturating_add(from.varint());
         at.time.0 = at.time.0.saturating_add(from.varint());
+        // This is 1 plus the id of the branch from which the command forked, or 0 if it opened no branch.
         let opened: u32 = from.number();
         let command = command(from, known);
         given.push((at.time, command.clone()));
@@ -408,6 +420,7 @@ fn branch(
     branch
 }
 
+/// Reads a position that is stored relative to `start`.
 fn position(from: &mut Reader, start: Position) -> Position {
     let steps = start.steps.checked_add_signed(from.signed());
     let time = start.time.0.checked_add_signed(from.signed());

@@ -1,4 +1,4 @@
-//! The layout of a link's payload, and the tables that give enum variants their numbers.
+//! The layout of a share link's payload, and the tables that give enum variants their numbers.
 //!
 //! A payload has the following parts, in this order. In version 2, a byte that names the protocol precedes them.
 //!
@@ -10,11 +10,11 @@
 //! | values | each proposed value once; commands refer to a value by its index |
 //! | script | for each entry, the time since the previous entry, and the command |
 //! | branches | see below |
-//! | view | the index of the current branch, the cursor, and the cut if there is one; both positions are relative to the branch's end |
+//! | view | the index of the current branch, the position shown, and the position of an undone command if there is one; both positions are relative to the branch's end |
 //! | user commands | for each entry of `Scenario::asked`, the time and the number of events since the previous entry, and the command |
-//! | subjects | a list for each note; a process is 0 and its name; a message is 1, its kind, the names of its sender and receiver, and `nth` |
-//! | log expectations | the expected command of each slot, and whether clients are expected to be answered |
-//! | narration | an author's title, trimming and notes; see `narration.rs` |
+//! | subjects | for each note, a list of what it is about; a process is 0 and its name; a message is 1, its kind, the names of its sender and receiver, and `nth` |
+//! | log expectations | the expected command of each slot of the replicated log, and whether clients are expected to be answered |
+//! | narration | an author's title, the events at which playback starts and ends, and notes; see `narration.rs` |
 //!
 //! The last four parts are optional. The payload ends after the last one that has content.
 //!
@@ -29,7 +29,7 @@
 //! | 16 | joins late | custom quorums; announces the weights, the phase 1 sets and the phase 2 sets |
 //! | 32 | client | heartbeats; announces their interval |
 //! | 64 | | a workload; announces its pause |
-//! | 128 | | extensions; announces the window, the lease with its clock error, and the broken rules as bits in the order of `ExtensionRule::ALL` |
+//! | 128 | | extensions; announces the window of membership changes, the lease with its clock error, and the broken rules as bits in the order of `ExtensionRule::ALL` |
 //!
 //! # A branch
 //!

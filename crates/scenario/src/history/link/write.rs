@@ -1,4 +1,6 @@
-//! Encodes a run as the payload of a link. `wire.rs` describes the layout.
+//! Encodes a run as the payload of a share link. `wire.rs` describes the layout.
+//!
+//! `library` is the built-in scenario with the run's id, if there is one. A link omits texts and places that match it.
 
 use std::sync::Arc;
 
@@ -105,6 +107,7 @@ fn asked(out: &mut Writer, asked: &[Asked], context: &CommandContext) {
 
 /// Writes the id, and each of title, summary, notes, expectations and end time that differs from the built-in scenario.
 fn description(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
+    // Yields the scenario if the field that `same` compares must be written.
     let own = |same: fn(&Scenario, &Scenario) -> bool| {
         let own = library.is_none_or(|library| !same(library, scenario));
         own.then_some(scenario)
@@ -145,7 +148,7 @@ fn description(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>
     });
 }
 
-/// Writes an expectation as two nested options.
+/// Writes an expectation as two nested options: whether there is one, and whether it names a value.
 fn expected<T>(out: &mut Writer, what: &Expected<T>, write: impl FnOnce(&mut Writer, &T)) {
     let said = match what {
         Expected::Anything => None,
@@ -196,7 +199,7 @@ fn processes(out: &mut Writer, scenario: &Scenario, usual: &[Place]) {
 }
 
 fn tenths(number: f64) -> u16 {
-    // The plane is 1,000 units wide, so a tenth is less than a pixel on common screens.
+    // The drawing area is 1,000 units wide, so a tenth is less than a pixel on common screens.
     (number * 10.0).round() as u16
 }
 
@@ -218,6 +221,7 @@ fn settings(out: &mut Writer, setup: &Setup) {
         setup.workload.is_some(),
         setup.extensions != Extensions::default(),
     ]));
+    // Write one bit for each rule that can be broken, with the first rule in the lowest bit.
     let rules = setup.protocol.mutations().into_iter().rev();
     out.number(rules.fold(0_u32, |bits, rule| {
         bits << 1 | u32::from(setup.has_rule(rule))
@@ -247,6 +251,7 @@ fn settings(out: &mut Writer, setup: &Setup) {
     }
 }
 
+/// Writes custom quorums: the acceptors' weights, then the explicit sets of phase 1 and of phase 2.
 fn uneven(out: &mut Writer, uneven: &Uneven) {
     out.list(uneven.weights.iter(), |out, (id, weight)| {
         out.number(id.0);
@@ -260,6 +265,7 @@ fn uneven(out: &mut Writer, uneven: &Uneven) {
     }
 }
 
+/// Writes the branch at `index`. It refers to an earlier branch by their distance in the list, or by 0 for none.
 fn branch(out: &mut Writer, branches: &[Branch], index: usize, context: &CommandContext) {
     let branch = &branches[index];
     let (before, commands) = (&branches[..index], &branch.commands);
@@ -299,6 +305,7 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, context: &Command
     position(out, branch.left_at, branch.end);
 }
 
+/// Writes the position `at` relative to `from`.
 fn position(out: &mut Writer, at: Position, from: Position) {
     out.signed(at.steps.wrapping_sub(from.steps) as i64);
     out.signed(at.time.0.wrapping_sub(from.time.0) as i64);
@@ -313,6 +320,7 @@ mod tests {
 
     #[test]
     fn wire_tables_list_every_variant() {
+        // A link stores a protocol's broken rules as the bits of a `u32`.
         assert!(
             ProtocolName::ALL
                 .iter()

@@ -1,7 +1,7 @@
 //! The methods of [`Run`] that open, switch and delete branches, and implement undo and redo.
 //!
-//! Undo either returns to the branch from which a command forked, or *cuts* the current branch: it hides the command
-//! and everything after it.
+//! A *branch* is one version of the run, and the *cursor* is the position that the user sees. Undo either returns to
+//! the branch from which a command forked, or *cuts* the current branch: it hides the command and everything after it.
 
 use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Command, Event};
@@ -41,8 +41,8 @@ impl<P: Protocol> Run<P> {
         true
     }
 
-    /// Restores a saved cut: undoes the command at step `at.steps` of the current branch, and advances the clock to
-    /// `at.time`. Does nothing if that step is not a command.
+    /// Restores a saved cut: undoes the command at step `at.steps` of the current branch, and then advances the clock
+    /// to `at.time` unless a step is due by then. Does nothing if that step is not a command.
     pub(super) fn cut_at(&mut self, at: Position) {
         let commands = &self.branch().commands;
         let next = commands.get(commands_before(commands, at.steps)).cloned();
@@ -105,7 +105,7 @@ impl<P: Protocol> Run<P> {
         Ok(())
     }
 
-    /// Names a branch. An empty name removes the current one.
+    /// Names a branch. An empty name makes the branch unnamed again.
     ///
     /// # Errors
     /// Fails if there is no such branch.
@@ -198,6 +198,7 @@ impl<P: Protocol> Run<P> {
             end: at,
             commands: commands.prefix(commands_before(commands, at.steps)),
             left_at: at,
+            // `Run::record`, the caller, sets the replay cost when it records the branch's first step.
             work: 0,
         };
         self.next_branch += 1;
@@ -205,7 +206,8 @@ impl<P: Protocol> Run<P> {
         self.shown = self.branches.len() - 1;
         self.cut = None;
         self.recording.truncate(at.steps);
-        // The cached values may include some from the abandoned future. `record` refills them.
+        // The cached texts of proposed values may include some from the abandoned future. `Run::record`, the caller,
+        // refills them from the cluster.
         self.values.clear();
     }
 
@@ -243,7 +245,9 @@ impl<P: Protocol> Run<P> {
             let frame = self.recording.keyframes.before(self.recording.steps());
             let (mut cluster, steps) = (frame.cluster.clone(), frame.steps);
             let common = self.recording.after_steps(self.recording.steps());
+            // First catch up from the keyframe to the end of the shared part, which is already recorded.
             replay(&mut cluster, steps, common, &branch.commands, |_, _| ());
+            // Then replay the rest of the branch, and record it.
             let recording = &mut self.recording;
             let record =
                 |cluster: &Cluster<P>, events: &mut Vec<Event<P>>| recording.push(events, cluster);
@@ -261,7 +265,7 @@ impl<P: Protocol> Run<P> {
         }
         self.cut = bookmark.cut;
         self.on_events_changed();
-        // A run from a link or file may name a position that is not on this branch.
+        // A run from a share link or file may name a position that is not on this branch.
         self.move_cursor(self.nearest(bookmark.cursor));
     }
 }

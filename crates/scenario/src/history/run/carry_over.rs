@@ -1,4 +1,5 @@
-//! Carries a run's branches and redo stack over to another version of its protocol, after the user edits a program.
+//! Carries a run's branches and redo stack over to another version of its protocol, after the user edits the JavaScript
+//! program that defines the protocol.
 
 use crate::protocol::Protocol;
 
@@ -9,7 +10,7 @@ use super::Run;
 use super::restore::{ReplayBudget, RunInputs};
 
 impl<P: Protocol> Run<P> {
-    /// Returns this run with the protocol of `start`.
+    /// Returns this run with the protocol of `start`, or `None` if a branch cannot be replayed.
     ///
     /// For each branch, `replays` has a run that began as `start` and repeated the branch's commands, and the indices
     /// of the commands that were still possible.
@@ -30,7 +31,8 @@ impl<P: Protocol> Run<P> {
                 ..old.clone()
             }
         };
-        // A cut moves to the first of the undone commands that is still possible.
+        // A cut is the position from which undo hides the rest of a branch. It moves to the first of the hidden
+        // commands that is still possible.
         let moved = |bookmark: Bookmark| {
             let cut = bookmark.cut.and_then(|cut| {
                 let index = self.index(bookmark.branch).ok()?;
@@ -53,6 +55,7 @@ impl<P: Protocol> Run<P> {
         };
         let mut run =
             Self::rebuild_from(start, inputs, &mut ReplayBudget::at_most(u64::MAX)).ok()?;
+        // The new protocol may take other steps, so the old position may not exist. Show the same time instead.
         if run.cursor != self.cursor {
             run.seek(self.cursor.time);
         }

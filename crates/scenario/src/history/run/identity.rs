@@ -12,7 +12,7 @@ impl<P: Protocol + 'static> Run<P> {
         self.id
     }
 
-    /// Returns an id for the current branch that is unique across runs.
+    /// Returns an id for the current branch (a "line") that is unique across runs.
     pub fn line_id(&self) -> LineId {
         LineId {
             run: self.id,
@@ -20,7 +20,7 @@ impl<P: Protocol + 'static> Run<P> {
         }
     }
 
-    /// Returns the message with this id, if it was sent before the cursor.
+    /// Returns the message with this id, if it was sent before the position that the user sees.
     pub fn sent(&self, id: MessageId) -> Option<Sent<P::Message>> {
         let events = self.events();
         let messages = events.iter().rev().filter_map(|event| match &event.fact {

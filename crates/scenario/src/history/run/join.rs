@@ -1,4 +1,7 @@
 //! Adds a process to a run in progress, without invalidating what is recorded.
+//!
+//! The process is added to the setup as a *late* one, which is absent until a command makes it join. That command is
+//! given at the *cursor*, the position that the user sees.
 
 use std::fmt;
 use std::sync::Arc;
@@ -10,7 +13,7 @@ use crate::simulation::{Command, Refusal, Roles, SetupError, refusal};
 use super::Run;
 use super::restore::{ReplayBudget, RunInputs};
 
-/// The work limit for replaying all branches when a process is added.
+/// The most work, in events, for replaying all branches when a process is added.
 const MAX_REPLAY_WORK: u64 = 2_000_000;
 
 /// The reason why a process cannot join a run.

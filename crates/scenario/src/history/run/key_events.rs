@@ -1,5 +1,7 @@
 //! Picks the *key events* of a run, such as proposals, choices, faults and violations, and writes their captions. They
 //! narrate a run that has no notes.
+//!
+//! A *stop* is a position at which playback pauses to show a caption. The *cursor* is the position that the user sees.
 
 use crate::base::Ballot;
 use crate::protocol::{Invariant, Milestone, Protocol};
@@ -26,10 +28,12 @@ pub(super) enum Importance {
     Violation,
 }
 
+/// Returns how important an event is, or `None` if it is not a key event.
 pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
     Some(match fact {
         Fact::Violated { .. } => Importance::Violation,
-        // A replicated log chooses a value for every command, so each choice matters less.
+        // Only the first choice counts, of the run or of a slot. A replicated log chooses a value for every command, so
+        // its choices matter less.
         Fact::Chosen {
             before: None, slot, ..
         } => slot.map_or(Importance::Choice, |_| Importance::Command),
@@ -43,6 +47,7 @@ pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
                 // The page's table already shows what each server knows about each slot.
                 _ if step.slot.is_some() => return None,
                 (Some(Milestone::Learned), _) => Importance::Learning,
+                // Any other step is a key event only if it completes a quorum.
                 _ => step.quorum.map(|_| Importance::Progress)?,
             }
         }
@@ -90,6 +95,7 @@ impl<P: Protocol> Run<P> {
         let Fact::Violated { invariant } = events[index].fact else {
             return sentence(names, &events[index].fact);
         };
+        // The cause is the latest step, choice, crash or restart before the violation, in the same millisecond.
         let earlier = (0..index).rev().map(|it| &events[it]);
         let mut facts = earlier
             .take_while(|it| it.at == events[index].at)
@@ -173,7 +179,8 @@ impl<P: Protocol> Run<P> {
             .max_by_key(String::len)
     }
 
-    /// Adds a stop for each of the most important recorded key events within the trimmed range of `stops`.
+    /// Adds a stop for each of the most important recorded key events between the start and the end that `stops` gives
+    /// for playback.
     #[doc(hidden)]
     pub fn with_key_events(&self, mut stops: Stops, names: &Names<P>) -> Stops {
         let mut found = Vec::new();
@@ -188,6 +195,7 @@ impl<P: Protocol> Run<P> {
                 None if stops.shows(moment) => found.push((rank, moment, index)),
                 _ => {}
             }
+            // Drop the least important stop, and the latest of those in a tie.
             if found.len() > MAX_STOPS {
                 let ranks = found.iter().enumerate().rev();
                 let least = ranks.min_by_key(|(_, (rank, ..))| *rank);

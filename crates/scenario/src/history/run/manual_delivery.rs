@@ -1,7 +1,7 @@
 //! Converts a run to manual delivery, and a run in manual delivery to a script.
 //!
 //! In *manual delivery* nothing happens by itself. Each delivery, loss and timeout is an *action* of the user, and
-//! takes one unit of time.
+//! takes one unit of time. The released API calls this mode `in_hand`, and a fault that the user caused `by_hand`.
 
 use crate::protocol::Protocol;
 use crate::scenario::Scenario;
@@ -14,10 +14,10 @@ use super::super::recording::advance_clock;
 use super::{Position, Run};
 
 impl<P: Protocol + 'static> Run<P> {
-    /// Returns the run up to the cursor, converted to manual delivery from the start.
+    /// Returns the run up to the position shown, converted to manual delivery from the start.
     ///
     /// Each delivery, loss and timeout becomes an explicit command. The script's remaining commands about processes and
-    /// links wait until the user picks them. Timed notes are dropped, because their times no longer apply.
+    /// network links wait until the user picks them. Timed notes are dropped, because their times no longer apply.
     ///
     /// If a process sends itself a message in the same millisecond in which another message reaches it, the two may
     /// change order.
@@ -113,7 +113,7 @@ fn workload<P: Protocol>(cluster: &Cluster<P>, events: &[Event<P>]) -> Option<Co
     })
 }
 
-/// Returns whether a command acts on processes or links, rather than on individual messages or on timing.
+/// Returns whether a command acts on processes or network links, rather than on individual messages or on timing.
 fn targets_processes_or_links(command: &Command) -> bool {
     match command {
         Command::Propose { .. }
@@ -153,6 +153,7 @@ impl<P: Protocol + 'static> ManualMirror<P> {
         }
         for event in events {
             match &event.fact {
+                // A message that a process sends to itself by loopback arrives without an action.
                 Fact::Delivered(envelope) if !(envelope.is_own() && P::has_loopback()) => {
                     let message = self.message(envelope.id, Nth::of(envelope));
                     self.act(Command::Deliver { message });
@@ -197,7 +198,8 @@ impl<P: Protocol + 'static> ManualMirror<P> {
         }
     }
 
-    /// Returns the selector for a message of the original run in the new one.
+    /// Returns the selector in the new run for the message that has `id` in the original run. That is its kind, sender,
+    /// receiver and ordinal (`name`), except for a duplicate, which needs its id.
     fn message(&self, id: MessageId, name: Nth) -> Selector {
         match self.copies.binary_search_by_key(&id, |(there, _)| *there) {
             Ok(place) => Selector::Id(self.copies[place].1),

@@ -1,6 +1,8 @@
 //! The methods of [`Run`] for a [`Narration`]: an author's notes, each attached to an event instead of a time.
 //!
-//! They find each note's event on the current branch, which gives the *stops* at which playback pauses.
+//! They find each note's event on the current branch, which gives the *stops* at which playback pauses. The released
+//! API calls a stop a `Beat`, and the list of stops a `Story`. A scenario's own notes are *timed* instead, and apply
+//! only to the run that its author saw. The *cursor* is the position that the user sees.
 
 use std::sync::{Arc, OnceLock};
 
@@ -69,8 +71,8 @@ impl<P: Protocol + 'static> Run<P> {
             && (self.scenario.asked.is_empty() || story.left_out.is_empty())
     }
 
-    /// Returns whether the last stop is a lesson's suggestion of an experiment, which the reader of a figure cannot
-    /// try.
+    /// Returns whether the last stop is a built-in lesson's suggestion of an experiment, which the reader of an
+    /// exported figure cannot try. Such a stop comes after the start and is about no process or message.
     #[doc(hidden)]
     pub fn ends_with_suggestion(&self) -> bool {
         let last = self.beats().last();
@@ -79,7 +81,8 @@ impl<P: Protocol + 'static> Run<P> {
             && last.is_some_and(|beat| beat.steps > 0 && beat.about.is_empty())
     }
 
-    /// Lets the key events narrate the run, unless it has notes. Returns whether that changed anything.
+    /// Gives a run without notes an empty narration, so that its key events (such as proposals, choices and faults)
+    /// become its stops. Returns whether that changed anything.
     #[doc(hidden)]
     pub fn narrate_itself(&mut self) -> bool {
         let is_silent = self.narration.is_none() && !self.has_own_notes();
@@ -129,6 +132,7 @@ impl<P: Protocol + 'static> Run<P> {
         let Some((index, event)) = main else {
             return EventNote::new(None, "Nothing has happened yet.".into());
         };
+        // Identify the event by its content, and by how many earlier events have the same content.
         let mut anchor = Anchor::first(&event.fact, &names, &self.values);
         let earlier = events.iter().take(index);
         let earlier = earlier.filter(|it| anchor.is_like(&it.fact, &names, &self.values));
@@ -149,7 +153,8 @@ impl<P: Protocol + 'static> Run<P> {
         }
     }
 
-    /// Returns a copy of the run that is played to the scenario's end, or until that has cost `work` more.
+    /// Returns a copy of the run that is played to the scenario's end, or until that has cost `work` more, measured in
+    /// events.
     #[doc(hidden)]
     pub fn played_ahead(&self, work: u64) -> Self {
         let mut ahead = self.clone();
@@ -171,8 +176,10 @@ impl<P: Protocol + 'static> Run<P> {
         while self.cursor.steps < moment.steps && self.step() {}
     }
 
-    /// Returns a copy of the run whose cursor is where a figure of it should end: at the end of the scenario if the run
-    /// terminates or is untouched, or else as far as it has been played.
+    /// Returns a copy of the run whose cursor is where an exported figure of it should end.
+    ///
+    /// That is the end of the scenario if the run terminates, has not started, or has neither user commands nor a
+    /// client workload. Otherwise it is as far as the run has been played, or its last note if that is later.
     #[doc(hidden)]
     pub fn completed(&self) -> Self {
         let ahead = self.played_ahead(limits::STORY_EVENTS);
@@ -193,9 +200,11 @@ impl<P: Protocol + 'static> Run<P> {
         Names::new(&self.scenario.setup, &self.cluster).knowing(&self.values)
     }
 
+    /// Finds the stops of a narration. Plays a copy of the run ahead if they may lie beyond the recording.
     fn stops_of(&self, narration: &Narration) -> Stops {
         let events = narration.notes.iter().map(|note| &note.event);
         let mut anchors = events.chain([&narration.start, &narration.end]).flatten();
+        // Without notes, the stops are the key events, which may be anywhere up to the end.
         let needs_all = narration.notes.is_empty() && narration.end.is_none();
         if !needs_all && anchors.all(|anchor| self.find(anchor).is_some()) {
             return self.recorded_stops(narration);
@@ -204,6 +213,7 @@ impl<P: Protocol + 'static> Run<P> {
             .recorded_stops(narration)
     }
 
+    /// Finds the stops of a narration among the events that are already recorded.
     fn recorded_stops(&self, narration: &Narration) -> Stops {
         let [start, end] = [&narration.start, &narration.end].map(|it| self.find(it.as_ref()?));
         let mut stops = Stops {

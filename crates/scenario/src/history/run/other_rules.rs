@@ -9,8 +9,9 @@ use crate::simulation::{Command, Refusal, Setup, SetupError};
 use super::{Position, Run};
 
 impl Run {
-    /// Returns the current branch replayed with other rules. The new run has the same cluster, seed and script, and
-    /// gets the user's commands at the same positions or times. Commands that it would refuse are left out.
+    /// Returns the current branch replayed with other rules: `mutations` lists those that are broken or varied. The new
+    /// run has the same cluster, seed and script, and gets the user's commands at the same positions or times. Commands
+    /// that it would refuse are left out.
     ///
     /// # Errors
     /// Fails if the run's protocol lacks one of the rules.
@@ -24,11 +25,13 @@ impl Run {
     /// Like [`Run::under`], for a setup that differs from this run's only in its rules.
     pub(crate) fn with_setup(&self, setup: Setup) -> Result<Run, SetupError> {
         let mut scenario = Scenario::clone(&self.scenario);
+        // The notes and expectations describe the run with the original rules.
         scenario.forget_story();
         scenario.summary = "The same with other rules.".into();
         scenario.setup = setup;
         let mut run = Run::new(Arc::new(scenario))?;
-        // `with_message_by_ordinal` finds only messages that were sent before the cursor, so move to the end.
+        // `with_message_by_ordinal` finds only messages that were sent before the position shown, so move a copy of the
+        // run to its end.
         let mut whole = self.clone();
         whole.seek_event(usize::MAX);
         for (at, command) in whole.commands() {
@@ -43,8 +46,9 @@ impl Run {
 }
 
 impl<P: Protocol> Run<P> {
-    /// Plays up to the position `at` of a similar run, stopping early if the work reaches `most`. While the runs agree
-    /// this reaches the same position, and afterward the same time.
+    /// Plays up to the position `at` of a similar run, stopping early if the work, measured in events, reaches
+    /// `max_work`. While the runs agree this reaches the same position. Once they have diverged, it reaches the same
+    /// time.
     #[doc(hidden)]
     pub fn reach(&mut self, at: Position, most: u64) {
         let is_before = |run: &Self| {
@@ -61,6 +65,7 @@ impl<P: Protocol> Run<P> {
     #[doc(hidden)]
     pub fn follow(&mut self, at: Position, command: Command, most: u64) {
         self.reach(at, most);
+        // A command about a message that has not been sent yet waits for that message.
         if matches!(
             self.cluster().check(&command),
             Ok(()) | Err(Refusal::MessageNotSent)

@@ -1,7 +1,8 @@
 //! Navigation between a run's *stops*: the positions at which playback pauses to show a note. The API calls a stop a
-//! [`Beat`].
+//! [`Beat`], and the list of stops a [`Story`]. The *cursor* is the position that the user sees.
 //!
-//! A scenario's notes describe the run that its author saw, so they no longer apply after the user's first command.
+//! A scenario's notes describe the run that its author saw, so they no longer apply after the user's first command. The
+//! notes of a *narration* are attached to events instead of times, and stay valid.
 
 use std::sync::Arc;
 
@@ -61,6 +62,8 @@ impl<P: Protocol + 'static> Run<P> {
     /// Returns whether a user command before the cursor may have made the scenario's notes untrue. A narration follows
     /// the run's events, so it never becomes outdated.
     pub fn is_changed(&self) -> bool {
+        // A scenario that was saved from a run has the user's commands of that run in `asked`. They count as changes
+        // too.
         let asked = self.scenario.asked.first();
         let asked = asked.filter(|_| self.narration.is_none());
         self.is_changed_at(self.cursor)
@@ -100,7 +103,7 @@ impl<P: Protocol + 'static> Run<P> {
     }
 
     /// Plays toward the stop with index `beat`, but not past `time`. Takes no new step once [`Run::work`] reaches
-    /// `most`. Returns whether the stop was reached.
+    /// `max_work`. Returns whether the stop was reached.
     pub fn play_to_beat(&mut self, beat: usize, time: Millis, most: u64) -> bool {
         let Some(to) = self.beats().get(beat).map(moment) else {
             return false;
@@ -118,8 +121,8 @@ impl<P: Protocol + 'static> Run<P> {
         self.has_come(beat)
     }
 
-    /// Moves the cursor to the stop with index `beat`, taking new steps as needed until [`Run::work`] reaches `most`.
-    /// Returns `false` and leaves the cursor where it was if the stop cannot be reached on this branch.
+    /// Moves the cursor to the stop with index `beat`, taking new steps as needed until [`Run::work`] reaches
+    /// `max_work`. Returns `false` and leaves the cursor where it was if the stop cannot be reached on this branch.
     pub fn go_to_beat(&mut self, beat: usize, most: u64) -> bool {
         let Some(to) = self.beats().get(beat).map(moment) else {
             return false;
@@ -136,7 +139,7 @@ impl<P: Protocol + 'static> Run<P> {
         found
     }
 
-    /// Takes the next step if it is already recorded or the run's work is below `most`.
+    /// Takes the next step if it is already recorded or the run's work is below `max_work`.
     fn step_within(&mut self, most: u64) -> bool {
         // A recorded step adds no work to the session, so it is always allowed.
         let new = self.cursor.steps == self.end().steps;

@@ -20,10 +20,11 @@ pub struct GivenCommand {
 }
 
 impl<P: Protocol + 'static> Run<P> {
-    /// Returns the commands that the script and the user have given up to the cursor, in order.
+    /// Returns the commands that the script and the user have given up to the cursor (the position shown), in order.
     pub fn given_commands(&self) -> Vec<GivenCommand> {
         if self.cluster().is_in_hand() {
-            // In manual delivery, the user triggers the script's commands, so the actions already include them.
+            // In manual delivery (`is_in_hand`), the user triggers the script's commands, so the user's actions already
+            // include them.
             let actions = self.actions(self.cursor()).into_iter();
             return actions
                 .map(|(at, command)| GivenCommand { at, command })
@@ -45,8 +46,9 @@ impl<P: Protocol + 'static> Run<P> {
                 leave(*entry, command);
             }
         }
-        // Pending commands without an entry number are the tail of `asked`, followed by any commands that were waiting
-        // for a message.
+        // `scenario.asked` has the user's commands from the run that the scenario was saved from. Find how many have
+        // been given: those still pending have no entry number, so they are the longest tail of the list with which
+        // `unnumbered` begins. The rest of `unnumbered` are commands that were waiting for a message.
         let is_tail = |from: &usize| {
             let tail = &scenario.asked[*from..];
             tail.iter()
@@ -94,7 +96,7 @@ impl<P: Protocol + 'static> Run<P> {
         command
     }
 
-    /// Repeats the commands of `other` in this run, and advances to the time of its cursor.
+    /// Repeats the commands of `other` in this run, and advances to the time that `other` shows.
     ///
     /// Returns the commands that could not be repeated, each with the reason. The reason is `None` if the step limit
     /// had been reached.

@@ -1,4 +1,4 @@
-//! Rebuilds a run from its inputs by replaying them. Links and saved sessions are both opened this way.
+//! Rebuilds a run from its inputs by replaying them. Share links and saved sessions are both opened this way.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ pub(in super::super) struct RunInputs {
     pub(in super::super) scenario: Arc<Scenario>,
     pub(in super::super) branches: Vec<Branch>,
     pub(in super::super) shown: BranchId,
-    /// The position where undo has cut the current branch, if it has.
+    /// The position from which undo has hidden the rest of the current branch, if it has.
     pub(in super::super) cut: Option<Position>,
     pub(in super::super) cursor: Position,
 }
@@ -47,7 +47,7 @@ impl Run {
 
 impl<P: Protocol> Run<P> {
     /// Replays each branch from `start`, a new run, and charges the work to `budget`. A saved fork or cursor that is
-    /// not on its branch is moved to the nearest earlier position.
+    /// not on its branch is moved to the nearest position that is.
     pub(in super::super) fn rebuild_from(
         start: &Self,
         inputs: RunInputs,
@@ -63,7 +63,7 @@ impl<P: Protocol> Run<P> {
             if branches.last().is_some_and(|last| last.id >= branch.id) {
                 return Err(error("must have a higher id than earlier branches".into()));
             }
-            // The ids are sorted, and there may be many.
+            // The ids are sorted, and there may be many, so use a binary search.
             let known = |id| branches.binary_search_by_key(&id, Branch::id).is_ok();
             if branch.parent.is_some_and(|id| !known(id)) {
                 let why = "must have an earlier branch as its parent";
@@ -99,6 +99,8 @@ impl<P: Protocol> Run<P> {
 
     /// Returns whether two runs have the same setup, script, narration and user commands. They may still differ in how
     /// far they were played, in their cursors and in the names of branches.
+    ///
+    /// "Choice" means what the user chose to run, not a value that Paxos chose.
     pub fn is_same_choice(&self, other: &Self) -> bool {
         let same = |(one, other): (&Branch, &Branch)| {
             one.id == other.id && one.has_only(&other.commands, other.commands.len())
@@ -113,7 +115,8 @@ impl<P: Protocol> Run<P> {
     }
 }
 
-/// The remaining and the total work for replaying untrusted runs, in events. It covers all of their branches together.
+/// The remaining and the total work for replaying untrusted runs, in events. One budget covers all of their branches
+/// together.
 pub(in super::super) struct ReplayBudget {
     left: u64,
     of: u64,

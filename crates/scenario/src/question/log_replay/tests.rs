@@ -14,6 +14,7 @@ fn counterexample_replays_for_every_thread_count() {
     let posed = question.pose(None).unwrap();
     for threads in 1..=6 {
         let mut search = search_on(threads, &posed.model, Limits::default()).unwrap();
+        // Advance the search until it returns a verdict.
         let verdict = std::iter::from_fn(|| Some(search.advance(usize::MAX)))
             .flatten()
             .next();

@@ -1,4 +1,5 @@
-//! Tests of building a single-decree model from a question and a scenario.
+//! Tests of building a single-decree model from a model-checker query (a `Question`) and a scenario, which the API
+//! calls *posing*.
 
 use super::*;
 use crate::question::{AboutProposal, Forgets};
@@ -29,6 +30,7 @@ fn texts(names: &[Arc<str>]) -> Vec<&str> {
     names.iter().map(|name| &**name).collect()
 }
 
+/// Returns the sentences that describe the model.
 fn said(scenario: &Scenario, question: &Question) -> Vec<String> {
     question.pose(Some(scenario)).unwrap().about.says
 }

@@ -1,7 +1,9 @@
-//! Works out how a simulated proposer can be made to send each `Accept` of a trace.
+//! Works out how a simulated proposer can be made to send each `Accept` of a trace, the list of actions that the model
+//! checker found.
 //!
 //! A trace says only that an `Accept` with some value is sent. A simulated proposer derives that value from its own
-//! value and the promises that it receives, so both have to be reconstructed.
+//! value and the promises that it receives, so both have to be reconstructed. [`Choice`] is the rule by which it picks
+//! among the reported votes: the highest, unless a rule is broken.
 
 use crate::base::{Ballot, ProcessId, Round, Value, Vote};
 use crate::protocol::single::{Acceptor, AcceptorStep};
@@ -54,6 +56,7 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
                 }
             }
             Action::Phase2a { ballot, value } => {
+                // A model has one proposer if the broken rule lets it count promises for its own older ballots.
                 let counts = |given: &&SentPromise| match model.has_one_proposer() {
                     true => given.ballot <= ballot,
                     false => given.ballot == ballot,
@@ -76,7 +79,8 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
     planned_accepts
 }
 
-/// Returns the number of different promises that a proposer needs. One that counts messages can count one repeatedly.
+/// Returns the number of different promises that a proposer needs. A proposer that counts messages instead of senders
+/// can count the same promise repeatedly.
 fn distinct_promises(model: &Model) -> usize {
     match model.counts_messages() {
         true => 1,
@@ -129,7 +133,8 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
     };
     let choice = Choice::of(model);
     let free = quorum(&|vote| choice == Choice::Own || vote.is_none());
-    // The simple case: no reported vote constrains the proposer, so `sent` can be its own value.
+    // The simple case: no reported vote constrains the proposer, so `sent` can be its own value. `free_values` is the
+    // bit set of values that the ballot may have as its own.
     if model.free_values(ballot) & 1 << sent != 0
         && let Some(free) = one_quorum(model, &free)
     {
@@ -139,6 +144,8 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
         let promises = most_reported(need, sent, &quorum(&|_| true))?;
         return Some(planned(another(model, ballot, sent), promises));
     }
+    // Otherwise the proposer must adopt `sent`. Try each reported vote for it, with a quorum in which no other vote
+    // takes priority.
     let votes = given.iter().filter_map(|&its| Some((its, its.vote?)));
     for (promise, vote) in votes.filter(|(_, vote)| vote.value.0 == sent) {
         let mut quorum = quorum(&|other| {
@@ -158,7 +165,8 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
             continue;
         };
         quorum.retain(|its| !same(its));
-        // A proposer keeps the first of equally ranked votes. One that ignores ballots keeps the last.
+        // A proposer keeps the first of equally ranked votes, so deliver the deciding promise first. A proposer that
+        // ignores ballots keeps the last.
         match choice {
             Choice::Any => quorum.push(promise),
             _ => quorum.insert(0, promise),
@@ -173,6 +181,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
 /// proposer breaks a tie by arrival order.
 fn most_reported(need: usize, value: u32, promises: &[SentPromise]) -> Option<Vec<SentPromise>> {
     let reports = |its: &SentPromise| its.vote.map(|vote| vote.value.0);
+    // Enumerate the subsets of this size as bit sets.
     let sets = (0..1_u64 << promises.len()).filter(|set| set.count_ones() as usize == need);
     let mut quorums = sets.map(|set| {
         let members = promises.iter().enumerate();
@@ -193,6 +202,7 @@ fn most_reported(need: usize, value: u32, promises: &[SentPromise]) -> Option<Ve
     Some(quorum)
 }
 
+/// Returns a value other than `value` that the ballot may have as its own, or `value` itself if there is none.
 fn another(model: &Model, ballot: u32, value: u32) -> u32 {
     let free = model.free_values(ballot);
     let mut others = (0..model.values).filter(|&other| free & 1 << other != 0 && other != value);

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use super::{Json, Node};
 
-/// The maximum nesting depth. A scenario needs 5.
+/// The maximum nesting depth. A scenario needs 5. The lenient parser allows four times as much.
 const DEPTH_LIMIT: u32 = 16;
 
 /// A JSON syntax error.
@@ -41,8 +41,8 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
 
 /// Parses the JSON value at the start of a text, and returns it with its length in bytes.
 ///
-/// This is for traces, which loggers write and people edit. It allows comments, trailing commas, a field repeated with
-/// the same value, and any number of fields.
+/// This lenient parser is for the traces of users' Paxos implementations, which loggers write and people edit. It
+/// allows comments, trailing commas, a field repeated with the same value, and any number of fields.
 ///
 /// # Errors
 /// Fails with the offset and description of the first syntax error.
@@ -121,6 +121,7 @@ impl<'a> Parser<'a> {
         self.is_lenient && self.take(close)
     }
 
+    /// Consumes the next byte if it is `byte`, and returns whether it was.
     fn take(&mut self, byte: u8) -> bool {
         let there = self.peek() == Some(byte);
         self.at += usize::from(there);

@@ -7,7 +7,7 @@ use crate::protocol::{HasKind as _, Milestone, Protocol};
 use crate::record::event_name;
 use crate::simulation::{Fact, Names};
 
-/// Only this many characters of a value are compared, to keep links short.
+/// Only this many characters of a value are compared, to keep share links short.
 const VALUE: usize = 40;
 
 /// A reference to an event: the nth one with a given kind, processes, ballot and value.
@@ -20,11 +20,12 @@ pub struct Anchor {
 }
 
 impl Anchor {
-    /// The names of the fields in a scenario file. Links rely on their order.
+    /// The names of the fields in a scenario file. Share links rely on their order.
     pub(crate) const FIELDS: [&str; 7] =
         ["event", "process", "kind", "from", "to", "ballot", "value"];
 
-    /// Returns the anchor of the first event with the same fields as `fact`. `values` has the text of each value.
+    /// Creates an anchor with the fields of `fact` and an `nth` of 1, which identifies the first such event. `values`
+    /// has the text of each value.
     pub(crate) fn first<P: Protocol>(
         fact: &Fact<P>,
         names: &Names<P>,
@@ -59,6 +60,8 @@ impl Anchor {
             ballot.map(|ballot| names.whole_ballot(ballot)),
             value.map(|text| text.chars().take(VALUE).collect()),
         ];
+        // Only a step of a user's JavaScript program has a key. Such a step is identified by its handler, the sender of
+        // its message and its effects, which take the place of `kind`, `from` and `value`.
         if let Fact::Step { step, .. } = fact
             && let Some((handler, sender, effects)) = P::step_key(step)
         {
@@ -83,6 +86,7 @@ impl Anchor {
         self.fields[0] == event_name(fact) && self.fields == Self::first(fact, names, values).fields
     }
 
+    /// Updates the fields that name a process, including a ballot such as `1.P`.
     pub(super) fn rename(&mut self, old: &str, new: &str) {
         let [_, process, _, from, to, ballot, _] = &mut self.fields;
         for name in [process, from, to].into_iter().filter(|name| *name == old) {

@@ -10,8 +10,8 @@ use super::Subject;
 
 pub use anchor::Anchor;
 
-/// An author's notes on a run. They replace the scenario's timed notes. If there are none, the run's key events narrate
-/// it.
+/// An author's notes on a run. They replace the scenario's timed notes. If the list of notes is empty, playback stops
+/// at the run's most important events instead, such as proposals, choices and faults.
 ///
 /// A scenario file stores this in its `narration` field, which [`Narration::parse`] reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub struct Narration {
     pub start: Option<Anchor>,
     /// The last event that is shown, if the end is trimmed.
     pub end: Option<Anchor>,
-    /// Whether an export shows only the notes. Otherwise the run narrates itself between them.
+    /// Whether an export shows only the notes. Otherwise it also shows automatic captions for the events between them.
     pub notes_only: bool,
 }
 
