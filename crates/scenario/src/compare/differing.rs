@@ -27,19 +27,19 @@ struct Pair<'a> {
 
 impl<'a> Pair<'a> {
     fn new(here: &'a Run, there: &'a Run) -> Self {
-        let (mine, others) = (&here.scenario().setup, &there.scenario().setup);
+        let (here_setup, there_setup) = (&here.scenario().setup, &there.scenario().setup);
         let namesake = |id: ProcessId| {
             let name = |setup: &Setup| Some(setup.processes.get(usize::from(id.0))?.name.clone());
             // Usually the same id has the same name in both runs, which saves the search by name.
-            match name(mine) == name(others) {
+            match name(here_setup) == name(there_setup) {
                 true => Some(id),
-                false => others.id_of(&mine.spec(id).name),
+                false => there_setup.id_of(&here_setup.spec(id).name),
             }
         };
         Self {
             here: here.cluster(),
             there: there.cluster(),
-            namesakes: mine.ids().map(namesake).collect(),
+            namesakes: here_setup.ids().map(namesake).collect(),
         }
     }
 
@@ -74,11 +74,11 @@ impl<'a> Pair<'a> {
             )
         };
         let learned = |process: &Process| process.node.learner().and_then(|its| its.learned());
-        let ((promised, vote), (others_promise, others_vote)) = (stored(one), stored(other));
+        let ((promised, vote), (other_promise, other_vote)) = (stored(one), stored(other));
         one.up == other.up
-            && self.ballots(promised, others_promise)
-            && self.votes(vote, others_vote)
-            && self.votes(learned(one), learned(other))
+            && self.same_ballot(promised, other_promise)
+            && self.same_vote(vote, other_vote)
+            && self.same_vote(learned(one), learned(other))
             && self.has_same_progress(one, other)
             && self.has_same_log(one, other)
     }
@@ -96,11 +96,11 @@ impl<'a> Pair<'a> {
             && votes
                 .iter()
                 .zip(other_votes)
-                .all(|(a, b)| self.votes(*a, *b))
+                .all(|(a, b)| self.same_vote(*a, *b))
             && done
                 .iter()
                 .zip(other_done)
-                .all(|(a, b)| self.values(Some(*a), Some(*b)))
+                .all(|(a, b)| self.same_value(Some(*a), Some(*b)))
     }
 
     /// Returns whether two proposers have the same phase, ballot, value and number of replies.
@@ -112,8 +112,8 @@ impl<'a> Pair<'a> {
         let answers = [&one, &other].map(|its| its.voted_by.or(its.promised_by).map(|by| by.len()));
         one.phase == other.phase
             && answers[0] == answers[1]
-            && self.ballots(one.ballot, other.ballot)
-            && self.values(one.value.or(one.own_value), other.value.or(other.own_value))
+            && self.same_ballot(one.ballot, other.ballot)
+            && self.same_value(one.value.or(one.own_value), other.value.or(other.own_value))
     }
 
     fn is_same_message(&self, one: &Envelope, other: &Envelope) -> bool {
@@ -122,9 +122,9 @@ impl<'a> Pair<'a> {
             && self.is_namesake(one.to, other.to)
             && one.held == other.held
             && (a.kind(), a.slot()) == (b.kind(), b.slot())
-            && self.ballots(a.ballot(), b.ballot())
-            && self.values(a.value(), b.value())
-            && self.votes(a.reported(), b.reported())
+            && self.same_ballot(a.ballot(), b.ballot())
+            && self.same_value(a.value(), b.value())
+            && self.same_vote(a.reported(), b.reported())
     }
 
     /// Returns whether process `one` of `here` has the same name as process `other` of `there`.
@@ -132,7 +132,7 @@ impl<'a> Pair<'a> {
         self.namesakes.get(usize::from(one.0)) == Some(&Some(other))
     }
 
-    fn ballots(&self, one: Option<Ballot>, other: Option<Ballot>) -> bool {
+    fn same_ballot(&self, one: Option<Ballot>, other: Option<Ballot>) -> bool {
         match (one, other) {
             // In a protocol without ballots, the placeholder ballot has no proposer to compare.
             (Some(a), Some(b)) => {
@@ -143,12 +143,12 @@ impl<'a> Pair<'a> {
     }
 
     /// Compares two values by their text, because each run numbers its values separately.
-    fn values(&self, one: Option<Value>, other: Option<Value>) -> bool {
+    fn same_value(&self, one: Option<Value>, other: Option<Value>) -> bool {
         one.map(|value| self.here.text(value)) == other.map(|value| self.there.text(value))
     }
 
-    fn votes(&self, one: Option<Vote>, other: Option<Vote>) -> bool {
-        self.ballots(one.map(|vote| vote.ballot), other.map(|vote| vote.ballot))
-            && self.values(one.map(|vote| vote.value), other.map(|vote| vote.value))
+    fn same_vote(&self, one: Option<Vote>, other: Option<Vote>) -> bool {
+        self.same_ballot(one.map(|vote| vote.ballot), other.map(|vote| vote.ballot))
+            && self.same_value(one.map(|vote| vote.value), other.map(|vote| vote.value))
     }
 }

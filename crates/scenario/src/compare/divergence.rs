@@ -22,27 +22,27 @@ impl Parting {
     /// Finds where two runs diverge. Returns `None` if they have recorded the same events.
     pub fn of<P: Protocol + 'static>(one: &Run<P>, other: &Run<P>) -> Option<Self> {
         let describers = [one, other].map(Describer::new);
-        let (its, others) = (one.recorded(), other.recorded());
+        let (events_of_one, events_of_other) = (one.recorded(), other.recorded());
         // If the runs number their processes and values alike, equal facts need not be formatted to be compared.
         let alike = describers[0].has_same_numbering(&describers[1]);
         let same = |(a, b): (&Event<P>, &Event<P>)| {
             a.at == b.at
                 && (alike && a.fact == b.fact || describers[0].key(a) == describers[1].key(b))
         };
-        let first_difference = its.iter().zip(others.iter()).position(|pair| !same(pair));
+        let first_difference = events_of_one.iter().zip(events_of_other.iter()).position(|pair| !same(pair));
         let event = match first_difference {
             Some(event) => event,
-            None if its.len() == others.len() => return None,
-            None => its.len().min(others.len()),
+            None if events_of_one.len() == events_of_other.len() => return None,
+            None => events_of_one.len().min(events_of_other.len()),
         };
-        let first = [its.get(event), others.get(event)];
+        let first = [events_of_one.get(event), events_of_other.get(event)];
         let at = first.iter().flatten().map(|event| event.at).min()?;
         let process = first.iter().flatten().find_map(|event| event.fact.actor());
         let mut says = [0, 1].map(|side| first[side].map(|event| describers[side].describe(event)));
         // If the runs execute a user's JavaScript program, two steps may differ only in what they send, which their
         // sentences leave out. Append the message that each step sends first.
         if says[0] == says[1] {
-            for (side, events) in [its, others].iter().enumerate() {
+            for (side, events) in [events_of_one, events_of_other].iter().enumerate() {
                 let sent = events
                     .get(event + 1)
                     .filter(|it| matches!(it.fact, Fact::Sent(_)));

@@ -56,11 +56,11 @@ impl<P: Protocol + 'static> Side<P> {
     }
 
     /// Like [`Side::new`], but plays on for at most `max_work` more work, which is measured in events.
-    fn within(mut run: Run<P>, name: String, title: String, most: u64) -> Self {
+    fn within(mut run: Run<P>, name: String, title: String, max_work: u64) -> Self {
         run.seek_event(usize::MAX);
         let until = run.scenario().until;
-        let most = run.work() + run.affordable(most);
-        while run.next_due().is_some_and(|due| due <= until) && run.work() < most && run.step() {}
+        let max_work = run.work() + run.affordable(max_work);
+        while run.next_due().is_some_and(|due| due <= until) && run.work() < max_work && run.step() {}
         Self {
             outcome: Outcome::of(&run),
             run,
@@ -151,12 +151,12 @@ impl Comparison {
     /// # Errors
     /// Fails if the run's protocol has no such rule.
     pub fn of_any_rule(run: &Run, rule: AnyMutation) -> Result<Self, SetupError> {
-        let own = run.scenario().setup.protocol.rule_named(rule.name());
-        Self::of_rule_within(run, own.unwrap_or(rule), limits::LINK_EVENTS)
+        let in_protocol = run.scenario().setup.protocol.rule_named(rule.name());
+        Self::of_rule_within(run, in_protocol.unwrap_or(rule), limits::LINK_EVENTS)
     }
 
     /// Compares the run with and without `rule`, and plays each side on for at most `max_work` more work.
-    fn of_rule_within(run: &Run, rule: AnyMutation, most: u64) -> Result<Self, SetupError> {
+    fn of_rule_within(run: &Run, rule: AnyMutation, max_work: u64) -> Result<Self, SetupError> {
         let (run, other) = (run.clone(), rule::toggled(run, rule)?);
         // `has_rule` is true if the setup has the mutation, that is, if it breaks the rule.
         let (intact, broken) = match run.scenario().setup.has_rule(rule) {
@@ -168,8 +168,8 @@ impl Comparison {
             rule: rule.single(),
             any_rule: Some(rule),
             ..Self::new([
-                Side::within(intact, "With the rule".into(), with.into(), most),
-                Side::within(broken, "Without it".into(), without.into(), most),
+                Side::within(intact, "With the rule".into(), with.into(), max_work),
+                Side::within(broken, "Without it".into(), without.into(), max_work),
             ])
         })
     }
@@ -187,17 +187,17 @@ impl Comparison {
     pub fn most_telling(run: &Run) -> AnyMutation {
         let setup = &run.scenario().setup;
         // Every rule is tried, so each gets only a fraction of the work limit.
-        let most = limits::LINK_EVENTS / 10;
+        let max_work = limits::LINK_EVENTS / 10;
         // A higher score is more instructive. The right side, `sides[1]`, is the run without the rule.
-        let score = |rule: &AnyMutation| match Self::of_rule_within(run, *rule, most) {
+        let score = |rule: &AnyMutation| match Self::of_rule_within(run, *rule, max_work) {
             Ok(both) if both.sides[1].standing(usize::MAX).wrong => 3,
             Ok(both) if both.parting.is_some() => 2,
             Ok(_) => 1,
             Err(_) => 0,
         };
         // `max_by_key` returns the last of equal maxima, so reverse the list to get the first.
-        let telling = || setup.possible_rules().into_iter().rev().max_by_key(score);
-        let rule = setup.rules().first().copied().or_else(telling);
+        let best = || setup.possible_rules().into_iter().rev().max_by_key(score);
+        let rule = setup.rules().first().copied().or_else(best);
         rule.unwrap_or(Mutation::PromiseHidesVote.into())
     }
 }

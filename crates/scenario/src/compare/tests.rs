@@ -141,13 +141,13 @@ fn processes_are_matched_by_name_and_unmatched_ones_differ() {
     let [left, right] = at(&both, Millis(0));
     assert_eq!((left.len(), right.len(), &right[0]), (0, 2, &new));
     // The order of the processes does not matter.
-    let mut turned = Scenario::clone(run.scenario());
-    turned.setup.processes.reverse();
-    turned.places.reverse();
-    turned.script.clear();
-    let mut still = Scenario::clone(run.scenario());
-    still.script.clear();
-    let runs = [turned, still].map(|its| side(&Run::new(Arc::new(its)).unwrap()));
+    let mut reversed = Scenario::clone(run.scenario());
+    reversed.setup.processes.reverse();
+    reversed.places.reverse();
+    reversed.script.clear();
+    let mut original = Scenario::clone(run.scenario());
+    original.script.clear();
+    let runs = [reversed, original].map(|its| side(&Run::new(Arc::new(its)).unwrap()));
     let both = Comparison::new(runs);
     assert_eq!(at(&both, Millis(0)), [Vec::<String>::new(), Vec::new()]);
     assert_eq!(both.parting, None);

@@ -184,8 +184,8 @@ impl StartedGoal {
         let same = |one: &Setup, other: &Setup| {
             let roles = |setup: &Setup| -> Vec<Roles> {
                 // Skip the `late` processes, which are absent until they join.
-                let there = setup.ids().filter(|&id| !setup.late.contains(id));
-                there.map(|id| setup.spec(id).roles).collect()
+                let present = setup.ids().filter(|&id| !setup.late.contains(id));
+                present.map(|id| setup.spec(id).roles).collect()
             };
             let quorums = |setup: &Setup| {
                 let quorums = setup.quorums().ok()?;

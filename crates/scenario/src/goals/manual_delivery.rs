@@ -91,9 +91,9 @@ mod tests {
     const MAX_ACTIONS: usize = 16;
 
     /// Applies the first possible command whose description contains every `|`-separated part of `what`.
-    fn act(cluster: &mut Cluster, scenario: &Scenario, what: &str) -> Command {
+    fn apply_matching(cluster: &mut Cluster, scenario: &Scenario, what: &str) -> Command {
         let names = Names::new(&scenario.setup, cluster);
-        let words = |command: &Command| match command {
+        let description = |command: &Command| match command {
             Command::Deliver { message } => {
                 let mut all = cluster.under_way();
                 let envelope = all.find(|its| Selector::Id(its.id) == *message);
@@ -103,8 +103,8 @@ mod tests {
         };
         let possible = cluster.possible();
         let found = possible.iter().find(|command| {
-            let words = words(command);
-            what.split('|').all(|part| words.contains(part))
+            let description = description(command);
+            what.split('|').all(|part| description.contains(part))
         });
         let found = found
             .unwrap_or_else(|| panic!("{what} is not possible"))
@@ -137,7 +137,7 @@ mod tests {
                 "{} {before:?}",
                 challenge.id
             );
-            let done = act(&mut cluster, &scenario, what);
+            let done = apply_matching(&mut cluster, &scenario, what);
             commands.push(done);
         }
         let after = standing(&cluster, &commands);

@@ -145,7 +145,7 @@ fn impossible_challenge_is_not_solved_by_a_rival_and_a_crash() {
 
 #[test]
 fn a_held_message_does_not_count_as_never_learned() {
-    let news = |to| {
+    let accepted_from_a = |to| {
         Selector::Nth(Nth {
             kind: Kind::Accepted,
             from: A,
@@ -158,7 +158,7 @@ fn a_held_message_does_not_count_as_never_learned() {
         (
             0,
             Command::Hold {
-                message: Some(news(L)),
+                message: Some(accepted_from_a(L)),
             },
         ),
     ];
@@ -166,7 +166,7 @@ fn a_held_message_does_not_count_as_never_learned() {
     let forgotten = [(400, crash(L))];
     let standing = attempt("unheard", &[], &forgotten);
     assert!(matches!(standing, Standing::Open(_)), "L knew it once");
-    let dropped = [(0, crash(C)), (0, Command::Drop { message: news(L) })];
+    let dropped = [(0, crash(C)), (0, Command::Drop { message: accepted_from_a(L) })];
     assert!(is_reached(attempt("unheard", &[], &dropped)));
 }
 

@@ -137,11 +137,11 @@ impl Branch {
             .commands
             .common_prefix_len(&other.commands, Recorded::is_same);
         // A branch shares its steps up to its next command, or up to its end if it has no more commands.
-        let own = |branch: &Self| {
+        let shared_until = |branch: &Self| {
             let next = branch.commands.get(same);
             next.map_or(branch.end.steps, |recorded| recorded.at.steps)
         };
-        own(self).min(own(other))
+        shared_until(self).min(shared_until(other))
     }
 
     /// Returns whether this branch's commands are exactly the first `count` of `commands`.

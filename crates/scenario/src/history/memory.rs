@@ -33,11 +33,11 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
         .processes()
         .filter_map(|(_, process)| P::learner(&process.node))
         .map(|learner| {
-            let outside = learner.tallies().iter();
-            let outside: usize = outside.map(|tally| tally.elsewhere.len()).sum();
+            let other_ballots = learner.tallies().iter();
+            let other_ballots: usize = other_ballots.map(|tally| tally.elsewhere.len()).sum();
             // `elsewhere` lists the voters whose vote was in another ballot. Such an entry is smaller than a tally, so
             // counting it as a tally errs on the high side.
-            learner.tallies().len() + outside
+            learner.tallies().len() + other_ballots
         })
         .sum();
     // The observer that decides what is chosen stores tallies too.
@@ -45,12 +45,12 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
     let messages = cluster.count_under_way();
     // One entry of the simulator's queue: a key and a message, in tree nodes that are at least two thirds full.
     let queued = (size_of::<Envelope<P::Message>>() + 32) * 3 / 2;
-    let has = |wanted: fn(Roles) -> bool| {
+    let count_with = |wanted: fn(Roles) -> bool| {
         let all = cluster.processes();
         all.filter(|(id, _)| wanted(cluster.roles(*id))).count()
     };
     // Acceptors exchange messages with proposers and learners, and each direction has its own counters.
-    let pairs = 2 * has(|its| its.acceptor) * has(|its| its.proposer || its.learner);
+    let pairs = 2 * count_with(|its| its.acceptor) * count_with(|its| its.proposer || its.learner);
     let nodes = cluster.processes().map(|(_, process)| &process.node);
     let logs: usize = nodes.map(P::heap_bytes).sum();
     // The three sets per process are two for a proposer and one for its network links. A list may have twice the

@@ -45,11 +45,11 @@ pub use repeat::GivenCommand;
 
 /// The work limit for playing ahead when another thread computes the steps, as for a user's program. Each such step
 /// needs a round trip.
-const REMOTE_WORK: u64 = 1_500;
+const MAX_REMOTE_WORK: u64 = 1_500;
 
 /// The distance between keyframes, in events, when another thread computes the steps. Replaying such a step takes time
 /// proportional to the length of its message.
-const REMOTE_KEYFRAMES: u32 = 128;
+const REMOTE_KEYFRAME_DISTANCE: u32 = 128;
 
 /// A recorded simulation: a scenario, all branches that the user has tried, and a cursor on the current branch.
 ///
@@ -145,14 +145,14 @@ impl<P: Protocol + 'static> Run<P> {
     /// events count.
     pub fn known_by(&self, id: ProcessId) -> Cluster<P> {
         // A run of a replicated log may be endless, and the page shows only its latest slots.
-        let most = if self.scenario.setup.protocol.has_log() {
+        let max_events = if self.scenario.setup.protocol.has_log() {
             10_000
         } else {
             usize::MAX
         };
         let events = self.events();
         self.cluster
-            .known_by(id, events.iter().skip(events.len().saturating_sub(most)))
+            .known_by(id, events.iter().skip(events.len().saturating_sub(max_events)))
     }
 }
 
@@ -178,7 +178,7 @@ impl<P: Protocol> Run<P> {
         let mut policy = KeyframePolicy::default();
         // `Some` means that another thread computes the steps.
         if cluster.is_waiting().is_some() {
-            policy.every = REMOTE_KEYFRAMES;
+            policy.every = REMOTE_KEYFRAME_DISTANCE;
         }
         Self::of_scripted(scenario, cluster, policy)
     }
@@ -214,7 +214,7 @@ impl<P: Protocol> Run<P> {
     pub(crate) fn affordable(&self, work: u64) -> u64 {
         self.cluster
             .is_waiting()
-            .map_or(work, |_| work.min(REMOTE_WORK))
+            .map_or(work, |_| work.min(MAX_REMOTE_WORK))
     }
 
     /// Creates a run from a new cluster in which the script is already scheduled.

@@ -9,7 +9,7 @@ use crate::protocol::{Any, Protocol};
 use crate::simulation::Event;
 
 /// The number of entries per chunk. Cloning a list copies one pointer per chunk.
-const CHUNK: usize = 64;
+const CHUNK_LEN: usize = 64;
 
 /// A list that grows and shrinks at its end, stored in reference-counted chunks. All chunks but the last are full.
 ///
@@ -36,13 +36,13 @@ impl<T: Clone> SharedList<T> {
     }
 
     pub(super) fn get(&self, index: usize) -> Option<&T> {
-        self.chunks.get(index / CHUNK)?.get(index % CHUNK)
+        self.chunks.get(index / CHUNK_LEN)?.get(index % CHUNK_LEN)
     }
 
     pub(super) fn push(&mut self, entry: T) {
         // Start a new chunk only when the last is full, so that an entry's chunk can be computed from its index.
-        if self.len.is_multiple_of(CHUNK) {
-            self.chunks.push(Arc::new(Vec::with_capacity(CHUNK)));
+        if self.len.is_multiple_of(CHUNK_LEN) {
+            self.chunks.push(Arc::new(Vec::with_capacity(CHUNK_LEN)));
         }
         let chunk = self.chunks.last_mut().expect("a chunk with room was added");
         // Copy on write: if a clone of the list shares this chunk, copy the chunk first.
@@ -56,14 +56,14 @@ impl<T: Clone> SharedList<T> {
             return;
         }
         self.len = len;
-        self.chunks.truncate(len.div_ceil(CHUNK));
-        let rest = len % CHUNK;
+        self.chunks.truncate(len.div_ceil(CHUNK_LEN));
+        let rest = len % CHUNK_LEN;
         let Some(last) = self.chunks.last_mut().filter(|_| rest > 0) else {
             return;
         };
         // A clone that shares the chunk still needs the entries that are cut off here.
         match Arc::get_mut(last) {
-            Some(own) => own.truncate(rest),
+            Some(is_unseen) => is_unseen.truncate(rest),
             None => *last = Arc::new(last[..rest].to_vec()),
         }
     }
@@ -81,11 +81,11 @@ impl<T: Clone> SharedList<T> {
 
     /// Like [`slice::partition_point`] on the first `len` entries: returns the index of the first entry for which
     /// `predicate` is false.
-    pub(super) fn partition_point(&self, len: usize, is: impl Fn(&T) -> bool) -> usize {
+    pub(super) fn partition_point(&self, len: usize, predicate: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, len.min(self.len));
         while low < high {
             let middle = low + (high - low) / 2;
-            if self.get(middle).is_some_and(&is) {
+            if self.get(middle).is_some_and(&predicate) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -99,7 +99,7 @@ impl<T: Clone> SharedList<T> {
         let pairs = self.chunks.iter().zip(&other.chunks);
         // Chunks at the same address are equal, so skip them.
         let shared = pairs.take_while(|(a, b)| Arc::ptr_eq(a, b)).count();
-        let from = (shared * CHUNK).min(self.len).min(other.len);
+        let from = (shared * CHUNK_LEN).min(self.len).min(other.len);
         let rest = (from..self.len).map_while(|index| self.get(index).zip(other.get(index)));
         from + rest.take_while(|(a, b)| same(a, b)).count()
     }
@@ -112,8 +112,8 @@ impl<T: Clone> SharedList<T> {
         heap_size: impl Fn(&T) -> usize,
     ) -> usize {
         // A chunk that several lists share is counted once. Each chunk also gets four words of overhead.
-        let own = |chunk: &&Arc<Vec<T>>| seen.insert(Arc::as_ptr(chunk).addr());
-        let chunks = self.chunks.iter().filter(own).map(|chunk| {
+        let is_unseen = |chunk: &&Arc<Vec<T>>| seen.insert(Arc::as_ptr(chunk).addr());
+        let chunks = self.chunks.iter().filter(is_unseen).map(|chunk| {
             let heap_size: usize = chunk.iter().map(&heap_size).sum();
             size_of::<Vec<T>>()
                 + 4 * size_of::<usize>()
@@ -274,14 +274,14 @@ mod tests {
 
     #[test]
     fn pushing_to_a_prefix_leaves_the_original_unchanged() {
-        for len in [0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 3 * CHUNK] {
-            let old = list(0..4 * CHUNK);
+        for len in [0, 1, CHUNK_LEN - 1, CHUNK_LEN, CHUNK_LEN + 1, 3 * CHUNK_LEN] {
+            let old = list(0..4 * CHUNK_LEN);
             let mut new = old.prefix(len);
             assert_eq!(all(&new), (0..len).collect::<Vec<_>>());
             new.push(7_000);
             assert_eq!(new.get(len), Some(&7_000));
             assert_eq!(new.len(), len + 1);
-            assert_eq!(all(&old), (0..4 * CHUNK).collect::<Vec<_>>(), "untouched");
+            assert_eq!(all(&old), (0..4 * CHUNK_LEN).collect::<Vec<_>>(), "untouched");
             assert_eq!(new.common_prefix_len(&old, |a, b| a == b), len);
             assert_eq!(old.common_prefix_len(&new, |a, b| a == b), len);
         }

@@ -31,12 +31,12 @@ const QUESTIONS_WITHOUT_NOTES: usize = 3;
 ///
 /// This plays the scenario up to its last note, within [`limits::STORY_EVENTS`].
 pub fn predictions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {
-    let most = match stops.len() {
+    let limit = match stops.len() {
         0 => QUESTIONS_WITHOUT_NOTES,
         notes => (notes / NOTES_PER_QUESTION).max(1),
     };
     let find = with_protocol!(scenario.setup.protocol, P => P::QUESTIONS);
-    select(&find(scenario, stops), most)
+    select(&find(scenario, stops), limit)
 }
 
 /// What each protocol supplies to quiz mode.
@@ -77,15 +77,15 @@ fn single_decree_questions(scenario: &Scenario, stops: &[Beat]) -> Vec<Predictio
 
 /// Selects at most `limit` questions, in run order: at most one of each kind, and none that would be asked while
 /// another is still open.
-fn select(found: &[Prediction], most: usize) -> Vec<Prediction> {
+fn select(found: &[Prediction], limit: usize) -> Vec<Prediction> {
     let mut selected: Vec<Prediction> = Vec::new();
-    for rank in RANKS {
-        let apart = |question: &&Prediction| {
+    for is_of_kind in PREFERRED_KINDS {
+        let does_not_overlap = |question: &&Prediction| {
             let mut selected = selected.iter();
             selected.all(|other| question.steps >= other.decided || question.decided <= other.steps)
         };
-        let mut found = found.iter().filter(|question| rank(question.subject));
-        if let Some(question) = found.find(apart).filter(|_| selected.len() < most) {
+        let mut found = found.iter().filter(|question| is_of_kind(question.subject));
+        if let Some(question) = found.find(does_not_overlap).filter(|_| selected.len() < limit) {
             let place = selected.partition_point(|other| other.steps < question.steps);
             selected.insert(place, question.clone());
         }
@@ -94,7 +94,7 @@ fn select(found: &[Prediction], most: usize) -> Vec<Prediction> {
 }
 
 /// The kinds of question in order of preference. Those closest to the reason why Paxos is safe come first.
-const RANKS: [fn(Subject) -> bool; 5] = [
+const PREFERRED_KINDS: [fn(Subject) -> bool; 5] = [
     |subject| matches!(subject, Subject::Value(_)),
     |subject| matches!(subject, Subject::Memory(_)),
     |subject| matches!(subject, Subject::Vote(_)),

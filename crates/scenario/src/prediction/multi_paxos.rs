@@ -30,8 +30,8 @@ pub fn questions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {
             break;
         }
         // If a note is due before this step, show the note first and the question after it.
-        let read = stops.iter().rfind(|stop| stop.steps == steps);
-        let time = read.map_or(cluster.now(), |stop| stop.time.max(cluster.now()));
+        let note = stops.iter().rfind(|stop| stop.steps == steps);
+        let time = note.map_or(cluster.now(), |stop| stop.time.max(cluster.now()));
         events.clear();
         cluster.step(&mut events);
         let Some(Fact::Delivered(envelope)) = events.first().map(|event| &event.fact) else {

@@ -75,21 +75,21 @@ impl Answer {
 
 impl Prediction {
     /// Returns the feedback for the answer with index `picked`, or for no answer.
-    pub fn verdict(&self, said: Option<usize>) -> Verdict {
-        let said = said.and_then(|index| self.answers.get(index));
+    pub fn verdict(&self, picked: Option<usize>) -> Verdict {
+        let picked = picked.and_then(|index| self.answers.get(index));
         let right = || self.answers.iter().filter(|answer| answer.right);
         let texts: Vec<&str> = right().map(|answer| &*answer.text).collect();
         let first = right().next().map_or("", |answer| &answer.why);
-        match said {
-            Some(said) if said.right => Verdict {
+        match picked {
+            Some(picked) if picked.right => Verdict {
                 right: Some(true),
-                answer: said.text.clone(),
-                why: said.why.clone(),
+                answer: picked.text.clone(),
+                why: picked.why.clone(),
             },
-            Some(said) => Verdict {
+            Some(picked) => Verdict {
                 right: Some(false),
                 answer: texts.join(" or "),
-                why: format!("{} {first}", said.why).trim().to_owned(),
+                why: format!("{} {first}", picked.why).trim().to_owned(),
             },
             None => Verdict {
                 right: None,

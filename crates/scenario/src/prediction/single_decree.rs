@@ -259,9 +259,9 @@ impl<'s> QuestionFinder<'s> {
     ) -> Option<Prediction> {
         let time = self.times[before as usize];
         // If a note is due before the answer, show the note first and the question after it.
-        let read = self.stops.iter().rfind(|stop| stop.steps < decided);
-        let read = read.map(|stop| (stop.steps, stop.time));
-        let (steps, time) = read.map_or((before, time), |read| read.max((before, time)));
+        let note = self.stops.iter().rfind(|stop| stop.steps < decided);
+        let note = note.map(|stop| (stop.steps, stop.time));
+        let (steps, time) = note.map_or((before, time), |note| note.max((before, time)));
         // The page no longer pauses after the last note.
         let is_in_time = self.stops.last().is_none_or(|last| decided <= last.steps);
         let question = Prediction {

@@ -172,12 +172,12 @@ pub fn vote(
 }
 
 /// Returns two opposite answers, of which `yes` is right if `is_yes` is set. Only the right one gets the explanation.
-fn one_of([yes, no]: [&str; 2], is: bool, why: String) -> Vec<Answer> {
+fn one_of([yes, no]: [&str; 2], is_yes: bool, why: String) -> Vec<Answer> {
     let answer = |text: &str, right: bool| {
         let why = if right { why.clone() } else { String::new() };
         Answer::new(text, right, why)
     };
-    vec![answer(yes, is), answer(no, !is)]
+    vec![answer(yes, is_yes), answer(no, !is_yes)]
 }
 
 /// Asks whether an acceptor's next vote makes the value chosen. If it does, `chosen` is that event's sentence.

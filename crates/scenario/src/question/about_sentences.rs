@@ -60,7 +60,7 @@ impl About {
 
     /// Describes who proposes which value in each ballot.
     #[cold]
-    fn describe_ballots(&self, slots: &[BallotProposer]) -> Vec<String> {
+    fn describe_ballots(&self, owners: &[BallotProposer]) -> Vec<String> {
         // If every ballot may propose any value, one line covers them all.
         if self
             .proposals
@@ -74,14 +74,14 @@ impl About {
                 "ballots: one each for {proposers}, who may propose {values}"
             )];
         }
-        let ballots = self.proposals.iter().zip(slots);
-        let said = ballots.map(|(ballot, slot)| {
+        let ballots = self.proposals.iter().zip(owners);
+        let lines = ballots.map(|(ballot, owner)| {
             let number = ballot.ballot + 1;
             let value = quoted(ballot.proposes.as_deref().unwrap_or_default());
             // Explain a stand-in only if the model uses its name. With some broken rules, one proposer owns every
             // ballot.
-            let stands_in = match *slot.name == *ballot.proposer {
-                true => stands_in(slot),
+            let stands_in = match *owner.name == *ballot.proposer {
+                true => stands_in(owner),
                 false => String::new(),
             };
             format!(
@@ -89,19 +89,19 @@ impl About {
                 ballot.proposer
             )
         });
-        said.collect()
+        lines.collect()
     }
 
     /// Describes a protocol without ballots, its proposals, and how many crashes it tolerates.
     #[cold]
-    fn describe_without_ballots(&self, slots: &[BallotProposer]) -> Vec<String> {
+    fn describe_without_ballots(&self, owners: &[BallotProposer]) -> Vec<String> {
         let meaning = ProtocolName::named(self.protocol).map_or("", ProtocolName::meaning);
         let meaning = meaning.trim_end_matches('.').to_ascii_lowercase();
         let mut says = vec![format!("protocol {}: {meaning}", self.protocol)];
-        let proposals = self.proposals.iter().zip(slots);
-        says.extend(proposals.map(|(proposal, slot)| {
+        let proposals = self.proposals.iter().zip(owners);
+        says.extend(proposals.map(|(proposal, owner)| {
             let value = quoted(proposal.proposes.as_deref().unwrap_or_default());
-            format!("{}{} proposes {value}", slot.name, stands_in(slot))
+            format!("{}{} proposes {value}", owner.name, stands_in(owner))
         }));
         // The model has no state in which an acceptor is down, so state the fault tolerance here.
         let spare = self.acceptors - self.phase2;
@@ -165,13 +165,13 @@ impl About {
         if !self.left_out.is_empty() {
             let all = proposals.all;
             // The most proposals to name. A long script may have thousands.
-            const NAMED: usize = 3;
+            const MAX_NAMED: usize = 3;
             let mut out = Vec::new();
-            for AboutProposal { proposer, value } in self.left_out.iter().take(NAMED) {
+            for AboutProposal { proposer, value } in self.left_out.iter().take(MAX_NAMED) {
                 out.push(format!("{} from {proposer}", quoted(value)));
             }
-            if self.left_out.len() > NAMED {
-                out.push(format!("{} more", self.left_out.len() - NAMED));
+            if self.left_out.len() > MAX_NAMED {
+                out.push(format!("{} more", self.left_out.len() - MAX_NAMED));
             }
             let out = listed("and", out);
             if !model.protocol.has_ballots() {
@@ -301,8 +301,8 @@ impl About {
 
 /// Returns a parenthesis that says which process a ballot's proposer represents and why, or an empty string.
 #[cold]
-fn stands_in(slot: &BallotProposer) -> String {
-    match &slot.stands_for {
+fn stands_in(owner: &BallotProposer) -> String {
+    match &owner.stands_for {
         Some((who, StandIn::Votes)) => format!(" (a stand-in for {who}, which also votes)"),
         Some((who, StandIn::Again)) => format!(" ({who} again)"),
         None => String::new(),
@@ -319,10 +319,10 @@ impl AboutProposal {
 }
 
 #[cold]
-fn ballots(model: &Model, names: &ModelNames, slots: &[BallotProposer]) -> Vec<AboutBallot> {
+fn ballots(model: &Model, names: &ModelNames, owners: &[BallotProposer]) -> Vec<AboutBallot> {
     let all = (0..model.ballots).zip(&names.proposers);
     let ballots = all.map(|(ballot, proposer)| {
-        let slot = slots.get(ballot as usize);
+        let owner = owners.get(ballot as usize);
         let own = model.own_values.as_ref();
         // If any ballot may propose any value, there is no value to name.
         let own = own
@@ -331,8 +331,8 @@ fn ballots(model: &Model, names: &ModelNames, slots: &[BallotProposer]) -> Vec<A
         AboutBallot {
             ballot,
             proposer: proposer.to_string(),
-            stands_for: slot
-                .and_then(|slot| slot.stands_for.as_ref())
+            stands_for: owner
+                .and_then(|owner| owner.stands_for.as_ref())
                 .map(|(who, _)| who.to_string()),
             proposes: own.map(|value| names.values[value as usize].to_string()),
         }

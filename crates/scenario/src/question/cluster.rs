@@ -56,8 +56,8 @@ impl QuorumSets {
             let bits = |set: &ProcessSet| set.iter().fold(0, |all, id| all | 1 << id.0);
             Sets(sets.iter().map(bits).collect())
         };
-        let several = sizes.iter().any(Option::is_some) || !weights.is_empty();
-        if shape.is_some() && (several || phase1.is_some() || phase2.is_some()) {
+        let has_sizes_or_weights = sizes.iter().any(Option::is_some) || !weights.is_empty();
+        if shape.is_some() && (has_sizes_or_weights || phase1.is_some() || phase2.is_some()) {
             let why = "a shape defines both phases: omit phase1, phase2 and weight";
             return Err(wrong("quorums", why.into()));
         }

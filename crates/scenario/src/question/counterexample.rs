@@ -58,17 +58,17 @@ impl Posed {
 pub(super) fn annotate_path(
     scenario: &mut Scenario,
     reach: Option<&str>,
-    lack: &str,
+    stuck_with: &str,
     steps: usize,
 ) {
-    let there = reach.map_or_else(|| format!("the run is stuck with {lack}"), target::describe);
+    let destination = reach.map_or_else(|| format!("the run is stuck with {stuck_with}"), target::describe);
     scenario.id = format!("there-in-{steps}-steps");
     scenario.title = format!(
         "Shortest path to “{}”: {steps} steps",
         reach.unwrap_or("stuck")
     );
     scenario.summary = "No schedule gets there sooner. Each ballot has its own proposer.".into();
-    scenario.notes = evidence::notes_of_path(scenario, &there, steps);
+    scenario.notes = evidence::notes_of_path(scenario, &destination, steps);
     // With a broken rule, the run may violate an invariant before it reaches the state.
     if let Ok(cluster) = scenario.play(|_, _| ()) {
         let failed = cluster.invariants();
@@ -112,9 +112,9 @@ impl Scenario {
         model: &Model,
         trace: &[Action],
         invariant: Invariant,
-        names: &ModelNames,
+        mentions_it: &ModelNames,
     ) -> Result<Scenario, ReplayError> {
-        let mut scenario = counterexample(model, trace, invariant, names)?;
+        let mut scenario = counterexample(model, trace, invariant, mentions_it)?;
         self.place(&mut scenario);
         Ok(scenario)
     }
@@ -128,14 +128,14 @@ pub(super) fn drop_undelivered(scenario: &mut Scenario) {
     };
     for envelope in cluster.held() {
         let message = Selector::Nth(Nth::of(envelope));
-        let names = |command: &Command| match command {
+        let mentions_it = |command: &Command| match command {
             Command::Duplicate { message: named } => *named == message,
             Command::Release { message: named } => *named == Some(message),
             _ => false,
         };
         // If the script duplicates or releases a message with the same selector, dropping it could remove the copy that
         // the trace receives.
-        if !scenario.script.iter().any(|(_, command)| names(command)) {
+        if !scenario.script.iter().any(|(_, command)| mentions_it(command)) {
             let after = Millis(envelope.sent.0 + 1);
             scenario.script.push((after, Command::Drop { message }));
         }

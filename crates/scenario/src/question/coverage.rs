@@ -112,7 +112,7 @@ impl Coverage<'_> {
 
     /// Returns whether this is a protocol's main model, which supports the cluster's quorums and storage faults, and
     /// not an extension's.
-    fn is_general(&self) -> bool {
+    fn is_main_model(&self) -> bool {
         self.about.model.is_none() && !self.has_leases()
     }
 
@@ -240,7 +240,7 @@ impl Coverage<'_> {
         let members = quorums.acceptors();
         // An extension's model has only majority quorums.
         modeled_if(
-            self.is_general() || quorums == Quorums::majority(members.clone()),
+            self.is_main_model() || quorums == Quorums::majority(members.clone()),
             &|| match self.scenario.setup.uneven.is_none() {
                 true => format!(
                     "quorums of {} and {} among {}",
@@ -284,7 +284,7 @@ impl Coverage<'_> {
         if !spec.is_some_and(|spec| spec.roles.acceptor) || self.scenario.retires(process) {
             return Irrelevant;
         }
-        modeled_if(self.is_general(), &|| {
+        modeled_if(self.is_main_model(), &|| {
             format!("loss of {}'s disk", self.name(process))
         })
     }
@@ -384,7 +384,7 @@ impl About {
     #[cold]
     pub(super) fn account_for(&mut self, scenario: &Scenario, same_cluster: bool) {
         /// The most omissions to name. A script may have thousands of slow clocks.
-        const NAMED: usize = 4;
+        const MAX_NAMED: usize = 4;
         let coverage = Coverage {
             scenario,
             about: self,
@@ -393,7 +393,7 @@ impl About {
         let mut left_out = Vec::new();
         for treatment in coverage.treatments() {
             match treatment {
-                LeftOut(what) if left_out.len() < NAMED && !left_out.contains(&what) => {
+                LeftOut(what) if left_out.len() < MAX_NAMED && !left_out.contains(&what) => {
                     left_out.push(what)
                 }
                 LeftOut(_) | Modeled | Irrelevant => {}

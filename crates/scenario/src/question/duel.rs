@@ -17,7 +17,7 @@ use crate::simulation::{
 use super::counterexample::drop_undelivered;
 
 /// The number of times that the scenario repeats the cycle.
-const ROUNDS: usize = 4;
+const CYCLE_REPEATS: usize = 4;
 /// The delay of each message.
 const DELAY: Millis = Millis(50);
 /// The time of one step, which is enough for a request and its reply.
@@ -68,7 +68,7 @@ impl DuelReport {
             steps: lasso.map(|(stem, _)| stem.len()),
             cycle: lasso.map(|(_, cycle)| cycle.len()),
             seconds,
-            trace: steps.map(|step| says(*step)).collect(),
+            trace: steps.map(|step| describe_step(*step)).collect(),
         }
     }
 }
@@ -82,7 +82,7 @@ fn acceptor(place: usize) -> &'static str {
 }
 
 /// Describes a step as a sentence without its period.
-fn says(step: DuelStep) -> String {
+fn describe_step(step: DuelStep) -> String {
     let who = proposer(step.proposer());
     match step {
         DuelStep::Starts { .. } => format!("{who} starts a new highest ballot"),
@@ -104,7 +104,7 @@ pub fn play(found: &Duel, acceptors: u32) -> Option<(Scenario, Vec<(Millis, Mill
     let mut player = Player::new(acceptors as usize);
     stem.iter().for_each(|step| player.step(*step));
     let mut rounds = Vec::new();
-    for _ in 0..ROUNDS {
+    for _ in 0..CYCLE_REPEATS {
         let begin = player.now;
         cycle.iter().for_each(|step| player.step(*step));
         rounds.push((begin, player.now));

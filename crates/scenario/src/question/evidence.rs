@@ -93,11 +93,11 @@ pub(super) fn cause(scenario: &Scenario) -> String {
 }
 
 /// Returns the notes for a scenario that reaches a state in `steps` steps. `destination` describes that state.
-pub(super) fn notes_of_path(scenario: &Scenario, there: &str, steps: usize) -> Vec<Note> {
+pub(super) fn notes_of_path(scenario: &Scenario, destination: &str, steps: usize) -> Vec<Note> {
     let opening = Note {
         when: When::At(Millis(0)),
         title: "Where this leads".into(),
-        text: format!("After {steps} steps, {there}. No schedule gets there sooner."),
+        text: format!("After {steps} steps, {destination}. No schedule gets there sooner."),
         about: Vec::new(),
     };
     let step_notes = steps::steps(scenario, steps).into_iter().map(|step| Note {

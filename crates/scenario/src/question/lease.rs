@@ -97,7 +97,7 @@ impl PosedLease {
 }
 
 /// The most acceptors of a scenario that the model uses. With six it has 4.8 million states.
-const SCENARIO_ACCEPTORS: usize = 5;
+const MAX_SCENARIO_ACCEPTORS: usize = 5;
 
 /// Returns the number of acceptors, with their names if there is a scenario.
 fn acceptors(query: &Query, scenario: Option<&Scenario>) -> (u32, ModelNames) {
@@ -106,7 +106,7 @@ fn acceptors(query: &Query, scenario: Option<&Scenario>) -> (u32, ModelNames) {
         return (query.acceptors.unwrap_or(3), names);
     };
     names.acceptors = scenario.names(|roles| roles.acceptor);
-    names.acceptors.truncate(SCENARIO_ACCEPTORS);
+    names.acceptors.truncate(MAX_SCENARIO_ACCEPTORS);
     (names.acceptors.len() as u32, names)
 }
 

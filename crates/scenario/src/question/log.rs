@@ -67,9 +67,9 @@ impl LogQuestion {
         let (model, names) = self.build_model(scenario)?;
         let mut about = About::of_log(self, scenario, &model, &names);
         if let Some(scenario) = scenario {
-            let own = scenario.quorum_model(model.commands, model.ballots);
-            let same_cluster = (own.phase1, own.phase2) == (model.phase1, model.phase2)
-                && (&own.promise_sets, &own.vote_sets) == (&model.promise_sets, &model.vote_sets)
+            let of_scenario = scenario.quorum_model(model.commands, model.ballots);
+            let same_cluster = (of_scenario.phase1, of_scenario.phase2) == (model.phase1, model.phase2)
+                && (&of_scenario.promise_sets, &of_scenario.vote_sets) == (&model.promise_sets, &model.vote_sets)
                 && model.forgets.is_none();
             about.account_for(scenario, same_cluster);
         }
@@ -111,22 +111,22 @@ impl LogQuestion {
         }
         let reach = self.reach.as_deref();
         // If the target names a slot beyond the default of 2, enlarge the model to include it.
-        let named = reach
+        let mentioned = reach
             .and_then(target::highest_slot)
             .filter(|slot| (3..=LOG_LIMIT).contains(slot));
-        model.slots = self.slots.or(named).unwrap_or(model.slots);
+        model.slots = self.slots.or(mentioned).unwrap_or(model.slots);
         model.ballots = target::ballots(self.ballots, reach, LOG_LIMIT).unwrap_or(model.ballots);
         model.style = self.style;
         let sizes = [self.phase1, self.phase2];
         // The quorum options work on a single-decree model, so apply them to the model of one slot and copy them back.
         let mut one_slot = model.one_slot();
         self.quorums.set_sizes(sizes, &mut one_slot);
-        take_quorums(&mut model, &one_slot);
+        copy_quorums(&mut model, &one_slot);
         // Validate the sizes before generating that many names.
         model.validate()?;
         fill(&mut names, &model);
         self.quorums.set_sets(sizes, &mut one_slot, &names)?;
-        take_quorums(&mut model, &one_slot);
+        copy_quorums(&mut model, &one_slot);
         let asked = reach.map(|_| Property::Reach).or(self.property);
         model.property = asked.unwrap_or_else(|| default_property(scenario, &model));
         // The default is three commands if the order of commands is checked (two from one client and one from another),
@@ -179,12 +179,12 @@ impl Scenario {
                 .chain(faults),
         );
         let needs = mutations.iter().filter_map(Mutation::breaks);
-        let ballots = needs.fold(2, |most, (_, ballots, _)| most.max(ballots));
+        let ballots = needs.fold(2, |highest, (_, ballots, _)| highest.max(ballots));
         let mut model = LogModel {
             mutations,
             ..LogModel::new(acceptors, 2, 2, ballots)
         };
-        take_quorums(&mut model, &one_slot);
+        copy_quorums(&mut model, &one_slot);
         let names = ModelNames {
             acceptors: self.names(|roles| roles.acceptor),
             ..ModelNames::default()
@@ -218,7 +218,7 @@ pub(super) fn fill(names: &mut ModelNames, model: &LogModel) {
     ));
 }
 
-fn take_quorums(model: &mut LogModel, from: &Model) {
+fn copy_quorums(model: &mut LogModel, from: &Model) {
     (model.phase1, model.phase2) = (from.phase1, from.phase2);
     model.promise_sets = from.promise_sets.clone();
     model.vote_sets = from.vote_sets.clone();

@@ -51,7 +51,7 @@ impl PosedLog {
         }
         let prefers_keys = violated == Some(Invariant::Agreement);
         let mut failure = None;
-        for (key_per_slot, pads) in [
+        for (key_per_slot, fills_skipped_slots) in [
             (prefers_keys, false),
             (!prefers_keys, false),
             (prefers_keys, true),
@@ -64,7 +64,7 @@ impl PosedLog {
             for trace in &traces {
                 let player = Player {
                     key_per_slot,
-                    pads,
+                    fills_skipped_slots,
                     ..Player::new(self, trace)
                 };
                 match player.play_all(violated) {
@@ -113,7 +113,7 @@ impl PosedLog {
 
 /// Replaces each no-op in a trace with a command that is not otherwise used in its slot, if there is one.
 fn without_noops(trace: &[LogAction], commands: u32) -> Vec<LogAction> {
-    let about = |action: &LogAction| match *action {
+    let slot_and_command = |action: &LogAction| match *action {
         LogAction::Phase2a { slot, command, .. } | LogAction::Phase2b { slot, command, .. } => {
             Some((slot, command))
         }
@@ -121,10 +121,10 @@ fn without_noops(trace: &[LogAction], commands: u32) -> Vec<LogAction> {
     };
     let mut steps = trace.to_vec();
     for step in &mut steps {
-        let Some((of, None)) = about(step) else {
+        let Some((noop_slot, None)) = slot_and_command(step) else {
             continue;
         };
-        let is_free = |free: &u32| !trace.iter().any(|it| about(it) == Some((of, Some(*free))));
+        let is_free = |free: &u32| !trace.iter().any(|it| slot_and_command(it) == Some((noop_slot, Some(*free))));
         let free = (0..commands).find(is_free);
         if let LogAction::Phase2a { command, .. } | LogAction::Phase2b { command, .. } = step {
             *command = free;
@@ -191,7 +191,7 @@ struct Player<'a> {
     /// while the model may use the same command in several slots.
     key_per_slot: bool,
     /// Whether a leader gets filler commands for the slots that the trace skips.
-    pads: bool,
+    fills_skipped_slots: bool,
 }
 
 impl<'a> Player<'a> {
@@ -205,7 +205,7 @@ impl<'a> Player<'a> {
             script: Vec::new(),
             now: Millis(0),
             key_per_slot: false,
-            pads: false,
+            fills_skipped_slots: false,
         }
     }
 
@@ -319,7 +319,7 @@ impl<'a> Player<'a> {
         }
         let mut next = 0;
         for (slot, command) in wanted {
-            for skipped in (next..slot).filter(|_| self.pads).collect::<Vec<_>>() {
+            for skipped in (next..slot).filter(|_| self.fills_skipped_slots).collect::<Vec<_>>() {
                 let value = format!("get {}", KEYS[skipped as usize]).into();
                 self.command(Command::Propose {
                     process: leader(ballot),

@@ -69,7 +69,7 @@ impl PosedModel for PosedLog {
             format!(
                 "the simulator cannot follow step {}, “{}”, because its leaders have less freedom than the model's",
                 why.step,
-                says(&self.names, &why.action)
+                describe_action(&self.names, &why.action)
             )
         }))
     }
@@ -195,7 +195,7 @@ fn meaning(property: Property) -> String {
 /// Suggests how to make an incomplete check finish, the most helpful advice first.
 fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
     let mut advice = Vec::new();
-    let most = LogModel {
+    let strongest = LogModel {
         symmetry: Symmetry {
             acceptors: true,
             values: true,
@@ -203,10 +203,10 @@ fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
         ..model.clone()
     }
     .sound_symmetry();
-    if most != model.sound_symmetry() {
+    if strongest != model.sound_symmetry() {
         advice.push(format!(
             "symmetry {} merges states that differ only in names",
-            most.name()
+            strongest.name()
         ));
     }
     let bounds = [("ballots", model.ballots), ("slots", model.slots)];
@@ -223,8 +223,8 @@ fn advice(model: &LogModel, stop: Stop) -> Vec<String> {
 
 /// Converts an action of the model to a step of the report.
 fn step(names: &ModelNames, action: &LogAction) -> Step {
-    let says = says(names, action);
-    let of = |action, acceptor, replica, ballot, slot, value| Step {
+    let says = describe_action(names, action);
+    let new_step = |action, acceptor, replica, ballot, slot, value| Step {
         action,
         acceptor,
         replica,
@@ -234,15 +234,15 @@ fn step(names: &ModelNames, action: &LogAction) -> Step {
         says,
     };
     match *action {
-        LogAction::Phase1a { ballot } => of("Phase1a", None, None, Some(ballot), None, None),
+        LogAction::Phase1a { ballot } => new_step("Phase1a", None, None, Some(ballot), None, None),
         LogAction::Phase1b { acceptor, ballot } => {
-            of("Phase1b", Some(acceptor), None, Some(ballot), None, None)
+            new_step("Phase1b", Some(acceptor), None, Some(ballot), None, None)
         }
         LogAction::Phase2a {
             ballot,
             slot,
             command,
-        } => of("Phase2a", None, None, Some(ballot), Some(slot), command),
+        } => new_step("Phase2a", None, None, Some(ballot), Some(slot), command),
         LogAction::Phase2b {
             acceptor,
             ballot,
@@ -250,18 +250,18 @@ fn step(names: &ModelNames, action: &LogAction) -> Step {
             command,
         } => {
             let (ballot, slot) = (Some(ballot), Some(slot));
-            of("Phase2b", Some(acceptor), None, ballot, slot, command)
+            new_step("Phase2b", Some(acceptor), None, ballot, slot, command)
         }
         LogAction::Execute {
             replica,
             slot,
             command,
-        } => of("Execute", None, Some(replica), None, Some(slot), command),
+        } => new_step("Execute", None, Some(replica), None, Some(slot), command),
         LogAction::Answer {
             ballot,
             slot,
             command,
-        } => of(
+        } => new_step(
             "Answer",
             None,
             None,
@@ -269,13 +269,13 @@ fn step(names: &ModelNames, action: &LogAction) -> Step {
             Some(slot),
             Some(command),
         ),
-        LogAction::Read { ballot } => of("LeaseRead", None, None, Some(ballot), None, None),
-        LogAction::Forget { acceptor, .. } => of("Forget", Some(acceptor), None, None, None, None),
+        LogAction::Read { ballot } => new_step("LeaseRead", None, None, Some(ballot), None, None),
+        LogAction::Forget { acceptor, .. } => new_step("Forget", Some(acceptor), None, None, None, None),
     }
 }
 
 /// Describes an action as a sentence without its period.
-fn says(names: &ModelNames, action: &LogAction) -> String {
+fn describe_action(names: &ModelNames, action: &LogAction) -> String {
     let what = |command: Option<u32>| match command {
         Some(command) => format!("“{}”", names.values[command as usize]),
         None => String::from("a no-op"),

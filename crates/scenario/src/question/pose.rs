@@ -36,11 +36,11 @@ impl Question {
         let (model, names, proposals) = self.build_model(scenario)?;
         let mut about = About::of(self, scenario, &model, &names, &proposals);
         if let Some(scenario) = scenario {
-            let (own, _) = scenario.model_of(&proposals);
-            let same_cluster = (own.phase1, own.phase2) == (model.phase1, model.phase2)
-                && own.promise_sets == model.promise_sets
-                && own.vote_sets == model.vote_sets
-                && own.mutations == model.mutations
+            let (of_scenario, _) = scenario.model_of(&proposals);
+            let same_cluster = (of_scenario.phase1, of_scenario.phase2) == (model.phase1, model.phase2)
+                && of_scenario.promise_sets == model.promise_sets
+                && of_scenario.vote_sets == model.vote_sets
+                && of_scenario.mutations == model.mutations
                 && model.forgets.is_none();
             about.account_for(scenario, same_cluster);
         }
@@ -221,8 +221,8 @@ impl Scenario {
     fn model_of(&self, proposals: &Proposals) -> (Model, ModelNames) {
         let ballots = proposals.count;
         let (mut values, own_values) = proposals.values();
-        let slots = proposals.ballots.iter();
-        let mut proposers: Vec<Arc<str>> = slots.map(|slot| slot.name.clone()).collect();
+        let owners = proposals.ballots.iter();
+        let mut proposers: Vec<Arc<str>> = owners.map(|owner| owner.name.clone()).collect();
         if own_values.is_empty() {
             // The scenario has no proposer, so let every ballot propose either value.
             values = vec!["Hello".into(), "World".into()];

@@ -105,20 +105,20 @@ impl Proposals {
             let other = all.remove(other);
             all.insert(1, other);
         }
-        let most = most_ballots(scenario.names(|roles| roles.acceptor).len());
+        let limit = most_ballots(scenario.names(|roles| roles.acceptor).len());
         // It takes at least two ballots for one to contradict another.
-        let usual = (all.len() as u32).clamp(2, most);
+        let usual = (all.len() as u32).clamp(2, limit);
         let count = ballots.unwrap_or(usual);
         // A higher count is rejected later, when the model is validated.
         let named = count.min(BALLOT_LIMIT) as usize;
         let mut names = Names::of(scenario, &added);
         // If there are more ballots than proposals, the same proposers retry, as they would in a run.
-        let slots = all.iter().cycle().take(named);
-        let slots = slots
-            .map(|proposal| names.slot(scenario, proposal))
+        let owners = all.iter().cycle().take(named);
+        let owners = owners
+            .map(|proposal| names.next_proposer(scenario, proposal))
             .collect();
         Self {
-            ballots: slots,
+            ballots: owners,
             count,
             left_out: all.get(named..).unwrap_or_default().to_vec(),
             all: all.len(),
@@ -129,10 +129,10 @@ impl Proposals {
     /// Returns the distinct values in order of first use, and the index of each ballot's value among them.
     pub(super) fn values(&self) -> (Vec<Arc<str>>, Vec<u32>) {
         let mut values: Vec<Arc<str>> = Vec::new();
-        let of_ballots = self.ballots.iter().map(|slot| {
-            let known = values.iter().position(|value| *value == slot.value);
+        let of_ballots = self.ballots.iter().map(|owner| {
+            let known = values.iter().position(|value| *value == owner.value);
             known.unwrap_or_else(|| {
-                values.push(slot.value.clone());
+                values.push(owner.value.clone());
                 values.len() - 1
             }) as u32
         });
@@ -171,7 +171,7 @@ fn idle(scenario: &Scenario, proposals: &[Proposal]) -> impl Iterator<Item = Pro
 /// Returns the proposals to add so that there are `wanted` distinct values. Idle proposers make them first, then
 /// invented ones.
 fn missing(scenario: &Scenario, proposals: &[Proposal], wanted: u32) -> Vec<Proposal> {
-    let nobody_can = !scenario
+    let has_no_proposer = !scenario
         .setup
         .processes
         .iter()
@@ -186,15 +186,15 @@ fn missing(scenario: &Scenario, proposals: &[Proposal], wanted: u32) -> Vec<Prop
     let mut idle = idle(scenario, proposals);
     let mut added = Vec::new();
     // If the scenario has no proposer, add nothing: every ballot may then propose any value.
-    while values.len() < wanted as usize && !nobody_can {
+    while values.len() < wanted as usize && !has_no_proposer {
         let process = idle.next();
         let proposer = match process {
             Some(id) => scenario.setup.spec(id).name.clone(),
             None => invented(&mut taken),
         };
         // Take the first default value that is not proposed yet.
-        let words = ["Hello", "World", "something else"].map(Arc::<str>::from);
-        let value = first_free(words, |word| values.contains(word));
+        let defaults = ["Hello", "World", "something else"].map(Arc::<str>::from);
+        let value = first_free(defaults, |word| values.contains(word));
         values.push(value.clone());
         added.push(Proposal {
             process,
@@ -232,7 +232,7 @@ impl Names {
 
     /// Names the proposer of the next ballot. A process keeps its own name for its first ballot, unless it is also an
     /// acceptor.
-    fn slot(&mut self, scenario: &Scenario, proposal: &Proposal) -> BallotProposer {
+    fn next_proposer(&mut self, scenario: &Scenario, proposal: &Proposal) -> BallotProposer {
         let votes = |id| scenario.setup.spec(id).roles.acceptor;
         let stands_in = match proposal.process {
             Some(id) if votes(id) => Some(StandIn::Votes),

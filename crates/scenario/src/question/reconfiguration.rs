@@ -21,7 +21,7 @@ use super::reconfiguration_replay;
 use super::report::{PosedModel, Step, raise_limit_advice};
 
 /// The most characters in an acceptor's name.
-const NAME_LENGTH: usize = 24;
+const MAX_NAME_LENGTH: usize = 24;
 
 /// The reconfiguration model that answers a query.
 pub(super) struct PosedReconfiguration {
@@ -39,10 +39,10 @@ fn configuration(
     let mut set = 0;
     for name in members {
         let is_allowed = |letter: char| letter.is_alphanumeric() || "-_.".contains(letter);
-        if !(1..=NAME_LENGTH).contains(&name.chars().count()) || !name.chars().all(is_allowed) {
+        if !(1..=MAX_NAME_LENGTH).contains(&name.chars().count()) || !name.chars().all(is_allowed) {
             let why = format!(
-                "{:?} is not a name: use 1 to {NAME_LENGTH} letters, digits, hyphens, underscores or dots",
-                shorten_name(name, NAME_LENGTH)
+                "{:?} is not a name: use 1 to {MAX_NAME_LENGTH} letters, digits, hyphens, underscores or dots",
+                shorten_name(name, MAX_NAME_LENGTH)
             );
             return Err(option_error(field, why));
         }
@@ -68,7 +68,7 @@ fn configuration(
 }
 
 /// The most acceptors of a scenario that the model uses by default. From A, B, C to B, C, D it has 21.6 million states.
-const SCENARIO_ACCEPTORS: u16 = 3;
+const MAX_SCENARIO_ACCEPTORS: u16 = 3;
 
 /// Returns the configurations before and after a scenario's first change as bit sets, if they are small enough.
 fn first_change(scenario: &Scenario, names: &mut ModelNames) -> Option<(u32, u32)> {
@@ -78,7 +78,7 @@ fn first_change(scenario: &Scenario, names: &mut ModelNames) -> Option<(u32, u32
     })?;
     let old = scenario.setup.quorums().ok()?.acceptors().clone();
     let all: crate::base::ProcessSet = old.iter().chain(change.add.iter().copied()).collect();
-    if all.len() > SCENARIO_ACCEPTORS {
+    if all.len() > MAX_SCENARIO_ACCEPTORS {
         return None;
     }
     names.acceptors = all
@@ -104,10 +104,10 @@ fn configurations(
     scenario: Option<&Scenario>,
     names: &mut ModelNames,
 ) -> Result<(u32, u32), ModelError> {
-    let own = scenario
+    let of_scenario = scenario
         .filter(|_| query.old.is_none() && query.new.is_none())
         .and_then(|scenario| first_change(scenario, names));
-    if let Some(both) = own {
+    if let Some(both) = of_scenario {
         return Ok(both);
     }
     let acceptors = &mut names.acceptors;

@@ -101,7 +101,7 @@ struct Player<'a> {
     /// The model's ballots that exist in the cluster, in ascending order. Usually those are the ballots that the trace
     /// uses.
     ballots: Vec<u32>,
-    slots: Vec<ProposerSlot>,
+    owners: Vec<BallotOwner>,
     planned_accepts: Vec<PlannedAccept>,
     /// The value for a proposer whose value the trace leaves open. It differs from the value of the trace's last
     /// `Accept`, so that the two can conflict.
@@ -110,7 +110,7 @@ struct Player<'a> {
 
 /// The process that plays a ballot's proposer.
 #[derive(Clone, Copy)]
-struct ProposerSlot {
+struct BallotOwner {
     ballot: u32,
     /// The proposer's value, if several proposers share the ballot.
     value: Option<u32>,
@@ -132,13 +132,13 @@ impl<'a> Player<'a> {
         // The cluster orders ballots by their proposers' ids, so the proposers must be created in ballot order.
         ballots.sort_by_cached_key(|ballot| u64::from(*ballot));
         ballots.dedup();
-        let (setup, slots) = setup(model, trace, names, &ballots, invariant);
+        let (setup, owners) = setup(model, trace, names, &ballots, invariant);
         let cluster = Cluster::new(&setup).expect("names differ and sizes are the model's");
         let last = trace.last();
-        let zero = matches!(last, Some(Action::Phase2a { value: 0, .. }));
+        let ends_with_value_0 = matches!(last, Some(Action::Phase2a { value: 0, .. }));
         Self {
             planned_accepts: planned_accepts(model, trace),
-            default_value: u32::from(zero && model.values > 1),
+            default_value: u32::from(ends_with_value_0 && model.values > 1),
             model,
             names,
             setup,
@@ -146,7 +146,7 @@ impl<'a> Player<'a> {
             script: Vec::new(),
             now: Millis(0),
             ballots,
-            slots,
+            owners,
         }
     }
 
@@ -180,7 +180,7 @@ impl<'a> Player<'a> {
                 Some(())
             }
             Action::Phase1b { acceptor, ballot } => {
-                let (from, to) = (self.slot(ballot, None)?, self.acceptor(acceptor));
+                let (from, to) = (self.proposer_of(ballot, None)?, self.acceptor(acceptor));
                 let number = self.number(ballot)?;
                 self.receive(again, |envelope| {
                     (envelope.from, envelope.to) == (from, to)
@@ -194,7 +194,7 @@ impl<'a> Player<'a> {
                 ballot,
                 value,
             } => {
-                let (from, to) = (self.slot(ballot, Some(value))?, self.acceptor(acceptor));
+                let (from, to) = (self.proposer_of(ballot, Some(value))?, self.acceptor(acceptor));
                 let (number, sent) = (self.number(ballot)?, self.value(Value(value))?);
                 self.receive(again, |envelope| {
                     (envelope.from, envelope.to) == (from, to)
@@ -204,7 +204,7 @@ impl<'a> Player<'a> {
                 })
             }
             Action::Suggest { proposal, value } => {
-                let process = self.slot(proposal, None)?;
+                let process = self.proposer_of(proposal, None)?;
                 let value = self.names.values[value as usize].clone();
                 self.command(0, Command::Propose { process, value });
                 Some(())
@@ -212,7 +212,7 @@ impl<'a> Player<'a> {
             Action::Vote {
                 acceptor, proposal, ..
             } => {
-                let (from, to) = (self.slot(proposal, None)?, self.acceptor(acceptor));
+                let (from, to) = (self.proposer_of(proposal, None)?, self.acceptor(acceptor));
                 self.receive(again, |envelope| {
                     (envelope.from, envelope.to) == (from, to)
                         && envelope.message.kind() == Kind::Suggest
@@ -249,8 +249,8 @@ impl<'a> Player<'a> {
 
     /// Makes every proposer of the ballot send its `Prepare`.
     fn prepare(&mut self, ballot: u32) {
-        let slots = self.slots.iter().filter(|slot| slot.ballot == ballot);
-        for ProposerSlot { value, process, .. } in slots.copied().collect::<Vec<_>>() {
+        let owners = self.owners.iter().filter(|owner| owner.ballot == ballot);
+        for BallotOwner { value, process, .. } in owners.copied().collect::<Vec<_>>() {
             let planned = self
                 .planned_accepts
                 .iter()
@@ -263,7 +263,7 @@ impl<'a> Player<'a> {
                 .unwrap_or(self.default_value);
             let value = self.names.values[wanted as usize].clone();
             self.command(0, Command::Propose { process, value });
-            if self.shares() {
+            if self.shares_ballots() {
                 // Shared ballots differ only in their round, so time out once per lower ballot.
                 let earlier = self.ballots.iter().filter(|&&other| other < ballot).count();
                 for _ in 0..earlier {
@@ -275,7 +275,7 @@ impl<'a> Player<'a> {
 
     /// Delivers the promises that make the proposer send this `Accept`.
     fn propose(&mut self, ballot: u32, value: u32) -> Option<()> {
-        let to = self.slot(ballot, Some(value))?;
+        let to = self.proposer_of(ballot, Some(value))?;
         let mut planned_accepts = self.planned_accepts.iter();
         let place = planned_accepts
             .position(|planned| (planned.ballot, planned.sent) == (ballot, value))?;
@@ -285,7 +285,7 @@ impl<'a> Player<'a> {
         let later = self.planned_accepts[place + 1..].iter();
         let later: Vec<SentPromise> = later.flat_map(|its| its.promises.clone()).collect();
         // With shared ballots, each value has its own proposer, so none has to forget.
-        let forgets = self.model.mutations.has(Mutation::ForgetfulProposer) && !self.shares();
+        let forgets = self.model.mutations.has(Mutation::ForgetfulProposer) && !self.shares_ballots();
         if forgets
             && self.planned_accepts[..place]
                 .iter()
@@ -342,7 +342,7 @@ impl<'a> Player<'a> {
         self.cluster.run_until(self.now, &mut Vec::new());
     }
 
-    fn shares(&self) -> bool {
+    fn shares_ballots(&self) -> bool {
         self.model.mutations.has(Mutation::SharedBallots)
     }
 
@@ -354,26 +354,26 @@ impl<'a> Player<'a> {
     }
 
     /// Returns the process that sends a ballot's messages. `value` selects among proposers that share the ballot.
-    fn slot(&self, ballot: u32, value: Option<u32>) -> Option<ProcessId> {
-        let mut slots = self.slots.iter();
-        let slot = slots.find(|slot| {
-            slot.ballot == ballot
-                && (value.is_none() || slot.value.is_none() || slot.value == value)
+    fn proposer_of(&self, ballot: u32, value: Option<u32>) -> Option<ProcessId> {
+        let mut owners = self.owners.iter();
+        let owner = owners.find(|owner| {
+            owner.ballot == ballot
+                && (value.is_none() || owner.value.is_none() || owner.value == value)
         });
-        slot.map(|slot| slot.process)
+        owner.map(|owner| owner.process)
     }
 
     /// Converts a ballot of the model to the cluster's ballot.
     fn number(&self, ballot: u32) -> Option<Ballot> {
         let place = self.ballots.iter().position(|&used| used == ballot)?;
-        Some(match self.shares() || self.model.has_one_proposer() {
+        Some(match self.shares_ballots() || self.model.has_one_proposer() {
             true => Ballot {
                 round: Round(place as u32 + 1),
                 proposer: ProcessId(0),
             },
             false => Ballot {
                 round: Round(1),
-                proposer: self.slot(ballot, None)?,
+                proposer: self.proposer_of(ballot, None)?,
             },
         })
     }
@@ -414,9 +414,9 @@ fn proposers(
     trace: &[Action],
     names: &ModelNames,
     ballots: &[u32],
-) -> (Vec<ProcessSpec>, Vec<ProposerSlot>) {
+) -> (Vec<ProcessSpec>, Vec<BallotOwner>) {
     let mut processes = Vec::new();
-    let mut slots = Vec::new();
+    let mut owners = Vec::new();
     for &ballot in ballots {
         let sent = trace.iter().filter_map(|action| match *action {
             Action::Phase2a { ballot: of, value } if of == ballot => Some(value),
@@ -429,7 +429,7 @@ fn proposers(
         }
         for value in values {
             if model.has_one_proposer() && !processes.is_empty() {
-                slots.push(ProposerSlot {
+                owners.push(BallotOwner {
                     ballot,
                     value,
                     process: ProcessId(0),
@@ -446,14 +446,14 @@ fn proposers(
             };
             let roles = Roles::PROPOSER;
             processes.push(ProcessSpec { name, roles });
-            slots.push(ProposerSlot {
+            owners.push(BallotOwner {
                 ballot,
                 value,
                 process,
             });
         }
     }
-    (processes, slots)
+    (processes, owners)
 }
 
 /// Builds the cluster's setup. Proposers come first, in ballot order, then acceptors and learners.
@@ -463,8 +463,8 @@ fn setup(
     names: &ModelNames,
     ballots: &[u32],
     invariant: Invariant,
-) -> (Setup, Vec<ProposerSlot>) {
-    let (mut processes, slots) = proposers(model, trace, names, ballots);
+) -> (Setup, Vec<BallotOwner>) {
+    let (mut processes, owners) = proposers(model, trace, names, ballots);
     // The id of the first acceptor.
     let first = processes.len() as u16;
     let acceptors = names.acceptors.iter().map(|name| (name, Roles::ACCEPTOR));
@@ -507,7 +507,7 @@ fn setup(
         prepare_to: PrepareTo::All,
         ..Setup::default()
     };
-    (setup, slots)
+    (setup, owners)
 }
 
 /// Converts bit sets of acceptor numbers to sets of process ids, given the id of the first acceptor.

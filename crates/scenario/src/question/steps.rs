@@ -111,12 +111,12 @@ fn step(
         with_references(scenario, &names.fact(&event.fact)) + "."
     };
     // Take the same step with all rules intact. Any difference is due to a broken rule.
-    let mut others = Vec::new();
-    correct.step(&mut others);
+    let mut correct_events = Vec::new();
+    correct.step(&mut correct_events);
     let both = events
         .iter()
         .filter(is_step)
-        .zip(others.iter().filter(is_step));
+        .zip(correct_events.iter().filter(is_step));
     let differ = both
         .into_iter()
         .find(|(done, expected)| done.fact != expected.fact);
@@ -168,7 +168,7 @@ mod tests {
         model.property = Property::One(Invariant::Agreement);
         let outcome = check(&model, Limits::default()).unwrap();
         let Verdict::Violated { invariant, trace } = outcome.verdict else {
-            panic!("{} does no harm", mutation.name());
+            panic!("{} causes no violation", mutation.name());
         };
         let names = ModelNames::usual(&model);
         let scenario = counterexample(&model, &trace, invariant, &names).unwrap();

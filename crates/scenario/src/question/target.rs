@@ -45,9 +45,9 @@ fn event(name: &str, model: &Model) -> Option<Wanted> {
 }
 
 /// Returns the requested number of ballots, or else the number that the `reach` option needs if that is more than 2.
-pub(super) fn ballots(asked: Option<u32>, reach: Option<&str>, most: u32) -> Option<u32> {
+pub(super) fn ballots(asked: Option<u32>, reach: Option<&str>, limit: u32) -> Option<u32> {
     // A ballot out of range is reported when its term is parsed.
-    asked.or_else(|| highest_ballot(reach?).filter(|named| (3..=most).contains(named)))
+    asked.or_else(|| highest_ballot(reach?).filter(|named| (3..=limit).contains(named)))
 }
 
 /// Splits a term like `A[2]=1:x` into its slot and the rest, `A=1:x`.
@@ -110,10 +110,10 @@ pub(super) fn state_of_log(
     for (slot, terms) in (0..).zip(terms).filter(|(_, terms)| !terms.is_empty()) {
         wanted.push((slot, state(&terms.join(", "), model, names, true)?));
     }
-    let is_alone = |(_, one): &(u32, Wanted)| {
+    let must_stand_alone = |(_, one): &(u32, Wanted)| {
         matches!(one, Wanted::Rest(_)) || *one == Wanted::State(vec![Term::GaveWay])
     };
-    match wanted.len() > 1 && wanted.iter().any(is_alone) {
+    match wanted.len() > 1 && wanted.iter().any(must_stand_alone) {
         true => Err(reach_error(
             "stuck and gives-way cannot be combined with other terms".into(),
         )),

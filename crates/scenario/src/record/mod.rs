@@ -135,7 +135,7 @@ impl Record {
                 ..
             } => {
                 self.slot = *slot;
-                self.about(shapes, *vote);
+                self.set_vote(shapes, *vote);
                 self.by = Some(shapes.list(voted_by));
             }
             Fact::TimedOut {
@@ -160,7 +160,7 @@ impl Record {
                 process, ballot, ..
             } => {
                 self.process = Some(shapes.name(*process));
-                self.in_ballot(shapes, *ballot);
+                self.set_ballot(shapes, *ballot);
             }
             Fact::Joined { process } => self.process = Some(shapes.name(*process)),
             Fact::Reconfigured { from, members } => {
@@ -220,12 +220,12 @@ impl Record {
         }
     }
 
-    fn about(&mut self, shapes: &Shapes, vote: Vote) {
-        self.in_ballot(shapes, vote.ballot);
+    fn set_vote(&mut self, shapes: &Shapes, vote: Vote) {
+        self.set_ballot(shapes, vote.ballot);
         self.value = Some(shapes.value(vote.value));
     }
 
-    fn in_ballot(&mut self, shapes: &Shapes, ballot: Ballot) {
+    fn set_ballot(&mut self, shapes: &Shapes, ballot: Ballot) {
         self.ballot = Some(shapes.ballot(ballot));
     }
 }

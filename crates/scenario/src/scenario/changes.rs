@@ -76,7 +76,7 @@ impl Scenario {
     /// Like [`Scenario::settle`], but only for the late processes for which `is_selected` is true.
     fn settle_matching(
         &mut self,
-        meant: &dyn Fn(&Self, ProcessId) -> bool,
+        is_selected: &dyn Fn(&Self, ProcessId) -> bool,
         joined: &dyn Fn(&str) -> bool,
     ) {
         // Iterate backward, so that a removal does not change the ids that are still to be visited.
@@ -84,7 +84,7 @@ impl Scenario {
             let process = ProcessId(id);
             let adds = |command: &Command| matches!(command, Command::Reconfigure { change, .. } if change.add.contains(&process));
             if !self.setup.late.contains(process)
-                || !meant(self, process)
+                || !is_selected(self, process)
                 || self.commands().any(|(_, command)| adds(command))
             {
                 continue;
@@ -126,11 +126,11 @@ impl Scenario {
     /// commands are renumbered to match.
     pub fn keep_entries(&mut self, stays: &mut dyn FnMut(usize, &mut Command) -> bool) {
         let mut numbers = Vec::new();
-        let mut left = 0;
+        let mut kept_count = 0;
         for (index, (_, command)) in self.script.iter_mut().enumerate() {
             let stays = stays(index, command);
-            numbers.push(stays.then_some(left));
-            left += u32::from(stays);
+            numbers.push(stays.then_some(kept_count));
+            kept_count += u32::from(stays);
         }
         self.renumber(&|entry| numbers.get(entry as usize).copied().flatten());
         let mut index = 0;
@@ -292,7 +292,7 @@ mod tests {
     }
 
     /// Returns the scenario `hello` with a late proposer and a late learner. The script makes only the proposer join.
-    fn later() -> (Scenario, ProcessId, ProcessId) {
+    fn with_late_processes() -> (Scenario, ProcessId, ProcessId) {
         let mut hello = built_in("hello").unwrap();
         let middle = Place { x: 500.0, y: 300.0 };
         let (late, stranger) = (
@@ -306,7 +306,7 @@ mod tests {
 
     #[test]
     fn settling_keeps_only_the_late_processes_that_joined() {
-        let (hello, late, _) = later();
+        let (hello, late, _) = with_late_processes();
         let settled = |joined: &[&str]| {
             let mut hello = hello.clone();
             hello.settle(&|name| joined.contains(&name));
@@ -332,7 +332,7 @@ mod tests {
 
     #[test]
     fn late_processes_are_renumbered_and_acceptors_are_never_late() {
-        let (mut hello, late, stranger) = later();
+        let (mut hello, late, stranger) = with_late_processes();
         hello.remove(ProcessId(0));
         let moved = [late, stranger].map(|id| ProcessId(id.0 - 1));
         assert!(hello.setup.late.iter().eq(moved));
@@ -343,7 +343,7 @@ mod tests {
 
     #[test]
     fn cancel_commands_are_renumbered_with_their_entries() {
-        let (mut hello, late, _) = later();
+        let (mut hello, late, _) = with_late_processes();
         let cancel = |entry| Command::Cancel { entry: Some(entry) };
         let asked = [0, 1].map(|entry| Asked {
             at: Millis(1),

@@ -267,26 +267,26 @@ mod tests {
 
     #[test]
     fn expect_violation_is_checked() {
-        let well = ended("hello", |_| {});
-        let ill = ended("own-value-always", |_| {});
+        let correct = ended("hello", |_| {});
+        let broken = ended("own-value-always", |_| {});
         let failed = |cluster, expected| missed(cluster, |expect| expect.violation = expected);
-        assert_eq!(failed(&well, Expected::Anything), [""; 0]);
-        assert_eq!(failed(&well, Expected::Nothing), [""; 0]);
-        assert_eq!(failed(&ill, Expected::Just(Invariant::Agreement)), [""; 0]);
+        assert_eq!(failed(&correct, Expected::Anything), [""; 0]);
+        assert_eq!(failed(&correct, Expected::Nothing), [""; 0]);
+        assert_eq!(failed(&broken, Expected::Just(Invariant::Agreement)), [""; 0]);
         assert_eq!(
-            failed(&well, Expected::Just(Invariant::Agreement)),
+            failed(&correct, Expected::Just(Invariant::Agreement)),
             ["expect.violation is agreement, but no invariant failed"]
         );
         assert_eq!(
-            failed(&ill, Expected::Just(Invariant::Validity)),
+            failed(&broken, Expected::Just(Invariant::Validity)),
             ["expect.violation is validity, but agreement, accept-is-safe failed"]
         );
         assert_eq!(
-            failed(&ill, Expected::Nothing),
+            failed(&broken, Expected::Nothing),
             ["expect.violation is null, but agreement, accept-is-safe failed"]
         );
         assert_eq!(
-            failed(&ill, Expected::Anything),
+            failed(&broken, Expected::Anything),
             ["expected no violation, but the run violates agreement, accept-is-safe"]
         );
     }

@@ -87,7 +87,7 @@ impl Scenario {
 }
 
 fn read_bytes(bytes: &[u8]) -> Read<Scenario> {
-    too_large(bytes.len(), limits::FILE)?;
+    check_size(bytes.len(), limits::FILE)?;
     // The input is untrusted, so its size was checked before decoding it.
     match std::str::from_utf8(bytes) {
         Ok(text) => read(text, Strictness::Complete),
@@ -98,7 +98,7 @@ fn read_bytes(bytes: &[u8]) -> Read<Scenario> {
     }
 }
 
-fn too_large(bytes: usize, limit: usize) -> Read<()> {
+fn check_size(bytes: usize, limit: usize) -> Read<()> {
     if bytes > limit {
         return Err(ScenarioError(format!(
             "the scenario has {bytes} bytes, but the limit is {limit}"
@@ -108,7 +108,7 @@ fn too_large(bytes: usize, limit: usize) -> Read<()> {
 }
 
 fn read(text: &str, strictness: Strictness) -> Read<Scenario> {
-    too_large(text.len(), strictness.bytes())?;
+    check_size(text.len(), strictness.bytes())?;
     let tree = json::parse(text).map_err(|problem| {
         let Position { line, column } = Position::of(text, problem.at);
         let why = problem.why;

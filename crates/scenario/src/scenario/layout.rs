@@ -35,7 +35,7 @@ pub fn tidy(processes: &[ProcessSpec]) -> Vec<Place> {
     let proposers = count(is_left);
     let learners = processes.len() - acceptors - proposers;
     // If there are only servers and clients, the servers form a ring, because most messages travel between them.
-    let alone = processes
+    let is_ring = processes
         .iter()
         .all(|spec| spec.roles.acceptor || spec.roles.client);
     let (mut left, mut middle, mut right) = (0, 0, 0);
@@ -49,7 +49,7 @@ pub fn tidy(processes: &[ProcessSpec]) -> Vec<Place> {
             if spec.roles.acceptor && acceptors > MAX_ON_ELLIPSE {
                 in_rows(next(&mut middle), acceptors)
             } else if spec.roles.acceptor {
-                on_arc(next(&mut middle), acceptors, alone)
+                on_arc(next(&mut middle), acceptors, is_ring)
             } else if is_left(spec) {
                 in_column(next(&mut left), proposers, 90.0, 55.0)
             } else {
@@ -65,9 +65,9 @@ fn is_left(spec: &ProcessSpec) -> bool {
 }
 
 /// Places an acceptor on an arc that bulges to the right, or on a full ellipse if there are many or `is_ring` is set.
-fn on_arc(index: usize, count: usize, alone: bool) -> Place {
+fn on_arc(index: usize, count: usize, is_ring: bool) -> Place {
     // These are the center as a fraction of the plane's width, the angle in full turns, and the horizontal radius.
-    let (x, turn, wide) = if count > MAX_ON_ARC || alone {
+    let (x, turn, radius) = if count > MAX_ON_ARC || is_ring {
         // Start a quarter turn back, so that the first acceptor is at the top.
         let turn = index as f64 / count as f64 - 0.25;
         (0.5, turn, 240.0)
@@ -78,7 +78,7 @@ fn on_arc(index: usize, count: usize, alone: bool) -> Place {
     };
     // The sine a quarter turn ahead is the cosine.
     place(
-        PLANE_WIDTH * x + wide * sine(turn + 0.25),
+        PLANE_WIDTH * x + radius * sine(turn + 0.25),
         PLANE_HEIGHT / 2.0 + 230.0 * sine(turn),
     )
 }
@@ -86,12 +86,12 @@ fn on_arc(index: usize, count: usize, alone: bool) -> Place {
 /// Places an acceptor in a grid. Every second row is shifted, so that network links overlap less.
 fn in_rows(index: usize, count: usize) -> Place {
     // Make the grid as close to a square as possible.
-    let wide = (1..count).find(|wide| wide * wide >= count);
-    let wide = wide.unwrap_or(1);
-    let rows = count.div_ceil(wide);
-    let (row, column) = (index / wide, index % wide);
+    let columns = (1..count).find(|columns| columns * columns >= count);
+    let columns = columns.unwrap_or(1);
+    let rows = count.div_ceil(columns);
+    let (row, column) = (index / columns, index % columns);
     let shift = if row % 2 == 0 { 0.25 } else { 0.75 };
-    let across = (column as f64 + shift) / wide as f64;
+    let across = (column as f64 + shift) / columns as f64;
     let down = (row as f64 + 0.5) / rows as f64;
     // Leave 19% of the width on each side for the proposers and learners.
     place(PLANE_WIDTH * (0.19 + 0.62 * across), PLANE_HEIGHT * down)

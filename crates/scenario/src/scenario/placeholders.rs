@@ -13,7 +13,7 @@ use crate::simulation::{
 use super::{Note, Scenario, Subject, limits};
 
 /// The suffix that makes a placeholder mean a process's proposed value.
-const VALUE: &str = ".value";
+const VALUE_SUFFIX: &str = ".value";
 
 /// The most placeholders that are expanded in one text. Each may need a search through a thousand names.
 const MAX_REFERENCES: usize = 40;
@@ -31,7 +31,7 @@ impl Reference {
     fn read(inside: &str, setup: &Setup) -> Option<Self> {
         let name = setup.id_of(inside).map(Self::Name);
         name.or_else(|| {
-            let owner = inside.strip_suffix(VALUE)?;
+            let owner = inside.strip_suffix(VALUE_SUFFIX)?;
             setup.id_of(owner).map(Self::Value)
         })
     }
@@ -39,7 +39,7 @@ impl Reference {
 
 /// Replaces each placeholder in `text` with the result of `expand`. A placeholder stays as it is if `expand` returns
 /// `None`.
-fn filled(text: &str, setup: &Setup, say: impl Fn(Reference) -> Option<String>) -> String {
+fn filled(text: &str, setup: &Setup, expand: impl Fn(Reference) -> Option<String>) -> String {
     let mut filled = String::new();
     let mut rest = text;
     for _ in 0..MAX_REFERENCES {
@@ -47,12 +47,12 @@ fn filled(text: &str, setup: &Setup, say: impl Fn(Reference) -> Option<String>) 
             break;
         };
         // Only the last opening brace before this closing one can start a placeholder.
-        let said = before.rsplit_once('{').and_then(|(before, inside)| {
+        let expanded = before.rsplit_once('{').and_then(|(before, inside)| {
             let reference = Reference::read(inside, setup)?;
-            Some((before, say(reference)?))
+            Some((before, expand(reference)?))
         });
-        match said {
-            Some((before, said)) => filled.extend([before, &said]),
+        match expanded {
+            Some((before, expanded)) => filled.extend([before, &expanded]),
             None => filled.extend([before, "}"]),
         }
         rest = after;
@@ -116,19 +116,19 @@ impl Scenario {
                 let spec = setup.processes.get(usize::from(id.0))?;
                 Some(match reference {
                     Reference::Name(_) => format!("{{{}}}", spec.name),
-                    Reference::Value(_) => format!("{{{}{VALUE}}}", spec.name),
+                    Reference::Value(_) => format!("{{{}{VALUE_SUFFIX}}}", spec.name),
                 })
             });
             // Keep the old text if the new one would exceed the limit, because the file could not be opened again.
             (text.chars().count() <= limit).then_some(text)
         };
-        let now = |name: &Arc<str>| {
+        let new_name = |name: &Arc<str>| {
             let id = self.setup.id_of(name);
             let spec = id.and_then(|id| setup.processes.get(usize::from(id.0)));
             spec.map_or_else(|| name.clone(), |spec| spec.name.clone())
         };
         let about = |subject: &Subject| match subject {
-            Subject::Process(name) => Subject::Process(now(name)),
+            Subject::Process(name) => Subject::Process(new_name(name)),
             Subject::Message {
                 kind,
                 from,
@@ -136,8 +136,8 @@ impl Scenario {
                 nth,
             } => Subject::Message {
                 kind: *kind,
-                from: now(from),
-                to: now(to),
+                from: new_name(from),
+                to: new_name(to),
                 nth: *nth,
             },
         };

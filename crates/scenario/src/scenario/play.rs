@@ -98,8 +98,8 @@ impl Meter {
     pub fn reached(&mut self, cluster: &Cluster, until: Millis) -> Option<Reached> {
         let next = cluster.next_due().filter(|&due| due <= until)?;
         // Counting the stored items visits every process, so do it only every 256 calls.
-        let look = self.calls.is_multiple_of(256).then(|| cluster.kept());
-        let kept = look.filter(|kept| *kept >= self.limit.kept);
+        let counted = self.calls.is_multiple_of(256).then(|| cluster.kept());
+        let kept = counted.filter(|kept| *kept >= self.limit.kept);
         self.calls += 1;
         let work = cluster.work() - self.begun.0;
         (kept.is_some() || work >= self.limit.events).then(|| Reached {

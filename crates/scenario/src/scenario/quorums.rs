@@ -43,7 +43,7 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
     let acceptors = acceptors.count() as u32;
     // Every acceptor weighs at least 1. Adding what they weigh beyond that gives the total weight.
-    let others: u32 = uneven
+    let extra_weight: u32 = uneven
         .weights
         .iter()
         .map(|(_, its)| u32::from(*its) - 1)
@@ -61,7 +61,7 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
         if its.is_list() {
             return Ok((None, sets(&its, &acceptor)?));
         }
-        Ok((Some(size(&its, acceptors, acceptors + others)?), Vec::new()))
+        Ok((Some(size(&its, acceptors, acceptors + extra_weight)?), Vec::new()))
     };
     let (phase1, phase2) = (phase("phase1")?, phase("phase2")?);
     (setup.phase1, setup.phase2) = (phase1.0, phase2.0);
@@ -72,20 +72,20 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
 }
 
 /// Reads a quorum size, which must not exceed the acceptors' total weight.
-fn size(field: &Field, acceptors: u32, most: u32) -> Read<u16> {
+fn size(field: &Field, acceptors: u32, total_weight: u32) -> Read<u16> {
     match field.small(1..=u32::MAX) {
-        Ok(whole) if whole > most => {
-            let what = match most == acceptors {
+        Ok(whole) if whole > total_weight => {
+            let what = match total_weight == acceptors {
                 true => "the number of acceptors",
                 false => "the acceptors' total weight",
             };
             field.wrong(format_args!(
-                "is {whole}, but must not exceed {what}, {most}"
+                "is {whole}, but must not exceed {what}, {total_weight}"
             ))
         }
         Ok(whole) => Ok(whole as u16),
         // Read the field again, so that the error names the real maximum.
-        Err(_) => Ok(field.small(1..=most.max(1))? as u16),
+        Err(_) => Ok(field.small(1..=total_weight.max(1))? as u16),
     }
 }
 
@@ -211,8 +211,8 @@ mod tests {
             ),
             (r#"{"shape": "star: A"}"#, "quorum.shape is invalid"),
         ] {
-            let said = scenario(quorum).unwrap_err();
-            assert!(said.starts_with(why), "{quorum}: {said}");
+            let error = scenario(quorum).unwrap_err();
+            assert!(error.starts_with(why), "{quorum}: {error}");
         }
     }
 }

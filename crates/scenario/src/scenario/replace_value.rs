@@ -54,9 +54,9 @@ impl Scenario {
         let mut others = others.chain(self.asked.iter().map(|asked| &asked.command));
         let taken = others.any(|command| matches!(command, Command::Propose { value: other, .. } if other == value || other == old));
         let mut notes = self.notes.iter();
-        let says =
+        let is_mentioned =
             notes.any(|note| contains_word(&note.title, old) || contains_word(&note.text, old));
-        *at == Millis(0) && !taken && !says
+        *at == Millis(0) && !taken && !is_mentioned
     }
 
     /// Replaces the old value in the expectations about what is chosen and learned.
@@ -74,12 +74,12 @@ impl Scenario {
 
 /// Returns whether `text` contains `word` as a whole word.
 fn contains_word(text: &str, word: &str) -> bool {
-    let parts = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
+    let continues_word = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
     !word.is_empty()
         && text.match_indices(word).any(|(at, _)| {
             let before = text[..at].chars().next_back();
             let after = text[at + word.len()..].chars().next();
-            !parts(before) && !parts(after)
+            !continues_word(before) && !continues_word(after)
         })
 }
 
@@ -91,15 +91,15 @@ mod tests {
     fn instead(id: &str, process: &str, value: &str) -> (Scenario, bool) {
         let mut scenario = built_in(id).unwrap();
         let process = scenario.setup.id_of(process).unwrap();
-        let goes_on = scenario.propose_instead(process, &value.into());
-        (scenario, goes_on)
+        let keeps_notes = scenario.propose_instead(process, &value.into());
+        (scenario, keeps_notes)
     }
 
     #[test]
     fn changing_only_the_text_of_a_value_preserves_the_run() {
         let before = built_in("late-proposer").unwrap();
-        let (scenario, goes_on) = instead("late-proposer", "P", "Ahoy");
-        assert!(goes_on);
+        let (scenario, keeps_notes) = instead("late-proposer", "P", "Ahoy");
+        assert!(keeps_notes);
         assert_eq!(scenario.notes, before.notes);
         assert_eq!(scenario.expect.chosen, Expected::Just("Ahoy".into()));
         let times = |scenario: &Scenario| -> Vec<_> {
@@ -124,8 +124,8 @@ mod tests {
             // The script has this process propose twice.
             ("learner-adds-ballots", "P", "Ahoy"),
         ] {
-            let (scenario, goes_on) = instead(id, process, value);
-            assert!(!goes_on, "{id}");
+            let (scenario, keeps_notes) = instead(id, process, value);
+            assert!(!keeps_notes, "{id}");
             assert_eq!(scenario.notes, [], "{id}");
             assert_eq!(scenario.expect, Default::default(), "{id}");
             let first = &scenario.script[0];

@@ -111,10 +111,10 @@ fn schema_commands_have_the_same_fields_as_the_code() {
         let chosen = at(&format!("/definitions/entry/allOf/{index}"));
         assert_eq!(chosen["if"]["properties"]["do"]["const"], *name);
         assert_eq!(chosen["then"]["$ref"], format!("#/definitions/do-{name}"));
-        let said = at(&format!(
+        let description = at(&format!(
             "/definitions/entry/properties/do/enumDescriptions/{index}"
         ));
-        assert_eq!(said, form["description"], "{name}");
+        assert_eq!(description, form["description"], "{name}");
     }
 }
 
@@ -343,7 +343,7 @@ fn mutated(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, 
 #[test]
 fn parser_and_schema_agree_on_mutated_files() {
     let validator = Validator::new();
-    let (mut refused, mut taken, mut beyond) = (0, 0, BTreeSet::new());
+    let (mut refused, mut taken, mut parser_only) = (0, 0, BTreeSet::new());
     let everything: Value = serde_json::from_str(EVERYTHING).unwrap();
     let awkward: Value = serde_json::from_str(AWKWARD).unwrap();
     for file in [everything, awkward] {
@@ -363,7 +363,7 @@ fn parser_and_schema_agree_on_mutated_files() {
                         .find(|known| why.0.contains(**known));
                     let known =
                         known.unwrap_or_else(|| panic!("only the schema takes {path}: {why}"));
-                    beyond.insert(*known);
+                    parser_only.insert(*known);
                 }
                 Err(_) => refused += 1,
             }
@@ -372,7 +372,7 @@ fn parser_and_schema_agree_on_mutated_files() {
     // Make sure that the test really compared many files.
     assert!(refused > 3_000 && taken > 300, "{refused} {taken}");
     assert_eq!(
-        beyond,
+        parser_only,
         BTreeSet::from(PARSER_ONLY_ERRORS),
         "each of them is met"
     );

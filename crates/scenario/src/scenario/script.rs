@@ -134,12 +134,12 @@ impl Scenario {
     /// # Errors
     /// Fails if there is no such command, or a field is unknown, missing or invalid.
     pub fn command(&self, name: &str, needs: &str) -> Result<Command, ScenarioError> {
-        single(name, needs, &self.setup)
+        parse_command(name, needs, &self.setup)
     }
 }
 
 /// Implements [`Scenario::command`].
-fn single(name: &str, needs: &str, setup: &Setup) -> Read<Command> {
+fn parse_command(name: &str, needs: &str, setup: &Setup) -> Read<Command> {
     let form = FORMS.iter().find(|(known, _)| *known == name);
     let Some(&(what, fields)) = form else {
         let known = one_of(FORMS.iter().map(|(name, _)| *name));
@@ -230,7 +230,7 @@ fn command(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Com
 /// Reads a command that acts on a network link or on the whole network.
 fn of_network(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Command> {
     // `heal` without any of these fields heals the whole network. With only some, `link` reports the missing ones.
-    let says_which = || {
+    let names_a_link = || {
         let mut fields = ["from", "to", "oneWay"].iter();
         fields.any(|name| entry.get(name).is_some())
     };
@@ -239,7 +239,7 @@ fn of_network(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<
             link: link(entry, names)?,
         },
         "heal" => Command::Heal {
-            link: match says_which() {
+            link: match names_a_link() {
                 true => Some(link(entry, names)?),
                 false => None,
             },
@@ -407,7 +407,7 @@ pub fn arguments(setup: &Setup, command: &Command) -> Vec<Written> {
             let entry = entry.map(|entry| ("entry", entry.to_string()));
             entry.into_iter().collect()
         }
-        Command::Cut { link } | Command::Heal { link: Some(link) } => ends(setup, *link),
+        Command::Cut { link } | Command::Heal { link: Some(link) } => link_fields(setup, *link),
         Command::Partition { groups } => {
             let mut all = String::new();
             list(&mut all, groups, |into, group| {
@@ -423,8 +423,8 @@ pub fn arguments(setup: &Setup, command: &Command) -> Vec<Written> {
         }
         | Command::Release {
             message: Some(message),
-        } => vec![which(setup, *message)],
-        Command::Delay { message, by } => vec![which(setup, *message), ("by", by.to_string())],
+        } => vec![selector_field(setup, *message)],
+        Command::Delay { message, by } => vec![selector_field(setup, *message), ("by", by.to_string())],
         Command::Network { change } => {
             let chance = |name, chance: Option<_>| chance.map(|its| (name, chance_json(its)));
             let delay = change.delay.map(|delay| ("delay", delay_json(delay)));
@@ -433,7 +433,7 @@ pub fn arguments(setup: &Setup, command: &Command) -> Vec<Written> {
             all.into_iter().flatten().collect()
         }
         Command::Link { link, delay } => {
-            let mut all = ends(setup, *link);
+            let mut all = link_fields(setup, *link);
             all.push(("delay", delay.map_or("null".into(), delay_json)));
             all
         }
@@ -449,16 +449,16 @@ fn text(text: &str) -> String {
     quoted
 }
 
-fn ends(setup: &Setup, link: Link) -> Vec<Written> {
+fn link_fields(setup: &Setup, link: Link) -> Vec<Written> {
     let name = |id| text(&setup.spec(id).name);
-    let mut ends = vec![("from", name(link.from)), ("to", name(link.to))];
+    let mut link_fields = vec![("from", name(link.from)), ("to", name(link.to))];
     if link.one_way {
-        ends.push(("oneWay", "true".into()));
+        link_fields.push(("oneWay", "true".into()));
     }
-    ends
+    link_fields
 }
 
-fn which(setup: &Setup, message: Selector) -> Written {
+fn selector_field(setup: &Setup, message: Selector) -> Written {
     let name = |id| text(&setup.spec(id).name);
     let json = match message {
         Selector::Id(id) => format!("{{\"id\": {}}}", id.0),

@@ -5,7 +5,7 @@ use crate::scenario::{Narration, Scenario, ScenarioError};
 use crate::simulation::{Command, Millis, Setup};
 
 /// The approximate number of characters of script to validate at once.
-const CHUNK: usize = 500_000;
+const CHUNK_CHARACTERS: usize = 500_000;
 
 /// Validates a scenario with `script` as its script, in chunks.
 ///
@@ -16,7 +16,7 @@ pub fn check(mut scenario: Scenario, script: &[(Millis, Command)]) -> Result<(),
     loop {
         let mut length = 0;
         scenario.script.clear();
-        while length < CHUNK
+        while length < CHUNK_CHARACTERS
             && let Some(entry) = script.next()
         {
             length += length_in_file(&entry.1);
@@ -40,11 +40,11 @@ pub fn check_narration(narration: Option<&Narration>) -> Result<(), ScenarioErro
 /// Estimates the number of characters that a command takes in a scenario file.
 fn length_in_file(command: &Command) -> usize {
     // The allowance for a command without its value, and for each process in a list.
-    const WORDS: usize = 100;
+    const CHARACTERS_PER_ITEM: usize = 100;
     match command {
-        Command::Propose { value, .. } => WORDS + value.len(),
-        Command::Partition { groups } => WORDS * (1 + groups.iter().map(Vec::len).sum::<usize>()),
-        Command::Reconfigure { change, .. } => WORDS * (1 + change.add.len() + change.remove.len()),
-        _ => WORDS,
+        Command::Propose { value, .. } => CHARACTERS_PER_ITEM + value.len(),
+        Command::Partition { groups } => CHARACTERS_PER_ITEM * (1 + groups.iter().map(Vec::len).sum::<usize>()),
+        Command::Reconfigure { change, .. } => CHARACTERS_PER_ITEM * (1 + change.add.len() + change.remove.len()),
+        _ => CHARACTERS_PER_ITEM,
     }
 }

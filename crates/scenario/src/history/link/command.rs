@@ -62,12 +62,12 @@ impl<'a> CommandContext<'a> {
 }
 
 /// The number of valid script entry numbers. A scenario file allows those from 0 to `limits::KEPT` inclusive.
-const ENTRIES: u32 = limits::KEPT as u32 + 1;
+const ENTRY_NUMBERS: u32 = limits::KEPT as u32 + 1;
 
 /// Adds `by` to an entry number, wrapping around, so that a valid number stays valid and an invalid one stays invalid.
 fn shifted(entry: u32, by: u32) -> u32 {
-    if entry < ENTRIES {
-        (entry + by) % ENTRIES
+    if entry < ENTRY_NUMBERS {
+        (entry + by) % ENTRY_NUMBERS
     } else {
         entry
     }
@@ -75,25 +75,25 @@ fn shifted(entry: u32, by: u32) -> u32 {
 
 /// Writes a command. A proposed value is written as its index in `context.values`.
 pub fn write(out: &mut Writer, command: &Command, context: &CommandContext) {
-    let about = |out: &mut Writer, code, process: ProcessId| {
+    let write_head = |out: &mut Writer, code, process: ProcessId| {
         out.byte(code);
         out.number(process.0);
     };
     match command {
         Command::Propose { process, value } => {
-            about(out, opcode::PROPOSE, *process);
+            write_head(out, opcode::PROPOSE, *process);
             // A link stores each value once, however often it is proposed. The caller has put every proposed value into
             // the list, so the search cannot fail.
-            let place = context.values.iter().position(|text| text == value);
-            out.number(place.unwrap_or(0) as u64);
+            let index = context.values.iter().position(|text| text == value);
+            out.number(index.unwrap_or(0) as u64);
         }
         Command::Crash { process, amnesia } => {
-            about(out, opcode::CRASH, *process);
+            write_head(out, opcode::CRASH, *process);
             out.byte(packed([amnesia.promise, amnesia.vote]));
         }
-        Command::Restart { process } => about(out, opcode::RESTART, *process),
-        Command::Timeout { process } => about(out, opcode::TIMEOUT, *process),
-        Command::Join { process } => about(out, opcode::JOIN, *process),
+        Command::Restart { process } => write_head(out, opcode::RESTART, *process),
+        Command::Timeout { process } => write_head(out, opcode::TIMEOUT, *process),
+        Command::Join { process } => write_head(out, opcode::JOIN, *process),
         Command::Reconfigure { process, change } => {
             out.byte(opcode::RECONFIGURE);
             out.option(process.map(|id| id.0), Writer::number);
@@ -102,7 +102,7 @@ pub fn write(out: &mut Writer, command: &Command, context: &CommandContext) {
             }
         }
         Command::Clock { process, speed } => {
-            about(out, opcode::CLOCK, *process);
+            write_head(out, opcode::CLOCK, *process);
             out.byte(*speed);
         }
         Command::Cancel { entry } => {
@@ -112,11 +112,11 @@ pub fn write(out: &mut Writer, command: &Command, context: &CommandContext) {
         }
         Command::Cut { link } => {
             out.byte(opcode::CUT);
-            write_link(out, *link);
+            write_network_link(out, *link);
         }
         Command::Heal { link } => {
             out.byte(opcode::HEAL);
-            out.option(*link, write_link);
+            out.option(*link, write_network_link);
         }
         Command::Partition { groups } => {
             out.byte(opcode::PARTITION);
@@ -132,16 +132,16 @@ pub fn write(out: &mut Writer, command: &Command, context: &CommandContext) {
         }
         Command::Link { link, delay } => {
             out.byte(opcode::LINK);
-            write_link(out, *link);
+            write_network_link(out, *link);
             out.option(*delay, write_delay);
         }
-        Command::Drop { message } => write_on_message(out, opcode::DROP, *message),
-        Command::Duplicate { message } => write_on_message(out, opcode::DUPLICATE, *message),
-        Command::Hold { message } => write_on_message_or_all(out, opcode::HOLD, *message),
-        Command::Release { message } => write_on_message_or_all(out, opcode::RELEASE, *message),
-        Command::Deliver { message } => write_on_message(out, opcode::DELIVER, *message),
+        Command::Drop { message } => write_message_command(out, opcode::DROP, *message),
+        Command::Duplicate { message } => write_message_command(out, opcode::DUPLICATE, *message),
+        Command::Hold { message } => write_command_for_message_or_all(out, opcode::HOLD, *message),
+        Command::Release { message } => write_command_for_message_or_all(out, opcode::RELEASE, *message),
+        Command::Deliver { message } => write_message_command(out, opcode::DELIVER, *message),
         Command::Delay { message, by } => {
-            write_on_message(out, opcode::DELAY, *message);
+            write_message_command(out, opcode::DELAY, *message);
             out.number(*by);
         }
     }
@@ -153,8 +153,8 @@ pub fn read(from: &mut Reader, context: &CommandContext) -> Command {
     match code {
         opcode::PROPOSE => {
             let process = process(from, context);
-            let place: u32 = from.number();
-            let value = context.values.get(place as usize).cloned();
+            let index: u32 = from.number();
+            let value = context.values.get(index as usize).cloned();
             let value = value.unwrap_or_else(|| from.fail("commands propose an unknown value"));
             Command::Propose { process, value }
         }
@@ -174,10 +174,10 @@ pub fn read(from: &mut Reader, context: &CommandContext) -> Command {
             process: process(from, context),
         },
         opcode::RECONFIGURE => {
-            let asked = from.option(|from| process(from, context));
+            let proposer = from.option(|from| process(from, context));
             let [add, remove] = [(); 2].map(|()| from.list(|from| process(from, context)));
             Command::Reconfigure {
-                process: asked,
+                process: proposer,
                 change: Change { add, remove },
             }
         }
@@ -185,15 +185,15 @@ pub fn read(from: &mut Reader, context: &CommandContext) -> Command {
             process: process(from, context),
             speed: from.byte(),
         },
-        // Adding `ENTRIES - first_entry` with wraparound undoes the writer's shift.
+        // Adding `ENTRY_NUMBERS - first_entry` with wraparound undoes the writer's shift.
         opcode::CANCEL => Command::Cancel {
-            entry: from.option(|from| shifted(from.number(), ENTRIES - context.first_entry)),
+            entry: from.option(|from| shifted(from.number(), ENTRY_NUMBERS - context.first_entry)),
         },
         opcode::CUT => Command::Cut {
-            link: read_link(from, context),
+            link: read_network_link(from, context),
         },
         opcode::HEAL => Command::Heal {
-            link: from.option(|from| read_link(from, context)),
+            link: from.option(|from| read_network_link(from, context)),
         },
         opcode::PARTITION => Command::Partition {
             groups: from.list(|from| from.list(|from| process(from, context))),
@@ -206,45 +206,45 @@ pub fn read(from: &mut Reader, context: &CommandContext) -> Command {
             },
         },
         opcode::LINK => Command::Link {
-            link: read_link(from, context),
+            link: read_network_link(from, context),
             delay: from.option(read_delay),
         },
-        _ => read_on_message(code, from, context),
+        _ => read_message_command(code, from, context),
     }
 }
 
 /// Writes a command that applies to one message.
-fn write_on_message(out: &mut Writer, code: u8, message: Selector) {
+fn write_message_command(out: &mut Writer, code: u8, message: Selector) {
     out.byte(code);
-    write_message(out, message);
+    write_selector(out, message);
 }
 
 /// Writes a command that applies to one message, or to all messages if `message` is `None`.
-fn write_on_message_or_all(out: &mut Writer, code: u8, message: Option<Selector>) {
+fn write_command_for_message_or_all(out: &mut Writer, code: u8, message: Option<Selector>) {
     out.byte(code);
-    out.option(message, write_message);
+    out.option(message, write_selector);
 }
 
 /// Reads the arguments of a command that applies to messages. Any other opcode is an error.
-fn read_on_message(code: u8, from: &mut Reader, context: &CommandContext) -> Command {
+fn read_message_command(code: u8, from: &mut Reader, context: &CommandContext) -> Command {
     match code {
         opcode::DROP => Command::Drop {
-            message: read_message(from, context),
+            message: read_selector(from, context),
         },
         opcode::DUPLICATE => Command::Duplicate {
-            message: read_message(from, context),
+            message: read_selector(from, context),
         },
         opcode::HOLD => Command::Hold {
-            message: from.option(|from| read_message(from, context)),
+            message: from.option(|from| read_selector(from, context)),
         },
         opcode::RELEASE => Command::Release {
-            message: from.option(|from| read_message(from, context)),
+            message: from.option(|from| read_selector(from, context)),
         },
         opcode::DELIVER => Command::Deliver {
-            message: read_message(from, context),
+            message: read_selector(from, context),
         },
         opcode::DELAY => Command::Delay {
-            message: read_message(from, context),
+            message: read_selector(from, context),
             by: from.number(),
         },
         _ => {
@@ -263,13 +263,13 @@ fn process(from: &mut Reader, context: &CommandContext) -> ProcessId {
     }
 }
 
-fn write_link(out: &mut Writer, link: Link) {
+fn write_network_link(out: &mut Writer, link: Link) {
     out.number(link.from.0);
     out.number(link.to.0);
     out.byte(u8::from(link.one_way));
 }
 
-fn read_link(from: &mut Reader, context: &CommandContext) -> Link {
+fn read_network_link(from: &mut Reader, context: &CommandContext) -> Link {
     Link {
         from: process(from, context),
         to: process(from, context),
@@ -277,7 +277,7 @@ fn read_link(from: &mut Reader, context: &CommandContext) -> Link {
     }
 }
 
-fn write_message(out: &mut Writer, message: Selector) {
+fn write_selector(out: &mut Writer, message: Selector) {
     match message {
         Selector::Id(id) => {
             out.byte(0);
@@ -300,7 +300,7 @@ fn write_message(out: &mut Writer, message: Selector) {
 
 /// Reads which message a command applies to. An unknown kind records an error that rejects the whole link, so its
 /// placeholder is never used.
-fn read_message(from: &mut Reader, context: &CommandContext) -> Selector {
+fn read_selector(from: &mut Reader, context: &CommandContext) -> Selector {
     match from.flag() {
         false => Selector::Id(MessageId(from.varint())),
         true => Selector::Nth(Nth {

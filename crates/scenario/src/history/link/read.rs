@@ -44,9 +44,9 @@ pub fn inputs(
     processes(from, &mut setup);
     // Check the limit before doing any work per process.
     if setup.processes.len() > limits.processes {
-        let most = limits.processes;
+        let limit = limits.processes;
         return Err(ScenarioError(format!(
-            "the link's cluster has more than {most} processes"
+            "the link's cluster has more than {limit} processes"
         )));
     }
     // The notes of a built-in scenario use its process names, which the link may have changed.
@@ -60,22 +60,22 @@ pub fn inputs(
     move_places(from, &mut scenario.places);
     settings(from, &mut setup);
     // Commands refer to processes and values by number, so both lists precede them.
-    let known = CommandContext::new(from.list(|from| Arc::from(from.text())), &setup);
+    let context = CommandContext::new(from.list(|from| Arc::from(from.text())), &setup);
     let mut at = 0_u64;
     scenario.script = from.list(|from| {
         // Wrap around as the writer does. `check` below rejects times that are out of range.
         at = at.wrapping_add_signed(from.signed());
-        (Millis(at), command(from, &known))
+        (Millis(at), command(from, &context))
     });
     let mut branches: Vec<Branch> = Vec::new();
     // Collect every command for validation. Commands that branches share are added once.
     let mut all = scenario.script.clone();
     for _ in 0..from.count() {
-        let next = branch(from, &known, &branches, limits.branch, &mut all);
+        let next = branch(from, &context, &branches, limits.branch, &mut all);
         branches.push(next);
     }
     let (shown, cursor, cut) = view(from, &branches);
-    trailing_parts(from, &known, &mut scenario);
+    trailing_parts(from, &context, &mut scenario);
     let narration = from.has_more().then(|| narration::read(from));
     scenario.setup = setup;
     let script = (&*scenario.id, scenario.script.len());
@@ -106,11 +106,11 @@ pub fn inputs(
 
 /// Reads the optional trailing parts: recorded user commands, the subjects of notes, and Multi-Paxos expectations. A
 /// link ends before the parts that it does not need.
-fn trailing_parts(from: &mut Reader, known: &CommandContext, scenario: &mut Scenario) {
+fn trailing_parts(from: &mut Reader, context: &CommandContext, scenario: &mut Scenario) {
     if !from.has_more() {
         return;
     }
-    scenario.asked = asked(from, known);
+    scenario.asked = asked(from, context);
     if from.has_more() {
         let notes = scenario.notes.iter_mut();
         notes.for_each(|note| note.about = from.list(narration::read_subject));
@@ -129,25 +129,25 @@ fn trailing_parts(from: &mut Reader, known: &CommandContext, scenario: &mut Scen
 /// notes and expectations.
 fn restore_old_values(scenario: &mut Scenario) {
     let renamed = RENAMED_VALUES.iter().filter(|(id, ..)| *id == scenario.id);
-    for (_, now, then) in renamed.copied().collect::<Vec<_>>() {
+    for (_, new_text, old_text) in renamed.copied().collect::<Vec<_>>() {
         let proposes = |wanted: &str| {
             let mut script = scenario.script.iter();
             script.any(|(_, command)| matches!(command, Command::Propose { value, .. } if &**value == wanted))
         };
         // The link was made after the renaming, or its run uses other values.
-        if proposes(now) || !proposes(then) {
+        if proposes(new_text) || !proposes(old_text) {
             continue;
         }
         for note in &mut scenario.notes {
-            note.title = note.title.replace(now, then);
-            note.text = note.text.replace(now, then);
+            note.title = note.title.replace(new_text, old_text);
+            note.text = note.text.replace(new_text, old_text);
         }
         let Expect {
             chosen, learned, ..
         } = &mut scenario.expect;
         for expected in [chosen, learned] {
-            if *expected == Expected::Just(now.into()) {
-                *expected = Expected::Just(then.into());
+            if *expected == Expected::Just(new_text.into()) {
+                *expected = Expected::Just(old_text.into());
             }
         }
     }
@@ -166,7 +166,7 @@ fn view(from: &mut Reader, branches: &[Branch]) -> (BranchId, Position, Option<P
 }
 
 /// Reads the scenario's recorded user commands ([`Scenario::asked`]).
-fn asked(from: &mut Reader, known: &CommandContext) -> Vec<Asked> {
+fn asked(from: &mut Reader, context: &CommandContext) -> Vec<Asked> {
     let (mut at, mut after) = (0_u64, 0_u64);
     from.list(|from| {
         at = at.wrapping_add_signed(from.signed());
@@ -174,7 +174,7 @@ fn asked(from: &mut Reader, known: &CommandContext) -> Vec<Asked> {
         Asked {
             at: Millis(at),
             after,
-            command: command(from, known),
+            command: command(from, context),
         }
     })
 }
@@ -237,7 +237,7 @@ fn description(from: &mut Reader) -> (Scenario, Option<Scenario>) {
 fn expected<T>(from: &mut Reader, read: impl Fn(&mut Reader) -> Option<T>) -> Expected<T> {
     match from.option(|from| from.option(read)) {
         None => Expected::Anything,
-        Some(said) => said.flatten().map_or(Expected::Nothing, Expected::Just),
+        Some(value) => value.flatten().map_or(Expected::Nothing, Expected::Just),
     }
 }
 
@@ -292,17 +292,17 @@ fn settings(from: &mut Reader, setup: &mut Setup) {
     let [
         hold,
         no_nack,
-        few,
-        hand,
+        prepares_majority,
+        is_manual,
         has_uneven,
         has_heartbeats,
         has_workload,
         has_extensions,
     ] = unpacked(from.byte());
     setup.network.hold = hold;
-    setup.network.hand = hand;
+    setup.network.hand = is_manual;
     setup.nack = !no_nack;
-    if few {
+    if prepares_majority {
         setup.prepare_to = PrepareTo::Majority;
     }
     let bits: u32 = from.number();
@@ -361,7 +361,7 @@ fn uneven(from: &mut Reader, processes: usize) -> Uneven {
 /// Reads the branch that follows those in `before`. Appends the commands that it does not share with them to `given`.
 fn branch(
     from: &mut Reader,
-    known: &CommandContext,
+    context: &CommandContext,
     before: &[Branch],
     highest: BranchId,
     given: &mut Vec<(Millis, Command)>,
@@ -387,15 +387,15 @@ fn branch(
     };
     let parent: u32 = from.number();
     branch.parent = back(parent as usize).map(|parent| parent.id);
-    let (like, same): (u32, u32) = (from.number(), from.number());
+    let (shared_distance, shared_count): (u32, u32) = (from.number(), from.number());
     // The first `shared_count` commands are stored only in the earlier branch at `shared_distance`.
-    branch.commands = match back(like as usize) {
-        Some(other) if same as usize <= other.commands.len() => {
-            other.commands.prefix(same as usize)
+    branch.commands = match back(shared_distance as usize) {
+        Some(other) if shared_count as usize <= other.commands.len() => {
+            other.commands.prefix(shared_count as usize)
         }
         _ => SharedList::default(),
     };
-    if branch.commands.len() < same as usize || (parent > 0 && branch.parent.is_none()) {
+    if branch.commands.len() < shared_count as usize || (parent > 0 && branch.parent.is_none()) {
         from.fail::<()>("branches refer to an unknown branch");
     }
     let last = branch.commands.len().checked_sub(1);
@@ -406,7 +406,7 @@ fn branch(
         at.time.0 = at.time.0.saturating_add(from.varint());
         // This is 1 plus the id of the branch from which the command forked, or 0 if it opened no branch.
         let opened: u32 = from.number();
-        let command = command(from, known);
+        let command = command(from, context);
         given.push((at.time, command.clone()));
         branch.commands.push(Recorded {
             at,

@@ -25,7 +25,7 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     if let Some(library) = &mut library {
         library.rename_in_notes(&scenario.setup);
     }
-    let usual = default_places(library.as_ref(), &scenario.setup);
+    let defaults = default_places(library.as_ref(), &scenario.setup);
     // Collect each proposed value once, in order of first use.
     let branches = run.branches();
     let mut values = Vec::new();
@@ -48,7 +48,7 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
         out.byte(place(&PROTOCOLS, &scenario.setup.protocol));
     }
     description(out, scenario, library.as_ref());
-    processes(out, scenario, &usual);
+    processes(out, scenario, &defaults);
     settings(out, &scenario.setup);
     out.list(values.iter(), |out, value| out.text(value));
     let context = CommandContext::new(values, &scenario.setup);
@@ -67,10 +67,10 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     out.number(shown.unwrap_or(0) as u64);
     position(out, run.cursor(), end);
     out.option(run.cut(), |out, cut| position(out, cut, end));
-    let own = library.is_none_or(|library| library.notes != scenario.notes);
+    let has_own_notes = library.is_none_or(|library| library.notes != scenario.notes);
     let Expect { log, answered, .. } = &scenario.expect;
-    let expects = log.is_some() || answered.is_some() || run.narration().is_some();
-    let has_subjects = expects || own && scenario.notes.iter().any(|note| !note.about.is_empty());
+    let has_log_expectations_part = log.is_some() || answered.is_some() || run.narration().is_some();
+    let has_subjects = has_log_expectations_part || has_own_notes && scenario.notes.iter().any(|note| !note.about.is_empty());
     // The trailing parts are optional, but a later part needs all earlier ones to be present.
     if has_subjects || !scenario.asked.is_empty() {
         asked(out, &scenario.asked, &context);
@@ -80,7 +80,7 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
             out.list(note.about.iter(), narration::write_subject);
         }
     }
-    if expects {
+    if has_log_expectations_part {
         out.option(log.as_ref(), |out, log| {
             out.list(log.iter(), |out, command| {
                 out.option(command.as_deref(), Writer::text)
@@ -108,18 +108,18 @@ fn asked(out: &mut Writer, asked: &[Asked], context: &CommandContext) {
 /// Writes the id, and each of title, summary, notes, expectations and end time that differs from the built-in scenario.
 fn description(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
     // Yields the scenario if the field that `same` compares must be written.
-    let own = |same: fn(&Scenario, &Scenario) -> bool| {
-        let own = library.is_none_or(|library| !same(library, scenario));
-        own.then_some(scenario)
+    let if_changed = |same: fn(&Scenario, &Scenario) -> bool| {
+        let is_changed = library.is_none_or(|library| !same(library, scenario));
+        is_changed.then_some(scenario)
     };
     out.text(&scenario.id);
-    out.option(own(|a, b| a.title == b.title), |out, its| {
+    out.option(if_changed(|a, b| a.title == b.title), |out, its| {
         out.text(&its.title);
     });
-    out.option(own(|a, b| a.summary == b.summary), |out, its| {
+    out.option(if_changed(|a, b| a.summary == b.summary), |out, its| {
         out.text(&its.summary);
     });
-    out.option(own(|a, b| a.notes == b.notes), |out, its| {
+    out.option(if_changed(|a, b| a.notes == b.notes), |out, its| {
         out.list(its.notes.iter(), |out, note| {
             match note.when {
                 When::At(at) => {
@@ -135,7 +135,7 @@ fn description(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>
             out.text(&note.text);
         });
     });
-    out.option(own(|a, b| a.expect == b.expect), |out, its| {
+    out.option(if_changed(|a, b| a.expect == b.expect), |out, its| {
         let text = |out: &mut Writer, text: &Arc<str>| out.text(text);
         expected(out, &its.expect.chosen, text);
         expected(out, &its.expect.learned, text);
@@ -143,19 +143,19 @@ fn description(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>
             out.byte(place(&INVARIANTS, its));
         });
     });
-    out.option(own(|a, b| a.until == b.until), |out, its| {
+    out.option(if_changed(|a, b| a.until == b.until), |out, its| {
         out.number(its.until.0);
     });
 }
 
 /// Writes an expectation as two nested options: whether there is one, and whether it names a value.
 fn expected<T>(out: &mut Writer, what: &Expected<T>, write: impl FnOnce(&mut Writer, &T)) {
-    let said = match what {
+    let nested = match what {
         Expected::Anything => None,
         Expected::Nothing => Some(None),
         Expected::Just(what) => Some(Some(what)),
     };
-    out.option(said, |out, said| out.option(said, write));
+    out.option(nested, |out, nested| out.option(nested, write));
 }
 
 fn processes(out: &mut Writer, scenario: &Scenario, usual: &[Place]) {
@@ -278,21 +278,21 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, context: &Command
     let parent = before.iter().position(|its| Some(its.id) == branch.parent);
     out.number(parent.map_or(0, back));
     let all_same = |a: &Recorded, b: &Recorded| a.is_same(b) && a.opened_from == b.opened_from;
-    let (mut like, mut same) = (0, 0);
+    let (mut shared_distance, mut shared_count) = (0, 0);
     for (place, other) in before.iter().enumerate() {
         let alike = commands.common_prefix_len(&other.commands, all_same);
         // Refer to the earlier branch that shares the most commands. In a tie, the nearest has the smallest distance to
         // encode.
-        if alike > 0 && alike >= same {
-            (like, same) = (back(place), alike);
+        if alike > 0 && alike >= shared_count {
+            (shared_distance, shared_count) = (back(place), alike);
         }
     }
-    out.number(like);
-    out.number(same as u64);
-    let shared = same.checked_sub(1).and_then(|last| commands.get(last));
+    out.number(shared_distance);
+    out.number(shared_count as u64);
+    let shared = shared_count.checked_sub(1).and_then(|last| commands.get(last));
     let mut last = shared.map_or_else(Position::default, |shared| shared.at);
-    out.number((commands.len() - same) as u64);
-    for recorded in commands.range(same..commands.len()) {
+    out.number((commands.len() - shared_count) as u64);
+    for recorded in commands.range(shared_count..commands.len()) {
         let at = recorded.at;
         out.number(at.steps.wrapping_sub(last.steps));
         out.number(at.time.0.wrapping_sub(last.time.0));

@@ -281,7 +281,7 @@ mod tests {
     use crate::simulation::{Command, Millis};
 
     /// Opens a branch in which this process crashes.
-    fn act(run: &mut Run, process: u16) {
+    fn crash_in_new_branch(run: &mut Run, process: u16) {
         run.run_until(Millis(500));
         run.seek(Millis(20));
         let (process, amnesia) = (ProcessId(process), Amnesia::NONE);
@@ -291,7 +291,7 @@ mod tests {
     /// Returns a run whose second branch has this id.
     fn with_branch(id: BranchId) -> Run {
         let mut run = Run::new(Arc::new(built_in("hello").unwrap())).unwrap();
-        act(&mut run, 1);
+        crash_in_new_branch(&mut run, 1);
         assert_eq!(run.branches.len(), 2);
         run.branches[1].id = id;
         run
@@ -303,7 +303,7 @@ mod tests {
         let linked = |id| Run::from_link(&with_branch(id).to_link());
         assert!(linked(after(BranchId::MAX_IN_LINK)).is_err());
         let mut run = linked(BranchId::MAX_IN_LINK).unwrap();
-        act(&mut run, 2);
+        crash_in_new_branch(&mut run, 2);
         let restored = |run| Session::restore(&Session::from_run(run).save());
         let session = restored(run).unwrap();
         let ids: Vec<BranchId> = session.run().branches.iter().map(Branch::id).collect();

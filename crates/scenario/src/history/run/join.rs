@@ -58,7 +58,7 @@ impl Run {
         if roles.acceptor {
             return Err(JoinError::Acceptor);
         }
-        let process = self.absent(roles, place)?;
+        let process = self.find_or_add_absent(roles, place)?;
         self.apply(Command::Join { process });
         Ok(process)
     }
@@ -77,13 +77,13 @@ impl Run {
         self.cluster
             .check_addition(replaces)
             .map_err(JoinError::Refused)?;
-        let server = self.absent(roles, place)?;
+        let server = self.find_or_add_absent(roles, place)?;
         self.apply(Command::change_server(Some(server), replaces));
         Ok(server)
     }
 
     /// Finds or creates an absent process with these roles, and moves it to `place`.
-    fn absent(&mut self, roles: Roles, place: Place) -> Result<ProcessId, JoinError> {
+    fn find_or_add_absent(&mut self, roles: Roles, place: Place) -> Result<ProcessId, JoinError> {
         // Reuse a process whose join was undone, but not one that the script is going to add.
         let setup = &self.scenario.setup;
         let is_planned = |id| {

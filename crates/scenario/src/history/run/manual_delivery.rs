@@ -149,24 +149,24 @@ impl<P: Protocol + 'static> ManualMirror<P> {
     /// Mirrors one step of the original run.
     fn follow(&mut self, command: Option<&Command>, events: &[Event<P>]) {
         if let Some(command) = command.filter(|its| targets_processes_or_links(its)) {
-            self.act(command.clone());
+            self.apply_if_possible(command.clone());
         }
         for event in events {
             match &event.fact {
                 // A message that a process sends to itself by loopback arrives without an action.
                 Fact::Delivered(envelope) if !(envelope.is_own() && P::has_loopback()) => {
                     let message = self.message(envelope.id, Nth::of(envelope));
-                    self.act(Command::Deliver { message });
+                    self.apply_if_possible(Command::Deliver { message });
                 }
                 Fact::Lost { envelope, why } => {
                     let message = self.message(envelope.id, Nth::of(envelope));
                     match why {
                         LossReason::Chance | LossReason::ByHand => {
-                            self.act(Command::Drop { message })
+                            self.apply_if_possible(Command::Drop { message })
                         }
                         // Delivering the message loses it in the new run for the same reason.
                         LossReason::ReceiverDown | LossReason::CutOnTheWay => {
-                            self.act(Command::Deliver { message });
+                            self.apply_if_possible(Command::Deliver { message });
                         }
                         // The new run loses this message too, without any action.
                         LossReason::CutWhenSent => {}
@@ -174,7 +174,7 @@ impl<P: Protocol + 'static> ManualMirror<P> {
                 }
                 Fact::Duplicated { envelope, of, .. } => {
                     let message = self.message(*of, Nth::of(envelope));
-                    self.act(Command::Duplicate { message });
+                    self.apply_if_possible(Command::Duplicate { message });
                     let last = self.run.events().iter().next_back();
                     if let Some(Fact::Duplicated { envelope: here, .. }) = last.map(|its| &its.fact)
                     {
@@ -185,13 +185,13 @@ impl<P: Protocol + 'static> ManualMirror<P> {
                     process,
                     by_hand: false,
                     ..
-                } => self.act(Command::Timeout { process: *process }),
+                } => self.apply_if_possible(Command::Timeout { process: *process }),
                 // A heartbeat timer or a program's timer has fired, which produces no `TimedOut` event.
                 Fact::Step { process, step }
                     if command.is_none()
                         && matches!(P::summary(step).name, "heartbeat-sent" | "fired") =>
                 {
-                    self.act(Command::Timeout { process: *process });
+                    self.apply_if_possible(Command::Timeout { process: *process });
                 }
                 _ => {}
             }
@@ -207,7 +207,7 @@ impl<P: Protocol + 'static> ManualMirror<P> {
         }
     }
 
-    fn act(&mut self, command: Command) {
+    fn apply_if_possible(&mut self, command: Command) {
         // Skip a command that would be refused: it had no effect in the original run either.
         if self.run.cluster().check(&command).is_ok() {
             self.run.apply(command);

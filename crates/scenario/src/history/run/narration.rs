@@ -133,7 +133,7 @@ impl<P: Protocol + 'static> Run<P> {
             return EventNote::new(None, "Nothing has happened yet.".into());
         };
         // Identify the event by its content, and by how many earlier events have the same content.
-        let mut anchor = Anchor::first(&event.fact, &names, &self.values);
+        let mut anchor = Anchor::for_event(&event.fact, &names, &self.values);
         let earlier = events.iter().take(index);
         let earlier = earlier.filter(|it| anchor.is_like(&it.fact, &names, &self.values));
         anchor.nth += earlier.count() as u32;
@@ -159,11 +159,11 @@ impl<P: Protocol + 'static> Run<P> {
     pub fn played_ahead(&self, work: u64) -> Self {
         let mut ahead = self.clone();
         ahead.seek_to(self.end());
-        let (until, most) = (
+        let (until, max_work) = (
             self.scenario.until,
             ahead.cluster.work() + self.affordable(work),
         );
-        while ahead.cluster.work() < most && ahead.next_due().is_some_and(|due| due <= until) {
+        while ahead.cluster.work() < max_work && ahead.next_due().is_some_and(|due| due <= until) {
             ahead.step();
         }
         ahead

@@ -50,12 +50,12 @@ impl<P: Protocol> Run<P> {
     /// `max_work`. While the runs agree this reaches the same position. Once they have diverged, it reaches the same
     /// time.
     #[doc(hidden)]
-    pub fn reach(&mut self, at: Position, most: u64) {
+    pub fn reach(&mut self, at: Position, max_work: u64) {
         let is_before = |run: &Self| {
             run.next_due()
                 .is_some_and(|due| due < at.time || due == at.time && run.cursor().steps < at.steps)
         };
-        while is_before(self) && self.work() < most && self.step() {}
+        while is_before(self) && self.work() < max_work && self.step() {}
         if self.next_due().is_none_or(|due| due > at.time) {
             self.run_until(at.time);
         }
@@ -63,8 +63,8 @@ impl<P: Protocol> Run<P> {
 
     /// Plays up to the position `at` of a similar run and applies that run's command, unless it would be refused.
     #[doc(hidden)]
-    pub fn follow(&mut self, at: Position, command: Command, most: u64) {
-        self.reach(at, most);
+    pub fn follow(&mut self, at: Position, command: Command, max_work: u64) {
+        self.reach(at, max_work);
         // A command about a message that has not been sent yet waits for that message.
         if matches!(
             self.cluster().check(&command),

@@ -104,12 +104,12 @@ impl<P: Protocol + 'static> Run<P> {
 
     /// Plays toward the stop with index `beat`, but not past `time`. Takes no new step once [`Run::work`] reaches
     /// `max_work`. Returns whether the stop was reached.
-    pub fn play_to_beat(&mut self, beat: usize, time: Millis, most: u64) -> bool {
+    pub fn play_to_beat(&mut self, beat: usize, time: Millis, max_work: u64) -> bool {
         let Some(to) = self.beats().get(beat).map(moment) else {
             return false;
         };
         while self.cursor.steps < to.steps && self.next_due().is_some_and(|due| due <= time) {
-            if !self.step_within(most) {
+            if !self.step_within(max_work) {
                 return false;
             }
         }
@@ -123,7 +123,7 @@ impl<P: Protocol + 'static> Run<P> {
 
     /// Moves the cursor to the stop with index `beat`, taking new steps as needed until [`Run::work`] reaches
     /// `max_work`. Returns `false` and leaves the cursor where it was if the stop cannot be reached on this branch.
-    pub fn go_to_beat(&mut self, beat: usize, most: u64) -> bool {
+    pub fn go_to_beat(&mut self, beat: usize, max_work: u64) -> bool {
         let Some(to) = self.beats().get(beat).map(moment) else {
             return false;
         };
@@ -132,7 +132,7 @@ impl<P: Protocol + 'static> Run<P> {
             return false;
         }
         self.seek_to(to);
-        let found = self.play_to_beat(beat, to.time, most);
+        let found = self.play_to_beat(beat, to.time, max_work);
         if !found {
             self.seek_to(was);
         }
@@ -140,9 +140,9 @@ impl<P: Protocol + 'static> Run<P> {
     }
 
     /// Takes the next step if it is already recorded or the run's work is below `max_work`.
-    fn step_within(&mut self, most: u64) -> bool {
+    fn step_within(&mut self, max_work: u64) -> bool {
         // A recorded step adds no work to the session, so it is always allowed.
         let new = self.cursor.steps == self.end().steps;
-        !(new && self.work() >= most) && self.step()
+        !(new && self.work() >= max_work) && self.step()
     }
 }

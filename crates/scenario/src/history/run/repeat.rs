@@ -31,19 +31,19 @@ impl<P: Protocol + 'static> Run<P> {
                 .collect();
         }
         let scenario = self.scenario();
-        let mut left = vec![false; scenario.script.len()];
+        let mut is_excluded = vec![false; scenario.script.len()];
         let mut unnumbered = Vec::new();
         // Exclude the script's commands that are still pending or were canceled.
-        let mut leave = |entry: Option<u32>, command: &Command| match entry {
-            Some(entry) => left[entry as usize] = true,
+        let mut exclude = |entry: Option<u32>, command: &Command| match entry {
+            Some(entry) => is_excluded[entry as usize] = true,
             None => unnumbered.push(command.clone()),
         };
         self.cluster()
             .planned()
-            .for_each(|(_, entry, command)| leave(entry, command));
+            .for_each(|(_, entry, command)| exclude(entry, command));
         for event in self.events().iter() {
             if let Fact::Cancelled { entry, command } = &event.fact {
-                leave(*entry, command);
+                exclude(*entry, command);
             }
         }
         // `scenario.asked` has the user's commands from the run that the scenario was saved from. Find how many have
@@ -69,7 +69,7 @@ impl<P: Protocol + 'static> Run<P> {
             all.insert(place, GivenCommand { at, command });
         };
         for (index, (at, command)) in scenario.script.iter().enumerate() {
-            if !left[index] {
+            if !is_excluded[index] {
                 add(*at, command);
             }
         }
@@ -109,7 +109,7 @@ impl<P: Protocol + 'static> Run<P> {
             let GivenCommand { at, mut command } = given.clone();
             // First take all steps before this millisecond, as the other run did.
             if let Some(before) = at.0.checked_sub(1).filter(|_| !is_manual) {
-                self.pass(Millis(before), &mut steps);
+                self.advance_within(Millis(before), &mut steps);
             }
             if steps == 0 {
                 skipped.push((given, None));
@@ -142,13 +142,13 @@ impl<P: Protocol + 'static> Run<P> {
             }
         }
         if !is_manual {
-            self.pass(other.cursor().time, &mut steps);
+            self.advance_within(other.cursor().time, &mut steps);
         }
         skipped
     }
 
     /// Advances to `time`, including the steps due then, unless the budget in `steps` runs out first.
-    fn pass(&mut self, time: Millis, steps: &mut u32) {
+    fn advance_within(&mut self, time: Millis, steps: &mut u32) {
         while self.next_due().is_some_and(|due| due <= time) {
             if *steps == 0 || !self.step() {
                 return;
@@ -183,7 +183,7 @@ mod tests {
         Run::new(Arc::new(scenario)).unwrap()
     }
 
-    fn says(run: &Run) -> Vec<String> {
+    fn sentences(run: &Run) -> Vec<String> {
         let names = Names::new(&run.scenario().setup, run.cluster());
         let events = run.events();
         events
@@ -204,9 +204,9 @@ mod tests {
         assert_eq!(new.repeat(&run), []);
         assert_eq!(new.cursor().time, run.cursor().time);
         assert_eq!(new.cluster().quorums().acceptors().len(), 4);
-        let said = says(&new).join("\n");
-        assert!(said.contains("P starts ballot 1.P"), "{said}");
-        assert!(said.contains("is held"), "{said}");
+        let text = sentences(&new).join("\n");
+        assert!(text.contains("P starts ballot 1.P"), "{text}");
+        assert!(text.contains("is held"), "{text}");
         assert_eq!(new.commands().count(), 2, "and each can be taken back");
     }
 
@@ -263,7 +263,7 @@ mod tests {
         };
         assert_eq!(given.command, Command::Cut { link });
         assert_eq!(*why, Some(Refusal::UnknownProcess));
-        assert!(says(&new).join("\n").contains("P starts ballot 1.P"));
+        assert!(sentences(&new).join("\n").contains("P starts ballot 1.P"));
     }
 
     #[test]
@@ -302,7 +302,7 @@ mod tests {
         new.repeat(&run);
         let text = Session::from_run(new.clone()).save();
         let restored = Session::restore(&text).unwrap();
-        assert_eq!(says(restored.run()), says(&new));
-        assert_eq!(says(&Run::from_link(&new.to_link()).unwrap()), says(&new));
+        assert_eq!(sentences(restored.run()), sentences(&new));
+        assert_eq!(sentences(&Run::from_link(&new.to_link()).unwrap()), sentences(&new));
     }
 }

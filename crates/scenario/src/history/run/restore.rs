@@ -119,14 +119,14 @@ impl<P: Protocol> Run<P> {
 /// together.
 pub(in super::super) struct ReplayBudget {
     left: u64,
-    of: u64,
+    total: u64,
 }
 
 impl ReplayBudget {
     pub(in super::super) fn at_most(budget: u64) -> Self {
         Self {
             left: budget,
-            of: budget,
+            total: budget,
         }
     }
 
@@ -184,8 +184,8 @@ impl ReplayBudget {
         match self.left.checked_sub(cost) {
             Some(left) => self.left = left,
             None => {
-                let of = self.of;
-                return Err(format!("exceeds the replay limit of {of} events"));
+                let total = self.total;
+                return Err(format!("exceeds the replay limit of {total} events"));
             }
         }
         Ok(())

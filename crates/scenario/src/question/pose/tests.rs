@@ -31,7 +31,7 @@ fn texts(names: &[Arc<str>]) -> Vec<&str> {
 }
 
 /// Returns the sentences that describe the model.
-fn said(scenario: &Scenario, question: &Question) -> Vec<String> {
+fn description(scenario: &Scenario, question: &Question) -> Vec<String> {
     question.pose(Some(scenario)).unwrap().about.says
 }
 
@@ -57,7 +57,7 @@ fn a_scenario_has_a_ballot_for_each_proposal_in_the_order_of_its_script() {
     assert_eq!(texts(&names.proposers), ["P", "Q", "P·1"]);
     let asked = Question::default();
     assert_eq!(
-        said(&scenario(PROPOSALS), &asked)[..3],
+        description(&scenario(PROPOSALS), &asked)[..3],
         [
             "ballot 1: P proposes “Hello”",
             "ballot 2: Q proposes “World”",
@@ -73,12 +73,12 @@ fn ballots_are_limited_by_default_and_two_values_come_first() {
         let script: Vec<String> = values.chars().map(one).collect();
         scenario(&script.join(", "))
     };
-    let of = |values, ballots| more(values).model(ballots).0;
-    assert_eq!(of("12", None).own_values, Some(vec![0, 1]));
-    assert_eq!(of("12", Some(3)).own_values, Some(vec![0, 1, 0]));
-    assert_eq!(of("123456", None).ballots, 3, "there are five acceptors");
-    assert_eq!(of("123456", Some(6)).values, 6);
-    let left = said(&more("123456"), &Question::default());
+    let model_for = |values, ballots| more(values).model(ballots).0;
+    assert_eq!(model_for("12", None).own_values, Some(vec![0, 1]));
+    assert_eq!(model_for("12", Some(3)).own_values, Some(vec![0, 1, 0]));
+    assert_eq!(model_for("123456", None).ballots, 3, "there are five acceptors");
+    assert_eq!(model_for("123456", Some(6)).values, 6);
+    let left = description(&more("123456"), &Question::default());
     let sentence = "left out: “4” from P, “5” from P and “6” from P, since there are 3 ballots for 6 proposals; \
      set ballots to 6 to include as many as possible";
     assert!(left.iter().any(|says| says == sentence), "{left:?}");
@@ -112,15 +112,15 @@ fn a_second_value_is_added_by_an_idle_proposer_or_by_one_that_is_invented() {
     assert_eq!(added(&few), [one("E", "Hello")], "though it votes");
     let asked = Question::default();
     let stand_in = "ballot 2: E·1 (a stand-in for E, which also votes) proposes “Hello”";
-    assert!(said(&few, &asked).iter().any(|says| says == stand_in));
+    assert!(description(&few, &asked).iter().any(|says| says == stand_in));
     few.remove(few.setup.id_of("E").unwrap());
     assert_eq!(added(&few), [one("Q", "Hello")], "whose name is free again");
     let why = "added: Q, which proposes “Hello”, since agreement on a single value is trivial";
-    assert!(said(&few, &asked).iter().any(|says| says == why));
+    assert!(description(&few, &asked).iter().any(|says| says == why));
     few.script.clear();
     assert_eq!(added(&few), [one("P", "Hello"), one("Q", "World")]);
     // A single ballot leaves no room for a second value.
-    let alone = said(&few, &one_ballot());
+    let alone = description(&few, &one_ballot());
     let (does, why) = ("P proposes “Hello”", "since the scenario proposes nothing");
     assert_eq!(
         alone[..2],

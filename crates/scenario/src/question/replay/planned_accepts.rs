@@ -104,7 +104,7 @@ fn one_quorum(model: &Model, given: &[SentPromise]) -> Option<Vec<SentPromise>> 
 /// Finds a quorum among the promises `given`, and an own value, that make the proposer send `sent`.
 fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Option<PlannedAccept> {
     let need = distinct_promises(model);
-    let of = |acceptor| given.iter().filter(move |its| its.acceptor == acceptor);
+    let promises_of = |acceptor| given.iter().filter(move |its| its.acceptor == acceptor);
     let planned = |own_value, mut promises: Vec<SentPromise>| {
         // If the proposer counts messages instead of senders, repeat one promise until the count is reached.
         let last = promises.last().copied();
@@ -124,11 +124,11 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
     // Picks one promise from each acceptor whose reports all pass the filter.
     let quorum = |pass: &dyn Fn(Option<Vote>) -> bool| {
         let acceptors = (0..model.acceptors).filter(|&acceptor| {
-            of(acceptor).next().is_some() && of(acceptor).all(|its| pass(its.vote))
+            promises_of(acceptor).next().is_some() && promises_of(acceptor).all(|its| pass(its.vote))
         });
         // If an acceptor has promised twice with different reports, both must pass, because the cluster decides which
         // one arrives.
-        let first = acceptors.filter_map(|acceptor| of(acceptor).next().copied());
+        let first = acceptors.filter_map(|acceptor| promises_of(acceptor).next().copied());
         first.collect::<Vec<_>>()
     };
     let choice = Choice::of(model);
@@ -142,7 +142,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
     }
     if choice == Choice::Most {
         let promises = most_reported(need, sent, &quorum(&|_| true))?;
-        return Some(planned(another(model, ballot, sent), promises));
+        return Some(planned(other_own_value(model, ballot, sent), promises));
     }
     // Otherwise the proposer must adopt `sent`. Try each reported vote for it, with a quorum in which no other vote
     // takes priority.
@@ -172,7 +172,7 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
             _ => quorum.insert(0, promise),
         }
         // Give the proposer a different own value if possible, so that the adoption is visible.
-        return Some(planned(another(model, ballot, sent), quorum));
+        return Some(planned(other_own_value(model, ballot, sent), quorum));
     }
     None
 }
@@ -203,7 +203,7 @@ fn most_reported(need: usize, value: u32, promises: &[SentPromise]) -> Option<Ve
 }
 
 /// Returns a value other than `value` that the ballot may have as its own, or `value` itself if there is none.
-fn another(model: &Model, ballot: u32, value: u32) -> u32 {
+fn other_own_value(model: &Model, ballot: u32, value: u32) -> u32 {
     let free = model.free_values(ballot);
     let mut others = (0..model.values).filter(|&other| free & 1 << other != 0 && other != value);
     others.next_back().unwrap_or(value)
@@ -215,16 +215,16 @@ mod tests {
     use crate::protocol::{Mutation, Mutations};
 
     #[test]
-    fn another_returns_a_different_value_that_the_ballot_may_propose() {
+    fn other_own_value_is_one_that_the_ballot_may_propose() {
         let model = Model::new(3, 3, 2);
-        let liked = |model: &Model, value| another(model, 0, value);
-        assert_eq!([0, 1, 2].map(|value| liked(&model, value)), [2, 2, 1]);
-        assert_eq!(liked(&Model::new(3, 1, 2), 0), 0, "there is no other one");
+        let other = |model: &Model, value| other_own_value(model, 0, value);
+        assert_eq!([0, 1, 2].map(|value| other(&model, value)), [2, 2, 1]);
+        assert_eq!(other(&Model::new(3, 1, 2), 0), 0, "there is no other one");
         let owned = Model {
             own_values: Some(vec![1, 0]),
             ..model
         };
-        assert_eq!([0, 1, 2].map(|value| liked(&owned, value)), [1, 1, 1]);
+        assert_eq!([0, 1, 2].map(|value| other(&owned, value)), [1, 1, 1]);
     }
 
     #[test]
@@ -251,25 +251,25 @@ mod tests {
             ballot: 3,
             vote,
         });
-        let wished = |model: &Model, sent| {
+        let plan_for = |model: &Model, sent| {
             let planned = planned(model, 3, sent, &given)?;
             let from = planned.promises.iter().map(|its| its.acceptor);
             Some((planned.own_value, from.collect::<Vec<_>>()))
         };
         // The deciding promise comes first. The highest vote is for value 1.
-        assert_eq!(wished(&model, 1), Some((0, vec![2, 0, 1])));
-        assert_eq!(wished(&model, 0), Some((1, vec![0, 1, 3])));
+        assert_eq!(plan_for(&model, 1), Some((0, vec![2, 0, 1])));
+        assert_eq!(plan_for(&model, 0), Some((1, vec![0, 1, 3])));
         model.mutations = Mutations::of([Mutation::LowestVote]);
-        assert_eq!(wished(&model, 1), Some((0, vec![2, 1, 3])));
+        assert_eq!(plan_for(&model, 1), Some((0, vec![2, 1, 3])));
         // A proposer that takes any vote takes the last.
         model.mutations = Mutations::of([Mutation::AnyVote]);
-        assert_eq!(wished(&model, 1), Some((0, vec![0, 1, 2])));
+        assert_eq!(plan_for(&model, 1), Some((0, vec![0, 1, 2])));
         // Two of the three promises report value 0.
         model.mutations = Mutations::of([Mutation::MostVotes]);
-        assert_eq!(wished(&model, 0), Some((1, vec![0, 1, 2])));
+        assert_eq!(plan_for(&model, 0), Some((1, vec![0, 1, 2])));
         // With a quorum of two, the two promises without a vote suffice.
         model.phase1 = 2;
         model.mutations = Mutations::NONE;
-        assert_eq!(wished(&model, 0), Some((0, vec![1, 3])));
+        assert_eq!(plan_for(&model, 0), Some((0, vec![1, 3])));
     }
 }

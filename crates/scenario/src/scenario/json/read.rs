@@ -123,9 +123,9 @@ impl<'a> Parser<'a> {
 
     /// Consumes the next byte if it is `byte`, and returns whether it was.
     fn take(&mut self, byte: u8) -> bool {
-        let there = self.peek() == Some(byte);
-        self.at += usize::from(there);
-        there
+        let is_next = self.peek() == Some(byte);
+        self.at += usize::from(is_next);
+        is_next
     }
 
     fn value(&mut self) -> Parsed<Node<'a>> {

@@ -8,7 +8,7 @@ use crate::record::event_name;
 use crate::simulation::{Fact, Names};
 
 /// Only this many characters of a value are compared, to keep share links short.
-const VALUE: usize = 40;
+const MAX_VALUE_LENGTH: usize = 40;
 
 /// A reference to an event: the nth one with a given kind, processes, ballot and value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,7 +26,7 @@ impl Anchor {
 
     /// Creates an anchor with the fields of `fact` and an `nth` of 1, which identifies the first such event. `values`
     /// has the text of each value.
-    pub(crate) fn first<P: Protocol>(
+    pub(crate) fn for_event<P: Protocol>(
         fact: &Fact<P>,
         names: &Names<P>,
         values: &[Arc<str>],
@@ -58,7 +58,7 @@ impl Anchor {
             envelope.map(|it| name(it.from)),
             envelope.map(|it| name(it.to)),
             ballot.map(|ballot| names.whole_ballot(ballot)),
-            value.map(|text| text.chars().take(VALUE).collect()),
+            value.map(|text| text.chars().take(MAX_VALUE_LENGTH).collect()),
         ];
         // Only a step of a user's JavaScript program has a key. Such a step is identified by its handler, the sender of
         // its message and its effects, which take the place of `kind`, `from` and `value`.
@@ -67,7 +67,7 @@ impl Anchor {
         {
             let [_, _, kind, from, .., value] = &mut fields;
             let [handler, effects] =
-                [handler, effects].map(|text| Some(text.chars().take(VALUE).collect()));
+                [handler, effects].map(|text| Some(text.chars().take(MAX_VALUE_LENGTH).collect()));
             (*kind, *from, *value) = (handler, sender.map(name), effects);
         }
         Self {
@@ -83,7 +83,7 @@ impl Anchor {
         names: &Names<P>,
         values: &[Arc<str>],
     ) -> bool {
-        self.fields[0] == event_name(fact) && self.fields == Self::first(fact, names, values).fields
+        self.fields[0] == event_name(fact) && self.fields == Self::for_event(fact, names, values).fields
     }
 
     /// Updates the fields that name a process, including a ballot such as `1.P`.
