@@ -1,4 +1,6 @@
 //! Released items that the page no longer uses. `docs/upgrading.md` lists their replacements.
+//!
+//! The *stage* is the picture of a cluster, and a *card* is a box on it that lists a process's state.
 
 use crate::base::Quorums;
 use crate::export::lamport::State;
@@ -56,7 +58,8 @@ pub fn below(
     )
 }
 
-/// Lays out the first `most` messages, avoiding the `written` areas. `still` says whether playback is paused.
+/// Lays out the first `most` messages in flight, avoiding the `written` areas, which have text. `figures` has each
+/// process's center and outline, and `still` says whether playback is paused.
 #[deprecated(note = "`export::Film` draws the whole stage")]
 pub fn flights(
     names: &Names,
@@ -136,6 +139,7 @@ pub fn lines<'a>(
         space.take(OrientedBox::level(at, (6.5, 6.5)));
     }
     let texts = |stroke: &Stroke| Vec::from_iter(Some(words(stroke)).filter(|it| !it.is_empty()));
+    // A label's baseline lies 4 pixels from the center of its box, across the message's line.
     let line = |(stroke, place, text): (&Stroke, OrientedBox, String)| Line {
         at: Point {
             x: place.center.x + 4.0 * place.across().x,

@@ -31,7 +31,7 @@ named_enum! {
             name: "svg",
             meaning: "the space-time diagram as a self-contained SVG",
         },
-        /// The run on the stage, as an animated SVG file.
+        /// The cluster and its moving messages, as an animated SVG file.
         SvgAnimated = Row {
             name: "svg-animated",
             meaning: "the run as an animated SVG, for a README",

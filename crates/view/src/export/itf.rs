@@ -20,18 +20,19 @@ use log::Log;
 pub use writer::NO_VALUE;
 use writer::{Variables, Writer};
 
-/// Returns the trace of a single-decree run.
+/// Returns the ITF trace of a single-decree run.
 pub fn of_decree(played: &Played) -> Result<String, ExportError> {
     let writer = Writer::of(played);
     trace(&writer, &mut Decree::at_start(&writer))
 }
 
-/// Returns the trace of a Multi-Paxos run.
+/// Returns the ITF trace of a Multi-Paxos run, which has a replicated log.
 pub fn of_log(played: &Played) -> Result<String, ExportError> {
     let writer = Writer::of(played);
     trace(&writer, &mut Log::at_start(&writer))
 }
 
+/// Writes the initial state, and a state for each event that changes one of the `variables`.
 fn trace(writer: &Writer, variables: &mut dyn Variables) -> Result<String, ExportError> {
     let played = writer.played;
     let mut text = writer.head(variables.names());

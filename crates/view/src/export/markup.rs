@@ -1,4 +1,4 @@
-//! Writes the elements of a scene as SVG text, and escapes text for XML.
+//! Writes a tree of drawing elements as SVG text, and escapes text for XML.
 
 use crate::export::names::{one_line, put};
 use crate::view::element::Element;
@@ -23,6 +23,7 @@ fn write(svg: &mut String, element: &Element) {
         .children
         .iter()
         .for_each(|child| write(&mut content, child));
+    // An element without a tag is only its content, and an empty group is omitted.
     if element.tag.is_empty() || element.tag == "g" && content.is_empty() {
         return svg.push_str(&content);
     }

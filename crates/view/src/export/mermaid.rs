@@ -101,6 +101,7 @@ impl<P: Described> Diagram<'_, P> {
         }
     }
 
+    /// Draws a message with this Mermaid arrow. `--` makes it dashed, `)` gives it an open head, and `x` a cross.
     fn arrow(&mut self, arrow: &str, at: Millis, envelope: &Envelope<P::Message>, more: &str) {
         let Envelope { from, to, .. } = envelope;
         let message = self.played.message(&envelope.message);

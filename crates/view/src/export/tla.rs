@@ -3,7 +3,7 @@
 //!
 //! The module has the same states as the model of `paxos check`: every message that was sent can be received at any
 //! time, any number of times, or never. Acceptors and values are strings, so TLC's error traces show the cluster's own
-//! names.
+//! names. A *mutation* is a broken rule or a safe variant of one.
 
 use std::fmt::Write as _;
 
@@ -27,7 +27,8 @@ use module::{head_of_cfg, set, strings};
 
 pub fn write(played: &Played, question: &Question) -> Result<Module, ModelError> {
     let (model, cast) = question.model(Some(played.scenario()))?;
-    // A single acceptor is a property of the cluster, not a bound of the model, so it gets no warning.
+    // Warn if a passing check would prove nothing (it is *vacuous*). A single acceptor is a property of the cluster,
+    // not a bound of the model, so it gets no warning.
     let vacuous = model
         .vacuous()
         .filter(|why| *why != Vacuous::OneAcceptor)
@@ -84,6 +85,7 @@ fn cfg(name: &str, model: &Model) -> String {
         let kind = if of_a_step { "PROPERTY" } else { "INVARIANT" };
         let _ = writeln!(text, "{off}{kind} {name}");
     }
+    // A search for a state and the liveness check are both written as one more invariant.
     if model.wanted.is_some() {
         let _ = writeln!(text, "INVARIANT {}", wanted::NAME);
     }
@@ -152,6 +154,7 @@ fn module(model: &Model, names: &ModelNames) -> String {
     text
 }
 
+/// Returns the body of `Wishes(b)`: the set of values that the proposer of ballot `b` may have as its own.
 fn own_values(model: &Model, values: &[String]) -> String {
     let own_value = |own_value: &u32| &values[*own_value as usize];
     match &model.own_values {

@@ -14,10 +14,10 @@ pub const FASTEST: f64 = 100.0;
 /// The values of the `theme` parameter.
 pub const THEMES: [&str; 3] = ["auto", "light", "dark"];
 
-/// The separator between two links in one URL, whose runs are then compared side by side.
+/// The separator between two share links in one URL, whose runs are then compared side by side.
 pub const BETWEEN: char = '~';
 
-/// The controls that an embedded page shows around its stage.
+/// The controls that an embedded page shows around its picture of the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Controls {
     /// The notes, the timeline and the sandbox's tools.

@@ -1,4 +1,5 @@
-//! The HTML figure: one file with the animated stage, its captions and playback controls, for a blog post.
+//! The HTML figure: one file with an animated picture of the cluster (the *stage*), its captions and playback controls,
+//! for a blog post.
 //!
 //! The stage is in a declarative shadow root, so that its styles and those of the surrounding page never interfere,
 //! even without scripts. The captions are an ordinary list, which feeds and search engines can read.
@@ -60,8 +61,8 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
     })
 }
 
-/// Exports a program's run as a figure, with its source code below it, and a link if the live run has a URL. Each of
-/// the `edits` has the indices of some new lines, and the lines that they replace.
+/// Exports the run of a user's JavaScript program as a figure, with its source code below it, and a link if the live
+/// run has a URL. Each of the `edits` has the indices of some new lines, and the lines that they replace.
 ///
 /// # Errors
 /// If the run is too long.
@@ -98,6 +99,7 @@ fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
     const ADDED: &str = "background:#30a46c40;color:inherit";
     let code = |line: &str| text(&line.replace('\t', "  "));
     let mut rows = Vec::new();
+    // The final `None` gives a place to lines that were deleted after the last line.
     for (index, line) in source
         .trim_end()
         .lines()
@@ -138,6 +140,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
     let title = text(title);
     let (mut stages, mut keyframes, mut recording) =
         (String::new(), Vec::new(), Recording::default());
+    // The controls and captions below use the times of the last recording for both layouts.
     for (class, size) in LAYOUTS {
         recording = script.record(size, opening.clone(), 0);
         let ((width, height), body) = (
@@ -188,7 +191,8 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
          <div class=\"captions\"><slot></slot></div><span hidden>{remarks}</span>{CONTROLS}</section></template>\
          <b slot=\"title\" dir=\"auto\">{title}</b><ol>{captions}</ol><script>{controller}</script></div>"
     );
-    // Markdown leaves a line alone that starts with `<div`. Hugo's parser knows only an uppercase DOCTYPE.
+    // Markdown leaves a line alone that starts with `<div`, so the figure is one such line. The parser of the site
+    // generator Hugo knows only an uppercase DOCTYPE.
     format!(
         "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\">\
          <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{title}</title>\n{}\n",
@@ -197,6 +201,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
 }
 
 /// Escapes a user's text for HTML. It also escapes `{`, some uses of which Hugo and Jekyll would treat as commands.
+// U+2068 and U+2069 are the bidirectional isolates that `visible` may have added before.
 fn text(text: &str) -> String {
     escape(&visible(&text.replace(['\u{2068}', '\u{2069}'], ""))).replace('{', "&#123;")
 }

@@ -1,4 +1,4 @@
-//! The captions below the stage of an animation or a video.
+//! Draws the captions below the picture of the cluster in an animation or a video.
 
 use std::fmt::Write as _;
 

@@ -1,4 +1,6 @@
-//! The legend and the status line below an exported stage.
+//! Draws the legend and the status line below the picture of the cluster in an animation.
+//!
+//! Lengths are pixels, and the `w` and `h` of an [`Area`] are half of its width and height.
 
 use crate::simulation::Setup;
 use crate::view::area::Area;
@@ -17,7 +19,8 @@ pub const STATUS_HEIGHT: f64 = 28.0;
 /// The font size of legends and warnings, in pixels.
 const FONT_SIZE: f64 = 11.5;
 
-/// Returns the CSS class of a tone.
+/// Returns the CSS class that colors a text or column as plain, chosen or violating. The class `gives-way` is just the
+/// amber color.
 pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Plain => "",
@@ -28,6 +31,7 @@ pub fn tone_class(tone: Tone) -> &'static str {
 
 /// Draws a line of text, vertically centered on `at`.
 pub fn line(classes: &[&str], at: Point, size: f64, text: &str) -> Element {
+    // The baseline lies about 0.35 of the font size below the middle of the text.
     Element::new("text", classes)
         .length("x", at.x)
         .length("y", at.y + 0.35 * size)
@@ -62,7 +66,7 @@ pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
     row
 }
 
-/// Draws the legend that explains the markers of the message kinds.
+/// Draws the legend that explains the markers of the first four message kinds.
 pub fn messages(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
     let entry = |&(symbol, means): &(Symbol, &'static str)| {
         let Symbol::Message(outline, is_filled) = symbol else {
@@ -88,13 +92,14 @@ pub fn messages(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
 
 /// Returns a sentence that lists the broken rules, if there are any.
 pub fn broken_rules(setup: &Setup) -> Option<String> {
+    // `false` selects the broken rules, as opposed to the safe variants.
     let (heading, labels) = changed_rules(setup, false)?;
     Some(format!("{heading}: {labels}."))
 }
 
 /// Draws a red line of text, centered on `at` and at most `room` pixels wide.
 pub fn warning(text: &str, at: Point, room: f64) -> Element {
-    // `fitting` measures bold text, which is 1.15 times as wide as this.
+    // `fitting` measures bold text, which is 1.15 times as wide as this regular text, so pass it a smaller size.
     line(
         &["note", "bad"],
         at,
@@ -106,6 +111,7 @@ pub fn warning(text: &str, at: Point, room: f64) -> Element {
 /// Draws the status line, centered on `at` and at most `room` pixels wide.
 pub fn status(text: &str, tone: Tone, at: Point, room: f64) -> Element {
     let room = room - 16.0;
+    // Use the largest font size from 11 to 14 at which the text fits, and shorten the text if none does.
     let size = (room / bold_width(text, 1.0)).clamp(11.0, 14.0).floor();
     let text = fitting(text, size, room);
     let ground = Area {

@@ -1,4 +1,5 @@
-//! Writes the pieces of an animation as SVG with CSS keyframes.
+//! Writes the pieces of an animation as SVG with CSS keyframes. A [`Piece`] is a fragment of SVG with the times at
+//! which it is shown, and a [`Trip`] is its movement.
 
 use std::fmt::Write as _;
 use std::ops::Range;
@@ -15,6 +16,8 @@ use super::piece::{FADE, FOREVER, Piece, Trip};
 #[inline(never)]
 pub fn animate(pieces: &[Piece], duration: u32, rules: &mut Vec<String>) -> String {
     let mut body = String::new();
+    // Starts the tag of an animated group, and reuses an equal rule. `stays` says whether the group is visible in the
+    // last frame.
     let mut open = |body: &mut String, class: &str, keys: Vec<(u32, String)>, stays: bool| {
         let rule = rule(keys, duration);
         let name = rules

@@ -1,4 +1,7 @@
 //! Decides when each message of an animation shows its label, by the same rule as the page (`view::traffic`).
+//!
+//! A [`Trip`] is a message's movement, and a [`Piece`] is a fragment of SVG with the times at which it is shown. The
+//! `w` and `h` of an [`Area`] are half sizes.
 
 use std::ops::Range;
 
@@ -58,6 +61,7 @@ pub fn labels(messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Pi
                 w,
                 h,
             });
+            // The label needs room along its whole movement during this interval.
             let label = Label {
                 area: first.with(&last),
                 // During a pause, the layout has already decided how many copies of a broadcast have room.

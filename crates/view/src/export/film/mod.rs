@@ -1,4 +1,5 @@
-//! Animates a run: the stage with its moving messages, a caption below it, and a progress bar.
+//! Animates a run: the *stage* (the picture of the cluster) with its moving messages, a caption below it, and a
+//! progress bar.
 //!
 //! A [`Film`] is exported either as one SVG that animates itself with CSS, or as a still SVG for each instant, from
 //! which a browser encodes a GIF or a video. `script` selects the events and captions, `recorder` assigns their times,
@@ -104,7 +105,7 @@ impl Film {
         Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
     }
 
-    /// Like [`Film::of_run`], but for a program, whose run may have an author's notes.
+    /// Like [`Film::of_run`], but for the run of a user's JavaScript program, which may have an author's notes.
     #[doc(hidden)]
     pub fn of_program<P: Described + 'static>(run: &Run<P>) -> Result<Self, ExportError> {
         let script = Script::of_program("svg-animated", run)?;
@@ -210,7 +211,8 @@ fn frame(recording: &Recording, at: u32) -> String {
     body
 }
 
-/// Adds the captions below the stage. A long one is shown in pages.
+/// Adds the captions below the stage: those for which the animation pauses (cues) and those shown while it runs
+/// (remarks). Each ends when the next begins, and a long one is shown in pages.
 fn add_captions(recording: &mut Recording, captions: &[Caption]) {
     let cues = recording
         .cues

@@ -27,7 +27,7 @@ impl Trip {
         self.waypoints.first().map_or(0, |(time, _)| *time)
     }
 
-    /// Returns the opacity at this time, from 0 to 1.
+    /// Returns the opacity at this time, from 0 to 1. A message that exists from the start does not fade in.
     pub fn opacity(&self, at: u32) -> f64 {
         let share = |since: u32| f64::from(at.saturating_sub(since).min(FADE)) / f64::from(FADE);
         match self.start() {
@@ -96,6 +96,7 @@ impl<K: Ord> Timeline<K> {
 
     /// Shows exactly these parts from the time `at` on.
     pub fn show(&mut self, at: u32, parts: Vec<(K, String)>) {
+        // End every open span at `at`, and drop those that would be empty. The loop below reopens the parts that stay.
         for spans in self.0.values_mut() {
             match spans.last_mut() {
                 Some(last) if last.start >= at => drop(spans.pop()),

@@ -3,8 +3,9 @@
 //! Only the order of events matters, not their simulated times. A message that takes a minute moves as fast as one that
 //! takes no time, idle periods are skipped, and a run with manual delivery looks like any other.
 //!
-//! All times in this file are milliseconds of the animation. A message's *resting position* is the point on its link
-//! where its label can be read during a pause.
+//! All times in this file are milliseconds of the animation. The *stage* is the picture of the cluster. A *stop* (a
+//! [`Beat`] in the API) is a point where the animation pauses for a caption, while a *remark* is a caption that does
+//! not pause it. A message's *resting position* is the point on its way where its label can be read during a pause.
 
 use crate::base::ProcessId;
 use crate::history::{Caption, Run};
@@ -50,6 +51,7 @@ struct FlyingMessage {
     way: Way,
     /// Its resting position.
     pose: Point,
+    /// The time at which it was sent.
     since: u32,
     /// The start, end and position of each of its pauses.
     pauses: Vec<(u32, u32, Point)>,
@@ -198,6 +200,8 @@ impl<'a, P: Described> Recorder<'a, P> {
     /// Shows a caption without pausing the run. It appears once the previous remark has had time to be read.
     pub fn remark(&mut self, caption: Caption) {
         let Recording { cues, remarks, .. } = &mut self.recording;
+        // The last remark matters only if no stop has replaced it since. If it is still waiting for its turn, the new
+        // caption takes its place.
         let is_shown =
             |(from, _): &&mut (u32, Caption)| cues.last().is_none_or(|cue| cue.from < *from);
         let from = match remarks.last_mut().filter(is_shown) {
@@ -239,6 +243,7 @@ impl<'a, P: Described> Recorder<'a, P> {
             size: (self.stage.size.width, self.stage.size.height),
             duration: self.now + LAST_FRAME_TIME,
         };
+        // Tags and text on the stage are painted above the messages, and everything else below them.
         let is_above =
             |(part, _): &(Part, Piece)| matches!(part, Part::Item(Layer::Tags | Layer::Words, _));
         let (above, below): (Vec<_>, Vec<_>) = self.parts.pieces().partition(is_above);
@@ -254,7 +259,7 @@ impl<'a, P: Described> Recorder<'a, P> {
         }
     }
 
-    /// Shows the stage at the run's cursor from now on. Returns its messages if `wants_flights` is set.
+    /// Shows the stage at the run's current position from now on. Returns its messages if `wants_flights` is set.
     fn show(
         &mut self,
         run: &Run<P>,
@@ -291,6 +296,7 @@ impl<'a, P: Described> Recorder<'a, P> {
         flights.map(FlyingMessage::arrives).fold(next, u32::max)
     }
 
+    /// Ends the trips of the messages that these events deliver or lose, and marks each loss with a cross.
     #[inline(never)]
     fn end_flights(&mut self, cluster: &Cluster<P>, events: &[Event<P>], at: u32) {
         for event in events {
@@ -307,7 +313,7 @@ impl<'a, P: Described> Recorder<'a, P> {
                 (Some(index), _) => {
                     let mut flying = self.flying.remove(index);
                     let end = match lost {
-                        // A dropped message disappears at its resting position.
+                        // A message that the user dropped disappears at its resting position.
                         Some(LossReason::ByHand) => {
                             Some(flying.pauses.last().map_or(flying.pose, |pause| pause.2))
                         }

@@ -1,4 +1,7 @@
 //! Selects the part of a run that an animation shows, and its *stops*: the points where it pauses for a caption.
+//!
+//! The API calls the stops `beats`. *Key events*, such as proposals, choices and faults, are the stops of a run without
+//! notes. *Commentary* is an automatic caption about the latest event, shown between the stops.
 
 use std::sync::Arc;
 
@@ -21,7 +24,7 @@ const LONG_COMMENTARY: usize = 100;
 
 /// A recorded run and its stops.
 pub struct Script<P: Described = Any> {
-    /// The run, with its cursor at the last step that is shown.
+    /// The run, positioned at the last step that is shown.
     pub run: Run<P>,
     /// The stops with their captions, and the start and end if the run is trimmed.
     pub stops: Stops,
@@ -60,7 +63,7 @@ impl<P: Described + 'static> Script<P> {
         Ok(Self { run, stops })
     }
 
-    /// Selects a program's run, with the stops of its narration if it has one.
+    /// Selects the run of a user's program, with the stops of its author's notes if it has any.
     pub fn of_program(format: &'static str, run: &Run<P>) -> Result<Self, ExportError> {
         match run.narration() {
             Some(_) => Self::narrated(format, run.clone()),
@@ -110,8 +113,8 @@ impl<P: Described> Script<P> {
             let text = commentary(&replay, &self.stops, passed);
             if let Some(new) = text.clone().filter(|_| text != previous) {
                 let has_fault = events.iter().any(|it| is_fault(&it.fact) && it.at.0 > 0);
-                // A lesson's notes explain everything important. Between an author's notes the commentary may have to,
-                // so a long one gets time to be read.
+                // A lesson's notes explain everything important. Between an author's notes, the commentary may have to
+                // explain something, so long commentary gets time to be read.
                 let is_long = self.run.narration().is_some() && new.len() > LONG_COMMENTARY;
                 let caption = [String::new(), new];
                 let wait = if is_long {

@@ -1,7 +1,9 @@
-//! Draws one moment of an animation: the scene, the table, the legend and the status line.
+//! Draws one moment of an animation: the *stage* (the picture of the cluster), the table of ballots or slots, the
+//! legend and the status line.
 //!
 //! The markup is returned in parts that change independently, so that the animation stores each part only once. Lengths
-//! are pixels.
+//! are pixels, and the `w` and `h` of an [`Area`] are half sizes. A *card* is a box that lists a process's state, and a
+//! run's *cursor* is the position that is shown.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -94,7 +96,8 @@ pub struct Stage<'a, P: Described> {
     markup_cache: BTreeMap<Part, (Rc<Element>, String)>,
 }
 
-/// Returns whether a run, up to its cursor, has more to show than the cards on this stage can.
+/// Returns whether a run, up to its cursor, needs a table: it has more to show than cards can, or cards do not fit on
+/// this stage.
 fn needs_table<P: Described>(run: &Run<P>, stage: Frame) -> bool {
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let tabulator = P::tabulator(&scenario.setup).filter(|_| P::has_table(cluster));
@@ -158,7 +161,7 @@ impl<'a, P: Described> Stage<'a, P> {
                 let rest = width - table::width_for(&scenario.setup, tabulator.columns());
                 stage = Frame::new(rest.max(MIN_STAGE_WIDTH), stage.height);
                 if truncates_names(run, stage) {
-                    // An upright stage has taller cards.
+                    // Narrow the stage until it just counts as upright, because an upright stage has taller cards.
                     stage = Frame::new((stage.height / UPRIGHT).ceil() - 1.0, stage.height);
                 }
                 Point {
@@ -217,7 +220,7 @@ impl<'a, P: Described> Stage<'a, P> {
                     markup(&item.drawing)
                 }
                 (None, Layer::Processes | Layer::Words) => grouped("small"),
-                // A nested `svg` clips the wall to the stage.
+                // A nested `svg` clips the wall that marks a partition to the stage.
                 (None, Layer::Boundary) if !item.drawing.children.is_empty() => {
                     let clip = Element::new("svg", &[])
                         .length("width", frame.width)
@@ -226,6 +229,7 @@ impl<'a, P: Described> Stage<'a, P> {
                 }
                 (None, layer) => grouped(layer.class()),
             };
+            // `is_split` means that two different values are chosen, which the style sheet shows in red.
             parts.push(match scene.is_split && item.layer == Layer::Processes {
                 true => (part, format!(r#"<g class="split">{drawn}</g>"#)),
                 false => (part, drawn.clone()),
@@ -241,6 +245,7 @@ impl<'a, P: Described> Stage<'a, P> {
             ));
         }
         parts.extend(self.annotations(run));
+        // Lay the messages out as for paused playback (the `true`), which gives their resting positions.
         let most = if wants_flights { usize::MAX } else { 0 };
         let mut flights = scene.flights(&moment, placement, most, true);
         // A message to oneself takes no time, so it is not animated.

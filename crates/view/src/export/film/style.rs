@@ -1,4 +1,4 @@
-//! The style sheets of an animation, in a light and a dark theme.
+//! The style sheets of an animation, in a light and a dark theme. The *stage* is its picture of the cluster.
 //!
 //! They avoid CSS variables, which drawing programs do not support. Instead, a class sets `color`, and other rules use
 //! `currentColor`.

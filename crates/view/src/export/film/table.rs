@@ -1,4 +1,7 @@
-//! Draws the ballot table or the replicated log as SVG, for exports. Lengths are pixels.
+//! Draws the ballot table or the replicated log as SVG, for exports. The table has a row per acceptor, and a column per
+//! ballot or slot.
+//!
+//! Lengths are pixels, and the `w` and `h` of an [`Area`] are half of its width and height.
 
 use crate::base::{Phrase, phrase, shorten_name};
 use crate::simulation::{Event, Setup};
@@ -21,7 +24,8 @@ const MARGIN: f64 = 4.0;
 const HEADER_HEIGHT: f64 = 38.0;
 /// The height of the summary below a column.
 const SUMMARY_HEIGHT: f64 = 20.0;
-/// The height of the legend, whose second line explains the marked vote.
+/// The height of the legend, whose second line explains the outline around the highest vote that was reported to a
+/// proposer.
 const TWO_LINE_LEGEND: f64 = LEGEND_HEIGHT + 16.0;
 /// The height of a row with one line of text, and with two.
 const ROW_HEIGHTS: (f64, f64) = (24.0, 42.0);
@@ -52,6 +56,7 @@ pub fn height_for(rows: usize) -> f64 {
 #[derive(Clone, Copy)]
 pub struct Grid {
     area: Area,
+    /// The width of the column of names.
     names: f64,
     /// The number of columns that fit.
     pub columns: usize,
@@ -157,7 +162,8 @@ impl Grid {
     }
 }
 
-/// Returns the box of a cell that is centered on `at`, in a column and row of this width and height.
+/// Returns the box of a cell that is centered on `at`, in a column and row of this width and height. A cell with one
+/// line of text does not fill a tall row.
 fn cell_area(cell: &Cell, at: Point, (wide, high): (f64, f64)) -> Area {
     let h = if cell.detail.0.is_empty() && cell.mark != Mark::Empty {
         12.0
@@ -171,6 +177,7 @@ fn cell_area(cell: &Cell, at: Point, (wide, high): (f64, f64)) -> Area {
     }
 }
 
+/// Draws the lines of the table's legend, the first centered on `at`.
 fn legends(hues: Hues, table: &Table, at: Point) -> Vec<Element> {
     let area = Area {
         at: ORIGIN,
@@ -221,6 +228,7 @@ pub fn final_table<P: Described>(
     Some((parts.concat(), 2.0 * h))
 }
 
+/// Shortens a name until it fits into the widest column of names.
 fn short_name(name: &str) -> String {
     let mut shorter = (3..=12).rev().map(|length| shorten_name(name, length));
     let fits = shorter.find(|it| width(it, FONT_SIZE) <= NAME_WIDTHS.1);
@@ -240,7 +248,7 @@ fn header(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
     let Some(value) = &column.value else {
         return phrase_line(hues, "note", row(28.0), &column.title);
     };
-    // `fitting` measures bold text, which is 1.15 times as wide as this.
+    // `fitting` measures bold text, which is 1.15 times as wide as this regular text, so pass it a smaller size.
     let fit = |text: &str, room: f64| fitting(text, FONT_SIZE / 1.15, room);
     let room = 2.0 * w - 2.0;
     let old = column
@@ -286,7 +294,7 @@ fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
     let row = |by: f64| Point { y: at.y + by, ..at };
     let has_detail = h >= 16.0 && !cell.detail.0.is_empty();
     let corner = h.min(12.0) * 0.6;
-    // A pale box is translucent, and would take on the color of its column.
+    // A pale box is translucent and would take on the color of its column, so put an opaque plate behind it.
     let plate = cell.event.filter(|_| cell.mark == Mark::Pale);
     Element::default()
         .with_all(plate.map(|_| Element::rectangle(&["plate"], area, corner)))

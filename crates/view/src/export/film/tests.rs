@@ -1,4 +1,7 @@
-//! Samples the frames of exports and of the live stage, and measures how often text covers text or a caption is missing.
+//! Samples the frames of exports and of the page's picture of the cluster (the *stage*), and measures how often text
+//! covers text or a caption is missing.
+//!
+//! The `w` and `h` of an `Area` are half sizes. A *card* is a box that lists a process's state.
 
 use roxmltree::{Document, Node};
 
@@ -420,7 +423,7 @@ fn five_cards_on_a_phone_distinguish_values_with_a_common_prefix() {
 fn cards_in_an_animation_have_room_for_ordinary_names() {
     for recording in recordings(seeded(5, NAMED)) {
         let texts = texts(&frame(&recording, 0));
-        // Once on its card, and once in the table.
+        // The name appears once on its card, and once in the table.
         let count = texts.iter().filter(|(text, _)| text == "Lisbon").count();
         assert_eq!(count, 2, "at {} px", recording.size.0);
     }

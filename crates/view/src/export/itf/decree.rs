@@ -1,4 +1,5 @@
-//! The ITF states of single-decree Paxos, in the variables of Lamport's specification.
+//! Writes a run of single-decree Paxos as states in the Informal Trace Format (ITF), with the variables of Lamport's
+//! TLA+ specification.
 
 use crate::export::lamport::{Acceptor, Message, State, Vote};
 use crate::simulation::Event;
@@ -16,6 +17,7 @@ impl<'a> Decree<'a> {
         Self { writer, state }
     }
 
+    /// Writes the variable `name` as a function from each acceptor to what `value` writes for it.
     fn map(&self, text: &mut String, name: &str, value: impl Fn(&mut String, &Acceptor)) {
         self.writer.variable(text, name);
         map(text, &self.state.acceptors, |text, (id, acceptor)| {

@@ -1,4 +1,5 @@
-//! The ITF states of Multi-Paxos, in the variables of the TLA+ module that `export/tla/log.rs` writes.
+//! Writes a run of Multi-Paxos as states in the Informal Trace Format (ITF), with the variables of the TLA+ module that
+//! `export/tla/log.rs` writes. "Log" means the replicated log.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -84,6 +85,8 @@ impl<'a> Log<'a> {
                 ..
             } => {
                 let mutations = self.writer.played.scenario().setup.log_mutations;
+                // With this rule broken a leader may use other promises for each slot, so it has no single quorum to
+                // record.
                 if !mutations.has(Mutation::LeaderMixesViews) {
                     self.elected.insert(ballot, promised_by.clone());
                 }

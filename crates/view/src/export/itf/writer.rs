@@ -1,4 +1,5 @@
-//! Writes the parts that all ITF traces share: the header, and numbers, names, functions and sets.
+//! Writes the parts that all traces in the Informal Trace Format (ITF) share: the header, and numbers, names, functions
+//! and sets.
 //!
 //! Functions with many callers are `#[inline(never)]`, to keep the WebAssembly download small in builds that are
 //! optimized for speed.

@@ -1,8 +1,9 @@
-//! The time axis of the exported diagram, which maps each moment to a position in pixels.
+//! The time axis of the exported space-time diagram, which maps each moment to a position in pixels.
 //!
 //! The scale adapts to the run. A message with the median delay is as wide as its label needs, so networks with delays
-//! of milliseconds and of minutes look alike. Idle periods are shortened, and an axis that is too wide is wrapped into
-//! several strips.
+//! of milliseconds and of minutes look alike. Idle periods are shortened (*cut*), and an axis that is too wide is
+//! wrapped into several *strips*, like lines of text. A [`Stroke`] is a message's line, and a *lane* is a process's
+//! row.
 
 use crate::view::diagram::{Fate, Stroke, tick};
 
@@ -26,7 +27,7 @@ pub const MIN_WIDTH: f64 = 640.0;
 const MAX_UNWRAPPED_WIDTH: f64 = 6_000.0;
 /// The maximum height of all strips together.
 const MAX_TOTAL_HEIGHT: f64 = 24_000.0;
-/// The height above which a strip is not wrapped.
+/// If a strip is higher than this, the diagram stays in one strip.
 const MAX_WRAPPED_HEIGHT: f64 = 1_500.0;
 
 /// A range of the axis, in pixels.
@@ -99,6 +100,7 @@ impl Axis {
         axis
     }
 
+    /// Assigns a position to each of these sorted moments, and records the idle periods that it shortens.
     fn lay_out(&mut self, all: &[Moment]) {
         let mut place = 0.0;
         let mut last: Option<Moment> = None;
@@ -130,6 +132,7 @@ impl Axis {
         self.places.last().map_or(0.0, |&(_, place)| place)
     }
 
+    /// Multiplies all positions by a factor.
     fn stretch(&mut self, times: f64) {
         self.scale *= times;
         self.places
@@ -148,12 +151,14 @@ impl Axis {
             .map_or(0.0, |&(_, place)| place)
     }
 
+    /// Returns the index in `places` of the last moment at or before this one.
     fn index(&self, moment: Moment) -> usize {
         let after = self.places.partition_point(|&(known, _)| known <= moment);
         after.saturating_sub(1)
     }
 
-    /// Splits the axis into strips, breaking it where few messages are in flight and no event is near.
+    /// Splits the axis into strips, breaking it where few messages are in flight and no event is near. It stays in one
+    /// strip if it is short or `max_strips` is below 2.
     fn split_into_strips(&self, moments: &Moments, most: usize) -> Vec<Stretch> {
         let width = self.width();
         if width <= MAX_STRIP_WIDTH || most < 2 {
@@ -204,6 +209,8 @@ impl Axis {
         let instants = self.instants();
         let mut ticks: Vec<(f64, u64)> = Vec::new();
         let mut cuts = self.cuts.iter().map(|cut| cut.stretch.from).peekable();
+        // This is true at the start of the axis and right after a cut, where the time gets a tick even if it is not
+        // round.
         let mut is_first = true;
         for pair in self.places.windows(2) {
             let ((moment, from), (next, to)) = (pair[0], pair[1]);
@@ -257,7 +264,7 @@ impl Axis {
 }
 
 /// Returns the pixels per millisecond. A message with the median delay is as wide as its label, or wider if so many
-/// messages are in flight at once that their labels would not fit.
+/// messages are in flight at once that their labels would not fit. `height` is that of a strip.
 fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
     // Measure only delivered messages, since lost ones end early. If none has arrived yet, measure all.
     let is_arrived = |stroke: &Stroke<M>| stroke.fate == Fate::Arrived && stroke.end > stroke.start;
@@ -272,7 +279,7 @@ fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
     // The delays are stored as `Moment`s to reuse that sort, since each instantiation of a sort adds code size.
     taken.sort_unstable();
     let last = all.last().map_or(0, |moment| moment.at).max(1) as f64;
-    // Use the median, so that a few slow links do not make all other messages narrow.
+    // Use the median, so that a few slow messages do not make all others narrow.
     let Some(&Moment { at: usual, .. }) = taken.get(taken.len() / 2) else {
         // Without messages, choose a scale at which no idle period is shortened.
         return MAX_IDLE_WIDTH / last;

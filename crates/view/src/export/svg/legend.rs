@@ -1,4 +1,5 @@
-//! The legend of the exported diagram: a sample and an explanation of each kind of line and mark that it contains.
+//! The legend of the exported space-time diagram: a sample and an explanation of each kind of line and mark that it
+//! contains.
 
 use crate::base::ProcessId;
 use crate::simulation::{Setup, shorten, visible};
@@ -10,6 +11,7 @@ use crate::view::hues::{CLASSES, Hues};
 
 use super::axis::Axis;
 
+/// The CSS class and the explanation of each kind of line: phase 1, phase 2 and `Nack`.
 const KINDS: [(&str, &str); 3] = [
     ("one", "thin: Prepare and Promise"),
     ("two", "thick: Accept and Accepted"),
@@ -44,6 +46,7 @@ pub fn legend<P: Described>(
         (false, false) => "messages from",
     };
     for (hue, class) in CLASSES.into_iter().enumerate() {
+        // Colors belong to proposers, or to any sender if messages have neither ballots nor values.
         let has_it = |&id: &ProcessId| {
             let is_meant = setup.spec(id).roles.proposer || !has_ballots && !has_values;
             is_meant && Hues(setup).of(id) == hue && strokes().any(|it| it.proposer == id)

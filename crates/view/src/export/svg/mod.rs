@@ -1,8 +1,8 @@
 //! Exports the space-time diagram as a self-contained SVG file, with a light and a dark theme.
 //!
-//! The diagram has a horizontal *lane* for each process, and a long run wraps into several *strips*, like lines of
-//! text. [`Strip`] draws each of them, as on the page. This module adds a time axis that adapts to the run, tooltips, a
-//! legend, and the ballot table or the replicated log. Lengths are pixels.
+//! The diagram has a horizontal *lane* for each process, and a line (a [`Stroke`]) for each message. A long run wraps
+//! into several *strips*, like lines of text. [`Strip`] draws each of them, as on the page. This module adds a time
+//! axis that adapts to the run, tooltips, a legend, and the ballot table or the replicated log. Lengths are pixels.
 
 mod axis;
 mod legend;
@@ -304,7 +304,8 @@ impl<'a> Sheet<'a> {
         all
     }
 
-    /// Draws the time labels below the lanes: first those of widened instants, then as many round times as fit.
+    /// Draws the time labels below the lanes: first those of the instants that the axis widens to make room for their
+    /// events, then as many round times as fit.
     fn times(&self, moment: &dyn Fn(u64) -> String) -> Vec<Element> {
         let ticks = self.axis.ticks().into_iter();
         let ticks = ticks.map(|(at, time)| (Stretch { from: at, to: at }, time));
@@ -312,6 +313,7 @@ impl<'a> Sheet<'a> {
         for (stretch, time) in self.axis.instants().into_iter().chain(ticks) {
             for (scale, left, right) in self.parts(stretch) {
                 let (says, x) = (moment(time), (left + right) / 2.0);
+                // Estimate half of the label's width, and skip the label if it would overlap an earlier one.
                 let (place, half) = (
                     scale.time(x) / UNITS_PER_PIXEL,
                     3.6 * says.chars().count() as f64 + 4.0,

@@ -1,5 +1,5 @@
-//! Orders the events within one millisecond by causality, so that the diagram can draw an effect to the right of its
-//! cause even if messages take no time.
+//! Orders the events within one millisecond by causality, so that the space-time diagram can draw an effect to the
+//! right of its cause even if messages take no time. A *stroke* is a message's line.
 
 use std::collections::BTreeMap;
 
@@ -66,6 +66,7 @@ impl Moments {
                 });
             }
         }
+        // These messages are still in flight or held at the end of the run.
         for index in open.into_values() {
             let stroke = &diagram.strokes()[index];
             let (start, last) = &mut moments.strokes[index];

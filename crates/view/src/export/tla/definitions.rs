@@ -1,4 +1,5 @@
-//! The TLA+ actions of single-decree Paxos: a template, and the fragments that each mutation puts into it.
+//! The TLA+ actions of single-decree Paxos: a template, and the fragments that each mutation puts into it. A *mutation*
+//! is a broken rule or a safe variant of one.
 
 use crate::protocol::{Mutation, Mutations};
 
@@ -8,12 +9,15 @@ use super::module::fill;
 pub(super) struct Definitions {
     /// An extra condition for sending a `Prepare`.
     starts: &'static str,
+    /// The definition of `IsFree`: whether an `Accept` may still be sent in a ballot.
     is_free: &'static str,
     /// An extra condition of `IsFree`: that the proposer has not abandoned the ballot.
     left: &'static str,
     /// The condition under which the proposer may adopt the vote `m`, among the `reports` of votes.
     binds: &'static str,
+    /// The definition of `Allows`: which values a set of promises lets the proposer send.
     allows: &'static str,
+    /// The definition of `Reported`: the vote that a promise reports.
     reported: &'static str,
     /// The condition under which an acceptor answers a `Prepare`.
     may_promise: &'static str,
@@ -60,6 +64,7 @@ impl Definitions {
         all
     }
 
+    /// Applies one mutation. `mutations` has all of them, since some override others.
     fn change(&mut self, mutation: Mutation, mutations: Mutations) {
         match mutation {
             Mutation::SharedBallots => self.is_free = SHARED_IS_FREE,
@@ -74,8 +79,8 @@ impl Definitions {
             Mutation::PromiseAsVoteBallot if !mutations.has(Mutation::PromiseHidesVote) => {
                 self.reported = AS_PROMISED;
             }
-            // Nothing to change: the first has no effect if promises hide their votes, and the second is expressed by
-            // the quorum sizes.
+            // Nothing to change. `PromiseAsVoteBallot` has no effect if promises hide their votes, and `CountsMessages`
+            // is expressed by the quorum sizes.
             Mutation::PromiseAsVoteBallot | Mutation::CountsMessages => {}
             Mutation::Amnesia => self.crashes.push("Forget(a, NoBallot, NoBallot, NoValue)"),
             // The remaining vote still implies a promise, as it does for the simulator's acceptors.

@@ -1,7 +1,9 @@
-//! Exports a Multi-Paxos cluster as a TLA+ module. It is `tests/tla/MultiPaxos.tla`, with this cluster's constants and
-//! the definitions that its mutations change.
+//! Exports a Multi-Paxos cluster, which has a replicated log, as a TLA+ module. It is `tests/tla/MultiPaxos.tla`, with
+//! this cluster's constants and the definitions that its *mutations* (broken rules and safe variants) change.
 //!
-//! If the property concerns replicas and clients, the module has those too, as `tests/tla/MultiPaxosExec.tla` does.
+//! If the property concerns replicas and clients, the module has those too, as `tests/tla/MultiPaxosExec.tla` does. The
+//! file `wanted.rs` writes the targets of searches: a state to reach, or the terminal states in which liveness is
+//! checked.
 
 use std::sync::Arc;
 
@@ -47,20 +49,23 @@ fn definition(property: Property) -> &'static str {
         Property::ExactlyOnce => "ExactlyOnce",
         Property::AckedIsChosen => "AckedIsChosen",
         Property::RealTimeOrder => "RealTimeOrder",
+        // Only `Reach` has this definition. `All` is never listed itself, and a query cannot name `FreshReads` for this
+        // model.
         Property::All | Property::Reach | Property::FreshReads => wanted::NAME,
     }
 }
 
+/// Returns the TLC configuration. A property that the module defines but the query does not check is commented out.
 fn cfg(name: &str, model: &LogModel) -> String {
     let mut text = head_of_cfg(name);
     for property in Property::ALL {
         let has = match property {
             Property::Agreement | Property::CommandsOnce => true,
-            // These are defined only in a model with replicas. The properties below are defined only if they are
-            // checked.
+            // These three are defined only in a model with replicas.
             Property::PrefixConsistency | Property::ExactlyOnce | Property::AckedIsChosen => {
                 model.executes()
             }
+            // These four are listed only if they are checked.
             Property::Decides
             | Property::RealTimeOrder
             | Property::Reach
@@ -97,6 +102,7 @@ fn module(model: &LogModel, acceptors: &[Arc<str>], values: &[Arc<str>]) -> Stri
     }
     say(PROPERTIES);
     if model.property == Property::Decides {
+        // The last argument says that the model has slots.
         say(&wanted::terminal_state(
             model.fair,
             &acceptors,
@@ -168,7 +174,8 @@ fn write_constants(
     say("\\* The quorums for phase 1 (promises) and phase 2 (votes).");
     let promises = match model.promise_sets.is_empty() {
         true => quorums(model.phase1, &model.promise_sets, acceptors),
-        // A leader stops at its first quorum, so most supersets cannot be its view.
+        // A leader stops collecting promises at its first quorum. So instead of all supersets of the given sets, list
+        // only those that some last promise turns into a quorum.
         false => {
             let sets = model
                 .electorates()
@@ -182,6 +189,8 @@ fn write_constants(
         "VoteQuorums == {}\n",
         quorums(model.phase2, &model.vote_sets, acceptors)
     ));
+    // The search is for a leader that adopts a command other than its own in this slot, so each leader needs a command
+    // of its own there.
     if let Some(slot) = model.contested_slot() {
         let own = (0..model.ballots as usize)
             .map(|ballot| format!("b = {ballot} -> \"{}\"", commands[ballot % commands.len()]));

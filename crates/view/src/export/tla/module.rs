@@ -99,8 +99,9 @@ pub(super) fn quorums(size: u32, sets: &Sets, acceptors: &[String]) -> String {
     )
 }
 
-/// Ends the definition of `Next` and defines `Spec`. Each of the `crashes` is an action of an acceptor `a`. If amnesia
-/// is limited, they need a counter, so they become a part of `Spec` instead of `Next`.
+/// Ends the definition of `Next` and defines `Spec`. Each of the `crashes` is an action in which an acceptor `a` loses
+/// stored state. If `forgets` limits how often each acceptor may do so, these actions need a counter, so they become a
+/// part of `Spec` instead of `Next`.
 pub(super) fn specification(
     crashes: &[String],
     forgets: Option<&[u32]>,
@@ -166,7 +167,7 @@ pub(super) fn strings(letter: char, names: &[Arc<str>]) -> (Vec<String>, String)
 /// them.
 fn is_string(name: &str) -> bool {
     const SIGNS: [&str; 4] = ["(*", "*)", "--", "=="];
-    // A user's value may have the same text as the module's "no value".
+    // Reject a user's value that has the same text as the module's "no value".
     let short = name.len() <= 40 && name != NO_VALUE;
     let fit = |c: char| (c.is_ascii_graphic() || c == ' ') && !matches!(c, '"' | '\\' | '`');
     short && name.chars().all(fit) && !SIGNS.iter().any(|sign| name.contains(sign))

@@ -1,5 +1,8 @@
-//! Writes the target of a reachability search as a TLA+ invariant. TLC reports it as violated exactly if `paxos check`
-//! reaches the target.
+//! Writes the target of a reachability search (a [`Wanted`]) as a TLA+ invariant. TLC reports it as violated exactly if
+//! `paxos check` reaches the target.
+//!
+//! The target is either a state that satisfies some [`Term`]s, or a terminal state in which nothing is chosen
+//! ([`Wanted::Rest`]).
 
 use crate::checker::{Fair, Term, Wanted};
 
@@ -47,6 +50,7 @@ fn is_chosen(value: &str, slot: Option<u32>) -> String {
     )
 }
 
+/// Returns the TLA+ condition for a term.
 fn holds(term: Term, slot: Option<u32>, acceptors: &[String], values: &[String]) -> String {
     let who = |acceptor: u32| format!("\"{}\"", acceptors[acceptor as usize]);
     let value = |value: u32| format!("\"{}\"", values[value as usize]);
@@ -81,6 +85,7 @@ fn holds(term: Term, slot: Option<u32>, acceptors: &[String], values: &[String])
                 r"\E v \in Values, b, c \in Ballots : b # c /\ IsChosenIn(b, {slot}v) /\ IsChosenIn(c, {slot}v)"
             )
         }
+        // `GaveWay` means that a proposer has adopted a value other than its own.
         Term::GaveWay if slot.is_some() => {
             r#"\E m \in Sent("2a") : ~ IsOwn(m.bal, m.slot, m.val)"#.into()
         }
@@ -88,7 +93,8 @@ fn holds(term: Term, slot: Option<u32>, acceptors: &[String], values: &[String])
     }
 }
 
-/// Defines a terminal state. Every run of a bounded model reaches one, so liveness can be checked there.
+/// Defines `Rests`: a terminal state, in which none of the `fair` processes, which must keep running, can take a step.
+/// Every run of a bounded model reaches one, so liveness can be checked there.
 pub(super) fn terminal_state(
     fair: Fair,
     acceptors: &[String],

@@ -1,4 +1,5 @@
-//! The time spans of each ballot's two phases, which the diagram shades as bands.
+//! The time spans of each ballot's two phases, which the space-time diagram shades as bands. A [`Stroke`] is a
+//! message's line.
 
 use crate::base::Ballot;
 use crate::protocol::Any;
@@ -31,7 +32,8 @@ pub(crate) fn phases<'a, P: Described<Message: 'a>>(
     most: usize,
 ) -> Option<Vec<Band>> {
     let mut bands: Vec<Band> = Vec::new();
-    // A Nack has the ballot that it rejects, but may answer either phase. Heartbeats belong to neither.
+    // Keep the messages of phase 1 and phase 2. A Nack has the ballot that it rejects, but may answer either phase.
+    // Heartbeats belong to neither.
     for stroke in strokes.filter(|stroke| matches!(class(stroke.kind), "one" | "two")) {
         let (Some(ballot), _) = P::subject(&stroke.message) else {
             continue;

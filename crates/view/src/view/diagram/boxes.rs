@@ -1,4 +1,4 @@
-//! Rotated rectangles around labels, and tests for their intersection.
+//! Rotated rectangles around the labels of the space-time diagram, and tests for their intersection.
 
 use crate::view::geometry::{Point, Way};
 
@@ -24,6 +24,7 @@ pub fn difference(a: Point, b: Point) -> Point {
 }
 
 impl OrientedBox {
+    /// Returns a box that is not rotated.
     pub fn level(center: Point, half: (f64, f64)) -> Self {
         let along = Point { x: 1.0, y: 0.0 };
         Self {
@@ -33,6 +34,7 @@ impl OrientedBox {
         }
     }
 
+    /// Returns the unit vector at a right angle to the text.
     pub fn across(&self) -> Point {
         Point {
             x: -self.along.y,
@@ -65,6 +67,7 @@ impl OrientedBox {
             difference(line.start, self.center),
             difference(line.end, line.start),
         );
+        // These are the fractions of the segment between which it is inside the box.
         let (mut first, mut last) = (0.0_f64, 1.0_f64);
         for (axis, half) in [(self.along, self.half.0), (self.across(), self.half.1)] {
             let (start, run) = (dot(start, axis), dot(run, axis));

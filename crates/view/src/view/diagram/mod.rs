@@ -137,6 +137,7 @@ pub struct Mark {
 }
 
 impl Mark {
+    /// Returns whether this marks a cut, partition or heal, which reuse the signs of a crash and a restart.
     fn is_of_network(&self) -> bool {
         self.process.is_none() && matches!(self.sign, Sign::Crash | Sign::Restart)
     }
@@ -263,7 +264,7 @@ impl<P: Described> Diagram<P> {
             }
             Fact::Delivered(envelope) => self.end(envelope.id, at, Fate::Arrived, index),
             Fact::Lost { envelope, why } => {
-                // A message that was lost when it was sent ends near its sender.
+                // A message that was lost when it was sent ends after a third of its delay.
                 let end = match why {
                     LossReason::CutWhenSent | LossReason::Chance => {
                         at + envelope.arrives.since(envelope.sent).0 / 3
@@ -308,8 +309,8 @@ impl<P: Described> Diagram<P> {
             }
             (None, None) => envelope.from,
         };
-        // A message that is sent under manual delivery can arrive with the next action, so its line extends to
-        // that time.
+        // A message that is held from the start, as in manual delivery, can arrive with the next action, so its line
+        // extends by one unit of time.
         let (end, fate) = match envelope.held {
             true => (at + 1, Fate::Held),
             false => (envelope.arrives.0, Fate::Open),
@@ -380,9 +381,9 @@ impl<P: Protocol + 'static> Diagram<P> {
             .filter(|mark| mark.process.is_none_or(here))
             .map(|mark| (away(mark.at), mark.event));
         let ends = self.strokes.iter();
+        // A message that has not ended has no event to seek to.
         let ends = ends
             .filter(|stroke| {
-                // A message that has not ended has no event to seek to.
                 !matches!(stroke.fate, Fate::Open | Fate::Held)
                     && here(stroke.to)
                     && filter.shows(stroke)
@@ -422,7 +423,8 @@ pub fn path<'a, M: 'a>(strokes: impl Iterator<Item = &'a Stroke<M>>) -> String {
 pub fn end_of<M>(stroke: &Stroke<M>) -> (f64, f64) {
     let (from, to) = (lane(stroke.from), lane(stroke.to));
     let share = match stroke.fate {
-        // 60% of a multiple of five lanes would end exactly on a third process's lane, as if it were the receiver.
+        // Such a line covers 60% of the distance. For a multiple of five lanes it would end exactly on a third
+        // process's lane, as if that were the receiver, so it stops a little earlier.
         Fate::Lost | Fate::Held if from != to && (to - from) % 5.0 == 0.0 => {
             0.6 - 0.35 / (to - from).abs()
         }

@@ -1,4 +1,5 @@
-//! Finds the causal past of an event: the messages that can have influenced it.
+//! Finds the causal past of an event: the messages that can have influenced it. A [`Stroke`] is a message in the
+//! space-time diagram.
 
 use crate::base::ProcessId;
 use crate::simulation::PROCESS_LIMIT;

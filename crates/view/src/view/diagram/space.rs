@@ -1,5 +1,7 @@
-//! Places the labels of the space-time diagram: each beside its own line, over no other label or mark, and over few
-//! other lines. Lengths are pixels.
+//! Places the labels of the space-time diagram: each beside its own message's line, over no other label or mark, and
+//! over few other lines. Lengths are pixels.
+//!
+//! A *strip* is a part of the diagram with a linear time scale, and has one horizontal *lane* per process.
 
 use crate::view::geometry::{Point, Way, length};
 use crate::view::time_scale::TimeScale;
@@ -45,7 +47,7 @@ pub struct Space {
     corners: [Point; 2],
     lines: Vec<Way>,
     columns: Vec<Column>,
-    /// The number of comparisons that may still be made. After that, labels are omitted.
+    /// The number of intersection tests that may still be made. After that, labels are omitted.
     budget: usize,
 }
 
@@ -110,6 +112,8 @@ impl Space {
         self.best(&places, None)
     }
 
+    /// Reserves the first of these positions with the fewest lines behind it. `own` is the index of the label's own
+    /// line, if it labels one.
     #[inline(never)]
     fn best(&mut self, places: &[OrientedBox], own: Option<usize>) -> Option<OrientedBox> {
         let mut best: Option<(usize, OrientedBox)> = None;

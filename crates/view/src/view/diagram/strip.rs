@@ -1,4 +1,5 @@
-//! Draws the space-time diagram as SVG elements.
+//! Draws the space-time diagram as SVG elements: a horizontal *lane* for each process, a line ([`Stroke`]) for each
+//! message, and a symbol ([`Mark`]) for other important events.
 //!
 //! A *strip* is a part of the diagram with a linear time scale. The page, the comparison of two runs and the SVG export
 //! differ only in how they cut the diagram into strips.
@@ -29,7 +30,7 @@ const FONT_SIZE: f64 = 11.5;
 const MAX_VALUE_LENGTH: usize = 16;
 /// With more messages than this in view, the page labels none.
 const MAX_LABELED: usize = 160;
-/// The most comparisons that placing the labels of a whole diagram may take.
+/// The most intersection tests that placing the labels of a whole diagram may take.
 pub(crate) const BUDGET: usize = 40_000_000;
 
 /// The messages that get a label.
@@ -191,7 +192,8 @@ impl<'a, P: Described> Strip<'a, P> {
         Some((class, format!("“{value}” {verb}")))
     }
 
-    /// Returns the candidate labels of a message: the one from the stage, followed by shorter ones.
+    /// Returns the candidate labels of a message: its full label, followed by shorter ones. Frequent messages such as
+    /// heartbeats are *quiet*, and get none unless `with_quiet` is set.
     fn texts(&self, stroke: &Stroke<P::Message>, with_quiet: bool) -> Vec<String> {
         let style = P::style(self.names.setup(), &stroke.message, stroke.from, stroke.to);
         if style.is_quiet && !with_quiet {
@@ -229,6 +231,7 @@ pub(crate) fn place_labels<'a, M>(
             let Some(full) = texts.first() else {
                 return false;
             };
+            // A message repeats a label if one with the same text has the same sender or the same receiver.
             let keys = ["from", "to"].into_iter().zip([stroke.from, stroke.to]);
             let keys = Vec::from_iter(keys.map(|(end, id)| format!("{end} {} {full}", id.0)));
             if !is_repeat && keys.iter().any(|key| said.contains(key)) {

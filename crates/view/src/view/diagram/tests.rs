@@ -1,4 +1,4 @@
-//! Tests of the space-time diagram: its messages, marks, filters, chunks and labels.
+//! Tests of the space-time diagram: its messages (*strokes*), marks, filters, chunks and labels.
 
 use std::collections::BTreeSet;
 

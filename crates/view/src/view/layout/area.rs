@@ -1,4 +1,5 @@
-//! Axis-aligned rectangles on the stage, used to keep labels, processes and captions from overlapping.
+//! Axis-aligned rectangles on the stage (the picture of a cluster), used to keep labels, processes and captions from
+//! overlapping.
 
 use crate::view::geometry::{Point, Shape};
 

@@ -1,7 +1,7 @@
-//! The positions at which processes are shown.
+//! The positions at which processes are shown, on the *plane*: the 1000 × 600 coordinate system of a scenario.
 //!
-//! A process that was never moved is shown where cards and messages have the most room. That can differ from the
-//! default position that files and links store, which does not change.
+//! A process that was never moved is shown where its state and its messages have the most room. That can differ from
+//! the default position that files and share links store ([`tidy`]), which does not change.
 
 use crate::scenario::{FIRST, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, tidy};
 use crate::simulation::{ProcessSpec, Roles};
@@ -14,7 +14,7 @@ const MAX_IN_COLUMN: usize = 9;
 /// The x coordinate of the acceptors, as a fraction of the plane's width: normally, without learners, and without
 /// proposers.
 pub(crate) const ACCEPTOR_X: [f64; 3] = [0.55, 0.83, 0.23];
-/// The positions of the acceptors in the first scenario's file, which links rely on. They count as not moved.
+/// The positions of the acceptors in the first scenario's file, which share links rely on. They count as not moved.
 const FIRST_PLACES: [(f64, f64); 3] = [(420.0, 90.0), (600.0, 300.0), (420.0, 510.0)];
 
 /// Returns the position on the plane at which each process of a scenario is shown.

@@ -1,4 +1,6 @@
-//! Computes the space for the captions below a process that has no card, which its neighbors limit. Lengths are pixels.
+//! Computes the space for the captions below a process that is drawn as a small shape, which its neighbors limit.
+//!
+//! Lengths are pixels. `figures` has the center and the outline of every process.
 
 use crate::view::geometry::{Point, Shape};
 
@@ -31,7 +33,7 @@ pub fn lines_above(bottom: f64, (at, shape): (Point, Shape)) -> usize {
     ((bottom - at.y - shape.half_height() - FIRST + LINE) / LINE) as usize
 }
 
-/// The number of lines for which [`reach`] is computed. No process has more.
+/// The number of caption lines for which [`reach`] computes the room to the sides. No process has more.
 pub const SIDES: usize = 5;
 /// The number of caption lines that a neighbor is assumed to have.
 const NEIGHBOR_LINES: usize = 2;

@@ -1,8 +1,12 @@
 //! Chooses the form and size of the processes' cards: the largest that fit on the stage without overlapping.
 //!
-//! In a small cluster, each process is a *card* that lists its state. The form depends on the stage and on the default
-//! positions, not on where the user drags a process, so no card shrinks when another is dropped next to it. A large
-//! cluster, or *crowd*, has no cards (see [`Frame::size`](crate::view::frame::Frame::size)). Lengths are pixels.
+//! The *stage* is the picture of a cluster, and the *plane* is the coordinate system of a scenario's positions. In a
+//! small cluster, each process is a *card*: a box that lists its state. The form depends on the stage and on the
+//! default positions, not on where the user drags a process, so no card shrinks when another is dropped next to it. A
+//! large cluster, or *crowd*, has no cards (see [`Frame::size`](crate::view::frame::Frame::size)). The *canvas* is the
+//! stage of the sandbox, where the user edits the cluster.
+//!
+//! Lengths are pixels, and the `w` and `h` of an [`Area`] are half of its width and height.
 
 use crate::scenario::Place;
 use crate::simulation::Roles;
@@ -34,7 +38,8 @@ pub struct Cards {
     pub scale: f64,
 }
 
-/// The number of rows that the cards of acceptors and of proposers have in addition to those of Paxos.
+/// The number of rows that the cards of acceptors and of proposers have in addition to those of Paxos, for the
+/// variables of a user's program.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ExtraRows {
@@ -64,8 +69,8 @@ pub const MOST: usize = 16;
 const GAP: f64 = 8.0;
 /// The width in pixels below which a stage uses the layout for phones.
 pub const NARROW: f64 = 640.0;
-/// The ratio of height to width above which a narrow stage is upright. It is below 1, because three cards do not fit
-/// side by side there.
+/// The ratio of height to width above which a narrow stage is upright, so that it has its proposers at the top. It is
+/// below 1, because three cards do not fit side by side there.
 pub(crate) const UPRIGHT: f64 = 0.7;
 /// The margin above and below a card, for quorum outlines, their labels, and a proposer's planned actions.
 const OUTLINE_MARGIN: f64 = 26.0;
@@ -156,6 +161,7 @@ impl Cards {
     pub(crate) fn shape_with(&self, roles: Roles, extra: ExtraRows) -> Shape {
         let Self { form, scale } = *self;
         let (wide, high, row) = form.acceptor();
+        // The proposer and learner roles add a row each. A proposer's base height already includes its own row.
         let more = |roles: Roles| {
             f64::from(u8::from(roles.proposer) + u8::from(roles.learner) + extra.of(roles))
         };
@@ -237,7 +243,8 @@ type Nodes<'a> = (&'a [(Roles, Point)], ExtraRows);
 pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Cards>, Edge) {
     let (width, height) = size;
     let scale = scale(size, NATURAL_CANVAS);
-    // Default positions are at least `share` of the plane away from its border, so they need that much less margin.
+    // The default positions are at least the fraction `share` of the plane away from its border, so they need that much
+    // less margin. This solves `margin + share * (whole - 2 * margin) = need`.
     let margin =
         |need: f64, share: f64, whole: f64| ((need - share * whole) / (1.0 - 2.0 * share)).max(0.0);
     let (across, down) = match is_upright(size) {
@@ -279,7 +286,8 @@ fn scale((width, height): (f64, f64), natural: (f64, f64)) -> f64 {
     within(scale, 1.0, MAX_SCALE)
 }
 
-/// Returns the most detailed cards among those that leave the widest gap for messages.
+/// Returns the most detailed cards among those that leave the widest gap for messages. `edge_of` returns the margins
+/// for a candidate, or `None` to reject it.
 fn best_fitting(
     size: (f64, f64),
     nodes: Nodes,
@@ -357,9 +365,9 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
     let areas = nodes.iter().map(|&(roles, at)| {
         let at = inside(edge, size, at);
         let (w, up, down) = cards.extent(roles, extra);
+        // A caption makes the rectangle extend further down than up, which shifts its center.
         let area = Area {
             at: Point {
-                // A caption makes the rectangle extend further down than up.
                 y: at.y + (down - up) / 2.0,
                 ..at
             },

@@ -1,8 +1,8 @@
-//! Maps the plane, on which a scenario stores its processes' positions, to the pixels of the stage. It also handles
-//! zooming and panning, and decides how large processes are.
+//! Maps the *plane*, on which a scenario stores its processes' positions, to the pixels of the *stage*, the picture of
+//! the cluster. It also handles zooming and panning, and decides how large processes are.
 //!
-//! Processes are drawn in one of three ways: as *cards* if there are few, as a *crowd* of small shapes if cards do not
-//! fit, or as a *ring* for Multi-Paxos.
+//! Processes are drawn in one of three ways: as *cards* (boxes that list their state) if there are few, as a *crowd* of
+//! small shapes if cards do not fit, or as a *ring* of circles for Multi-Paxos.
 
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::{ProcessSpec, Roles};
@@ -236,7 +236,8 @@ impl Frame {
     /// Lays out the stage for the servers and clients of a replicated log. It spans the whole plane.
     pub fn for_log(self, processes: &[ProcessSpec]) -> Self {
         let (mut edge, largest) = ring::room(self.height);
-        // A stage that gets narrower scales the ring instead of stretching it.
+        // A stage that is higher than wide gets larger top and bottom margins, which scales the ring instead of
+        // stretching it.
         let [top, right, bottom, left] = edge;
         let spare = (self.height - top - bottom - (self.width - left - right)).max(0.0);
         (edge[0], edge[2]) = (top + spare / 2.0, bottom + spare / 2.0);
@@ -254,7 +255,7 @@ impl Frame {
         }
     }
 
-    /// Returns whether it was laid out by [`Frame::for_log`].
+    /// Returns whether it was laid out for a replicated log, by [`Frame::for_log`].
     pub fn is_log(&self) -> bool {
         self.has_ring()
     }
@@ -319,6 +320,7 @@ impl Frame {
         let (width, height) = self.inner();
         // The side of the square that each process gets if they share the stage evenly.
         let each = (width * height / self.processes.max(1) as f64).sqrt() * self.view.scale;
+        // These are the largest size, and the side of a square in which a process has its full size.
         let (most, roomy) = if self.compact() {
             (0.78, 110.0)
         } else {
@@ -384,7 +386,7 @@ impl Frame {
         self.cards.is_none() && self.size() < 0.6
     }
 
-    /// Returns the most characters of a value that are shown. A ballot shows half as many of its proposer's name.
+    /// Returns the most characters of a value that are shown. In a ballot, the proposer's name gets half as many.
     pub fn shown(&self) -> usize {
         match self.compact() || self.size() < 1.0 {
             true => 12,
@@ -392,6 +394,7 @@ impl Frame {
         }
     }
 
+    /// Returns the width and height inside the margins.
     fn inner(&self) -> (f64, f64) {
         let [top, right, bottom, left] = self.edge;
         (

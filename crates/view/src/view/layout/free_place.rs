@@ -1,4 +1,4 @@
-//! Finds a free position for a process that the user adds or drops.
+//! Finds a free position for a process that the user adds to the picture of the cluster (the *stage*), or drops there.
 
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::Roles;
@@ -11,6 +11,7 @@ use crate::view::geometry::{Point, Shape, length};
 /// the right for a learner, and clear of the `taken` positions and their captions.
 pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
     const ENOUGH: f64 = 150.0;
+    // Processes whose centers are closer than this many pixels touch.
     let room = if frame.compact() { 104.0 } else { 110.0 };
     let wanted = PLANE_WIDTH
         * match roles {
@@ -27,7 +28,7 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
         let here = frame.point(place);
         let distance = |&other: &Place| {
             let there = frame.point(other);
-            // Cards are about twice as wide as they are high.
+            // Cards, the boxes that list a process's state, are about twice as wide as they are high.
             let across = if frame.cards().is_some() { 0.5 } else { 1.0 };
             length((here.x - there.x) * across, here.y - there.y)
         };
@@ -44,8 +45,8 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
         .expect("the grid has places")
 }
 
-/// Returns the position of a process that is dropped at this point: the point itself, or the nearest free position if
-/// it is on another process.
+/// Returns the position of a process that is dropped at this point: the point itself, or a nearby free position if the
+/// point is on another process.
 pub fn landing(frame: Frame, (at, shape): (Point, Shape), others: &[(Point, Shape)]) -> Place {
     const STEP: f64 = 12.0;
     const DIRECTIONS: [(f64, f64); 8] = [
@@ -63,6 +64,7 @@ pub fn landing(frame: Frame, (at, shape): (Point, Shape), others: &[(Point, Shap
             .iter()
             .all(|&other| area.covers(&Area::around(other)) == 0.0)
     };
+    // Test only the pixel at the center (`w` and `h` are half sizes), and then search outward in eight directions.
     if !is_clear(Area { at, w: 0.5, h: 0.5 }) {
         for step in 1..40 {
             let far = STEP * f64::from(step);

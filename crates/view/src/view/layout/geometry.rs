@@ -1,5 +1,5 @@
-//! Basic geometry of the stage, in CSS pixels: points, the outlines of processes, the paths of messages and convex
-//! hulls.
+//! Basic geometry of the *stage*, the picture of a cluster, in CSS pixels: points, the outlines of processes, the paths
+//! of messages and convex hulls.
 
 use std::fmt;
 
@@ -119,6 +119,7 @@ pub fn share(envelope: &Envelope, time: f64) -> f64 {
 
 /// Like [`share`], for any protocol's message.
 pub(crate) fn share_of<M>(envelope: &Envelope<M>, time: f64) -> f64 {
+    // `moved` is the progress up to the time `since`, in parts per million.
     let moved = f64::from(envelope.moved) / 1e6;
     // A held message does not move.
     if envelope.held {

@@ -1,4 +1,5 @@
-//! Presentation mode: the magnification for a projector, and the strip that shows the progress of the whole run.
+//! Presentation mode, which the API calls a lecture: the magnification for a projector, and the strip that shows the
+//! progress of the whole run.
 
 use crate::base::Ballot;
 

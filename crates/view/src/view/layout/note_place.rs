@@ -1,5 +1,8 @@
-//! Finds a position on the stage for a floating note. The page does not use this module; it remains because it is
-//! released API. Lengths are pixels.
+//! Finds a position for a floating note on the *stage*, the picture of a cluster. The page does not use this module; it
+//! remains because it is released API.
+//!
+//! Each position has a cost, and the lowest wins. Lengths are pixels, and the `w` and `h` of an [`Area`] are half
+//! sizes.
 
 use crate::base::ProcessId;
 use crate::scenario::{About, Beat, LESSONS, Scenario};
@@ -15,7 +18,7 @@ use crate::view::wall::{Split, Wall};
 
 /// The narrowest stage on which a note floats. On a narrower one, it goes above the stage.
 pub const NARROWEST: f64 = 1_000.0;
-/// The extra height of the last note, for the button that leads on.
+/// The extra height of the last note, for the button that continues.
 const BUTTON_HEIGHT: f64 = 58.0;
 /// The extra height of a lesson's last note, for its summary.
 const SUMMARY_HEIGHT: f64 = 58.0;
@@ -41,7 +44,7 @@ const TITLE_LINE: f64 = 22.0;
 const MARGIN: f64 = 16.0;
 /// The cost of displacing a message.
 const MOVE_COST: f64 = 1_500.0;
-/// The cost of each thing that the note's line crosses.
+/// The cost of each thing that is crossed by the line from the note to its subject.
 const CROSSING_COST: f64 = 90.0;
 /// The cost of overlapping an outline.
 const OUTLINE_COST: f64 = 150.0;
@@ -111,8 +114,9 @@ impl NoteText {
 
 /// Places a note and the paused messages so that they do not overlap.
 ///
-/// `rest` lays out the messages, avoiding the areas that it is given. The note also tries to avoid the `outlines` of
-/// quorums and partitions, which would make it hard to read.
+/// `rest` lays out the messages, avoiding the areas that it is given. `figures` has the center and outline of each
+/// process, and `written` has the areas with text. The note also tries to avoid the `outlines` of quorums and
+/// partitions, which would make it hard to read.
 pub fn around_note(
     rest: impl Fn(&[Area]) -> Vec<Flight>,
     frame: Frame,
@@ -216,6 +220,7 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
                 let at = Point { x, y };
                 let area = Area { at, w, h };
                 let room = area.grown(GAP);
+                // Prefer the earlier widths, and penalize hanging over the bottom edge.
                 let mut cost = 24.0 * index as f64 + (y + h - height).max(0.0) * COVER_COST;
                 for other in taken {
                     cost += match room.covers(other) {

@@ -1,4 +1,7 @@
 //! The layout of a Multi-Paxos cluster: servers in a ring, and clients in a column beside it.
+//!
+//! The *stage* is the picture of the cluster, in pixels. The *plane* is the coordinate system in which a scenario
+//! stores positions.
 
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place, sine, tidy};
 use crate::simulation::{ProcessSpec, Roles};
@@ -58,6 +61,7 @@ impl Ring {
             kind.map(|(_, at)| at.x)
         };
         let gap = across(false).fold(f64::MAX, f64::min) - across(true).fold(0.0, f64::max);
+        // `false` selects the servers and `true` the clients. A client's half width is 32 pixels at full size.
         let server = size(false, SERVER)
             .min((gap - 18.0) / (SERVER.0 / 2.0))
             .max(0.25);
@@ -94,6 +98,7 @@ pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
         0 => tidy(&servers),
         _ => open_to_the_left(servers.len()),
     };
+    // Maps one coordinate of a server to a fraction from 0 to 1 of the range that all servers span.
     let stretched = |of: fn(&Place) -> f64, place: &Place| {
         let low = servers.iter().map(of).fold(f64::MAX, f64::min);
         let high = servers.iter().map(of).fold(0.0, f64::max);
@@ -132,7 +137,8 @@ pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
 /// Returns a ring with a gap on its left, so that a client's messages pass between the nearest servers.
 fn open_to_the_left(count: usize) -> Vec<Place> {
     let place = |index: usize| {
-        // The first server is on the right, beside the table of the replicated log.
+        // The first server is on the right, beside the table of the replicated log. An even number of servers is
+        // rotated by half a step, so that none is at the far left.
         let turn = (index as f64 - ((count + 1) % 2) as f64 / 2.0) / count as f64;
         Place {
             x: (PLANE_WIDTH * (1.0 + sine(turn + 0.25))).round(),

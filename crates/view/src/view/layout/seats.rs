@@ -1,4 +1,4 @@
-//! Positions the servers of a ring whose membership changes.
+//! Positions the Multi-Paxos servers, which are drawn in a ring, if their membership changes.
 //!
 //! A *seat* is a position in the ring. A replacement takes its predecessor's seat, so the other servers do not move.
 
@@ -22,6 +22,7 @@ fn first_holder<P: Described>(cluster: &Cluster<P>, id: ProcessId) -> ProcessId 
             .into_iter()
             .flat_map(|all| all.replacements()),
     );
+    // Follow the chain of replacements backward.
     let back = |holder, &(new, old)| if new == holder { old } else { holder };
     replacements.iter().rev().fold(id, back)
 }
@@ -68,6 +69,7 @@ pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Pl
         let Some(seat) = holders.iter().position(|it| *it == holder) else {
             continue;
         };
+        // The first occupant of a seat sits on it, and each later one waits closer to the center.
         let (Place { x, y }, share) = (ring[seat], WAITING * occupants[seat]);
         if scenario.places[index] == usual[index] {
             occupants[seat] += 1.0;
@@ -80,7 +82,7 @@ pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Pl
     places
 }
 
-/// Lays out a stage of this size for a ring, whose servers are as large as its number of seats allows.
+/// Lays out a picture of this size for a ring, whose servers are as large as its number of seats allows.
 pub fn ring_frame<P: Described>(size: Frame, scenario: &Scenario, cluster: &Cluster<P>) -> Frame {
     match cluster.membership() {
         Some(_) => size.for_log(&seats(scenario, cluster).1),

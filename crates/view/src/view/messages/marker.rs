@@ -1,4 +1,5 @@
-//! The outline of a message's marker as SVG path data, for drawing many markers as one path.
+//! The outline of a message's *marker*, the small symbol that it has without a label, as SVG path data for drawing many
+//! markers as one path.
 
 use crate::protocol::Kind;
 
@@ -19,6 +20,8 @@ pub fn outline(kind: Kind, heading: Heading) -> String {
 #[doc(hidden)]
 pub fn marker(outline: Outline, heading: Heading) -> String {
     let (x, y) = heading;
+    // The arrowhead is a triangle. Its base is at two thirds of the way to the tip, and extends by this offset to
+    // either side.
     let (across, down) = (-y / 3, x / 3);
     let (base_x, base_y) = (x * 2 / 3 + across, y * 2 / 3 + down);
     let body = match outline {
@@ -34,6 +37,7 @@ pub fn marker(outline: Outline, heading: Heading) -> String {
 /// Returns the heading of a message on this path.
 pub fn heading(Way { start, end }: Way) -> Heading {
     let (dx, dy) = (end.x - start.x, end.y - start.y);
+    // The tip lies 6 pixels outside the marker, whose half size is `SIGN`.
     let scale = (SIGN + 6.0) / length(dx, dy).max(1e-9);
     ((dx * scale) as i32, (dy * scale) as i32)
 }

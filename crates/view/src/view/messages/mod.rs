@@ -1,6 +1,7 @@
-//! Messages on the stage: their paths, labels and markers, and the playback speed.
+//! Messages on the *stage*, the picture of a cluster: their paths, labels and markers, and the playback speed.
 //!
-//! A message is always drawn on its link, either with a *label* or as a small *marker* without text.
+//! A message is always drawn on the line from its sender to its receiver, either with a *label* or as a small *marker*
+//! without text.
 //!
 //! | file | purpose |
 //! |---|---|

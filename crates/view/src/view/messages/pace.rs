@@ -15,12 +15,13 @@ pub const SHORTEST_FLIGHT: f64 = 800.0;
 /// down.
 pub const LONGEST_FLIGHT: f64 = 2_500.0;
 /// The most arrivals per real second, as far as the default speed allows. More would be impossible to follow, and each
-/// redraws the stage.
+/// redraws the picture.
 const MOST_ARRIVALS: f64 = 40.0;
 /// The longest wait for the next event while no message is in flight, in real milliseconds.
 const LONGEST_WAIT: f64 = 800.0;
 
-/// Returns the playback speed until the next event, in virtual milliseconds per real millisecond.
+/// Returns the playback speed until the next event or the next pause for a note, in virtual milliseconds per real
+/// millisecond.
 ///
 /// The fastest message in flight decides. The speed never decreases as its delay grows, so a slower message is never
 /// shown for less time than it would be alone.

@@ -1,8 +1,9 @@
 //! Finds the *resting positions* of messages: where they are shown while playback is paused.
 //!
-//! A message never leaves its link. It slides along it just far enough to clear the processes and the other messages.
-//! Every message gets a marker first. Each broadcast then gets one label, and a label for every copy if all of them
-//! fit.
+//! A message never leaves its *link*, the line from its sender to its receiver. It slides along it just far enough to
+//! clear the processes and the other messages. Every message first gets a *marker*: a small symbol without text. Each
+//! broadcast then gets one label, and a label for every copy if all of them fit. The `w` and `h` of an [`Area`] are
+//! half sizes.
 
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Way, within};
@@ -55,7 +56,7 @@ struct Layout<'a> {
     placed: Vec<Option<(Area, bool)>>,
 }
 
-/// Finds a position for each message on a stage of this size, avoiding the `taken` areas where possible.
+/// Finds a position for each message in a picture of this size, avoiding the `taken` areas where possible.
 pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose> {
     let mut layout = Layout {
         messages,
@@ -66,6 +67,7 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
     let with_held = |held| (0..messages.len()).filter(move |&index| messages[index].held == held);
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for index in with_held(true).chain(with_held(false)) {
+        // Place its marker, without a label.
         layout.place(index, false);
         let is_alike = |group: &&mut Vec<usize>| messages[group[0]].alike == messages[index].alike;
         match groups.iter_mut().find(is_alike) {
@@ -74,9 +76,11 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
         }
     }
     for group in &groups {
+        // Label the first message of the group that has room.
         group.iter().any(|&index| layout.place(index, true));
     }
     for group in &groups {
+        // Label the rest of the group only if all of them have room.
         let before = layout.placed.clone();
         if !group.iter().all(|&index| layout.place(index, true)) {
             layout.placed = before;
@@ -102,7 +106,7 @@ impl Layout<'_> {
         };
         let mut best: Option<(f64, Area)> = None;
         for step in 0..=2 * STEPS {
-            // 0, 1, -1, 2, -2, …
+            // Search outward from the preferred position: 0, 1, -1, 2, -2, …
             let offset = if step % 2 == 1 { step + 1 } else { -step } / 2;
             let share = home + f64::from(offset) / f64::from(STEPS);
             let at = message.way.at(share);

@@ -1,4 +1,5 @@
-//! Chooses which moving messages show their labels in one frame. The others are drawn as markers.
+//! Chooses which moving messages show their labels in one frame of playback. The others are drawn as small markers
+//! without text.
 
 use crate::view::area::Area;
 
@@ -19,8 +20,8 @@ pub struct Label {
     pub shown: bool,
 }
 
-/// Shows at most one label per group, and none that leaves the stage or covers a `taken` area or another label.
-/// Labels that are already shown have priority.
+/// Shows at most one label per group, and none that leaves a picture of this size or covers a `taken` area or another
+/// label. Labels that are already shown have priority.
 pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     let mut chosen: Vec<(usize, Label)> = Vec::new();
     for (was_shown, clearance) in [(true, CLEARANCE_TO_STAY), (false, CLEARANCE_TO_APPEAR)] {

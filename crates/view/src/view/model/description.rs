@@ -1,5 +1,7 @@
 //! The `Described` trait, through which a protocol describes its processes, messages and steps. Layout and drawing see
 //! only these descriptions.
+//!
+//! The *stage* is the picture of a cluster, and a *card* is a box on it that lists a process's state.
 
 use crate::base::{Amnesia, Ballot, Phrase, ProcessId, Roles, Value, shorten_name};
 use crate::protocol::Protocol;
@@ -27,7 +29,7 @@ pub struct Moment<'a, P: Protocol> {
     pub names: Names<'a, P>,
     /// The process whose point of view is shown, or `None` to show everything.
     pub viewer: Option<ProcessId>,
-    /// The ballot of the latest key event, whose quorum is outlined.
+    /// The ballot of the latest key event, such as a proposal or a choice. Its quorum is outlined.
     pub key_ballot: Option<Ballot>,
     /// The number of rows that cards have in addition to those of Paxos.
     pub extra_rows: ExtraRows,
@@ -108,7 +110,8 @@ pub trait Described: Protocol {
         Names::of_protocol(setup, cluster)
     }
 
-    /// Describes a process. On a card, this may depend only on the process, the quorums and the script.
+    /// Describes a process. If it is drawn as a card, the result may depend only on the process, the quorums and the
+    /// script.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node;
 
     /// Returns the state of a process as lines of text, for screen readers and for processes without a card.
@@ -122,7 +125,8 @@ pub trait Described: Protocol {
         Self::style(setup, &envelope.message, envelope.from, envelope.to)
     }
 
-    /// Returns the CSS class of a message's line in the space-time diagram: `one`, `two`, `nack` or `beside`.
+    /// Returns the CSS class of a message's line in the space-time diagram: `one` or `two` for its phase, `nack`, or
+    /// `beside` for any other message.
     fn line_class(_: &Self::Message) -> &'static str {
         "one"
     }
@@ -155,7 +159,8 @@ pub trait Described: Protocol {
         vec![power_switch(setup, cluster, id)]
     }
 
-    /// Returns the number of rows that its cards need in addition to those of Paxos. They are added if there is room.
+    /// Returns the number of rows that the protocol's cards need in addition to those of Paxos. They are added if there
+    /// is room.
     fn extra_rows(_: &Cluster<Self>) -> ExtraRows {
         ExtraRows::NONE
     }
@@ -181,12 +186,13 @@ pub trait Described: Protocol {
         None
     }
 
-    /// Returns the quorum outlines, and the areas that have text.
+    /// Returns the layer below the processes: the quorum outlines, and the areas that have text.
     fn floor<'a>(moment: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
         Floor::without_quorums(moment.cluster, placement.frame, placement.figures)
     }
 
-    /// Returns labeled lines between processes, whose labels avoid the `taken` areas.
+    /// Returns labeled lines between processes, such as from a vote to the proposer that adopts it. Their labels avoid
+    /// the `taken` areas.
     fn threads(_: &Moment<Self>, _: Placement, _taken: &[Area]) -> Vec<Thread> {
         Vec::new()
     }
@@ -196,7 +202,7 @@ pub trait Described: Protocol {
         None
     }
 
-    /// Returns whether that table can ever have content in this cluster.
+    /// Returns whether the table of [`Described::tabulator`] can ever have content in this cluster.
     #[doc(hidden)]
     fn has_table(_: &Cluster<Self>) -> bool {
         true

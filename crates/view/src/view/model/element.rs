@@ -48,7 +48,7 @@ impl Element {
         Self::new("path", classes).set("d", data)
     }
 
-    /// Creates a rectangle with round corners.
+    /// Creates a rectangle with round corners. The area's `w` and `h` are half of its width and height.
     #[inline(never)]
     pub fn rectangle(classes: &[&str], Area { at, w, h }: Area, radius: f64) -> Self {
         Self::new("rect", classes)

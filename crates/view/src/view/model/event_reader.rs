@@ -1,4 +1,4 @@
-//! Reads the events of a run incrementally, for summaries that follow its cursor.
+//! Reads the events of a run incrementally, for summaries that follow its *cursor*: the position that the user sees.
 
 use crate::history::{Events, LineId, Run};
 use crate::protocol::{Any, Protocol};
@@ -15,7 +15,8 @@ impl<P: Protocol> Default for EventReader<P> {
 }
 
 impl<P: Protocol + 'static> EventReader<P> {
-    /// Returns whether the summary must start over, and the unread events before the run's cursor.
+    /// Returns whether the summary must start over, and the unread events before the run's cursor. It starts over
+    /// unless the branch is the same and still has the last event that was read.
     pub fn read<'a>(&mut self, run: &'a Run<P>) -> (bool, Events<'a, P>) {
         let (branch, events) = (run.line_id(), run.events());
         let known = self

@@ -1,4 +1,4 @@
-//! A process as its protocol describes it: a role, named fields and badges.
+//! A process as its protocol describes it to the drawing code: a role, named fields and badges.
 
 use std::borrow::Cow;
 
@@ -13,7 +13,8 @@ pub struct Node {
     pub role: Option<&'static str>,
     /// Its current activity, such as "prepare 1.P".
     pub activity: Vec<Phrase>,
-    /// The colors of the ring around its name and of the disc inside that.
+    /// The colors of the circle around its name: those of its outer ring and of the disc inside. For an acceptor they
+    /// show the promise and the vote.
     pub emblem: Option<(Tint, Tint)>,
     /// Its state, as named fields.
     pub fields: Vec<Field>,
@@ -29,7 +30,8 @@ impl Node {
         self.badges.contains(&badge)
     }
 
-    /// Returns a line for each field that is not empty, preceded by "down" if the process has crashed.
+    /// Returns a line for each field that is not empty, with its name and its shortest text. A line "down" comes first
+    /// if the process has crashed.
     pub fn lines(self, is_up: bool) -> Vec<Phrase> {
         let line =
             |mut field: Field| Some(phrase![field.name.into_owned(), " "].and(field.texts.pop()?));
@@ -43,7 +45,8 @@ impl Node {
 /// A named part of a process's state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Field {
-    /// Its name, such as "promised".
+    /// Its name, such as "promised". A built-in field has a borrowed name, and a variable of a user's program has an
+    /// owned one, which is how the two are told apart.
     pub name: Cow<'static, str>,
     /// Its color.
     pub tint: Tint,
@@ -78,7 +81,7 @@ pub enum Badge {
     Learned,
     /// It is the leader, and is drawn with a crown.
     Crown,
-    /// It cannot fulfill its role, like a leader that cannot reach a quorum.
+    /// It still believes that it has its role, but cannot fulfill it, like a leader that cannot reach a quorum.
     Stale,
     /// Its first field names a fault, which matters more than its activity.
     Fault,

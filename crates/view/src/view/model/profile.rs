@@ -1,5 +1,7 @@
 //! The static description of a protocol for the page: its roles, settings, pseudocode and legend. None of it depends on
 //! the state of a run.
+//!
+//! The *sandbox* is the page's mode for editing a cluster freely, and the *stage* is the picture of that cluster.
 
 use crate::protocol::Extensions;
 use crate::simulation::{Backoff, Millis, Roles, Setup};
@@ -54,7 +56,7 @@ impl Profile {
 /// The default arrangement of processes on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
-    /// Cards, in a column for each role.
+    /// A column for each role.
     Columns,
     /// Servers in a ring, with clients beside it.
     Ring,
@@ -93,7 +95,7 @@ pub enum Symbol {
     Countdown(&'static str),
     /// A circle, with its CSS class and radius.
     Circle(&'static str, u8),
-    /// A message, and whether it is filled.
+    /// A message, and whether it is filled with its color, as answers are.
     Message(Outline, bool),
 }
 
@@ -136,12 +138,12 @@ pub struct Setting {
     pub target: Target,
 }
 
-/// Writes the chosen value of a setting.
+/// The part of the setup that a setting changes, with a function that writes the chosen value.
 #[derive(Clone, Copy)]
 pub enum Target {
     /// One of the timers.
     Timing(fn(&mut Timing, Option<Millis>)),
-    /// One of the extensions.
+    /// One of the extensions: membership changes or leases.
     Extensions(fn(&mut Extensions, Option<u32>)),
 }
 

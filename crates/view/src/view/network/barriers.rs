@@ -1,4 +1,4 @@
-//! Decides which processes have a link, and draws the bar across a link that is cut.
+//! Decides which processes have a network link, and draws the bar across a link that is cut.
 
 use crate::simulation::Roles;
 

@@ -1,5 +1,7 @@
-//! Draws one closed boundary around a side of a partition, whose members may be on opposite sides of a ring. Lengths
-//! are pixels.
+//! Draws one closed boundary around a side of a network partition, whose members may be far apart in the ring of
+//! Multi-Paxos servers.
+//!
+//! The *stage* is the picture of the cluster. Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
 
 use crate::view::area::Area;
 use crate::view::face::round::{TIMER_GAP, caption_area};
@@ -29,6 +31,7 @@ fn distance_to(area: &Area, at: Point) -> f64 {
     length(dx.max(0.0), dy.max(0.0)) + dx.max(dy).min(0.0) - radius
 }
 
+/// Returns the distance from a point to a line segment.
 fn distance_along(Way { start, end }: Way, at: Point) -> f64 {
     let (dx, dy) = (end.x - start.x, end.y - start.y);
     let share = ((at.x - start.x) * dx + (at.y - start.y) * dy) / (dx * dx + dy * dy).max(1e-9);
@@ -46,7 +49,8 @@ pub(crate) fn enclosure(
 }
 
 /// Returns the path around `inside`: each member has a rounded box, and corridors join those through the middle of the
-/// ring. Returns `None` if it is the larger side, or if the path would touch a process of the other side.
+/// ring. Returns `None` if `inside` has more servers than `outside`, or if the path would touch a process of the other
+/// side.
 fn around(inside: &[(Point, Shape)], outside: &[(Point, Shape)], frame: Frame) -> Option<String> {
     let is_server = |(_, shape): &&(Point, Shape)| matches!(shape, Shape::Circle(_));
     let servers = |side: &[(Point, Shape)]| side.iter().filter(is_server).count();
@@ -66,6 +70,7 @@ fn around(inside: &[(Point, Shape)], outside: &[(Point, Shape)], frame: Frame) -
     let pockets: Vec<Area> = inside.iter().map(extent).collect();
     let joined = inside.iter().filter(|_| inside.len() > 1);
     let corridors = joined.map(|&(start, _)| Way { start, end: hub });
+    // Returns the signed distance to the boundary, which is negative inside.
     let depth = |at: Point| {
         let pockets = pockets.iter().map(|area| distance_to(area, at) - MARGIN);
         let corridors = corridors

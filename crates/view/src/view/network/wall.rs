@@ -1,4 +1,7 @@
-//! Finds the sides of a network partition, and draws the wall between them. Lengths are pixels.
+//! Finds the sides of a network partition, and draws the wall between them.
+//!
+//! The *stage* is the picture of the cluster, and a process's *figure* is its center and outline. Multi-Paxos servers
+//! stand in a *ring*. Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -15,7 +18,7 @@ use crate::view::geometry::{Point, Shape, Way, length};
 const MIN_THICKNESS: f64 = 4.0;
 /// The maximum thickness of a straight wall.
 const MAX_THICKNESS: f64 = 20.0;
-/// The thickness of a wall that follows Voronoi edges.
+/// The thickness of a wall that winds halfway between the processes, along the edges of their Voronoi diagram.
 const WINDING_THICKNESS: f64 = 10.0;
 /// The thickness of a wall around one side.
 const ENCLOSURE_THICKNESS: f64 = 7.0;
@@ -95,7 +98,7 @@ impl Split {
         for (side, members) in self.sides.iter().enumerate() {
             sites.extend(members.iter().map(|&id| (side, figure(id).0)));
         }
-        // A wide card needs more room beside it than above it.
+        // A wide process needs more room beside it than above it, so compute the wall with the x axis squeezed.
         let acceptor = frame.shape(Roles::ACCEPTOR);
         let stretch = acceptor.half_width() / acceptor.half_height();
         sites.iter_mut().for_each(|(_, at)| at.x /= stretch);
@@ -210,8 +213,9 @@ fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Optio
     }))
 }
 
+/// Groups these processes into the connected components of the network.
 fn sides<P: Protocol>(cluster: &Cluster<P>, ids: &[ProcessId]) -> Vec<Vec<ProcessId>> {
-    // A link that still works in one direction keeps its ends on the same side.
+    // A network link that still works in one direction keeps its ends on the same side.
     let is_open = |a, b| !(cluster.is_cut(a, b) && cluster.is_cut(b, a));
     // A client forwards nothing, so it does not connect two sides. One that reaches every server belongs to neither.
     let is_client = |id| cluster.roles(id).client;
@@ -271,6 +275,7 @@ fn wall(
             false => (other.1, one.0),
         };
         let room = to - from;
+        // This is true for the vertical and the horizontal wall.
         let straight = index * 2 % DIRECTIONS == 0;
         let middle = (from + to) / 2.0;
         let foot = Point {

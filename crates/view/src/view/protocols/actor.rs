@@ -1,4 +1,4 @@
-//! Describes any protocol that is written as an [`Actor`].
+//! Describes the processes and messages of any protocol that is written as an [`Actor`], for the drawing code.
 
 use crate::base::{Phrase, ProcessId, Token, phrase, shorten};
 use crate::protocol::actor::{Actor, Actors};

@@ -1,4 +1,8 @@
-//! Implements `Described` for the built-in protocols, by dispatching to `single` or `multi`.
+//! Implements `Described`, through which the drawing code sees a protocol, for the built-in protocols by dispatching to
+//! `single` or `multi`.
+//!
+//! Ids such as `P9` and `A1` name lines of the pseudocode in their `steps.rs`. A *thread* is the line that is drawn
+//! from a vote to the proposer that adopts it ("gives way").
 
 use crate::base::{Ballot, Phrase, ProcessId, Value, phrase};
 use crate::protocol::{Any, AnyMessage, AnyStep, Invariant, Kind, Unfinished};
@@ -34,6 +38,7 @@ impl Described for Any {
             let (roles, planned) = (cluster.roles(id), cluster.planned_value(id));
             let planned = planned.map(|text| &**text);
             let mut node = single::node(names, cluster.quorums(), roles, process, planned);
+            // One process cannot see how many replies another has counted.
             node.meter.take_if(|_| moment.is_remote(id));
             node
         })
@@ -138,8 +143,8 @@ impl Described for Any {
 
     fn floor<'a>(moment: &Moment<Self>, it: Placement<'a>) -> Floor<'a> {
         let Moment { cluster, names, .. } = moment;
-        // A replicated log has a quorum in every slot, which its table shows. The line from an adopted vote replaces
-        // the outlines while it is drawn.
+        // Outline no quorum for a replicated log (drawn as a ring), which has a quorum in every slot and shows them in
+        // its table. A thread also replaces the outlines while it is drawn.
         let all = match it.frame.has_ring() || has_threads(moment, it) {
             true => Vec::new(),
             false if it.subject.is_empty() => single::quorums::around(cluster, moment.key_ballot),

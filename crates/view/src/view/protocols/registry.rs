@@ -1,4 +1,4 @@
-//! Finds the profile of a built-in protocol.
+//! Finds the profile of a built-in protocol: the roles, settings, pseudocode and legend that the page offers for it.
 
 use crate::protocol::ProtocolName;
 use crate::view::profile::Profile;

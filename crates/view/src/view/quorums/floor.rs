@@ -1,5 +1,8 @@
-//! The quorum outlines that the stage draws behind its processes at one moment, and the areas that text already
-//! occupies.
+//! The *floor* of the *stage*, the picture of a cluster: the quorum outlines that are drawn behind the processes at one
+//! moment, and the areas that text already occupies.
+//!
+//! A *card* is a box that lists a process's state, and Multi-Paxos servers stand in a *ring*. The `w` and `h` of an
+//! [`Area`] are half sizes.
 
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
@@ -33,7 +36,7 @@ pub struct Floor<'a> {
 }
 
 impl<'a> Floor<'a> {
-    /// Outlines all quorums. The page itself outlines only one.
+    /// Outlines all quorums, except for Multi-Paxos. The page itself outlines only one.
     pub fn new(
         cluster: &Cluster,
         names: &Names,
@@ -80,7 +83,7 @@ impl<'a> Floor<'a> {
         }
     }
 
-    /// Outlines at most one quorum.
+    /// Outlines at most one quorum. The crowns of Multi-Paxos leaders count as text too.
     pub(crate) fn with_quorum(
         cluster: &Cluster,
         names: &Names,

@@ -1,4 +1,4 @@
-//! Quorums that are forming, and the vote that a proposer adopts, as drawn on the stage.
+//! Quorums that are forming, and the vote that a proposer adopts, as drawn in the picture of a cluster.
 //!
 //! | file | purpose |
 //! |---|---|

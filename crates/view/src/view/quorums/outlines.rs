@@ -1,4 +1,7 @@
-//! Draws outlines around quorums, and places their labels. Lengths are pixels.
+//! Draws outlines around quorums, and places their labels (*tags*).
+//!
+//! The *stage* is the picture of the cluster, and a *card* is a box on it that lists a process's state. `figures` has
+//! the center and outline of each process. Lengths are pixels, and the `w` and `h` of an [`Area`] are half sizes.
 
 use crate::base::ProcessId;
 use crate::simulation::Names;
@@ -124,7 +127,8 @@ pub(crate) fn outline(
     (Some(outline), free.filter(|_| kind != OutlineKind::Chosen))
 }
 
-/// Returns a band between the nearest members of two groups. It bends as little as it must to pass the `others`.
+/// Returns a band between the nearest members of two groups. Its middle part moves sideways as little as it must to
+/// pass the `others`.
 fn band(one: &[(Point, Shape)], other: &[(Point, Shape)], others: &[Area], frame: Frame) -> String {
     let long = |way: &Way| length(way.end.x - way.start.x, way.end.y - way.start.y);
     let ways = one

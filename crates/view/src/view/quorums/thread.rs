@@ -1,5 +1,7 @@
-//! The labeled line from an acceptor to a proposer that adopts its vote. It shows why the proposer must propose another
-//! value than its own: an acceptor that promised its ballot had already voted.
+//! A *thread*: the labeled line from an acceptor to a proposer that adopts its vote. It shows why the proposer must
+//! propose a value other than its own: an acceptor that promised its ballot had already voted.
+//!
+//! The `w` and `h` of an [`Area`] are half sizes.
 
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::simulation::{Cluster, Names};
@@ -31,8 +33,8 @@ pub struct Thread {
     pub says: Phrase,
 }
 
-/// Moves an area to the nearest position where it is on the stage and covers nothing. Returns it unchanged if there is
-/// none.
+/// Moves an area to the nearest position where it is inside the picture and covers nothing. Returns it unchanged if
+/// there is none.
 fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
     const STEP: f64 = 8.0;
     let is_free = |area: &Area| {
@@ -58,8 +60,8 @@ fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
         .unwrap_or(home)
 }
 
-/// Returns a line for each proposer that adopts a vote. The labels avoid the `taken` areas, and are placed before
-/// messages are.
+/// Returns a line for each proposer that adopts a vote, or none if processes are too small to show their state on
+/// cards. The labels avoid the `taken` areas, and are placed before messages are.
 pub fn threads(
     names: &Names,
     cluster: &Cluster,

@@ -1,5 +1,7 @@
-//! Draws the annotations of the stage: quorum outlines, timers, and *threads*, which are the lines from a vote to the
-//! proposer that adopts it.
+//! Draws the annotations in the picture of a cluster: quorum outlines, timers, and *threads*, which are the lines from
+//! a vote to the proposer that adopts it.
+//!
+//! A [`Floor`] holds the outlines and their labels. The `w` and `h` of an [`Area`] are half sizes.
 
 use crate::view::area::Area;
 use crate::view::element::{Element, ORIGIN};
@@ -84,7 +86,7 @@ pub fn threads(threads: &[Thread]) -> Element {
 /// Draws the labels of the threads.
 pub fn thread_labels(hues: Hues, threads: &[Thread]) -> Element {
     Element::default().with_all(threads.iter().map(|thread| {
-        // The label is magnified like those of messages.
+        // The label is magnified like those of messages. Its natural half height is 14 pixels.
         let scale = thread.area.h / 14.0;
         let plate = Area {
             at: ORIGIN,

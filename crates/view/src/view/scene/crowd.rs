@@ -1,5 +1,7 @@
-//! Draws a process in a *crowd*: a cluster whose cards do not fit on the stage. It is a small shape with its name
-//! inside, and as many caption lines below it as fit. Lengths are pixels.
+//! Draws a process in a *crowd*: a cluster that has no room for *cards*, the boxes that list each process's state. The
+//! process is a small shape with its name inside, and as many caption lines below it as fit.
+//!
+//! Lengths are pixels, and `w` and `h` are half sizes.
 
 use crate::base::{Phrase, ProcessId, Token, shorten, shorten_name};
 use crate::simulation::ProcessSpec;
@@ -64,6 +66,8 @@ impl Figure<'_> {
         (Element::default().with_all(parts).with_all(plates), lines)
     }
 
+    /// Draws the shape. An acceptor's ring and disc show its promise and its vote, and a proposer has a bar for its
+    /// quorum.
     fn outline(&self) -> Element {
         let class = |color| tint(self.hues, self.id, color);
         let (ring, disc) = self.node.emblem.unwrap_or((Tint::Nobody, Tint::Nobody));
@@ -161,13 +165,14 @@ impl Figure<'_> {
             ),
             Shape::Circle(r) | Shape::Diamond(r) => (line("who", at(5.0), name), Some(r * 0.82)),
         };
+        // This is the check mark of an acceptor whose vote helped to choose the value.
         let mark =
             |x| Element::path(&["mark"], "M-6 0l4 5 8-10").placed(Point { x, y: -24.0 }, 1.0);
         texts.with_all(x.filter(|_| self.options.is_chooser).map(mark))
     }
 
     /// Returns the accessible name: the visible text in order, followed by the roles, which only color and shape show,
-    /// and by the text that did not fit. If the stage has no captions, the state is left to the card that opens on
+    /// and by the text that did not fit. If there is no room for captions, the state is left to the panel that opens on
     /// selection.
     pub fn label(&self) -> String {
         let mut parts = vec![self.shown_name()];
@@ -267,7 +272,8 @@ impl Figure<'_> {
         lines
     }
 
-    /// Returns the background and the text of each caption line. The background hides the links behind the text.
+    /// Returns the background and the text of each caption line. The background hides the network links behind the
+    /// text.
     fn caption(&self) -> impl Iterator<Item = (Element, Element)> {
         let (has_captions, shape) = (self.frame.has_captions(), self.options.shape);
         let is_shown = has_captions || !self.is_up && self.frame.has_names();

@@ -1,4 +1,7 @@
-//! Positions the processes of a run on a stage of a given size.
+//! Positions the processes of a run on a *stage*, the picture of the cluster, of a given size.
+//!
+//! The *plane* is the coordinate system in which a scenario stores positions. A *card* is a box that lists a process's
+//! state, and may have *extra rows* for the variables of a user's program.
 
 use crate::base::ProcessId;
 use crate::scenario::{About, Place, Scenario};
@@ -12,8 +15,8 @@ use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 use crate::view::seats::{places, ring_frame, waiting};
 
-/// The height in pixels below which an upright stage gives proposers no extra rows, which would leave no room for the
-/// labels of messages.
+/// The height in pixels below which an upright stage, as on a phone, gives proposers no extra rows, which would leave
+/// no room for the labels of messages.
 const LOW: f64 = 450.0;
 
 /// The part of the plane that a stage with cards spans.
@@ -31,6 +34,7 @@ pub struct Layout {
     pub frame: Frame,
     /// The position of each process on the plane.
     pub places: Vec<Place>,
+    /// The center and outline of each process on the stage.
     figures: Vec<(Point, Shape)>,
 }
 
@@ -51,7 +55,8 @@ impl Layout {
                     true => size.with_rows(extra).canvas(processes),
                     false => size.with_rows(extra).of(processes, &places),
                 };
-                // On a low stage, cards may fit only with the other extent, or with fewer rows.
+                // On a low stage, cards may fit only with the other extent, or with fewer rows. Try both extents for
+                // each number of rows, from the most rows down. The whole plane is the sandbox's *canvas*.
                 let is_canvas = extent == Extent::Plane;
                 let fewer = |extra: &ExtraRows| {
                     (*extra != ExtraRows::NONE).then(|| ExtraRows {
@@ -88,6 +93,7 @@ impl Layout {
             }
         };
         let mut figures: Vec<_> = (0..).map(ProcessId).zip(&places).map(figure).collect();
+        // A replacement server waits inside the ring while its predecessor is still there. Keep it clear of the others.
         for index in waiting(scenario, cluster)
             .into_iter()
             .map(|id| usize::from(id.0))

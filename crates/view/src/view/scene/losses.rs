@@ -1,4 +1,5 @@
-//! Computes where lost messages end, and draws the crosses that mark those points.
+//! Computes where lost messages end in the picture of a cluster (the *stage*), and draws the crosses that mark those
+//! points.
 
 use crate::history::Run;
 use crate::protocol::Protocol;
@@ -16,7 +17,7 @@ const CROSS_TIME: u64 = 60;
 const MAX_CROSSES: usize = 40;
 /// Half the width of a cross, in pixels.
 const SIZE: u8 = 9;
-/// Half the width of a cross on a stage without captions, in pixels.
+/// Half the width of a cross if processes are too small for captions, in pixels.
 const SMALL: u8 = 5;
 
 /// Draws the cross that marks a lost message.
@@ -38,7 +39,7 @@ fn size(placement: Placement) -> u8 {
 impl Scene {
     /// Returns the point of a path nearest to the fraction `share` at which a cross covers no process or text.
     pub fn clear_point(&self, placement: Placement, way: Way, share: f64) -> Option<Point> {
-        // A crowd without captions has no text to avoid.
+        // Processes that are too small for captions have no text to avoid.
         if !placement.frame.has_captions() && !placement.frame.has_ring() {
             return Some(way.at(share));
         }
@@ -69,7 +70,8 @@ impl Scene {
         let [from, to] = ends.map(|id| placement.figures[usize::from(id.0)]);
         let way = Way::between(from, to, 14.0);
         let share = match why {
-            // The link was already cut, so the cross is at the straight wall, or else near the sender.
+            // The network link was already cut, so the cross is at the straight wall of a partition, or else near the
+            // sender.
             LossReason::CutWhenSent => self.wall.and_then(|it| it.crosses(&way)).unwrap_or(0.12),
             LossReason::Chance => 0.5,
             _ => f64::from(envelope.progress(at)) / 1e6,

@@ -1,4 +1,7 @@
 //! Draws a message, centered on the origin. The page or the animation then moves it.
+//!
+//! A message shows either its *label* or only a small *marker*, whose half size is [`SIGN`]. `w` and `h` are always
+//! half sizes.
 
 use std::rc::Rc;
 
@@ -93,7 +96,7 @@ impl Appearance {
         parts
     }
 
-    /// Returns the transform for each part's arrowhead, which moves it to where the link leaves that part.
+    /// Returns the transform for each part's arrowhead, which moves it to where the message's path leaves that part.
     pub fn headings(&self, Way { start, end }: Way) -> Vec<String> {
         let long = length(end.x - start.x, end.y - start.y).max(1e-9);
         let (dx, dy) = ((end.x - start.x) / long, (end.y - start.y) / long);
@@ -102,7 +105,7 @@ impl Appearance {
             .iter()
             .map(|(_, (w, h))| (w * HALF_HEIGHT / h, HALF_HEIGHT));
         let heading = |(w, h): (f64, f64)| {
-            // On a wide label the arrowhead is at the end, unless the link is steep.
+            // On a wide label the arrowhead is at the end, unless the path is steep.
             let reach = (h + 1.0) / dx.abs().max(dy.abs()).max(0.8);
             let (x, y) = match w > h && dx.abs() > 0.6 {
                 true => (w.copysign(dx) - 2.0 * dx, h * dy),
@@ -149,7 +152,7 @@ impl Appearance {
     }
 }
 
-/// Draws a message that is no longer in flight, halfway along its highlighted link.
+/// Draws a message that is no longer in flight, halfway along its highlighted path.
 pub fn recalled<P: Described>(
     moment: &Moment<P>,
     placement: Placement,

@@ -1,4 +1,5 @@
-//! Draws the stage as a list of SVG elements. The page, the animated SVG and video frames all draw this one scene.
+//! Draws the *stage*, the picture of a cluster, as a list of SVG elements. The page, the animated SVG and video frames
+//! all draw this one scene.
 //!
 //! [`Stage::scene`] turns a described cluster into items with stable ids. Messages are separate, because their
 //! positions are a function of time: [`Scene::flights`] lays them out, and [`message`] draws one.
@@ -7,10 +8,10 @@
 //! |---|---|
 //! | `layout` | positions the processes on a stage of some size |
 //! | `stage` | builds the scene, and caches the drawings that have not changed |
-//! | `process` | draws a process |
+//! | `process` | draws a process, usually as a *card*: a box that lists its state |
 //! | `crowd` | draws the shape and captions of a process that has no card |
 //! | `text` | draws text, and the parts of a card |
-//! | `network` | draws links and partitions |
+//! | `network` | draws network links and partitions |
 //! | `annotations` | draws quorum outlines, the lines from adopted votes, and timers |
 //! | `message` | draws a message |
 //! | `losses` | draws the crosses of lost messages |

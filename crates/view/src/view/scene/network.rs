@@ -1,4 +1,4 @@
-//! Draws the links between processes, and the boundary of a partition.
+//! Draws the network links between processes, and the boundary of a partition.
 
 use crate::base::{ProcessId, Roles, shorten_name};
 use crate::protocol::Protocol;
@@ -9,7 +9,8 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way};
 use crate::view::wall::{Split, Wall};
 
-/// The number of links from which they are no longer clickable, and can be reached only through a process's card.
+/// The number of links from which they are no longer clickable, and can be reached only through the panel of a selected
+/// process.
 const MAX_CLICKABLE_LINKS: usize = 80;
 
 /// With more links than this, only the cut ones or those of the selected process are drawn. A path of a million lines
@@ -53,11 +54,12 @@ pub fn network<P: Protocol>(
     network.draw(setup, cluster, frame).0
 }
 
-/// Everything that the drawing of the network depends on, besides the scenario, the frame and the cuts.
+/// Everything that the drawing of the network depends on, besides the scenario, the size of the picture and the cut
+/// links.
 #[derive(Clone, PartialEq)]
 pub struct Network {
     pub figures: Vec<(Point, Shape)>,
-    /// The processes on the stage.
+    /// The processes that are drawn.
     pub ids: Vec<ProcessId>,
     /// The process whose links are drawn even if the others' are not.
     pub inspected: Option<ProcessId>,
@@ -102,6 +104,8 @@ impl Network {
         // to show the client's side.
         let clients = self.ids.iter().filter(|&&id| roles(id).client).count();
         let shows_clients = split.sides.len() > 1 && clients <= LINKED_CLIENTS;
+        // Normally all links are drawn except the clients'. For those, or if there are too many, draw the links of the
+        // inspected process, or else the selected and the cut ones.
         let is_drawn = |from, to| match self.inspected {
             _ if !many && (shows_clients || !roles(from).client && !roles(to).client) => true,
             Some(id) if many || roles(id).client => id == from || id == to,

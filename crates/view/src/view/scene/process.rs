@@ -1,4 +1,7 @@
-//! Draws one process: as a card, as a server or client in a ring, or as a small shape in a crowd.
+//! Draws one process: as a *card* (a box that lists its state), as a server or client in the *ring* of a Multi-Paxos
+//! cluster, or as a small shape in a *crowd*, where cards do not fit.
+//!
+//! `w` and `h` are half sizes.
 
 use crate::base::{Phrase, shorten_name};
 use crate::view::area::Area;
@@ -94,6 +97,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
 /// Makes a group the button of a process: adds its attributes, its tooltip and its focus ring.
 fn button(group: Element, figure: &Figure, face: Option<&Face>, state: &str) -> Element {
     let (spec, node, options) = (figure.spec, &figure.node, &figure.options);
+    // The `title` is a tooltip, because the name on the card may be shortened.
     let mut button = group
         .set("role", "button")
         .set("tabindex", "0")
@@ -109,7 +113,6 @@ fn button(group: Element, figure: &Figure, face: Option<&Face>, state: &str) -> 
         )
         .set("data-state", state)
         .set("transform", format!("translate({})", options.at))
-        // A tooltip, because the name on the card may be shortened.
         .with(
             Element::new("title", &[])
                 .with(Element::text(shorten_name(&spec.name, 40)))
@@ -141,6 +144,7 @@ fn down_label(cards: Cards, at: Point, shape: Shape) -> Element {
         ))
 }
 
+/// Lays out the content of a card. Only a learner has a caption, and is drawn as a diamond.
 fn card_face(figure: &Figure, cards: Cards) -> Face {
     match figure
         .frame

@@ -1,4 +1,8 @@
-//! Builds the scene of a moment, and reuses the drawings that have not changed since the previous one.
+//! Builds the *scene*, the drawing of the cluster at one moment, and reuses the parts that have not changed since the
+//! previous one.
+//!
+//! The *stage* is the area in which it is drawn. A *card* is a box that lists a process's state, and Multi-Paxos
+//! servers stand in a *ring* instead.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -32,7 +36,7 @@ pub enum Layer {
     Quorums,
     /// The boundary of a partition.
     Boundary,
-    /// The links.
+    /// The network links.
     Links,
     /// The lines from adopted votes, which pass behind cards.
     Threads,
@@ -40,7 +44,7 @@ pub enum Layer {
     Processes,
     /// The labels of quorums.
     Tags,
-    /// The labels of those lines, and the captions of processes that have no card.
+    /// The labels of the lines from adopted votes, and the captions of processes that have no card.
     Words,
 }
 
@@ -91,7 +95,8 @@ impl Scene {
         taken(placement.figures, &self.written)
     }
 
-    /// Lays out the first `most` messages. During playback, only held ones get a resting position.
+    /// Lays out the first `most` messages. If playback is paused (`is_still`), each gets a resting position at which
+    /// its label can be read. Otherwise only held ones do.
     pub fn flights<P: Described>(
         &self,
         moment: &Moment<P>,
@@ -106,11 +111,11 @@ impl Scene {
 /// The user's selection, and the subject of the current note.
 #[derive(Clone, Copy, Default)]
 pub struct Focus<'a> {
-    /// The process whose card is open.
+    /// The process whose details the user has opened.
     pub inspected: Option<ProcessId>,
     /// Further selected processes.
     pub picked: &'a [ProcessId],
-    /// The selected link.
+    /// The selected network link.
     pub link: Option<(ProcessId, ProcessId)>,
     /// The things to highlight. If there are any, all other processes are dimmed.
     pub spotlight: &'a [About],
@@ -118,7 +123,8 @@ pub struct Focus<'a> {
 
 /// The input from which a process was drawn, which is the key of its cached drawing.
 enum Source<P: Described> {
-    /// Its state and planned value. In a large cluster, comparing these is faster than describing each process.
+    /// Its state, and the value that the script will have it propose. In a large cluster, comparing these is faster
+    /// than describing each process.
     State(Process<P>, Option<Arc<str>>),
     /// Its description. That of a Multi-Paxos server also depends on the other servers.
     Description(Node),
@@ -152,8 +158,8 @@ impl<P: Described> Stage<P> {
     /// Builds the scene of a moment.
     pub fn scene(&mut self, moment: &Moment<P>, placement: Placement, focus: Focus) -> Scene {
         let Placement { frame, figures, .. } = placement;
-        // A ring is cached by its descriptions, which contain their values as text. A replicated log has too many
-        // values to compare.
+        // The cache key of a ring's process is its description, which already has the values as text. So skip the list
+        // of values, which for a replicated log is too long to compare.
         let values = if frame.has_ring() {
             &[]
         } else {
@@ -176,7 +182,8 @@ impl<P: Described> Stage<P> {
         let floor = P::floor(moment, placement);
         let taken = floor.taken();
         let threads = P::threads(moment, placement, &taken);
-        // A label without room is left out, since the ballot table shows the same.
+        // A thread is the line from an adopted vote. If its label has no room, leave the label out, since the ballot
+        // table shows the same.
         let mut labeled = threads.clone();
         labeled.retain(|thread| taken.iter().all(|it| thread.area.covers(it) == 0.0));
         let hues = Hues(moment.setup);
@@ -310,7 +317,8 @@ fn options(
         .partial_quorums
         .iter()
         .find(|quorum| quorum.chosen && floor.outlines.is_empty());
-    // Finding the room for captions compares each process with all others.
+    // Finding the room for captions compares each process with all others, so do it only where captions are drawn that
+    // way.
     let (room, reach) = match frame.has_captions() && frame.cards().is_none() && !frame.has_ring() {
         true => (
             captions::lines(floor.figures, figure, false)
@@ -346,6 +354,8 @@ fn timers<P: Described>(moment: &Moment<P>, placement: Placement, ids: &[Process
                 full: 2.0 * moment.setup.retry.timeout.0 as f64,
             });
         for countdown in timeout.into_iter().chain(P::countdown(moment, id)) {
+            // The timeout ring is outside the server's circle. Any other is inside it, at 76% of its radius
+            // (`around.w`).
             let area = around.grown(match countdown.kind {
                 "timeout" => TIMER_GAP,
                 _ => -0.24 * around.w,

@@ -1,4 +1,5 @@
-//! Draws text, and the parts of a card.
+//! Draws text, and the parts of a *card*: the box that lists a process's state. The `w` and `h` of an [`Area`] are half
+//! sizes.
 
 use crate::base::{Phrase, ProcessId, Token};
 use crate::view::area::Area;
@@ -7,7 +8,7 @@ use crate::view::face::parts::{Anchor, Face, Meter, Text, Tint};
 use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
 
-/// The most segments of a quorum's meter. A larger quorum has one continuous bar.
+/// The most segments of the bar that shows the progress toward a quorum. A larger quorum has one continuous bar.
 const PIPS: u16 = 7;
 /// The `kind` of the text that holds a process's name.
 const NAME: &str = "who";

@@ -1,4 +1,7 @@
-//! The actions that the user can take next in manual delivery, and a preview of what each would do.
+//! The actions (*acts*) that the user can take next in manual delivery, and a preview of what each would do.
+//!
+//! In *manual delivery*, which the API calls `in_hand`, nothing happens by itself: the user picks each delivery and
+//! timeout.
 
 use crate::base::{ProcessId, phrase};
 use crate::history::Run;
@@ -21,7 +24,8 @@ pub struct Act<M = AnyMessage> {
     pub chooses: bool,
 }
 
-/// The most actions for which [`Act::chooses`] is computed, since each has to be simulated.
+/// The most actions for which [`Act::chooses`] is computed, since each has to be simulated. With more, or for a user's
+/// own protocol, it is always false.
 const MAX_SIMULATED: usize = 40;
 
 /// Returns all possible next actions of a run in manual delivery.
@@ -109,8 +113,8 @@ fn describe<'a, P: Described + 'static>(
     sentences.join(" ")
 }
 
-/// A filter for the messages that the user holds back while all others are delivered: those from one sender, of one
-/// kind or to one receiver.
+/// A filter for the messages that the user holds back while all others are delivered: those from one sender, optionally
+/// only of one kind or to one receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HeldBack {
     /// The sender.

@@ -1,4 +1,7 @@
 //! The automatic captions that describe a run before and between its notes.
+//!
+//! A *stop* (a `beat` in the API) is a position at which playback pauses for a caption. *Key events* are the most
+//! important ones, such as proposals, choices and faults.
 
 use crate::history::{Run, Stops};
 use crate::simulation::Fact;
@@ -6,7 +9,7 @@ use crate::simulation::Fact;
 use crate::view::description::Described;
 use crate::view::style::Weight;
 
-/// Returns the caption at the cursor, if the run has moved on from the last of the `passed` stops.
+/// Returns the caption for the position that is shown, if the run has moved on from the last of the `passed` stops.
 pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> Option<String> {
     let has_notes = match run.narration() {
         Some(narration) if narration.notes_only && run.has_notes() => return None,
@@ -14,8 +17,9 @@ pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> O
         None => !run.scenario().notes.is_empty(),
     };
     let (passed, ahead) = stops.story.beats.split_at_checked(passed)?;
-    // A note describes a state, which the next step may end. A key event's sentence stays true, and the last note is
-    // the conclusion, so only a key event replaces those.
+    // Decide whether any notable step may replace the current caption. It may replace a note, which describes a state
+    // that the next step can end. But a key event's sentence stays true, and the last note is the conclusion, so only
+    // another key event replaces those.
     let expires = passed.is_empty() || has_notes && !ahead.is_empty();
     let is_notable = |fact: &Fact<P>| match fact {
         Fact::Step { step, .. } => expires && P::weight(step) == Weight::Notable,

@@ -39,7 +39,7 @@ pub fn sentence<P: Described + 'static>(
 
 fn reader_dropped<P: Described + 'static>(run: &Run<P>, event: &Event<P>, id: MessageId) -> bool {
     let message = Selector::Id(id);
-    // In manual delivery, an action takes one unit of time, and its event comes at the end of that.
+    // In manual delivery (`is_in_hand`), an action takes one unit of time, and its event comes at the end of that.
     let takes = Millis(u64::from(run.cluster().is_in_hand()));
     // These are only the user's commands. Those of the script are in the scenario.
     run.commands().any(|(at, command)| {

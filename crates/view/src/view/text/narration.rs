@@ -9,7 +9,7 @@ use crate::view::events::{changed_nothing, has_row, sentence};
 /// Only this many of the latest events are searched, because this runs for every rendering.
 const RECENT: usize = 400;
 
-/// Ends a narration in which nothing has followed from the change yet.
+/// The sentence that ends the caption if nothing has followed from the change yet.
 #[doc(hidden)]
 pub const PRESS_PLAY: &str = "Press Play to continue.";
 

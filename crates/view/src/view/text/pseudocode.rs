@@ -17,7 +17,7 @@ pub struct Line {
     pub indent: u8,
     /// Its text.
     pub text: &'static str,
-    /// The mutations that change this line.
+    /// The mutations (broken rules and safe variants) that change this line.
     pub mutations: Vec<Mutation>,
 }
 

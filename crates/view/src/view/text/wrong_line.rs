@@ -1,4 +1,5 @@
-//! Finds the first line of a validated trace that violates Paxos, in the run that replays that trace.
+//! Finds the first line that violates Paxos in a *trace*, the file of events from a user's own implementation. It looks
+//! in the run that replays the trace after validation, whose first note explains the violation.
 
 use crate::base::ProcessId;
 use crate::history::Run;
@@ -42,7 +43,7 @@ pub fn wrong_line(run: &Run) -> Option<WrongLine<'_>> {
     })
 }
 
-/// Returns the process that took a step in this event, if it is `process` or if that is `None`.
+/// Returns the process that took a step in this event. If `process` is given, only its steps count.
 fn step_taker(event: &Event, process: Option<ProcessId>) -> Option<ProcessId> {
     match event.fact {
         Fact::Step { process: its, .. } if process.is_none_or(|id| id == its) => Some(its),

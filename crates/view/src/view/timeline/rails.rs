@@ -1,4 +1,4 @@
-//! Lays out the space-time diagram that compares two runs.
+//! Lays out the space-time diagram that compares two runs. It has a horizontal *lane* for each process.
 //!
 //! The runs are identical until they diverge. That shared part is the *trunk*, on the left. It forks into two
 //! *futures*, one above the other. Lengths are pixels.
@@ -145,7 +145,8 @@ impl Rails {
         (start, end)
     }
 
-    /// Returns the SVG path data of the curve that joins a process's lane in the trunk to its lane in a future.
+    /// Returns the SVG path data of the curve that joins a process's lane in the trunk to its lane in the future
+    /// `side`, which is 0 or 1. `known` is its y coordinate in the trunk, in lanes.
     pub fn branching(&self, side: usize, known: f64, id: ProcessId) -> String {
         let Some(futures) = &self.futures else {
             return String::new();

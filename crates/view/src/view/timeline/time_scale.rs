@@ -1,4 +1,4 @@
-//! Converts the times and lanes of the space-time diagram to pixels.
+//! Converts the times and lanes of the space-time diagram to pixels. A *lane* is the horizontal row of one process.
 
 /// A linear mapping from times and lanes to pixels, and back.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,7 +33,7 @@ impl TimeScale {
         [self.left, self.right, self.top, self.down]
     }
 
-    /// Returns the time at an x coordinate, which is never negative.
+    /// Returns the time at an x coordinate. The result is never negative.
     pub fn time(&self, x: f64) -> f64 {
         ((x - self.left) / self.across + self.start).max(0.0)
     }

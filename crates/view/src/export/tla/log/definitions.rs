@@ -1,4 +1,7 @@
 //! The TLA+ actions and properties of Multi-Paxos: templates, and the fragments that each mutation puts into them.
+//!
+//! A *mutation* is a broken rule or a safe variant of one. A leader's *view* is the one quorum of promises that it uses
+//! for all slots.
 
 use crate::checker::LogModel;
 use crate::protocol::multi::{Mutation, Style};
@@ -21,6 +24,7 @@ pub(super) fn steps(model: &LogModel) -> String {
     } else {
         r"\A other \in votes : its.bal >= other.bal"
     };
+    // This condition limits the slots in which a reported vote must be adopted.
     let slots = if has(Mutation::OwnValueAlways) {
         r"FALSE /\ "
     } else if has(Mutation::LeaderReadsOneSlot) {
@@ -51,6 +55,7 @@ pub(super) fn steps(model: &LogModel) -> String {
         true => WITHOUT_PHASE_1,
         false => "    /\\ MaySend(b, s, v)\n",
     };
+    // With replicas, `execution` defines `vars`, `Init` and `Next`, so these become `InitLog` and `NextLog`.
     let (log, vars) = match model.executes() {
         true => ("Log", ""),
         false => ("", "vars == <<maxBal, vote, view, msgs>>\n"),
@@ -174,7 +179,8 @@ fn fresh(model: &LogModel) -> String {
     )
 }
 
-/// Returns the actions of replicas and clients. In a sequential model, one client sends `first` and then `second`.
+/// Returns the actions of replicas and clients. If the order of commands is checked (the model is *sequential*), one
+/// client sends `first` and then `second`.
 pub(super) fn execution(model: &LogModel, [first, second]: [&str; 2]) -> String {
     let has = |mutation| model.mutations.has(mutation);
     let issued = match model.is_sequential() {

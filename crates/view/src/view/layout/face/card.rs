@@ -1,7 +1,10 @@
 //! Lays out a process on a card, or a learner on a diamond.
 //!
-//! A card has the process's name and a *slot* for each field: a colored box with the field's name and value. Lengths
-//! are pixels from the card's center, before magnification.
+//! A *card* is a box with the process's name and a *slot* for each field: a colored box with the field's name and
+//! value, unrelated to the slots of a replicated log. A *variable* is a field that a user's program defines.
+//!
+//! Lengths are pixels from the card's center, before magnification. `w` and `h` are always half sizes, and 0.36 of a
+//! font size is the distance from the middle of a text to its baseline.
 
 use crate::base::{Phrase, Roles, Token, phrase, shorten, shorten_name};
 use crate::simulation::ProcessSpec;
@@ -95,6 +98,8 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
     let (w, h) = cards.natural_with(spec.roles, extra);
     let more = rows(spec.roles) + usize::from(extra.of(spec.roles));
     let corner = Point { x: -w, y: -h };
+    // An acceptor has two slots of its own, for its promise and its vote. Count the variables for which no slot is
+    // left.
     let beyond = node
         .fields
         .iter()
@@ -116,7 +121,8 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
             spec.roles.acceptor && index < 2 || field.is_variable(),
         );
     }
-    // The last slot of an acceptor's card ends close to its lower edge.
+    // Place the bar that shows the progress toward a quorum. The last slot of an acceptor's card ends close to its
+    // lower edge, so there the bar is thinner and lower.
     let (thick, edge) = if spec.roles.acceptor {
         (1.5, 3.5)
     } else {
@@ -173,7 +179,8 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     writer.face
 }
 
-/// Shortens a field's name to fit. The built-in names are never shortened.
+/// Shortens a field's name to fit. The built-in names are never shortened, because they get at least the room of the
+/// longest ones.
 fn fitting_label(name: &str, room: f64) -> String {
     let room = room
         .max(width("promised", LABEL_FONT_SIZE))
@@ -243,7 +250,7 @@ impl Writer {
         });
     }
 
-    /// Adds an acceptor's name inside its ring, and returns the areas of the slots.
+    /// Adds an acceptor's name inside its circle, and returns the areas of the slots: two, and `more` additional ones.
     fn emblem(
         &mut self,
         plan: &Plan,
@@ -258,7 +265,7 @@ impl Writer {
             y: corner.y + y,
         };
         let size = (radius * 0.68).max(12.0);
-        // A long name gets a small font, and replaces the ring if it still does not fit.
+        // A long name gets a small font, and replaces the circle if it still does not fit.
         let (size, room) = match bold_width(&spec.name, size) <= radius * 1.5 {
             true => (size, radius * 1.5),
             false => (12.0, 2.0 * x - 2.0),
@@ -309,7 +316,7 @@ impl Writer {
     }
 
     /// Adds a proposer's heading: its name, and its activity or else the number of `hidden` variables. Returns the
-    /// areas of the slots.
+    /// areas of its `more` slots.
     fn heading(
         &mut self,
         corner: Point,
@@ -318,6 +325,7 @@ impl Writer {
         more: usize,
         hidden: usize,
     ) -> Vec<Area> {
+        // These are the heading's baseline and font size, and the top and the height of the first slot.
         let (top, size, slot, high) = match self.form {
             Form::Wide => (28.0, 18.0, 42.0, 27.0),
             Form::Compact | Form::Flat => (25.0, 17.0, 36.0, 26.0),
@@ -362,7 +370,7 @@ impl Writer {
 
     /// Adds a field in a slot. Its name is left out if it does not fit, unless `requires_name` is set.
     fn field(&mut self, area: Area, field: &Field, requires_name: bool) {
-        // A program may have fewer variables than its card has rows.
+        // A user's program may have fewer variables than its card has rows.
         if field.name.is_empty() {
             return;
         }

@@ -1,4 +1,5 @@
-//! The parts of a laid-out card: texts, slots, a quorum meter and an acceptor's badge.
+//! The parts of a laid-out card, the box that shows a process's state: texts, slots (the boxes behind its fields), a
+//! quorum meter and an acceptor's badge.
 
 use crate::base::{Ballot, Phrase, Vote};
 use crate::view::area::Area;

@@ -1,4 +1,7 @@
 //! Lays out a Multi-Paxos server or client: its name inside a small outline, and its status below.
+//!
+//! A server is a circle, hence the module's name, and a client is a box. Lengths are pixels, and `w` and `h` are half
+//! sizes.
 
 use crate::base::{Phrase, phrase, shorten_name};
 use crate::view::area::Area;
@@ -47,6 +50,7 @@ pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
     let mut short = (1..=12).rev().map(|length| shorten_name(name, length));
     let short = short.find(|name| bold_width(name, size) <= 2.0 * w);
     if let Some(name) = short.filter(|_| h >= 9.0) {
+        // The baseline is 0.36 of the font size below the middle of the text.
         write(size * 0.36, size, "who", phrase![name]);
     }
     let area = caption_area(&(origin, shape));
@@ -56,8 +60,9 @@ pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
     };
     let field = node.fields.first();
     let detail = field.and_then(|field| fitting(&field.texts));
-    // A client's command matters more than its role. So does a fault, if only one line fits.
     let room = (2.0 * area.h / LINE) as usize;
+    // Omit the activity in favor of the first field. A client (a box) does so whenever it has a field, which is its
+    // command. A process with a fault does so if only one line fits.
     let yields = matches!(shape, Shape::Box(..)) && field.is_some()
         || node.has(node::Badge::Fault) && room < 2 && detail.is_some();
     let lines = fitting(&node.activity)
@@ -83,6 +88,8 @@ pub fn crown_area(&(at, shape): &(Point, Shape)) -> Area {
 
 /// Returns the area for the captions below a process. It shrinks with the process, down to zero height.
 pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
+    // These are the half width, the number of lines, and the distance from the outline. A circle gets one line from a
+    // radius of 13 and two from 19, below its timer's arc. A box gets a line per 26 pixels of half width.
     let (w, lines, gap) = match shape {
         Shape::Circle(radius) => (
             (2.0 * radius).min(54.0),

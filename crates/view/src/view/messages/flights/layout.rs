@@ -1,4 +1,8 @@
-//! Lays out the messages in flight for any protocol: their paths, labels and resting positions. Lengths are pixels.
+//! Lays out the messages in flight for any protocol: their paths, labels and resting positions.
+//!
+//! A message shows either its *label* or only a small *marker*, whose half size is [`SIGN`]. Its *resting position* (a
+//! [`Pose`]) is where it is shown while playback is paused. The *stage* is the picture of the cluster. Lengths are
+//! pixels, and the `w` and `h` of an [`Area`] are half sizes.
 
 use std::rc::Rc;
 
@@ -22,7 +26,7 @@ const GAP: f64 = 12.0;
 const FONT_SIZE: f64 = 13.0;
 /// Half the height of a label, in pixels.
 pub const HALF_HEIGHT: f64 = 13.0;
-/// The largest fraction of the stage's width that a label may take: normally, and on an upright stage.
+/// The largest fraction of the stage's width that a label may take: normally, and on an upright stage, as on a phone.
 const MAX_WIDTH_SHARE: (f64, f64) = (0.22, 0.6);
 /// The number of characters to which names and values are shortened if a label is too wide.
 const SHORT_LENGTH: usize = 5;
@@ -62,8 +66,8 @@ impl<M> Flight<M> {
         Rc::as_ptr(&self.label) as usize
     }
 
-    /// Returns whether another message is always at the same position, as pipelined messages are on a link with a fixed
-    /// delay.
+    /// Returns whether another message is always at the same position, as pipelined messages are on a network link with
+    /// a fixed delay.
     pub fn travels_with(&self, other: &Self) -> bool {
         let trip = |it: &Envelope<M>| (it.from, it.to, it.since, it.arrives, it.held);
         trip(&self.envelope) == trip(&other.envelope)
@@ -95,7 +99,8 @@ impl<M> Flight<M> {
     }
 }
 
-/// Lays out the first `most` messages, avoiding the `written` areas. `still` says whether playback is paused.
+/// Lays out the first `most` messages, avoiding the `written` areas, which have text. `still` says whether playback is
+/// paused.
 pub(crate) fn lay_out<P: Described>(
     moment: &Moment<P>,
     most: usize,
@@ -130,7 +135,7 @@ pub(crate) fn lay_out<P: Described>(
         });
         let label = known[group].2.clone();
         alike.push(group);
-        // With many messages, one label stands for its whole group.
+        // With many messages, one label stands for its whole group. Quiet messages, such as heartbeats, never have one.
         let labelled = !(crowded && before.is_some() || style.is_quiet);
         let way = way(envelope, figure, frame);
         flights.push(Flight {
@@ -154,7 +159,8 @@ pub(crate) fn lay_out<P: Described>(
     flights
 }
 
-/// Finds the resting positions of all messages, or during playback only of the held ones.
+/// Finds the resting positions of all messages, or during playback only of the held ones. `alike` has the group of each
+/// message.
 fn rest(
     flights: &mut [Flight<Style>],
     alike: &[usize],
@@ -188,7 +194,8 @@ fn rest(
     }
 }
 
-/// Returns the longest label that fits between the processes.
+/// Returns the longest label that fits between the processes, or else just the message's name. The `true` arguments ask
+/// for the brief form.
 fn fitting_label<P: Described>(
     names: &Names<P>,
     message: &P::Message,

@@ -1,4 +1,5 @@
-//! The messages in flight, as drawn on the stage: each one's label, its path, and its position during a pause.
+//! The messages in flight, as drawn in the picture of a cluster: each one's label, its path, and its position during a
+//! pause.
 //!
 //! The file `layout` computes them, and this one adds the deprecated functions.
 

@@ -15,7 +15,7 @@ pub fn is_quiet(message: &multi::Message, to: ProcessId) -> bool {
     }
 }
 
-/// Returns the label of a message. A brief label has only the kind and the slot.
+/// Returns the label of a message. If the message has a slot, its brief label has only the kind and that slot.
 pub fn label(names: &Names, message: &multi::Message, brief: bool) -> Phrase {
     if let Some(slot) = message.slot().filter(|_| brief) {
         return phrase![format!("{} {slot}", message.kind().title())];

@@ -45,7 +45,7 @@ impl Operation {
     }
 }
 
-/// The operations of all clients and the state of all replicas, at a run's cursor.
+/// The operations of all clients and the state of all replicas, at the position of a run that the user sees.
 #[derive(Clone, Debug)]
 pub struct Ledger {
     reader: EventReader,
@@ -82,7 +82,7 @@ impl Default for Ledger {
 }
 
 impl Ledger {
-    /// Follows a run to its cursor. Going forward reads only the new events; anything else starts over.
+    /// Follows a run to the position that is shown. Going forward reads only the new events; anything else starts over.
     pub fn update(&mut self, run: &Run) {
         let ((starts_over, events), cluster) = (self.reader.read(run), run.cluster());
         if starts_over {
@@ -133,6 +133,7 @@ impl Ledger {
         let (asked, None) = self.commands[command.0 as usize] else {
             return false;
         };
+        // `all_operations` lists the clients' operations first, and then the direct ones.
         let direct = cluster
             .all_operations()
             .skip(cluster.operations().len())
@@ -150,7 +151,7 @@ impl Ledger {
             .flat_map(Store::all)
     }
 
-    /// Records an event, and returns whether it completes an operation.
+    /// Records an event, and returns whether it completes an operation with a reply.
     fn record(&mut self, Event { at, fact }: &Event, cluster: &Cluster) -> bool {
         let (process, step) = match fact {
             Fact::Step {
@@ -197,6 +198,7 @@ impl Ledger {
                     .into_iter()
                     .for_each(|its| its.last_asked = *at);
             }
+            // The client has received a reply, or it has crashed (`None`).
             Some(Step::Client(ClientStep::Told { .. })) | None => {
                 self.pending(process)
                     .into_iter()
@@ -250,6 +252,7 @@ pub fn window(run: &Run) -> Range<u64> {
 #[doc(hidden)]
 pub fn window_of<P: Protocol + 'static>(run: &Run<P>) -> Range<u64> {
     let (timeout, until) = (run.scenario().setup.retry.timeout, run.scenario().until);
+    // The window is four steps wide. In manual delivery (`is_in_hand`), time counts the user's actions.
     let step = match run.cluster().is_in_hand() {
         true => 20,
         // A counterexample sets its timeout beyond its end, so scale by the run's length instead.

@@ -1,4 +1,4 @@
-//! The status line of a Multi-Paxos run: who leads, how far the log is chosen, and what prevents progress.
+//! The status line of a Multi-Paxos run: who leads, how far the replicated log is chosen, and what prevents progress.
 
 use crate::base::{ProcessId, ProcessSet};
 use crate::simulation::{Cluster, Names, Refusal};
@@ -11,7 +11,8 @@ pub fn chosen_slots(cluster: &Cluster) -> String {
     progress((1..=slots_in_use(cluster)).map(|slot| (slot, cluster.chosen_in(slot).is_some())))
 }
 
-/// Names both commands of the first slot in which two are chosen. Later votes may have overwritten one in every log.
+/// Names both commands of the first slot in which two are chosen. The servers may no longer show both, because later
+/// votes overwrite earlier ones.
 #[doc(hidden)]
 pub fn conflicting_commands(cluster: &Cluster, names: &Names) -> Option<String> {
     // Without a violation there is no need to look at every slot.

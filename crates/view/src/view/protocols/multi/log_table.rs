@@ -163,10 +163,13 @@ impl LogTable {
         Some(table)
     }
 
-    /// Builds the table of the newest slots, with every [`Row::numbers`] empty. The first slot that is not chosen stays
-    /// in view, because all later slots wait for it. So does a slot with two chosen commands.
+    /// Builds the table of the newest slots, with every [`Row::numbers`] empty.
+    ///
+    /// The first column shows an older slot instead if one matters more: the first with two chosen commands, or else
+    /// the first that is not chosen, because all later slots wait for it.
     pub fn newest(cluster: &Cluster, most: usize) -> Option<Self> {
-        // A narrow table has no room for an empty column, unless that shows a new configuration.
+        // A table of at most four columns has no room for the next, empty slot, unless a new set of acceptors starts
+        // there.
         let used = slots_in_use(cluster);
         let starts_configuration = cluster
             .membership()
@@ -229,11 +232,12 @@ impl LogTable {
 
 impl LogTable {
     /// Returns whether a cell shows a violation: a command that its replica executed twice, or a slot that has two
-    /// commands.
+    /// commands. `place` is the index of the cell's column.
     pub fn is_wrong(&self, row: &Row, place: usize, cluster: &Cluster) -> bool {
         if cluster.has_conflict_in(self.slots[place].slot) {
             return row.cells[place].vote.is_some();
         }
+        // This is the command that a server knows to be chosen. A mere vote may differ without a violation.
         let decided = |cell: &Cell| Some(cell.vote.filter(|_| cell.state != State::Voted)?.value);
         let Some(own) = decided(&row.cells[place]) else {
             return false;

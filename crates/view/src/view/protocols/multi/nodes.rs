@@ -1,4 +1,4 @@
-//! Describes Multi-Paxos servers and clients as `Node`s for the stage.
+//! Describes Multi-Paxos servers and clients as `Node`s, the form in which the drawing code sees a process.
 
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::multi::{self, Phase};
@@ -20,6 +20,7 @@ pub fn node(
     let status = Status::of(cluster, id, viewer)?;
     let mut node = of_status(names, &status);
     let leader = cluster.process(id)?.node.multi()?.leader.as_ref();
+    // For a candidate, prefer listing the acceptors that have promised to merely counting them.
     if let Some(Phase::Preparing { promised_by, .. }) = leader.map(|its| its.phase())
         && status.role == Role::Candidate
         && !status.has_fault()
@@ -78,7 +79,7 @@ pub fn lines(names: &Names, node: &multi::Node) -> Vec<Phrase> {
     lines
 }
 
-/// Returns the countdown of a server's lease, or else of its grant.
+/// Returns the countdown of a server's own lease, or else of the lease that it has granted to another.
 pub fn countdown(cluster: &Cluster, id: ProcessId) -> Option<Countdown> {
     let ring = lease_ring(cluster, id)?;
     Some(Countdown {
@@ -88,8 +89,8 @@ pub fn countdown(cluster: &Cluster, id: ProcessId) -> Option<Countdown> {
     })
 }
 
-/// Returns whether a former member no longer takes part. It still may under a broken rule, or while it believes that it
-/// leads.
+/// Returns whether a former member no longer takes part, so that it need not be drawn. It may still take part under a
+/// broken rule, or while it believes that it leads.
 pub fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
     let is_idle = |status: Status| matches!(status.role, Role::Removed | Role::Down);
     cluster.is_retired(id)

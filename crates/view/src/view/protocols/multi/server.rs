@@ -1,4 +1,8 @@
-//! The status that the stage shows for a Multi-Paxos process: its role, its ballot and what it is waiting for.
+//! The status that the picture of a cluster (the *stage*) shows for a Multi-Paxos process: its role, its ballot and
+//! what it is waiting for.
+//!
+//! A *grant* is an acceptor's promise to respect a leader's lease. The *viewer* is the process from whose point of view
+//! the cluster is shown, if any.
 
 use crate::base::{Ballot, Phrase, ProcessId, ProcessSet, phrase};
 use crate::protocol::multi::{Node, Phase, Slot};
@@ -25,7 +29,7 @@ pub enum Role {
     Follower,
     /// It votes, but cannot lead.
     Acceptor,
-    /// It only executes the log.
+    /// It only executes the replicated log.
     Replica,
     /// It sends commands.
     Client,
@@ -223,7 +227,8 @@ pub fn lease_ring(cluster: &Cluster, id: ProcessId) -> Option<LeaseRing> {
         .grant_of(id)
         .filter(|grant| grant.holder != id)
         .map(|grant| grant.left))?;
-    // Avoid dividing by zero for a stopped clock. Its ring then moves too slowly to see.
+    // Convert from the server's clock to virtual time. Avoid dividing by zero for a stopped clock, whose ring then
+    // moves too slowly to see.
     let stretch = 100.0 / f64::from(cluster.clock_speed(id)).max(0.001);
     let (due, full) = (
         cluster.now().0 as f64 + left as f64 * stretch,

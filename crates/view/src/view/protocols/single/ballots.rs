@@ -1,4 +1,6 @@
 //! The ballot table: what each acceptor did in each ballot, including the earlier votes that it no longer stores.
+//!
+//! Each column is an [`Attempt`]. One vote may be highlighted as the [`Source`] of a ballot's value or of a violation.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase, shorten};
 use crate::protocol::{Any, Invariant, StepSummary};
@@ -87,6 +89,7 @@ pub struct Ballots {
 }
 
 impl Ballots {
+    /// Records a step of a proposer or an acceptor. The `Option` only serves to return early.
     fn record_step(&mut self, process: ProcessId, step: &StepSummary) -> Option<()> {
         let ballot = step.ballot?;
         if step.name == "ballot-started" {
@@ -107,10 +110,12 @@ impl Ballots {
             return Some(());
         }
         let (sender, reported) = self.delivered?;
+        // An acceptor's step belongs to the attempt of the proposer whose message it has just received.
         let proposer = match step.role {
             "proposer" => process,
             _ => sender,
         };
+        // Find a higher promise that this vote breaks, and an earlier vote that this promise fails to report.
         let is_higher = |it: &&Attempt| it.ballot > ballot && it.promised_by.contains(process);
         let broken =
             (step.name == "voted").then(|| Some(self.attempts.iter().rfind(is_higher)?.ballot));
@@ -265,6 +270,7 @@ impl Tabulator<Any> for Ballots {
             all.iter()
                 .position(|it| it.tone(cluster) == Tone::Violation)
         });
+        // Explain the attempt that chose a second value, or else the latest that adopted, ignored or missed a vote.
         let explained = rival.or_else(|| {
             all.iter()
                 .rposition(|it| it.source().is_some() || it.omitted.is_some())
@@ -335,6 +341,8 @@ fn distinct_text(Moment { cluster, names, .. }: &Moment<Any>, value: Value) -> S
         .unwrap_or_else(|| names.value_text(value))
 }
 
+/// Returns the end of a text from where it differs from the `others`, or `None` if it is short or shares no long
+/// prefix.
 fn distinct_end<'a>(text: &str, others: impl Iterator<Item = &'a str>) -> Option<String> {
     let shared = |other: &str| {
         let pairs = text.chars().zip(other.chars());

@@ -1,4 +1,7 @@
-//! Describes the proposers, acceptors and learners of single-decree Paxos as `Node`s for the stage.
+//! Describes the proposers, acceptors and learners of single-decree Paxos as `Node`s, the form in which the drawing
+//! code sees a process.
+//!
+//! It also covers first-vote-wins (`naive`), a simpler protocol without ballots.
 
 use crate::base::{Ballot, Phrase, Quorums, Roles, Token, Value, Vote, phrase, shorten};
 use crate::protocol::Tally;
@@ -95,7 +98,7 @@ fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
     let displaced = own.filter(|own| proposed.is_some_and(|value| value != *own));
     let tint = displaced.map_or(Tint::Own, |_| Tint::GivesWay);
     let text = |value: Value| names.value_text(value);
-    // A value that the script has yet to give has no color.
+    // A value that the script has not yet told it to propose has no color.
     let content = proposed.or(own).map(|value| (tint, text(value)));
     let content = content.or(planned.map(|text| (Tint::Nobody, shorten(text, 24))));
     Field {
@@ -151,6 +154,8 @@ pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: boo
     }) = latest_tally(process)
     {
         let votes = count(quorums.votes().count(voted_by), "votes");
+        // Name the value instead of the ballot if there are no ballots, or if a broken rule has added votes from other
+        // ballots (`elsewhere`).
         lines.push(match elsewhere.is_empty() && !vote.ballot.is_none() {
             true => phrase![votes, " in ", names.ballot(vote.ballot)],
             false => phrase![votes, " for ", names.value(vote.value)],
@@ -184,8 +189,8 @@ fn learned(process: &Process) -> Option<Vote> {
     process.node.learner()?.learned()
 }
 
-/// Returns a learner's tally of the highest ballot. It counts several ballots at once, and the highest is the one in
-/// progress.
+/// Returns a learner's tally of the highest ballot. A learner counts several ballots at once, and the highest is the
+/// one in progress.
 fn latest_tally(process: &Process) -> Option<&Tally> {
     let tallies = process.node.learner()?.tallies();
     tallies.iter().max_by_key(|tally| tally.vote.ballot)

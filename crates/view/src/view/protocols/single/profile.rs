@@ -1,4 +1,5 @@
-//! The roles, settings, pseudocode and legend that the page offers for single-decree Paxos and first-vote-wins.
+//! The roles, settings, pseudocode and legend that the page offers for single-decree Paxos, and for first-vote-wins, a
+//! simpler protocol without ballots.
 
 use crate::simulation::{Backoff, Roles};
 use crate::view::profile::{Arrangement, Bound, Input, Profile, Setting, Symbol};
@@ -14,7 +15,7 @@ pub const MESSAGES: [(Symbol, &str); 4] = [
     (Symbol::Message(Outline::Square, true), "Accepted"),
 ];
 
-/// The legend of the ring and the disc around an acceptor's name.
+/// The legend of the outer ring and the inner disc of the circle around an acceptor's name.
 const EMBLEM: [(Symbol, &str); 2] = [
     (Symbol::Circle("asks", 4), "promised"),
     (Symbol::Circle("answers", 4), "voted"),

@@ -61,8 +61,10 @@ pub fn around(cluster: &Cluster, ballot: Option<Ballot>) -> Vec<PartialQuorum> {
     all
 }
 
-/// Returns the one quorum that the stage outlines, among those within the caption's subject: that of the key ballot
-/// unless agreement is violated, or else the one that chose last, or else the only one.
+/// Returns the one quorum to outline. If the caption has a `subject`, only quorums within it are candidates.
+///
+/// The first choice is the quorum of `key_ballot`, the ballot of the latest important event, unless agreement is
+/// violated. Next is the last quorum that has chosen a value, and then the only candidate, if there is just one.
 pub fn marked<'a>(
     all: &'a [PartialQuorum],
     subject: &[About],
@@ -179,7 +181,7 @@ pub fn in_both(cluster: &Cluster, partial_quorums: &[PartialQuorum]) -> Vec<Proc
     both
 }
 
-/// A proposer that adopts another value than its own, and the vote that it adopts.
+/// A proposer that adopts a value other than its own ("gives way"), and the vote that it adopts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct GivesWay {
     /// The proposer.

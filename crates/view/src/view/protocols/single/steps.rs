@@ -1,5 +1,5 @@
-//! The pseudocode of single-decree Paxos and first-vote-wins, the lines that each step runs, and each step's prominence
-//! in the event list.
+//! The pseudocode of single-decree Paxos and of first-vote-wins (`naive`), the lines that each step runs, and each
+//! step's prominence in the event list.
 
 use crate::protocol::naive;
 use crate::protocol::single::{AcceptorStep, LearnerStep, ProposerStep, Step, ValueSource};
