@@ -14,7 +14,7 @@ use crate::view::diagram::strip::{BUDGET, is_in, place_labels, segment};
 use crate::view::diagram::{OrientedBox, Space, Stroke};
 use crate::view::face::card::{card, diamond};
 use crate::view::face::parts::Face;
-use crate::view::face::round::round;
+use crate::view::face::round::server_or_client;
 use crate::view::flights::layout::{Flight, lay_out};
 use crate::view::frame::{Frame, LEAST_AREA, PLANE};
 use crate::view::geometry::{Point, Shape};
@@ -157,7 +157,7 @@ impl Status {
     /// Lays out the name inside an outline of this shape, and as much of the status below it as fits.
     #[deprecated(note = "`export::Film` draws the whole stage")]
     pub fn face(&self, names: &Names, name: &str, shape: Shape) -> Face {
-        round(&multi::of_status(names, self), name, shape)
+        server_or_client(&multi::of_status(names, self), name, shape)
     }
 }
 

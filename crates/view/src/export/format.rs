@@ -9,7 +9,7 @@ use crate::scenario::fields::quoted;
 use crate::scenario::{Played, ScenarioError};
 
 /// The size limit in bytes of a file that grows faster than its run, including the memory needed to write it.
-pub(super) const LIMIT: usize = 64 << 20;
+pub(super) const MAX_BYTES: usize = 64 << 20;
 
 /// The name and description of a format.
 struct Row {

@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use crate::scenario::Played;
 use crate::scenario::json::quote;
 
-use super::format::{ExportError, LIMIT};
+use super::format::{ExportError, MAX_BYTES};
 
 mod decree;
 mod log;
@@ -58,10 +58,10 @@ fn trace(writer: &Writer, variables: &mut dyn Variables) -> Result<String, Expor
         let says = played.describe(&event.fact);
         state(&mut text, &played.moment(event.at.0), &says, variables);
         // Every state lists all messages so far, so a trace grows quadratically with the run.
-        if text.len() > LIMIT {
+        if text.len() > MAX_BYTES {
             return Err(ExportError::TooLong {
                 format: "itf",
-                limit: LIMIT,
+                limit: MAX_BYTES,
                 unit: "bytes",
             });
         }

@@ -13,7 +13,7 @@ use super::transcript::Transcript;
 use crate::view::description::Described;
 
 /// Mermaid's default `maxTextSize`, in UTF-16 code units.
-const LIMIT: usize = 50_000;
+const MAX_TEXT_SIZE: usize = 50_000;
 
 impl<P: Described> Transcript<'_, P> {
     /// Returns a Mermaid sequence diagram, and a warning if it is too long for Mermaid.
@@ -25,12 +25,12 @@ impl<P: Described> Transcript<'_, P> {
 #[inline(never)]
 fn write<P: Described>(played: &Transcript<P>) -> (String, Option<String>) {
     let diagram = diagram(played);
-    let long = diagram.encode_utf16().count();
-    if long <= LIMIT {
+    let length = diagram.encode_utf16().count();
+    if length <= MAX_TEXT_SIZE {
         return (diagram, None);
     }
     let note = format!(
-        "this diagram has {long} characters, but Mermaid rejects more than {LIMIT} unless maxTextSize is \
+        "this diagram has {length} characters, but Mermaid rejects more than {MAX_TEXT_SIZE} unless maxTextSize is \
          raised; export an svg instead, or export part of the run with `paxos export --as mermaid`, --from \
          and --to"
     );

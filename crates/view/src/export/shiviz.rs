@@ -11,7 +11,7 @@ use crate::record::{CONFIGURATION_MARK, Configuration};
 use crate::scenario::json::quote;
 use crate::simulation::{Envelope, Fact, MessageId};
 
-use super::format::{ExportError, LIMIT};
+use super::format::{ExportError, MAX_BYTES};
 use super::names::{one_line, put, unique};
 use super::transcript::Transcript;
 use crate::view::description::Described;
@@ -35,7 +35,7 @@ impl<P: Described> Transcript<'_, P> {
 #[inline(never)]
 fn write<P: Described>(
     played: &Transcript<P>,
-    first: Option<Configuration>,
+    configuration: Option<Configuration>,
 ) -> Result<String, ExportError> {
     let setup = played.setup();
     let hosts = unique(setup.processes.iter().map(|spec| host(&spec.name)));
@@ -46,18 +46,18 @@ fn write<P: Described>(
     // The total size of the clocks in `sent`, in bytes.
     let mut clock_bytes = 0;
     // The format has no header, so the configuration that `paxos conform` needs is appended to the next events.
-    let mut headers: VecDeque<String> = first.iter().map(Configuration::to_json).collect();
+    let mut headers: VecDeque<String> = configuration.iter().map(Configuration::to_json).collect();
     for event in played.events {
         match &event.fact {
             Fact::Duplicated { envelope, of, .. } => {
                 // A duplicate carries the original's clock, not the sender's current one.
-                let clock = known(&mut sent, *of).clone();
+                let clock = clock_of(&mut sent, *of).clone();
                 clock_bytes += size(&clock);
-                *known(&mut sent, envelope.id) = clock;
+                *clock_of(&mut sent, envelope.id) = clock;
             }
             Fact::Lost { envelope, .. } => {
                 // A lost message is never delivered, so free its clock.
-                clock_bytes -= size(&std::mem::take(known(&mut sent, envelope.id)));
+                clock_bytes -= size(&std::mem::take(clock_of(&mut sent, envelope.id)));
             }
             Fact::Reconfigured { from, members } => {
                 headers.push_back(Configuration::change_json(setup, *from, members));
@@ -76,12 +76,12 @@ fn write<P: Described>(
         match &event.fact {
             Fact::Sent(Envelope { id, .. }) => {
                 clock_bytes += size(clock);
-                known(&mut sent, *id).clone_from(clock);
+                clock_of(&mut sent, *id).clone_from(clock);
             }
             Fact::Delivered(Envelope { id, .. }) => {
-                let came = std::mem::take(known(&mut sent, *id));
-                clock_bytes -= size(&came);
-                for (process, count) in came {
+                let carried = std::mem::take(clock_of(&mut sent, *id));
+                clock_bytes -= size(&carried);
+                for (process, count) in carried {
                     update_entry(clock, process, |own| own.max(count));
                 }
             }
@@ -100,10 +100,10 @@ fn write<P: Described>(
             header.unwrap_or_default()
         );
         // Each event has a clock with up to one entry per process, so the log grows with events times processes.
-        if log.len() + clock_bytes > LIMIT {
+        if log.len() + clock_bytes > MAX_BYTES {
             return Err(ExportError::TooLong {
                 format: "shiviz",
-                limit: LIMIT,
+                limit: MAX_BYTES,
                 unit: "bytes",
             });
         }
@@ -116,7 +116,7 @@ fn size(clock: &Clock) -> usize {
 }
 
 /// Returns the clock that a message carries. Message ids are consecutive from 0.
-fn known(sent: &mut Vec<Clock>, id: MessageId) -> &mut Clock {
+fn clock_of(sent: &mut Vec<Clock>, id: MessageId) -> &mut Clock {
     let place = id.0 as usize;
     if sent.len() <= place {
         sent.resize(place + 1, Clock::new());

@@ -26,7 +26,7 @@ pub use module::Module;
 use module::{head_of_cfg, set, strings};
 
 pub fn write(played: &Played, question: &Question) -> Result<Module, ModelError> {
-    let (model, cast) = question.model(Some(played.scenario()))?;
+    let (model, names) = question.model(Some(played.scenario()))?;
     // Warn if a passing check would prove nothing (it is *vacuous*). A single acceptor is a property of the cluster,
     // not a bound of the model, so it gets no warning.
     let vacuous = model
@@ -44,7 +44,7 @@ pub fn write(played: &Played, question: &Question) -> Result<Module, ModelError>
     }
     let name = Module::name_of(&played.scenario().id);
     let cfg = cfg(&name, &model);
-    Ok(Module::of(name, &module(&model, &cast), cfg, vacuous))
+    Ok(Module::of(name, &module(&model, &names), cfg, vacuous))
 }
 
 /// Returns an invariant's name in the module, and whether it constrains steps instead of states. TLC checks those as a
@@ -73,7 +73,7 @@ fn cfg(name: &str, model: &Model) -> String {
     // Prepare can always be sent again.
     let mut text = head_of_cfg(name);
     for invariant in Invariant::ALL {
-        let Some((name, of_a_step)) = definition(invariant) else {
+        let Some((name, constrains_steps)) = definition(invariant) else {
             continue;
         };
         let off = match model.property {
@@ -82,7 +82,11 @@ fn cfg(name: &str, model: &Model) -> String {
             // The other invariants are commented out, so that the user can turn them on.
             Property::One(_) | Property::Decides | Property::Reach => "\\* ",
         };
-        let kind = if of_a_step { "PROPERTY" } else { "INVARIANT" };
+        let kind = if constrains_steps {
+            "PROPERTY"
+        } else {
+            "INVARIANT"
+        };
         let _ = writeln!(text, "{off}{kind} {name}");
     }
     // A search for a state and the liveness check are both written as one more invariant.

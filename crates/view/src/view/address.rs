@@ -191,7 +191,7 @@ fn read_setting(wanted: &mut Wanted, name: &str, value: &str, shown: &str) {
             )),
         },
         "autoplay" | "predict" | "present" => {
-            let is = match value {
+            let is_on = match value {
                 // As with an HTML attribute, the name alone means true.
                 "" | "true" | "1" => true,
                 "false" | "0" => false,
@@ -203,9 +203,9 @@ fn read_setting(wanted: &mut Wanted, name: &str, value: &str, shown: &str) {
                 }
             };
             match name {
-                "autoplay" => wanted.autoplay = is,
-                "predict" => wanted.asks = Some(is),
-                _ => wanted.presents = is,
+                "autoplay" => wanted.autoplay = is_on,
+                "predict" => wanted.asks = Some(is_on),
+                _ => wanted.presents = is_on,
             }
         }
         "speed" => match crate::base::decimal(value) {
@@ -282,7 +282,7 @@ mod tests {
     fn compare_takes_a_rule_and_its_error_lists_all_rules() {
         let wanted = parameters(&[("compare", "promise-hides-vote")]);
         assert_eq!(wanted.compare, Some(Mutation::PromiseHidesVote));
-        assert!(!wanted.keeps, "whoever follows it must see that");
+        assert!(!wanted.keeps, "the URL must open the comparison");
         let wrong = parameters(&[("compare", "votes")]);
         assert_eq!(wrong.compare, None);
         for rule in Mutation::ALL {

@@ -201,8 +201,8 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
 }
 
 /// Escapes a user's text for HTML. It also escapes `{`, some uses of which Hugo and Jekyll would treat as commands.
-// U+2068 and U+2069 are the bidirectional isolates that `visible` may have added before.
 fn text(text: &str) -> String {
+    // U+2068 and U+2069 are the bidirectional isolates that `visible` may have added before.
     escape(&visible(&text.replace(['\u{2068}', '\u{2069}'], ""))).replace('{', "&#123;")
 }
 

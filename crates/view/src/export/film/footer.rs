@@ -41,11 +41,11 @@ pub fn line(classes: &[&str], at: Point, size: f64, text: &str) -> Element {
 
 /// Draws a row of symbols with their meanings, centered on `at`.
 pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
-    const SYMBOL: f64 = 18.0;
+    const SYMBOL_WIDTH: f64 = 18.0;
     const GAP: f64 = 10.0;
     let whole: f64 = entries
         .iter()
-        .map(|(_, means)| SYMBOL + width(means, FONT_SIZE) + GAP)
+        .map(|(_, means)| SYMBOL_WIDTH + width(means, FONT_SIZE) + GAP)
         .sum();
     let (mut x, mut row) = (at.x - (whole - GAP) / 2.0, Element::default());
     for (symbol, means) in entries {
@@ -55,13 +55,13 @@ pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
         row = row.with(symbol).with(line(
             &["note", "prose"],
             Point {
-                x: x + SYMBOL,
+                x: x + SYMBOL_WIDTH,
                 ..at
             },
             FONT_SIZE,
             means,
         ));
-        x += SYMBOL + width(means, FONT_SIZE) + GAP;
+        x += SYMBOL_WIDTH + width(means, FONT_SIZE) + GAP;
     }
     row
 }

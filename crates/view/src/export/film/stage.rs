@@ -246,8 +246,8 @@ impl<'a, P: Described> Stage<'a, P> {
         }
         parts.extend(self.annotations(run));
         // Lay the messages out as for paused playback (the `true`), which gives their resting positions.
-        let most = if wants_flights { usize::MAX } else { 0 };
-        let mut flights = scene.flights(&moment, placement, most, true);
+        let max_flights = if wants_flights { usize::MAX } else { 0 };
+        let mut flights = scene.flights(&moment, placement, max_flights, true);
         // A message to oneself takes no time, so it is not animated.
         flights.retain(|flight| !flight.envelope.is_own());
         self.shown = Some((layout, scene));

@@ -82,20 +82,20 @@ impl Grid {
         let rows = &table.rows[..table.rows.len() - left_out];
         let count = (rows.len() + usize::from(left_out > 0)) as f64;
         let room = 2.0 * h - HEADER_HEIGHT - SUMMARY_HEIGHT - TWO_LINE_LEGEND;
-        let wide = (2.0 * w - self.names - MARGIN) / self.columns as f64;
-        let high = (room / count.max(1.0)).min(ROW_HEIGHTS.1).floor();
-        let top = at.y - h + HEADER_HEIGHT + (room - high * count) / 2.0;
-        let x = |column: usize| at.x - w + self.names + wide * (column as f64 + 0.5);
-        let y = |row: usize| top + high * (row as f64 + 0.5);
+        let column_width = (2.0 * w - self.names - MARGIN) / self.columns as f64;
+        let row_height = (room / count.max(1.0)).min(ROW_HEIGHTS.1).floor();
+        let top = at.y - h + HEADER_HEIGHT + (room - row_height * count) / 2.0;
+        let x = |column: usize| at.x - w + self.names + column_width * (column as f64 + 0.5);
+        let y = |row: usize| top + row_height * (row as f64 + 0.5);
         let (mut backgrounds, mut parts) = (Vec::new(), Vec::new());
         for (index, column) in table.columns.iter().enumerate() {
             let area = Area {
                 at: Point {
                     x: x(index),
-                    y: top + (high * count + SUMMARY_HEIGHT - HEADER_HEIGHT) / 2.0,
+                    y: top + (row_height * count + SUMMARY_HEIGHT - HEADER_HEIGHT) / 2.0,
                 },
-                w: wide / 2.0 - 0.5,
-                h: (HEADER_HEIGHT + high * count + SUMMARY_HEIGHT) / 2.0,
+                w: column_width / 2.0 - 0.5,
+                h: (HEADER_HEIGHT + row_height * count + SUMMARY_HEIGHT) / 2.0,
             };
             let tone = tone_class(column.tone);
             backgrounds.extend(
@@ -129,7 +129,7 @@ impl Grid {
                     x: x(column),
                     y: y(index),
                 };
-                cell(hues, it, cell_area(it, at, (wide, high)))
+                cell(hues, it, cell_area(it, at, (column_width, row_height)))
             }));
         }
         parts.extend((left_out > 0).then(|| {
@@ -142,7 +142,7 @@ impl Grid {
         }));
         let below = Point {
             x: at.x,
-            y: top + high * count + SUMMARY_HEIGHT + LEGEND_HEIGHT / 2.0 + 1.0,
+            y: top + row_height * count + SUMMARY_HEIGHT + LEGEND_HEIGHT / 2.0 + 1.0,
         };
         parts.extend(legends(hues, table, below));
         [backgrounds, parts]
@@ -164,7 +164,7 @@ impl Grid {
 
 /// Returns the box of a cell that is centered on `at`, in a column and row of this width and height. A cell with one
 /// line of text does not fill a tall row.
-fn cell_area(cell: &Cell, at: Point, (wide, high): (f64, f64)) -> Area {
+fn cell_area(cell: &Cell, at: Point, (column_width, row_height): (f64, f64)) -> Area {
     let h = if cell.detail.0.is_empty() && cell.mark != Mark::Empty {
         12.0
     } else {
@@ -172,8 +172,8 @@ fn cell_area(cell: &Cell, at: Point, (wide, high): (f64, f64)) -> Area {
     };
     Area {
         at,
-        w: wide / 2.0 - 4.0,
-        h: h.min(high / 2.0 - 2.5),
+        w: column_width / 2.0 - 4.0,
+        h: h.min(row_height / 2.0 - 2.5),
     }
 }
 
@@ -213,18 +213,21 @@ pub fn final_table<P: Described>(
     corner: Point,
     width: f64,
 ) -> Option<(Vec<Element>, f64)> {
-    const COLUMN: f64 = 110.0;
+    const COLUMN_WIDTH: f64 = 110.0;
     let mut tabulator = P::tabulator(moment.setup).filter(|_| P::has_table(moment.cluster))?;
     events.iter().for_each(|event| tabulator.record(event));
     tabulator.is_needed().then_some(())?;
-    let table = tabulator.table(moment, ((width - NAME_WIDTHS.1 - MARGIN) / COLUMN) as usize);
-    let w = width_for(moment.setup, (COLUMN, table.columns.len().max(3))) / 2.0;
+    let table = tabulator.table(
+        moment,
+        ((width - NAME_WIDTHS.1 - MARGIN) / COLUMN_WIDTH) as usize,
+    );
+    let w = width_for(moment.setup, (COLUMN_WIDTH, table.columns.len().max(3))) / 2.0;
     let h = height_for(table.rows.len()) / 2.0;
     let at = Point {
         x: corner.x + w,
         y: corner.y + h,
     };
-    let parts = Grid::new(moment.setup, Area { at, w, h }, COLUMN).draw(&table, moment.setup);
+    let parts = Grid::new(moment.setup, Area { at, w, h }, COLUMN_WIDTH).draw(&table, moment.setup);
     Some((parts.concat(), 2.0 * h))
 }
 

@@ -28,12 +28,12 @@ use super::{DEFAULT_OPENING, Recording, SIZE, Script, frame};
 
 const FRAMES: u32 = 60;
 /// The seed for which `seeded` gives the acceptors long names.
-const NAMED: usize = 5;
+const LONG_NAMES_SEED: usize = 5;
 
 /// Returns a scenario in which two proposers compete, while an acceptor crashes and the network splits.
 fn seeded(acceptors: usize, seed: usize) -> Scenario {
     let names = match seed {
-        NAMED => [
+        LONG_NAMES_SEED => [
             "Oslo", "Lisbon", "Nairobi", "Tokyo", "Santiago", "Cairo", "Lima", "Perth", "Quito",
         ],
         _ => ["A", "B", "C", "D", "E", "F", "G", "H", "J"],
@@ -157,7 +157,7 @@ fn lessons_and_clusters() -> impl Iterator<Item = Scenario> {
     let lessons = COURSE.iter().map(|lesson| built_in(lesson.id).unwrap());
     let clusters = [3, 5, 7, 9]
         .into_iter()
-        .flat_map(|count| [2, 3, NAMED].map(|seed| seeded(count, seed)));
+        .flat_map(|count| [2, 3, LONG_NAMES_SEED].map(|seed| seeded(count, seed)));
     lessons.chain(clusters)
 }
 
@@ -421,7 +421,7 @@ fn five_cards_on_a_phone_distinguish_values_with_a_common_prefix() {
 
 #[test]
 fn cards_in_an_animation_have_room_for_ordinary_names() {
-    for recording in recordings(seeded(5, NAMED)) {
+    for recording in recordings(seeded(5, LONG_NAMES_SEED)) {
         let texts = texts(&frame(&recording, 0));
         // The name appears once on its card, and once in the table.
         let count = texts.iter().filter(|(text, _)| text == "Lisbon").count();

@@ -88,11 +88,11 @@ impl Axis {
             true => 1,
             false => (MAX_TOTAL_HEIGHT / (high + gap)) as usize,
         };
-        let most = (strips as f64 * STRIP_WIDTH).max(MAX_UNWRAPPED_WIDTH);
+        let max_width = (strips as f64 * STRIP_WIDTH).max(MAX_UNWRAPPED_WIDTH);
         let width = axis.width();
         // If the run is too long, compress the whole axis instead of leaving a part out.
-        if width > most {
-            axis.stretch(most / width);
+        if width > max_width {
+            axis.stretch(max_width / width);
         } else if width > 0.0 && width < MIN_WIDTH {
             axis.stretch(MIN_WIDTH / width);
         }
@@ -133,14 +133,14 @@ impl Axis {
     }
 
     /// Multiplies all positions by a factor.
-    fn stretch(&mut self, times: f64) {
-        self.scale *= times;
+    fn stretch(&mut self, factor: f64) {
+        self.scale *= factor;
         self.places
             .iter_mut()
-            .for_each(|(_, place)| *place *= times);
+            .for_each(|(_, place)| *place *= factor);
         for cut in &mut self.cuts {
-            cut.stretch.from *= times;
-            cut.stretch.to *= times;
+            cut.stretch.from *= factor;
+            cut.stretch.to *= factor;
         }
     }
 
@@ -159,9 +159,9 @@ impl Axis {
 
     /// Splits the axis into strips, breaking it where few messages are in flight and no event is near. It stays in one
     /// strip if it is short or `max_strips` is below 2.
-    fn split_into_strips(&self, moments: &Moments, most: usize) -> Vec<Stretch> {
+    fn split_into_strips(&self, moments: &Moments, max_strips: usize) -> Vec<Stretch> {
         let width = self.width();
-        if width <= MAX_STRIP_WIDTH || most < 2 {
+        if width <= MAX_STRIP_WIDTH || max_strips < 2 {
             return vec![Stretch {
                 from: 0.0,
                 to: width,
@@ -268,28 +268,28 @@ impl Axis {
 fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
     // Measure only delivered messages, since lost ones end early. If none has arrived yet, measure all.
     let is_arrived = |stroke: &Stroke<M>| stroke.fate == Fate::Arrived && stroke.end > stroke.start;
-    let any = !strokes.iter().any(is_arrived);
-    let mut taken: Vec<Moment> = Vec::new();
+    let none_arrived = !strokes.iter().any(is_arrived);
+    let mut delays: Vec<Moment> = Vec::new();
     for stroke in strokes {
-        if is_arrived(stroke) || (any && stroke.end > stroke.start) {
+        if is_arrived(stroke) || (none_arrived && stroke.end > stroke.start) {
             let at = stroke.end - stroke.start;
-            taken.push(Moment { at, step: 0 });
+            delays.push(Moment { at, step: 0 });
         }
     }
     // The delays are stored as `Moment`s to reuse that sort, since each instantiation of a sort adds code size.
-    taken.sort_unstable();
+    delays.sort_unstable();
     let last = all.last().map_or(0, |moment| moment.at).max(1) as f64;
     // Use the median, so that a few slow messages do not make all others narrow.
-    let Some(&Moment { at: usual, .. }) = taken.get(taken.len() / 2) else {
+    let Some(&Moment { at: median, .. }) = delays.get(delays.len() / 2) else {
         // Without messages, choose a scale at which no idle period is shortened.
         return MAX_IDLE_WIDTH / last;
     };
     // Widen the messages of a high diagram, whose lines would otherwise be too steep.
-    let by_message = MESSAGE_WIDTH * (height / MAX_WRAPPED_HEIGHT).clamp(1.0, 3.0) / usual as f64;
+    let by_message = MESSAGE_WIDTH * (height / MAX_WRAPPED_HEIGHT).clamp(1.0, 3.0) / median as f64;
     let between = all.windows(2).map(|pair| pair[1].at - pair[0].at);
     // Count only busy time, because labels can be placed only where messages are.
-    let busy: u64 = between.filter(|&time| time <= 2 * usual).sum();
-    let by_label = taken.len() as f64 * LABEL_AREA / (busy.max(1) as f64 * height);
+    let busy: u64 = between.filter(|&time| time <= 2 * median).sum();
+    let by_label = delays.len() as f64 * LABEL_AREA / (busy.max(1) as f64 * height);
     by_message.max(by_label.min(3.0 * by_message))
 }
 

@@ -47,13 +47,13 @@ pub fn legend<P: Described>(
     };
     for (hue, class) in CLASSES.into_iter().enumerate() {
         // Colors belong to proposers, or to any sender if messages have neither ballots nor values.
-        let has_it = |&id: &ProcessId| {
-            let is_meant = setup.spec(id).roles.proposer || !has_ballots && !has_values;
-            is_meant && Hues(setup).of(id) == hue && strokes().any(|it| it.proposer == id)
+        let has_this_hue = |&id: &ProcessId| {
+            let can_have_hue = setup.spec(id).roles.proposer || !has_ballots && !has_values;
+            can_have_hue && Hues(setup).of(id) == hue && strokes().any(|it| it.proposer == id)
         };
         let names = setup
             .ids()
-            .filter(has_it)
+            .filter(has_this_hue)
             .map(|id| visible(&setup.spec(id).name));
         let names = Vec::from_iter(names).join(", ");
         if !names.is_empty() {

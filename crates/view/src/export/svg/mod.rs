@@ -92,13 +92,13 @@ fn draw<P: Described>(
     let (setup, diagram) = (names.setup(), Diagram::of_events(events));
     let count = setup.processes.len();
     let moments = Moments::of(events, &diagram, count);
-    let down = if count > MANY_PROCESSES {
+    let lane_height = if count > MANY_PROCESSES {
         NARROW_LANE
     } else {
         LANE_HEIGHT
     };
-    let axis = Axis::of(diagram.strokes(), &moments, count, down, STRIP_GAP);
-    let sheet = Sheet::new(&axis, count, down);
+    let axis = Axis::of(diagram.strokes(), &moments, count, lane_height, STRIP_GAP);
+    let sheet = Sheet::new(&axis, count, lane_height);
     let place = |moment| (axis.place(moment) * UNITS_PER_PIXEL) as u64;
     let strokes = diagram.strokes().iter().zip(&moments.strokes);
     let strokes = Vec::from_iter(strokes.map(|(stroke, &(start, end))| Stroke {
@@ -146,9 +146,9 @@ fn draw<P: Described>(
     );
     let table = final_table(&moment, events, corner, sheet.width - 40.0);
     let has_table = table.is_some();
-    if let Some((table, high)) = table {
+    if let Some((table, table_height)) = table {
         parts.extend(table);
-        height += high;
+        height += table_height;
     }
     let messages = strokes.len();
     let description = format!(

@@ -31,7 +31,7 @@ impl Moments {
         let mut moments = Self::default();
         let mut open: BTreeMap<MessageId, usize> = BTreeMap::new();
         let mut steps = Steps {
-            of: vec![Moment::default(); processes],
+            of_process: vec![Moment::default(); processes],
             latest: Moment::default(),
         };
         let mut marks = diagram.all_marks().iter().peekable();
@@ -94,13 +94,13 @@ fn end_of_lost<M>(start: Moment, end: u64, envelope: &Envelope<M>) -> Moment {
 
 /// The latest moment of each process, and of the whole cluster.
 struct Steps {
-    of: Vec<Moment>,
+    of_process: Vec<Moment>,
     latest: Moment,
 }
 
 impl Steps {
     fn now(&self, at: u64, process: ProcessId) -> Moment {
-        let last = self.of.get(usize::from(process.0));
+        let last = self.of_process.get(usize::from(process.0));
         let last = last.filter(|moment| moment.at == at);
         last.copied().unwrap_or(Moment { at, step: 0 })
     }
@@ -124,7 +124,7 @@ impl Steps {
         };
         // It cannot arrive before the receiver's earlier steps in this instant.
         let moment = now.max(after);
-        if let Some(known) = self.of.get_mut(usize::from(envelope.to.0)) {
+        if let Some(known) = self.of_process.get_mut(usize::from(envelope.to.0)) {
             *known = moment;
         }
         self.latest = self.latest(at).max(moment);

@@ -59,7 +59,7 @@ fn definition(property: Property) -> &'static str {
 fn cfg(name: &str, model: &LogModel) -> String {
     let mut text = head_of_cfg(name);
     for property in Property::ALL {
-        let has = match property {
+        let is_defined = match property {
             Property::Agreement | Property::CommandsOnce => true,
             // These three are defined only in a model with replicas.
             Property::PrefixConsistency | Property::ExactlyOnce | Property::AckedIsChosen => {
@@ -72,7 +72,7 @@ fn cfg(name: &str, model: &LogModel) -> String {
             | Property::FreshReads => model.checks(property),
             Property::All => false,
         };
-        if has {
+        if is_defined {
             let off = if model.checks(property) { "" } else { "\\* " };
             put(&mut text, &[off, "INVARIANT ", definition(property), "\n"]);
         }

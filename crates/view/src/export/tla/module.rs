@@ -166,11 +166,11 @@ pub(super) fn strings(letter: char, names: &[Arc<str>]) -> (Vec<String>, String)
 /// of comments, modules and algorithms are also rejected, because tools that read a module line by line would misread
 /// them.
 fn is_string(name: &str) -> bool {
-    const SIGNS: [&str; 4] = ["(*", "*)", "--", "=="];
+    const DELIMITERS: [&str; 4] = ["(*", "*)", "--", "=="];
     // Reject a user's value that has the same text as the module's "no value".
     let short = name.len() <= 40 && name != NO_VALUE;
     let fit = |c: char| (c.is_ascii_graphic() || c == ' ') && !matches!(c, '"' | '\\' | '`');
-    short && name.chars().all(fit) && !SIGNS.iter().any(|sign| name.contains(sign))
+    short && name.chars().all(fit) && !DELIMITERS.iter().any(|sign| name.contains(sign))
 }
 
 /// Returns the first 40 characters of a name, escaped so that they have no meaning in a TLA+ comment.

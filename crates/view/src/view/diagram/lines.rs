@@ -13,7 +13,7 @@ pub fn nearest<'a, M>(
     at: Point,
     reach: f64,
 ) -> Option<&'a Stroke<M>> {
-    let away = |stroke: &Stroke<M>| {
+    let distance = |stroke: &Stroke<M>| {
         let Way {
             start: from,
             end: to,
@@ -30,8 +30,8 @@ pub fn nearest<'a, M>(
     };
     let near = strokes
         .filter(|stroke| is_in(stroke, scale))
-        .map(|stroke| (away(stroke), stroke))
-        .filter(|(away, _)| *away <= reach);
+        .map(|stroke| (distance(stroke), stroke))
+        .filter(|(distance, _)| *distance <= reach);
     near.min_by(|one, other| one.0.total_cmp(&other.0))
         .map(|(_, stroke)| stroke)
 }

@@ -39,7 +39,7 @@ pub use past::past;
 pub(crate) use {boxes::OrientedBox, space::Space};
 
 /// The number of messages in a chunk. The page draws each chunk separately, so a new message redraws only the last.
-const CHUNK: usize = 400;
+const CHUNK_LEN: usize = 400;
 
 /// The state of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -353,33 +353,37 @@ impl<P: Described> Diagram<P> {
 impl<P: Protocol + 'static> Diagram<P> {
     /// Returns the number of chunks. A chunk is a group of consecutive messages that the page draws together.
     pub fn chunks(&self) -> usize {
-        self.strokes.len().div_ceil(CHUNK)
+        self.strokes.len().div_ceil(CHUNK_LEN)
     }
 
     /// Returns the messages of one chunk that pass the filter.
     pub fn chunk(&self, index: usize, filter: Filter) -> impl Iterator<Item = &Stroke<P::Message>> {
-        let chunk = self.strokes.chunks(CHUNK).nth(index);
+        let chunk = self.strokes.chunks(CHUNK_LEN).nth(index);
         let strokes = chunk.unwrap_or_default().iter();
         strokes.filter(move |stroke| filter.shows(stroke))
     }
 
     /// Returns whether a chunk can no longer change: it is full, and all its messages were delivered or lost.
     pub fn is_settled(&self, index: usize) -> bool {
-        let chunk = self.strokes.chunks(CHUNK).nth(index).unwrap_or_default();
+        let chunk = self
+            .strokes
+            .chunks(CHUNK_LEN)
+            .nth(index)
+            .unwrap_or_default();
         let ended = |stroke: &Stroke<_>| matches!(stroke.fate, Fate::Arrived | Fate::Lost);
         // The page caches the path of such a chunk.
-        chunk.len() == CHUNK && chunk.iter().all(ended)
+        chunk.len() == CHUNK_LEN && chunk.iter().all(ended)
     }
 
     /// Returns the index of the event nearest to the time `at` in a lane: a mark or the end of a message, at most
     /// `reach` milliseconds away.
     pub fn near(&self, at: f64, lane: usize, reach: f64, filter: Filter) -> Option<usize> {
-        let away = |time: u64| (time as f64 - at).abs();
+        let distance = |time: u64| (time as f64 - at).abs();
         let here = |id: ProcessId| usize::from(id.0) == lane;
         let marks = self.marks.iter();
         let marks = marks
             .filter(|mark| mark.process.is_none_or(here))
-            .map(|mark| (away(mark.at), mark.event));
+            .map(|mark| (distance(mark.at), mark.event));
         let ends = self.strokes.iter();
         // A message that has not ended has no event to seek to.
         let ends = ends
@@ -388,8 +392,8 @@ impl<P: Protocol + 'static> Diagram<P> {
                     && here(stroke.to)
                     && filter.shows(stroke)
             })
-            .map(|stroke| (away(stroke.end), stroke.event));
-        let all = marks.chain(ends).filter(|&(away, _)| away <= reach);
+            .map(|stroke| (distance(stroke.end), stroke.event));
+        let all = marks.chain(ends).filter(|&(distance, _)| distance <= reach);
         all.min_by(|a, b| a.0.total_cmp(&b.0))
             .map(|(_, event)| event)
     }

@@ -17,10 +17,10 @@ const COLUMN_WIDTH: f64 = 64.0;
 /// The most other lines that may pass behind a label.
 const MAX_LINES_BEHIND: usize = 2;
 /// The candidate positions along a line, as fractions of its length, best first.
-const SHARES: [f64; 9] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.82, 0.18];
+const POSITIONS_ALONG_LINE: [f64; 9] = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.82, 0.18];
 /// The candidate positions of a horizontal label, best first: the fraction of the line, the side (1 is right), the
 /// vertical offset (-1 is toward the sender), and whether only a steep line may use it.
-const LEVEL: [(f64, f64, f64, bool); 11] = [
+const HORIZONTAL_POSITIONS: [(f64, f64, f64, bool); 11] = [
     (0.5, 1.0, 0.0, true),
     (0.5, -1.0, 0.0, true),
     (0.65, 1.0, 0.0, true),
@@ -173,7 +173,11 @@ fn places(line: &Way, half: f64, is_level: bool) -> Vec<OrientedBox> {
     let is_steep = along.y.abs() > 0.95;
     let mut places = Vec::new();
     let fits = |share: &f64| !is_level && !is_steep && long * share.min(1.0 - share) >= half;
-    for Point { x, y } in SHARES.into_iter().filter(fits).map(|share| line.at(share)) {
+    for Point { x, y } in POSITIONS_ALONG_LINE
+        .into_iter()
+        .filter(fits)
+        .map(|share| line.at(share))
+    {
         places.extend([-LINE_OFFSET, LINE_OFFSET].map(|side| OrientedBox {
             center: Point {
                 x: x - side * along.y,
@@ -183,7 +187,7 @@ fn places(line: &Way, half: f64, is_level: bool) -> Vec<OrientedBox> {
             half: (half, HALF_HEIGHT),
         }));
     }
-    for (share, right, below, only_steep) in LEVEL {
+    for (share, right, below, only_steep) in HORIZONTAL_POSITIONS {
         if is_level && (is_steep || !only_steep) {
             let Point { x, y } = line.at(share);
             let center = Point {

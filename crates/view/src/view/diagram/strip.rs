@@ -223,7 +223,7 @@ pub(crate) fn place_labels<'a, M>(
         it.from != it.to && (scale.left..scale.right).contains(&middle)
     };
     let mut waiting = Vec::from_iter(strokes.iter().copied().enumerate().filter(has_label));
-    let (mut placed, mut said) = (Vec::new(), BTreeSet::new());
+    let (mut placed, mut labeled) = (Vec::new(), BTreeSet::new());
     let passes = 1 + usize::from(with_repeats);
     for is_repeat in [false, true].into_iter().take(passes) {
         waiting.retain(|&(index, stroke)| {
@@ -234,7 +234,7 @@ pub(crate) fn place_labels<'a, M>(
             // A message repeats a label if one with the same text has the same sender or the same receiver.
             let keys = ["from", "to"].into_iter().zip([stroke.from, stroke.to]);
             let keys = Vec::from_iter(keys.map(|(end, id)| format!("{end} {} {full}", id.0)));
-            if !is_repeat && keys.iter().any(|key| said.contains(key)) {
+            if !is_repeat && keys.iter().any(|key| labeled.contains(key)) {
                 return true;
             }
             // A horizontal label is easily mistaken for another line's, so only exports use it, as a last resort.
@@ -245,7 +245,7 @@ pub(crate) fn place_labels<'a, M>(
                 Some((stroke, place, text.clone()))
             });
             if found.is_some() {
-                said.extend(keys);
+                labeled.extend(keys);
             }
             placed.extend(found);
             false

@@ -55,8 +55,8 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let is_acceptor = |spec: &&ProcessSpec| spec.roles.acceptor;
     let count = processes.iter().filter(is_acceptor).count();
     // If all processes are acceptors or clients, or there are too many acceptors, keep the stored default layout.
-    let alone = |spec: &ProcessSpec| spec.roles.acceptor || spec.roles.client;
-    if processes.iter().all(alone) || count > MAX_IN_COLUMN {
+    let is_server_or_client = |spec: &ProcessSpec| spec.roles.acceptor || spec.roles.client;
+    if processes.iter().all(is_server_or_client) || count > MAX_IN_COLUMN {
         return places;
     }
     let others = || {

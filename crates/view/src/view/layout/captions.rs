@@ -55,8 +55,8 @@ pub fn reach(figures: &[(Point, Shape)], (at, shape): (Point, Shape)) -> [f64; S
                 return Some(apart - its.half_width());
             }
             // If the neighbor's captions are at the same height, each gets half of the distance.
-            let words = |index: usize| bottom + FIRST + LINE * index as f64;
-            let meets = (0..NEIGHBOR_LINES).any(|index| (words(index) - line).abs() < LINE);
+            let baseline = |index: usize| bottom + FIRST + LINE * index as f64;
+            let meets = (0..NEIGHBOR_LINES).any(|index| (baseline(index) - line).abs() < LINE);
             meets.then_some(apart / 2.0)
         });
         beside.fold(f64::INFINITY, f64::min)

@@ -91,7 +91,7 @@ const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
 /// On a narrower canvas all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
 const NARROW_CANVAS: f64 = 480.0;
 /// The half width and the height of the caption below a learner.
-const CAPTION: (f64, f64) = (64.0, 22.0);
+const CAPTION_SIZE: (f64, f64) = (64.0, 22.0);
 
 impl Form {
     /// Returns the width and height of an acceptor's card, and the height of each extra row.
@@ -162,14 +162,14 @@ impl Cards {
         let Self { form, scale } = *self;
         let (wide, high, row) = form.acceptor();
         // The proposer and learner roles add a row each. A proposer's base height already includes its own row.
-        let more = |roles: Roles| {
+        let added_rows = |roles: Roles| {
             f64::from(u8::from(roles.proposer) + u8::from(roles.learner) + extra.of(roles))
         };
         let (w, h) = if roles.acceptor {
-            (wide, high + row * more(roles))
+            (wide, high + row * added_rows(roles))
         } else if roles.proposer {
             let (wide, high) = form.proposer();
-            (wide, high + row * (more(roles) - 1.0))
+            (wide, high + row * (added_rows(roles) - 1.0))
         } else {
             return Shape::Diamond(form.learner() * scale);
         };
@@ -181,7 +181,10 @@ impl Cards {
         let Shape::Diamond(half) = shape else {
             return None;
         };
-        let (w, h) = (CAPTION.0 * self.scale, CAPTION.1 * self.scale / 2.0);
+        let (w, h) = (
+            CAPTION_SIZE.0 * self.scale,
+            CAPTION_SIZE.1 * self.scale / 2.0,
+        );
         let y = at.y + half + h;
         Some(Area {
             at: Point { y, ..at },
@@ -396,7 +399,7 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
             // A learner's caption counts toward its width, but does not obstruct messages.
             let learns = |roles: &Roles| *roles == Roles::LEARNER;
             let spare = if !upright && (learns(roles) || learns(others)) {
-                CAPTION.0
+                CAPTION_SIZE.0
             } else {
                 0.0
             };

@@ -134,7 +134,7 @@ const MIN_SIZE: f64 = 0.45;
 const LARGE_CROWD: usize = 40;
 const MIN_CROWD_SIZE: f64 = 0.2;
 /// The most processes that keep their captions down to the size `MIN_SIZE`.
-const FEW: usize = 9;
+const MAX_SMALL_CLUSTER: usize = 9;
 /// The size above which a larger cluster has room for captions, as a fraction of the full size.
 const MIN_CAPTIONED_SIZE: f64 = 0.6;
 
@@ -321,7 +321,7 @@ impl Frame {
         // The side of the square that each process gets if they share the stage evenly.
         let each = (width * height / self.processes.max(1) as f64).sqrt() * self.view.scale;
         // These are the largest size, and the side of a square in which a process has its full size.
-        let (most, roomy) = if self.compact() {
+        let (largest, roomy) = if self.compact() {
             (0.78, 110.0)
         } else {
             (1.0, 135.0)
@@ -332,7 +332,7 @@ impl Frame {
             false => height / 330.0 * self.view.scale,
         };
         let apart = self.apart * self.view.scale;
-        within((each / roomy).min(low).min(apart), 0.2, 1.0).min(most)
+        within((each / roomy).min(low).min(apart), 0.2, 1.0).min(largest)
     }
 
     /// Returns the form and zoomed size of the cards, if processes are drawn as cards.
@@ -369,7 +369,7 @@ impl Frame {
         // In a small cluster, the size already leaves room for captions.
         self.cards.is_some()
             || self.size()
-                > if self.processes <= FEW {
+                > if self.processes <= MAX_SMALL_CLUSTER {
                     MIN_SIZE - 0.01
                 } else {
                     MIN_CAPTIONED_SIZE

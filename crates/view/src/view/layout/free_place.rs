@@ -10,7 +10,7 @@ use crate::view::geometry::{Point, Shape, length};
 /// Returns a position for a new process with these roles: on the left for a proposer, in the middle for an acceptor, on
 /// the right for a learner, and clear of the `taken` positions and their captions.
 pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
-    const ENOUGH: f64 = 150.0;
+    const AMPLE_DISTANCE: f64 = 150.0;
     // Processes whose centers are closer than this many pixels touch.
     let room = if frame.compact() { 104.0 } else { 110.0 };
     let wanted = PLANE_WIDTH
@@ -36,9 +36,9 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
         let nearest = taken.iter().map(distance).fold(f64::MAX, f64::min);
         let home = frame.point(Place { x: wanted, ..place });
         let aside = length(here.x - home.x, here.y - home.y);
-        // Touching another process is worse than leaving the role's column. Distance beyond `ENOUGH` pixels earns
-        // nothing.
-        nearest.min(ENOUGH) - 0.3 * aside - 4.0 * (room - nearest).max(0.0)
+        // Touching another process is worse than leaving the role's column. Distance beyond `AMPLE_DISTANCE` pixels
+        // earns nothing.
+        nearest.min(AMPLE_DISTANCE) - 0.3 * aside - 4.0 * (room - nearest).max(0.0)
     };
     places
         .max_by(|&a, &b| score(a).total_cmp(&score(b)))

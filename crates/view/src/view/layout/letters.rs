@@ -73,8 +73,8 @@ mod tests {
         ] {
             let fits = |estimate: f64, measured| (measured..measured * 1.25).contains(&estimate);
             let estimates = (width(text, 100.0), bold_width(text, 100.0));
-            let is_so = fits(estimates.0, plain) && fits(estimates.1, bold);
-            assert!(is_so, "{text}: {estimates:?}, not {plain} and {bold}");
+            let both_fit = fits(estimates.0, plain) && fits(estimates.1, bold);
+            assert!(both_fit, "{text}: {estimates:?}, not {plain} and {bold}");
         }
     }
 }

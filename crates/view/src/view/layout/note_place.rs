@@ -91,12 +91,12 @@ impl NoteText {
     /// Returns the note's height at this width.
     fn height(&self, wide: f64) -> f64 {
         let room = wide - MARGIN;
-        let lines = |text: &str, of: &dyn Fn(&str) -> f64| {
+        let lines = |text: &str, width_of: &dyn Fn(&str) -> f64| {
             // Start with a full line, so that the first word opens a new one.
             let (mut lines, mut at) = (0.0, f64::MAX);
             for word in text.split_whitespace() {
-                let word = of(word);
-                let space = of(" ");
+                let word = width_of(word);
+                let space = width_of(" ");
                 // A word that is longer than a line continues on the next lines.
                 if at + space + word > room {
                     (lines, at) = (lines + (word / room).ceil().max(1.0), word);
@@ -137,12 +137,13 @@ pub fn around_note(
             others.into_iter().map(area).collect(),
         )
     };
-    let nodes = |of: bool| {
+    let nodes = |is_subject: bool| {
         let figures = figures.iter().enumerate();
         let meant = figures.filter(move |(index, _)| {
             let mut about = about.iter();
-            of == about
-                .any(|about| matches!(about, About::Process(id) if usize::from(id.0) == *index))
+            is_subject
+                == about
+                    .any(|about| matches!(about, About::Process(id) if usize::from(id.0) == *index))
         });
         meant.map(|(_, &figure)| Area::around(figure))
     };
@@ -238,7 +239,9 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
                     };
                     cost += MOVE_COST * among(movable) + OUTLINE_COST * among(outlines);
                     cost += match line(area, about, taken) {
-                        Some(line) => long(line) + CROSSING_COST * crossed(line, taken, about),
+                        Some(line) => {
+                            line_length(line) + CROSSING_COST * crossed(line, taken, about)
+                        }
                         // A note without a subject prefers the top right corner.
                         None => y + (width - x) * 0.3,
                     };
@@ -266,7 +269,7 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
     )
 }
 
-fn long((from, to): (Point, Point)) -> f64 {
+fn line_length((from, to): (Point, Point)) -> f64 {
     length(to.x - from.x, to.y - from.y)
 }
 
@@ -300,7 +303,8 @@ fn line(note: Area, about: &[Area], taken: &[Area]) -> Option<(Point, Point)> {
         let from = near(area.at, &note);
         (from, near(from, area))
     });
-    let cost = |line: &(Point, Point)| long(*line) + CROSSING_COST * crossed(*line, taken, about);
+    let cost =
+        |line: &(Point, Point)| line_length(*line) + CROSSING_COST * crossed(*line, taken, about);
     lines.min_by(|one, other| cost(one).total_cmp(&cost(other)))
 }
 

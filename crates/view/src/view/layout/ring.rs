@@ -12,19 +12,23 @@ use crate::view::geometry::{Point, Shape, within};
 /// The margins of the stage, for the leader's crown, the timers and the captions, and the largest server size for which
 /// they suffice.
 const ROOMY: (Edge, f64) = ([52.0, 54.0, 68.0, 54.0], 1.1);
-/// Like `ROOMY`, for a stage that is lower than `LOW` pixels, as in a comparison.
+/// Like `ROOMY`, for a stage that is lower than `COMPACT_HEIGHT` pixels, as in a comparison.
 const COMPACT: (Edge, f64) = ([38.0, 38.0, 42.0, 38.0], 0.7);
-const LOW: f64 = 240.0;
+const COMPACT_HEIGHT: f64 = 240.0;
 /// The width and height in pixels that a full-size server needs, with its captions.
-const SERVER: (f64, f64) = (104.0, 108.0);
+const SERVER_SIZE: (f64, f64) = (104.0, 108.0);
 /// The width and height in pixels that a full-size client needs, with its captions.
-const CLIENT: (f64, f64) = (98.0, 66.0);
+const CLIENT_SIZE: (f64, f64) = (98.0, 66.0);
 /// The most clients in one column.
-const COLUMN: usize = 8;
+const MAX_IN_COLUMN: usize = 8;
 
 /// Returns the margins of a stage of this height, and the largest size of a server on it.
 pub(crate) fn room(height: f64) -> (Edge, f64) {
-    if height < LOW { COMPACT } else { ROOMY }
+    if height < COMPACT_HEIGHT {
+        COMPACT
+    } else {
+        ROOMY
+    }
 }
 
 /// The sizes of servers and clients, as fractions of their full size. Many clients never make the servers smaller.
@@ -62,13 +66,13 @@ impl Ring {
         };
         let gap = across(false).fold(f64::MAX, f64::min) - across(true).fold(0.0, f64::max);
         // `false` selects the servers and `true` the clients. A client's half width is 32 pixels at full size.
-        let server = size(false, SERVER)
-            .min((gap - 18.0) / (SERVER.0 / 2.0))
+        let server = size(false, SERVER_SIZE)
+            .min((gap - 18.0) / (SERVER_SIZE.0 / 2.0))
             .max(0.25);
-        let beside = (gap - SERVER.0 / 2.0 * server - 2.0) / 32.0;
+        let beside = (gap - SERVER_SIZE.0 / 2.0 * server - 2.0) / 32.0;
         Self {
             server,
-            client: within(size(true, CLIENT).min(beside), 0.5, 1.0),
+            client: within(size(true, CLIENT_SIZE).min(beside), 0.5, 1.0),
         }
     }
 
@@ -88,7 +92,7 @@ pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
         .cloned()
         .collect();
     let clients = processes.len() - servers.len();
-    let columns = clients.div_ceil(COLUMN);
+    let columns = clients.div_ceil(MAX_IN_COLUMN);
     let (left, right) = match columns {
         0 => (100.0, PLANE_WIDTH - 100.0),
         1 => (290.0, PLANE_WIDTH),

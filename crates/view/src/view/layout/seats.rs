@@ -12,7 +12,7 @@ use crate::view::frame::Frame;
 use crate::view::ring::in_ring;
 
 /// The fraction of the distance to the ring's center at which a replacement waits while its predecessor is still there.
-const WAITING: f64 = 0.58;
+const WAITING_SHARE: f64 = 0.58;
 
 /// Returns the original owner of the seat that this process has or waits for.
 fn first_holder<P: Described>(cluster: &Cluster<P>, id: ProcessId) -> ProcessId {
@@ -70,7 +70,7 @@ pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Pl
             continue;
         };
         // The first occupant of a seat sits on it, and each later one waits closer to the center.
-        let (Place { x, y }, share) = (ring[seat], WAITING * occupants[seat]);
+        let (Place { x, y }, share) = (ring[seat], WAITING_SHARE * occupants[seat]);
         if scenario.places[index] == usual[index] {
             occupants[seat] += 1.0;
             places[index] = Place {

@@ -16,7 +16,7 @@ pub const SHORTEST_FLIGHT: f64 = 800.0;
 pub const LONGEST_FLIGHT: f64 = 2_500.0;
 /// The most arrivals per real second, as far as the default speed allows. More would be impossible to follow, and each
 /// redraws the picture.
-const MOST_ARRIVALS: f64 = 40.0;
+const MAX_ARRIVALS: f64 = 40.0;
 /// The longest wait for the next event while no message is in flight, in real milliseconds.
 const LONGEST_WAIT: f64 = 800.0;
 
@@ -47,7 +47,7 @@ pub fn pace_until<P: Protocol>(run: &Run<P>, next: &dyn Fn() -> Option<Millis>) 
     match quickest {
         Some(delay) => {
             let delay = delay as f64;
-            let longest = LONGEST_FLIGHT.max(f64::from(count) * 1_000.0 / MOST_ARRIVALS);
+            let longest = LONGEST_FLIGHT.max(f64::from(count) * 1_000.0 / MAX_ARRIVALS);
             delay / within(delay / DEFAULT_SPEED, SHORTEST_FLIGHT, longest)
         }
         None => {

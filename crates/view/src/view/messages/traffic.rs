@@ -3,8 +3,8 @@
 
 use crate::view::area::Area;
 
-/// The clearance in pixels that a label needs to appear. It is larger than `CLEARANCE_TO_STAY`, so that labels do not flicker at the
-/// edge of an obstacle.
+/// The clearance in pixels that a label needs to appear. It is larger than `CLEARANCE_TO_STAY`, so that labels do not
+/// flicker at the edge of an obstacle.
 const CLEARANCE_TO_APPEAR: f64 = 8.0;
 /// The clearance in pixels that a label needs to stay, which keeps two outlines apart.
 const CLEARANCE_TO_STAY: f64 = 4.0;

@@ -314,9 +314,9 @@ fn through(
         from = from.max(one.min(other));
         to = to.min(one.max(other));
     }
-    let at = |away: f64| Point {
-        x: foot.x + dx * away,
-        y: foot.y + dy * away,
+    let at = |distance: f64| Point {
+        x: foot.x + dx * distance,
+        y: foot.y + dy * distance,
     };
     (from < to).then(|| (at(from), at(to)))
 }

@@ -9,14 +9,14 @@ use crate::view::node::{Field, Node};
 use crate::view::style::Style;
 
 /// The most characters of a field or a full label.
-const LONG: usize = 40;
+const MAX_LENGTH: usize = 40;
 /// The most characters of a brief label.
-const BRIEF: usize = 12;
+const MAX_BRIEF_LENGTH: usize = 12;
 
 impl<A: Actor> Described for Actors<A> {
     fn describe_node(moment: &Moment<Self>, _: ProcessId, process: &Process<Self>) -> Node {
         let field = |(name, text): (_, Option<String>)| {
-            let texts = text.map(|text| vec![phrase![Token::Value(shorten(&text, LONG))]]);
+            let texts = text.map(|text| vec![phrase![Token::Value(shorten(&text, MAX_LENGTH))]]);
             Field::new(name, texts.map(|texts| (Tint::Own, texts)))
         };
         let fields = process.node.1.fields(&moment.names);
@@ -37,7 +37,11 @@ impl<A: Actor> Described for Actors<A> {
     fn label(names: &Names<Self>, message: &Self::Message, is_brief: bool) -> Phrase {
         phrase![shorten(
             &A::label(&message.0, names),
-            if is_brief { BRIEF } else { LONG }
+            if is_brief {
+                MAX_BRIEF_LENGTH
+            } else {
+                MAX_LENGTH
+            }
         )]
     }
 }

@@ -13,7 +13,7 @@ use crate::view::letters::width;
 use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 
 /// The gap between the members of a quorum and its outline.
-const ROOM: f64 = 9.0;
+const PADDING: f64 = 9.0;
 /// Half the width of the band that joins two groups of members, passing the processes that are not members.
 const BAND: f64 = 6.0;
 /// The radius of a card's corners, as its outline follows them.
@@ -172,7 +172,7 @@ impl Tag {
     pub(crate) fn new(names: &Names, quorum: &PartialQuorum, index: usize) -> Self {
         let text = match quorum.value.filter(|_| quorum.chosen) {
             Some(value) => format!("{} is chosen", names.value_text(value)),
-            None => words(names, quorum),
+            None => progress_text(names, quorum),
         };
         Self::saying(text, index)
     }
@@ -236,7 +236,7 @@ pub fn islands(members: &[ProcessId], figures: &[(Point, Shape)]) -> Vec<Vec<(Po
     let mut islands: Vec<Vec<(Point, Shape)>> = Vec::new();
     for &ProcessId(id) in members {
         let figure = figures[usize::from(id)];
-        let takes = |island: &&mut Vec<(Point, Shape)>| {
+        let can_take = |island: &&mut Vec<(Point, Shape)>| {
             let joined: Vec<Area> = island
                 .iter()
                 .chain([&figure])
@@ -244,7 +244,7 @@ pub fn islands(members: &[ProcessId], figures: &[(Point, Shape)]) -> Vec<Vec<(Po
                 .collect();
             others.iter().all(|other| is_outside(other, &joined))
         };
-        match islands.iter_mut().find(takes) {
+        match islands.iter_mut().find(can_take) {
             Some(island) => island.push(figure),
             None => islands.push(vec![figure]),
         }
@@ -294,7 +294,7 @@ fn around(members: &[(Point, Shape)], frame: Frame) -> String {
             .map(|(_, shape)| shape.half_height())
             .fold(0.0, f64::max),
     };
-    let radius = radius + ROOM;
+    let radius = radius + PADDING;
     // On a narrow stage the cards reach the edges, so keep the outline from running off.
     let inside = |at: &Point| Point {
         x: within(at.x, radius + EDGE, frame.width - radius - EDGE),
@@ -316,8 +316,8 @@ fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<
     };
     let (width, height) = (frame.width, frame.height);
     let ends = [
-        top.map(|(at, shape)| (at, -shape.half_height() - ROOM - 1.0)),
-        bottom.map(|(at, shape)| (at, shape.half_height() + ROOM + 1.0 + captions)),
+        top.map(|(at, shape)| (at, -shape.half_height() - PADDING - 1.0)),
+        bottom.map(|(at, shape)| (at, shape.half_height() + PADDING + 1.0 + captions)),
     ];
     ends.into_iter().flatten().flat_map(move |(at, beyond)| {
         [0.0, 0.8, -0.8, 1.6, -1.6].map(|aside| Point {
@@ -356,7 +356,7 @@ pub fn crack(all: &[PartialQuorum], figures: &[(Point, Shape)]) -> Option<String
 }
 
 /// Returns the label of a quorum that has not chosen a value, such as "1.P awaits 1 promise".
-fn words(names: &Names, quorum: &PartialQuorum) -> String {
+fn progress_text(names: &Names, quorum: &PartialQuorum) -> String {
     // Without ballots, the value identifies the quorum.
     let ballot = match quorum.value.filter(|_| quorum.ballot.is_none()) {
         Some(value) => names.value_text(value),

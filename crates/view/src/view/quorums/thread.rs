@@ -75,7 +75,7 @@ pub fn threads(
     let thread = |found: GivesWay| {
         let figure = |id: ProcessId| figures[usize::from(id.0)];
         let (from, to) = (figure(found.acceptor), figure(found.proposer));
-        let words = |names: &Names| {
+        let label = |names: &Names| {
             let value = Token::Value(names.value_text(found.vote.value));
             phrase![
                 names.process(found.acceptor),
@@ -85,9 +85,9 @@ pub fn threads(
                 names.ballot(found.vote.ballot)
             ]
         };
-        let says = match words(names) {
+        let says = match label(names) {
             says if phrase_width(&says, FONT_SIZE) < 0.75 * frame.width => says,
-            _ => words(&names.shortened(9)),
+            _ => label(&names.shortened(9)),
         };
         let scale = cards.scale;
         let wide = phrase_width(&says, FONT_SIZE) / 2.0 + PADDING;

@@ -313,9 +313,9 @@ impl Figure<'_> {
 
 /// Returns the first token of a phrase that is not plain words, such as the promised ballot or the voted value.
 fn main_token(phrase: &Phrase) -> Phrase {
-    let is_thing = |part: &&Token| !matches!(part, Token::Words(_));
-    match phrase.0.iter().find(is_thing) {
-        Some(thing) => Phrase(vec![thing.clone()]),
+    let is_not_words = |part: &&Token| !matches!(part, Token::Words(_));
+    match phrase.0.iter().find(is_not_words) {
+        Some(token) => Phrase(vec![token.clone()]),
         None => phrase.clone(),
     }
 }

@@ -17,7 +17,7 @@ use crate::view::seats::{places, ring_frame, waiting};
 
 /// The height in pixels below which an upright stage, as on a phone, gives proposers no extra rows, which would leave
 /// no room for the labels of messages.
-const LOW: f64 = 450.0;
+const MIN_HEIGHT_FOR_PROPOSER_ROWS: f64 = 450.0;
 
 /// The part of the plane that a stage with cards spans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,15 +64,16 @@ impl Layout {
                         proposer: extra.proposer.saturating_sub(1),
                     })
                 };
-                let mut most = P::extra_rows(cluster);
-                if size.upright() && size.height < LOW {
-                    most.proposer = 0;
+                let mut wanted_rows = P::extra_rows(cluster);
+                if size.upright() && size.height < MIN_HEIGHT_FOR_PROPOSER_ROWS {
+                    wanted_rows.proposer = 0;
                 }
-                let mut frames = std::iter::successors(Some(most), fewer).flat_map(|extra| {
-                    [is_canvas, !is_canvas]
-                        .into_iter()
-                        .map(move |it| frame(extra, it))
-                });
+                let mut frames =
+                    std::iter::successors(Some(wanted_rows), fewer).flat_map(|extra| {
+                        [is_canvas, !is_canvas]
+                            .into_iter()
+                            .map(move |it| frame(extra, it))
+                    });
                 let fits = |it: &Frame| {
                     let is_cramped = |cards: Cards| cards.form == Form::Tall && !it.upright();
                     it.cards().is_some_and(|cards| {

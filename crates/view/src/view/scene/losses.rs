@@ -16,9 +16,9 @@ const CROSS_TIME: u64 = 60;
 /// The most crosses that are drawn.
 const MAX_CROSSES: usize = 40;
 /// Half the width of a cross, in pixels.
-const SIZE: u8 = 9;
+const HALF_SIZE: u8 = 9;
 /// Half the width of a cross if processes are too small for captions, in pixels.
-const SMALL: u8 = 5;
+const SMALL_HALF_SIZE: u8 = 5;
 
 /// Draws the cross that marks a lost message.
 pub fn cross(at: Point, placement: Placement) -> Element {
@@ -31,8 +31,8 @@ pub fn cross(at: Point, placement: Placement) -> Element {
 
 fn size(placement: Placement) -> u8 {
     match placement.frame.has_captions() {
-        true => SIZE,
-        false => SMALL,
+        true => HALF_SIZE,
+        false => SMALL_HALF_SIZE,
     }
 }
 

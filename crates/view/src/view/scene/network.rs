@@ -18,7 +18,7 @@ const MAX_CLICKABLE_LINKS: usize = 80;
 const MAX_LINKS: usize = 5_000;
 
 /// The most clients whose links are drawn during a partition.
-const LINKED_CLIENTS: usize = 4;
+const MAX_LINKED_CLIENTS: usize = 4;
 
 /// Returns whether a cluster has so many links that only some are drawn.
 pub fn has_too_many_links(setup: &Setup) -> bool {
@@ -103,7 +103,7 @@ impl Network {
         // Every client has a link to every server, and those would hide the cluster. They are drawn during a partition,
         // to show the client's side.
         let clients = self.ids.iter().filter(|&&id| roles(id).client).count();
-        let shows_clients = split.sides.len() > 1 && clients <= LINKED_CLIENTS;
+        let shows_clients = split.sides.len() > 1 && clients <= MAX_LINKED_CLIENTS;
         // Normally all links are drawn except the clients'. For those, or if there are too many, draw the links of the
         // inspected process, or else the selected and the cut ones.
         let is_drawn = |from, to| match self.inspected {

@@ -9,7 +9,7 @@ use crate::view::cards::Cards;
 use crate::view::element::{Element, ORIGIN, class_if};
 use crate::view::face::card::{card, diamond};
 use crate::view::face::parts::Face;
-use crate::view::face::round::{CROWN, TIMER_GAP, round};
+use crate::view::face::round::{CROWN, TIMER_GAP, server_or_client};
 use crate::view::geometry::{Point, Shape};
 use crate::view::hues::CLASSES;
 use crate::view::node::Badge;
@@ -46,7 +46,7 @@ pub fn draw(figure: &Figure) -> [Element; 2] {
     let (face, scale) = match cards {
         Some(cards) => (Some(card_face(figure, cards)), cards.scale),
         None => (
-            is_server.then(|| round(node, &spec.name, options.shape)),
+            is_server.then(|| server_or_client(node, &spec.name, options.shape)),
             1.0,
         ),
     };

@@ -9,7 +9,7 @@ use crate::view::geometry::Point;
 use crate::view::hues::{CLASSES, Hues};
 
 /// The most segments of the bar that shows the progress toward a quorum. A larger quorum has one continuous bar.
-const PIPS: u16 = 7;
+const MAX_SEGMENTS: u16 = 7;
 /// The `kind` of the text that holds a process's name.
 const NAME: &str = "who";
 
@@ -86,7 +86,10 @@ pub fn face(hues: Hues, id: ProcessId, face: &Face) -> [Vec<Element>; 2] {
             7.0,
         ));
     }
-    shapes.extend(face.meter.map(|it| meter(CLASSES[hues.of(id)], it, PIPS)));
+    shapes.extend(
+        face.meter
+            .map(|it| meter(CLASSES[hues.of(id)], it, MAX_SEGMENTS)),
+    );
     for each in &face.texts {
         let list = if each.kind == NAME {
             &mut shapes
@@ -102,10 +105,10 @@ pub fn face(hues: Hues, id: ProcessId, face: &Face) -> [Vec<Element>; 2] {
 #[inline(never)]
 pub fn meter(hue: &str, Meter { area, have, need }: Meter, most: u16) -> Element {
     const GAP: f64 = 4.0;
-    let pips = if need > most { 1 } else { need.max(1) };
-    let each = (2.0 * area.w + GAP) / f64::from(pips) - GAP;
+    let segments = if need > most { 1 } else { need.max(1) };
+    let each = (2.0 * area.w + GAP) / f64::from(segments) - GAP;
     let mut meter = Element::new("g", &["meter", hue]);
-    for index in 0..pips {
+    for index in 0..segments {
         let left = area.at.x - area.w + (each + GAP) * f64::from(index);
         let full = match need > most {
             true => each * f64::from(have.min(need)) / f64::from(need),

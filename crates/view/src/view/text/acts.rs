@@ -33,7 +33,7 @@ pub fn acts<P: Described + 'static>(run: &Run<P>) -> Vec<Act<P::Message>> {
     let cluster = run.cluster();
     let names = Names::new(&run.scenario().setup, cluster);
     let all = cluster.possible();
-    let tries = all.len() <= MAX_SIMULATED && cluster.built_in().is_some();
+    let simulates = all.len() <= MAX_SIMULATED && cluster.built_in().is_some();
     let act = |command: Command| {
         let envelope = arrives(cluster, &command).cloned();
         Act {
@@ -53,7 +53,7 @@ pub fn acts<P: Described + 'static>(run: &Run<P>) -> Vec<Act<P::Message>> {
                 }
                 _ => names.plan(&command),
             },
-            chooses: tries && chooses(&cluster.foresee(command.clone()).1),
+            chooses: simulates && chooses(&cluster.foresee(command.clone()).1),
             envelope,
             command,
         }

@@ -30,14 +30,14 @@ pub fn sentence<P: Described + 'static>(
         Fact::Lost {
             envelope,
             why: LossReason::ByHand,
-        } if reader_dropped(run, event, envelope.id) => names
+        } if user_dropped(run, event, envelope.id) => names
             .travels(envelope)
             .and(phrase![" is lost: you dropped it"]),
         fact => names.fact(fact),
     }
 }
 
-fn reader_dropped<P: Described + 'static>(run: &Run<P>, event: &Event<P>, id: MessageId) -> bool {
+fn user_dropped<P: Described + 'static>(run: &Run<P>, event: &Event<P>, id: MessageId) -> bool {
     let message = Selector::Id(id);
     // In manual delivery (`is_in_hand`), an action takes one unit of time, and its event comes at the end of that.
     let takes = Millis(u64::from(run.cluster().is_in_hand()));

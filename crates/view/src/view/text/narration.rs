@@ -7,7 +7,7 @@ use crate::view::description::Described;
 use crate::view::events::{changed_nothing, has_row, sentence};
 
 /// Only this many of the latest events are searched, because this runs for every rendering.
-const RECENT: usize = 400;
+const MAX_SEARCHED: usize = 400;
 
 /// The sentence that ends the caption if nothing has followed from the change yet.
 #[doc(hidden)]
@@ -24,7 +24,7 @@ pub fn narrate<P: Described + 'static>(run: &Run<P>) -> String {
         None => Default::default(),
     };
     let events = run.events();
-    let recent = events.iter().rev().take(RECENT).take_while(|event| {
+    let recent = events.iter().rev().take(MAX_SEARCHED).take_while(|event| {
         // Stop at the user's crash or restart: what came before it in the same millisecond is not a consequence.
         let is_action = matches!(event.fact, Fact::Crashed { .. } | Fact::Restarted { .. });
         event.at > since || event.at == since && !is_action
@@ -33,7 +33,8 @@ pub fn narrate<P: Described + 'static>(run: &Run<P>) -> String {
     let notable: Vec<&Event<P>> = recent
         .filter(|event| has_row(&event.fact) && !changed_nothing(&event.fact))
         .collect();
-    let latest = |is: fn(&Fact<P>) -> bool| notable.iter().find(|event| is(&event.fact));
+    let latest =
+        |is_wanted: fn(&Fact<P>) -> bool| notable.iter().find(|event| is_wanted(&event.fact));
     let loss = notable
         .iter()
         .rfind(|event| matches!(event.fact, Fact::Lost { .. }));

@@ -92,7 +92,7 @@ mod tests {
             }
             for id in seen {
                 let mut lines = all(protocol).chain(of_extensions().into_iter().flatten());
-                assert!(lines.any(|line| line.id == id), "{id} is no line");
+                assert!(lines.any(|line| line.id == id), "{id} is not a line");
             }
         }
     }

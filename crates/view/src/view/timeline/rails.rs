@@ -80,14 +80,14 @@ impl Rails {
             true => within(parting / end, TRUNK_SHARES.0, TRUNK_SHARES.1),
             false => EMPTY_TRUNK_SHARE,
         };
-        let parts = left + (right - left - fork) * share;
+        let fork_x = left + (right - left - fork) * share;
         let first = room.top + NAME_HEIGHT;
         let second = first + whole(lanes[0], down) + FUTURE_GAP + NAME_HEIGHT;
         let height = second + whole(lanes[1], down);
         let trunk = (room.top + height - whole(lanes[0], down)) / 2.0;
-        let future = |top| scale(parts + fork, right, parting, end, top, down);
+        let future = |top| scale(fork_x + fork, right, parting, end, top, down);
         Self {
-            trunk: scale(left, parts, 0.0, parting, trunk, down),
+            trunk: scale(left, fork_x, 0.0, parting, trunk, down),
             futures: Some([future(first), future(second)]),
             height,
             end,

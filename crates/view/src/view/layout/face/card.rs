@@ -106,7 +106,7 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
         .skip(more + 2 * usize::from(spec.roles.acceptor));
     let hidden = beyond.filter(|it| it.is_variable()).count();
     let slots = match spec.roles.acceptor {
-        true => writer.emblem(&plan, corner, spec, node, more),
+        true => writer.name_in_circle(&plan, corner, spec, node, more),
         false => writer.heading(corner, spec, node, more, hidden),
     };
     if spec.roles.acceptor && hidden > 0 {
@@ -251,7 +251,7 @@ impl Writer {
     }
 
     /// Adds an acceptor's name inside its circle, and returns the areas of the slots: two, and `more` additional ones.
-    fn emblem(
+    fn name_in_circle(
         &mut self,
         plan: &Plan,
         corner: Point,

@@ -21,7 +21,7 @@ const FONT_SIZE: f64 = 12.5;
 const LINE: f64 = 15.0;
 
 /// Lays out the name inside an outline of this shape, and as much of the activity and the first field as fits below it.
-pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
+pub fn server_or_client(node: &Node, name: &str, shape: Shape) -> Face {
     let (w, h) = (shape.half_width(), shape.half_height());
     let origin = Point { x: 0.0, y: 0.0 };
     let mut face = Face::default();
@@ -60,16 +60,16 @@ pub fn round(node: &Node, name: &str, shape: Shape) -> Face {
     };
     let field = node.fields.first();
     let detail = field.and_then(|field| fitting(&field.texts));
-    let room = (2.0 * area.h / LINE) as usize;
+    let max_lines = (2.0 * area.h / LINE) as usize;
     // Omit the activity in favor of the first field. A client (a box) does so whenever it has a field, which is its
     // command. A process with a fault does so if only one line fits.
-    let yields = matches!(shape, Shape::Box(..)) && field.is_some()
-        || node.has(node::Badge::Fault) && room < 2 && detail.is_some();
+    let omits_activity = matches!(shape, Shape::Box(..)) && field.is_some()
+        || node.has(node::Badge::Fault) && max_lines < 2 && detail.is_some();
     let lines = fitting(&node.activity)
-        .filter(|_| !yields)
+        .filter(|_| !omits_activity)
         .into_iter()
         .chain(detail);
-    for (line, says) in (1..).zip(lines.take(room)) {
+    for (line, says) in (1..).zip(lines.take(max_lines)) {
         let y = area.at.y - area.h + LINE * f64::from(line) - 3.0;
         write(y, FONT_SIZE, "caption", says);
     }

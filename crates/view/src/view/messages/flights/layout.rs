@@ -120,17 +120,17 @@ pub(crate) fn lay_out<P: Described>(
     let mut flights = Vec::with_capacity(envelopes.len());
     for &envelope in &envelopes {
         let style = P::style_of(moment.setup, envelope);
-        let one = match style.is_answer {
+        let owner = match style.is_answer {
             true => envelope.to,
             false => envelope.from,
         };
-        let says = |(other, message, _): &(ProcessId, &P::Message, _)| {
-            *other == one && **message == envelope.message
+        let is_same = |(other, message, _): &(ProcessId, &P::Message, _)| {
+            *other == owner && **message == envelope.message
         };
-        let before = known.iter().position(says);
+        let before = known.iter().position(is_same);
         let group = before.unwrap_or_else(|| {
             let label = Rc::new(fitting_label(names, &envelope.message, style, frame));
-            known.push((one, &envelope.message, label));
+            known.push((owner, &envelope.message, label));
             known.len() - 1
         });
         let label = known[group].2.clone();

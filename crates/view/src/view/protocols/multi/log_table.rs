@@ -239,20 +239,22 @@ impl LogTable {
         }
         // This is the command that a server knows to be chosen. A mere vote may differ without a violation.
         let decided = |cell: &Cell| Some(cell.vote.filter(|_| cell.state != State::Voted)?.value);
-        let Some(own) = decided(&row.cells[place]) else {
+        let Some(command) = decided(&row.cells[place]) else {
             return false;
         };
         let mut known = self
             .rows
             .iter()
             .filter_map(|row| decided(&row.cells[place]));
-        let runs = |cell: &&Cell| cell.state == State::Executed && decided(cell) == Some(own);
+        let runs = |cell: &&Cell| cell.state == State::Executed && decided(cell) == Some(command);
         let is_repeated = cluster.failure(Invariant::ExactlyOnce).is_some()
-            && own != NOOP
+            && command != NOOP
             && row.cells.iter().filter(runs).count() > 1;
         is_repeated
-            || known.any(|other| other != own)
-            || self.slots[place].chosen.is_some_and(|first| first != own)
+            || known.any(|other| other != command)
+            || self.slots[place]
+                .chosen
+                .is_some_and(|first| first != command)
     }
 
     /// Returns one or two sentences that say which slots are chosen.
@@ -387,8 +389,8 @@ fn numbers(values: &[Arc<str>], done: &[&[Value]]) -> Vec<Vec<(String, i64)>> {
 /// Adds a message to the row of the server that it concerns: the receiver of a request, or the sender of a reply.
 fn place(rows: &mut [Row], envelope: &Envelope, slots: &[Column]) {
     let answers = envelope.message.kind().is_answer();
-    let one = if answers { envelope.from } else { envelope.to };
-    let Some(row) = rows.iter_mut().find(|row| row.id == one) else {
+    let server = if answers { envelope.from } else { envelope.to };
+    let Some(row) = rows.iter_mut().find(|row| row.id == server) else {
         return;
     };
     let chips = match envelope.message.slot() {

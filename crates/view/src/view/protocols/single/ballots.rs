@@ -16,7 +16,7 @@ const LEGEND: [(Mark, &str); 3] = [
 ];
 
 /// The length of a common prefix from which two values could look alike in a cell.
-const SHARED_PREFIX: usize = 5;
+const MIN_SHARED_PREFIX: usize = 5;
 
 /// One use of a ballot. With a broken rule, a ballot can be used twice.
 struct Attempt {
@@ -349,11 +349,11 @@ fn distinct_end<'a>(text: &str, others: impl Iterator<Item = &'a str>) -> Option
         pairs.take_while(|(a, b)| a == b).count()
     };
     let (letters, shared) = (Vec::from_iter(text.chars()), others.map(shared).max()?);
-    if shared < SHARED_PREFIX || letters.len() <= SHARED_PREFIX + 2 {
+    if shared < MIN_SHARED_PREFIX || letters.len() <= MIN_SHARED_PREFIX + 2 {
         return None;
     }
     // The text resumes at the start of the word that differs, if that is near.
-    let near = shared + 1 - SHARED_PREFIX..shared.min(letters.len() - 1);
+    let near = shared + 1 - MIN_SHARED_PREFIX..shared.min(letters.len() - 1);
     let gap = near.rev().find(|&it| !letters[it].is_alphanumeric());
     let start = gap.map_or(shared - 2, |it| it + 1);
     let end = String::from_iter(&letters[start..]);

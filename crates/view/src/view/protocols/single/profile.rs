@@ -16,7 +16,7 @@ pub const MESSAGES: [(Symbol, &str); 4] = [
 ];
 
 /// The legend of the outer ring and the inner disc of the circle around an acceptor's name.
-const EMBLEM: [(Symbol, &str); 2] = [
+const RING_AND_DISC: [(Symbol, &str); 2] = [
     (Symbol::Circle("asks", 4), "promised"),
     (Symbol::Circle("answers", 4), "voted"),
 ];
@@ -41,7 +41,7 @@ pub const PAXOS: Profile = Profile {
         is_sequence: false,
     },
     settings: |setup| Vec::from_iter(Setting::timeout(setup)),
-    legend: |_| [&EMBLEM[..], &MESSAGES].concat(),
+    legend: |_| [&RING_AND_DISC[..], &MESSAGES].concat(),
     code: &[
         ("Proposer", &steps::PROPOSER),
         ("Acceptor", &steps::ACCEPTOR),
