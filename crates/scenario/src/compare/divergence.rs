@@ -29,7 +29,10 @@ impl Parting {
             a.at == b.at
                 && (alike && a.fact == b.fact || describers[0].key(a) == describers[1].key(b))
         };
-        let first_difference = events_of_one.iter().zip(events_of_other.iter()).position(|pair| !same(pair));
+        let first_difference = events_of_one
+            .iter()
+            .zip(events_of_other.iter())
+            .position(|pair| !same(pair));
         let event = match first_difference {
             Some(event) => event,
             None if events_of_one.len() == events_of_other.len() => return None,

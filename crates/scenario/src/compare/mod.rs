@@ -60,7 +60,9 @@ impl<P: Protocol + 'static> Side<P> {
         run.seek_event(usize::MAX);
         let until = run.scenario().until;
         let max_work = run.work() + run.affordable(max_work);
-        while run.next_due().is_some_and(|due| due <= until) && run.work() < max_work && run.step() {}
+        while run.next_due().is_some_and(|due| due <= until) && run.work() < max_work && run.step()
+        {
+        }
         Self {
             outcome: Outcome::of(&run),
             run,

@@ -166,7 +166,15 @@ fn a_held_message_does_not_count_as_never_learned() {
     let forgotten = [(400, crash(L))];
     let standing = attempt("unheard", &[], &forgotten);
     assert!(matches!(standing, Standing::Open(_)), "L knew it once");
-    let dropped = [(0, crash(C)), (0, Command::Drop { message: accepted_from_a(L) })];
+    let dropped = [
+        (0, crash(C)),
+        (
+            0,
+            Command::Drop {
+                message: accepted_from_a(L),
+            },
+        ),
+    ];
     assert!(is_reached(attempt("unheard", &[], &dropped)));
 }
 

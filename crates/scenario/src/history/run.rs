@@ -151,8 +151,10 @@ impl<P: Protocol + 'static> Run<P> {
             usize::MAX
         };
         let events = self.events();
-        self.cluster
-            .known_by(id, events.iter().skip(events.len().saturating_sub(max_events)))
+        self.cluster.known_by(
+            id,
+            events.iter().skip(events.len().saturating_sub(max_events)),
+        )
     }
 }
 

@@ -281,7 +281,11 @@ mod tests {
             new.push(7_000);
             assert_eq!(new.get(len), Some(&7_000));
             assert_eq!(new.len(), len + 1);
-            assert_eq!(all(&old), (0..4 * CHUNK_LEN).collect::<Vec<_>>(), "untouched");
+            assert_eq!(
+                all(&old),
+                (0..4 * CHUNK_LEN).collect::<Vec<_>>(),
+                "untouched"
+            );
             assert_eq!(new.common_prefix_len(&old, |a, b| a == b), len);
             assert_eq!(old.common_prefix_len(&new, |a, b| a == b), len);
         }

@@ -85,7 +85,10 @@ fn select(found: &[Prediction], limit: usize) -> Vec<Prediction> {
             selected.all(|other| question.steps >= other.decided || question.decided <= other.steps)
         };
         let mut found = found.iter().filter(|question| is_of_kind(question.subject));
-        if let Some(question) = found.find(does_not_overlap).filter(|_| selected.len() < limit) {
+        if let Some(question) = found
+            .find(does_not_overlap)
+            .filter(|_| selected.len() < limit)
+        {
             let place = selected.partition_point(|other| other.steps < question.steps);
             selected.insert(place, question.clone());
         }

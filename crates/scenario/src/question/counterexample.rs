@@ -61,7 +61,10 @@ pub(super) fn annotate_path(
     stuck_with: &str,
     steps: usize,
 ) {
-    let destination = reach.map_or_else(|| format!("the run is stuck with {stuck_with}"), target::describe);
+    let destination = reach.map_or_else(
+        || format!("the run is stuck with {stuck_with}"),
+        target::describe,
+    );
     scenario.id = format!("there-in-{steps}-steps");
     scenario.title = format!(
         "Shortest path to “{}”: {steps} steps",
@@ -135,7 +138,11 @@ pub(super) fn drop_undelivered(scenario: &mut Scenario) {
         };
         // If the script duplicates or releases a message with the same selector, dropping it could remove the copy that
         // the trace receives.
-        if !scenario.script.iter().any(|(_, command)| mentions_it(command)) {
+        if !scenario
+            .script
+            .iter()
+            .any(|(_, command)| mentions_it(command))
+        {
             let after = Millis(envelope.sent.0 + 1);
             scenario.script.push((after, Command::Drop { message }));
         }

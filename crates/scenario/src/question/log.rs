@@ -68,8 +68,10 @@ impl LogQuestion {
         let mut about = About::of_log(self, scenario, &model, &names);
         if let Some(scenario) = scenario {
             let of_scenario = scenario.quorum_model(model.commands, model.ballots);
-            let same_cluster = (of_scenario.phase1, of_scenario.phase2) == (model.phase1, model.phase2)
-                && (&of_scenario.promise_sets, &of_scenario.vote_sets) == (&model.promise_sets, &model.vote_sets)
+            let same_cluster = (of_scenario.phase1, of_scenario.phase2)
+                == (model.phase1, model.phase2)
+                && (&of_scenario.promise_sets, &of_scenario.vote_sets)
+                    == (&model.promise_sets, &model.vote_sets)
                 && model.forgets.is_none();
             about.account_for(scenario, same_cluster);
         }

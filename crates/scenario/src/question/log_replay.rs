@@ -124,7 +124,11 @@ fn without_noops(trace: &[LogAction], commands: u32) -> Vec<LogAction> {
         let Some((noop_slot, None)) = slot_and_command(step) else {
             continue;
         };
-        let is_free = |free: &u32| !trace.iter().any(|it| slot_and_command(it) == Some((noop_slot, Some(*free))));
+        let is_free = |free: &u32| {
+            !trace
+                .iter()
+                .any(|it| slot_and_command(it) == Some((noop_slot, Some(*free))))
+        };
         let free = (0..commands).find(is_free);
         if let LogAction::Phase2a { command, .. } | LogAction::Phase2b { command, .. } = step {
             *command = free;
@@ -319,7 +323,10 @@ impl<'a> Player<'a> {
         }
         let mut next = 0;
         for (slot, command) in wanted {
-            for skipped in (next..slot).filter(|_| self.fills_skipped_slots).collect::<Vec<_>>() {
+            for skipped in (next..slot)
+                .filter(|_| self.fills_skipped_slots)
+                .collect::<Vec<_>>()
+            {
                 let value = format!("get {}", KEYS[skipped as usize]).into();
                 self.command(Command::Propose {
                     process: leader(ballot),

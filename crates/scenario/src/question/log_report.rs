@@ -270,7 +270,9 @@ fn step(names: &ModelNames, action: &LogAction) -> Step {
             Some(command),
         ),
         LogAction::Read { ballot } => new_step("LeaseRead", None, None, Some(ballot), None, None),
-        LogAction::Forget { acceptor, .. } => new_step("Forget", Some(acceptor), None, None, None, None),
+        LogAction::Forget { acceptor, .. } => {
+            new_step("Forget", Some(acceptor), None, None, None, None)
+        }
     }
 }
 

@@ -37,7 +37,8 @@ impl Question {
         let mut about = About::of(self, scenario, &model, &names, &proposals);
         if let Some(scenario) = scenario {
             let (of_scenario, _) = scenario.model_of(&proposals);
-            let same_cluster = (of_scenario.phase1, of_scenario.phase2) == (model.phase1, model.phase2)
+            let same_cluster = (of_scenario.phase1, of_scenario.phase2)
+                == (model.phase1, model.phase2)
                 && of_scenario.promise_sets == model.promise_sets
                 && of_scenario.vote_sets == model.vote_sets
                 && of_scenario.mutations == model.mutations

@@ -194,7 +194,10 @@ impl<'a> Player<'a> {
                 ballot,
                 value,
             } => {
-                let (from, to) = (self.proposer_of(ballot, Some(value))?, self.acceptor(acceptor));
+                let (from, to) = (
+                    self.proposer_of(ballot, Some(value))?,
+                    self.acceptor(acceptor),
+                );
                 let (number, sent) = (self.number(ballot)?, self.value(Value(value))?);
                 self.receive(again, |envelope| {
                     (envelope.from, envelope.to) == (from, to)
@@ -285,7 +288,8 @@ impl<'a> Player<'a> {
         let later = self.planned_accepts[place + 1..].iter();
         let later: Vec<SentPromise> = later.flat_map(|its| its.promises.clone()).collect();
         // With shared ballots, each value has its own proposer, so none has to forget.
-        let forgets = self.model.mutations.has(Mutation::ForgetfulProposer) && !self.shares_ballots();
+        let forgets =
+            self.model.mutations.has(Mutation::ForgetfulProposer) && !self.shares_ballots();
         if forgets
             && self.planned_accepts[..place]
                 .iter()
@@ -366,16 +370,18 @@ impl<'a> Player<'a> {
     /// Converts a ballot of the model to the cluster's ballot.
     fn number(&self, ballot: u32) -> Option<Ballot> {
         let place = self.ballots.iter().position(|&used| used == ballot)?;
-        Some(match self.shares_ballots() || self.model.has_one_proposer() {
-            true => Ballot {
-                round: Round(place as u32 + 1),
-                proposer: ProcessId(0),
+        Some(
+            match self.shares_ballots() || self.model.has_one_proposer() {
+                true => Ballot {
+                    round: Round(place as u32 + 1),
+                    proposer: ProcessId(0),
+                },
+                false => Ballot {
+                    round: Round(1),
+                    proposer: self.proposer_of(ballot, None)?,
+                },
             },
-            false => Ballot {
-                round: Round(1),
-                proposer: self.proposer_of(ballot, None)?,
-            },
-        })
+        )
     }
 
     /// Converts a value of the model to the cluster's value, which exists once it has been proposed.

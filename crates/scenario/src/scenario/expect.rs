@@ -272,7 +272,10 @@ mod tests {
         let failed = |cluster, expected| missed(cluster, |expect| expect.violation = expected);
         assert_eq!(failed(&correct, Expected::Anything), [""; 0]);
         assert_eq!(failed(&correct, Expected::Nothing), [""; 0]);
-        assert_eq!(failed(&broken, Expected::Just(Invariant::Agreement)), [""; 0]);
+        assert_eq!(
+            failed(&broken, Expected::Just(Invariant::Agreement)),
+            [""; 0]
+        );
         assert_eq!(
             failed(&correct, Expected::Just(Invariant::Agreement)),
             ["expect.violation is agreement, but no invariant failed"]

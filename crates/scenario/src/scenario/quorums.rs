@@ -61,7 +61,10 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
         if its.is_list() {
             return Ok((None, sets(&its, &acceptor)?));
         }
-        Ok((Some(size(&its, acceptors, acceptors + extra_weight)?), Vec::new()))
+        Ok((
+            Some(size(&its, acceptors, acceptors + extra_weight)?),
+            Vec::new(),
+        ))
     };
     let (phase1, phase2) = (phase("phase1")?, phase("phase2")?);
     (setup.phase1, setup.phase2) = (phase1.0, phase2.0);

@@ -423,8 +423,8 @@ pub fn arguments(setup: &Setup, command: &Command) -> Vec<Written> {
         }
         | Command::Release {
             message: Some(message),
-        } => vec![selector_field(setup, *message)],
-        Command::Delay { message, by } => vec![selector_field(setup, *message), ("by", by.to_string())],
+        } => vec![selector(setup, *message)],
+        Command::Delay { message, by } => vec![selector(setup, *message), ("by", by.to_string())],
         Command::Network { change } => {
             let chance = |name, chance: Option<_>| chance.map(|its| (name, chance_json(its)));
             let delay = change.delay.map(|delay| ("delay", delay_json(delay)));
@@ -451,14 +451,14 @@ fn text(text: &str) -> String {
 
 fn link_fields(setup: &Setup, link: Link) -> Vec<Written> {
     let name = |id| text(&setup.spec(id).name);
-    let mut link_fields = vec![("from", name(link.from)), ("to", name(link.to))];
+    let mut fields = vec![("from", name(link.from)), ("to", name(link.to))];
     if link.one_way {
-        link_fields.push(("oneWay", "true".into()));
+        fields.push(("oneWay", "true".into()));
     }
-    link_fields
+    fields
 }
 
-fn selector_field(setup: &Setup, message: Selector) -> Written {
+fn selector(setup: &Setup, message: Selector) -> Written {
     let name = |id| text(&setup.spec(id).name);
     let json = match message {
         Selector::Id(id) => format!("{{\"id\": {}}}", id.0),

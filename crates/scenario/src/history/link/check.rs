@@ -43,8 +43,12 @@ fn length_in_file(command: &Command) -> usize {
     const CHARACTERS_PER_ITEM: usize = 100;
     match command {
         Command::Propose { value, .. } => CHARACTERS_PER_ITEM + value.len(),
-        Command::Partition { groups } => CHARACTERS_PER_ITEM * (1 + groups.iter().map(Vec::len).sum::<usize>()),
-        Command::Reconfigure { change, .. } => CHARACTERS_PER_ITEM * (1 + change.add.len() + change.remove.len()),
+        Command::Partition { groups } => {
+            CHARACTERS_PER_ITEM * (1 + groups.iter().map(Vec::len).sum::<usize>())
+        }
+        Command::Reconfigure { change, .. } => {
+            CHARACTERS_PER_ITEM * (1 + change.add.len() + change.remove.len())
+        }
         _ => CHARACTERS_PER_ITEM,
     }
 }

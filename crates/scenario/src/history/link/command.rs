@@ -138,7 +138,9 @@ pub fn write(out: &mut Writer, command: &Command, context: &CommandContext) {
         Command::Drop { message } => write_message_command(out, opcode::DROP, *message),
         Command::Duplicate { message } => write_message_command(out, opcode::DUPLICATE, *message),
         Command::Hold { message } => write_command_for_message_or_all(out, opcode::HOLD, *message),
-        Command::Release { message } => write_command_for_message_or_all(out, opcode::RELEASE, *message),
+        Command::Release { message } => {
+            write_command_for_message_or_all(out, opcode::RELEASE, *message)
+        }
         Command::Deliver { message } => write_message_command(out, opcode::DELIVER, *message),
         Command::Delay { message, by } => {
             write_message_command(out, opcode::DELAY, *message);

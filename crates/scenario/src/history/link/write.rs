@@ -67,10 +67,12 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     out.number(shown.unwrap_or(0) as u64);
     position(out, run.cursor(), end);
     out.option(run.cut(), |out, cut| position(out, cut, end));
-    let has_own_notes = library.is_none_or(|library| library.notes != scenario.notes);
+    // `own` says that the notes are not the built-in ones. `expects` says that the part with the expectations about the
+    // replicated log is written, which a narration also needs because it comes after that part.
+    let own = library.is_none_or(|library| library.notes != scenario.notes);
     let Expect { log, answered, .. } = &scenario.expect;
-    let has_log_expectations_part = log.is_some() || answered.is_some() || run.narration().is_some();
-    let has_subjects = has_log_expectations_part || has_own_notes && scenario.notes.iter().any(|note| !note.about.is_empty());
+    let expects = log.is_some() || answered.is_some() || run.narration().is_some();
+    let has_subjects = expects || own && scenario.notes.iter().any(|note| !note.about.is_empty());
     // The trailing parts are optional, but a later part needs all earlier ones to be present.
     if has_subjects || !scenario.asked.is_empty() {
         asked(out, &scenario.asked, &context);
@@ -80,7 +82,7 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
             out.list(note.about.iter(), narration::write_subject);
         }
     }
-    if has_log_expectations_part {
+    if expects {
         out.option(log.as_ref(), |out, log| {
             out.list(log.iter(), |out, command| {
                 out.option(command.as_deref(), Writer::text)
@@ -289,7 +291,9 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, context: &Command
     }
     out.number(shared_distance);
     out.number(shared_count as u64);
-    let shared = shared_count.checked_sub(1).and_then(|last| commands.get(last));
+    let shared = shared_count
+        .checked_sub(1)
+        .and_then(|last| commands.get(last));
     let mut last = shared.map_or_else(Position::default, |shared| shared.at);
     out.number((commands.len() - shared_count) as u64);
     for recorded in commands.range(shared_count..commands.len()) {

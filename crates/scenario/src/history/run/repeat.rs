@@ -303,6 +303,9 @@ mod tests {
         let text = Session::from_run(new.clone()).save();
         let restored = Session::restore(&text).unwrap();
         assert_eq!(sentences(restored.run()), sentences(&new));
-        assert_eq!(sentences(&Run::from_link(&new.to_link()).unwrap()), sentences(&new));
+        assert_eq!(
+            sentences(&Run::from_link(&new.to_link()).unwrap()),
+            sentences(&new)
+        );
     }
 }

@@ -76,7 +76,11 @@ fn ballots_are_limited_by_default_and_two_values_come_first() {
     let model_for = |values, ballots| more(values).model(ballots).0;
     assert_eq!(model_for("12", None).own_values, Some(vec![0, 1]));
     assert_eq!(model_for("12", Some(3)).own_values, Some(vec![0, 1, 0]));
-    assert_eq!(model_for("123456", None).ballots, 3, "there are five acceptors");
+    assert_eq!(
+        model_for("123456", None).ballots,
+        3,
+        "there are five acceptors"
+    );
     assert_eq!(model_for("123456", Some(6)).values, 6);
     let left = description(&more("123456"), &Question::default());
     let sentence = "left out: “4” from P, “5” from P and “6” from P, since there are 3 ballots for 6 proposals; \
@@ -112,7 +116,11 @@ fn a_second_value_is_added_by_an_idle_proposer_or_by_one_that_is_invented() {
     assert_eq!(added(&few), [one("E", "Hello")], "though it votes");
     let asked = Question::default();
     let stand_in = "ballot 2: E·1 (a stand-in for E, which also votes) proposes “Hello”";
-    assert!(description(&few, &asked).iter().any(|says| says == stand_in));
+    assert!(
+        description(&few, &asked)
+            .iter()
+            .any(|says| says == stand_in)
+    );
     few.remove(few.setup.id_of("E").unwrap());
     assert_eq!(added(&few), [one("Q", "Hello")], "whose name is free again");
     let why = "added: Q, which proposes “Hello”, since agreement on a single value is trivial";

@@ -124,7 +124,8 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
     // Picks one promise from each acceptor whose reports all pass the filter.
     let quorum = |pass: &dyn Fn(Option<Vote>) -> bool| {
         let acceptors = (0..model.acceptors).filter(|&acceptor| {
-            promises_of(acceptor).next().is_some() && promises_of(acceptor).all(|its| pass(its.vote))
+            promises_of(acceptor).next().is_some()
+                && promises_of(acceptor).all(|its| pass(its.vote))
         });
         // If an acceptor has promised twice with different reports, both must pass, because the cluster decides which
         // one arrives.

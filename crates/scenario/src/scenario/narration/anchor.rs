@@ -83,7 +83,8 @@ impl Anchor {
         names: &Names<P>,
         values: &[Arc<str>],
     ) -> bool {
-        self.fields[0] == event_name(fact) && self.fields == Self::for_event(fact, names, values).fields
+        self.fields[0] == event_name(fact)
+            && self.fields == Self::for_event(fact, names, values).fields
     }
 
     /// Updates the fields that name a process, including a ballot such as `1.P`.
