@@ -7,9 +7,11 @@ use serde_json::Value;
 
 use super::{json_lines, run};
 
-const COMMANDS: [&str; 7] = [
+const COMMANDS: [&str; 9] = [
     "run",
     "check",
+    "test",
+    "conform",
     "export",
     "scenarios",
     "schema",
