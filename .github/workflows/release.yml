@@ -38,8 +38,15 @@ jobs:
     strategy:
       matrix:
         # script/third-party/notices.mjs lists the same platforms.
-        os: [ubuntu-24.04, ubuntu-24.04-arm, macos-latest, macos-15-intel, windows-latest]
+        # On Linux, the container's older glibc lets the binary run on more systems than the runner's would.
+        include:
+          - { os: ubuntu-24.04, container: "rust:1-bookworm" }
+          - { os: ubuntu-24.04-arm, container: "rust:1-bookworm" }
+          - { os: macos-latest }
+          - { os: macos-15-intel }
+          - { os: windows-latest }
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
