@@ -117,7 +117,9 @@ fn commands_exit_as_documented() {
         folder.join("trace.jsonl"),
     )
     .unwrap();
-    fs::copy("tests/programs/samples/raft.js", folder.join("raft.js")).unwrap();
+    let raft = "examples/programs/raft.js";
+    fs::create_dir_all(folder.join("examples/programs")).unwrap();
+    fs::copy(raft, folder.join(raft)).unwrap();
     let binaries = Path::new(env!("CARGO_BIN_EXE_paxos")).parent().unwrap();
     let path = format!("{}:{}", binaries.display(), env::var("PATH").unwrap());
     let blocks = pages().into_iter().flat_map(|page| read(&page).blocks);
