@@ -25,7 +25,7 @@ pub struct Nemesis {
     values: [Arc<str>; 4],
     /// Bit set of the enabled fault kinds.
     faults: u32,
-    /// The process that has just crashed and that the next command restarts.
+    /// The process that has just crashed, if the next command is to restart it.
     restart_next: Option<ProcessId>,
 }
 
@@ -150,7 +150,7 @@ impl Nemesis {
             }
             match cluster.check(&command) {
                 Ok(()) => return command,
-                // Such a command may wait forever, so allow only a few at a time.
+                // A command for an unsent message may wait forever, so allow only a few at a time.
                 Err(Refusal::MessageNotSent) if cluster.waiting().len() < 5 => return command,
                 Err(_) => {}
             }

@@ -59,7 +59,7 @@ impl Ballot {
     /// assert_eq!(ballot(1, 1).below_of(ProcessId(4)), None);
     /// ```
     pub fn below_of(self, proposer: ProcessId) -> Option<Ballot> {
-        // A proposer with a lower id has a lower ballot in the same round. Any other needs the previous round.
+        // A proposer with a lower id has a lower ballot in the same round. For any other proposer, go back one round.
         let same = proposer < self.proposer;
         let round = Round(self.round.0.checked_sub(u32::from(!same))?);
         (round.0 > 0).then_some(Ballot { round, proposer })

@@ -1,6 +1,7 @@
-//! A small parser for decimal numbers, such as the page's positions, probabilities and speeds.
+//! A small parser for decimal numbers, such as the positions, probabilities and speeds that the web page reads.
 //!
-//! The standard library parses every `f64` exactly, with a table that would add more than 15 KB to each download.
+//! The standard library parses every `f64` exactly, with a table that would add more than 15 KB to each WebAssembly
+//! download.
 
 /// Parses a decimal number such as `-1.5` or `2e-3`.
 ///

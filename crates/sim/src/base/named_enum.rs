@@ -1,4 +1,5 @@
-//! A macro for enums whose variants have names in files, share links and commands.
+//! A macro for enums whose variants have stable text names, for use in scenario files, share links and command-line
+//! options.
 
 /// Declares an enum together with a table: each variant is followed by a row with its name and any other static data.
 ///

@@ -1,6 +1,6 @@
-//! Structured sentences that describe the events of a run.
+//! Structured English sentences that describe the events of a run.
 //!
-//! A sentence is a [`Phrase`], a list of tokens, so that the page can color a ballot while a terminal prints plain
+//! A sentence is a [`Phrase`], a list of tokens, so that the web page can color a ballot while a terminal prints plain
 //! text. Values and process names are untrusted input: they remain plain text, and long values are shortened.
 
 use std::borrow::Cow;

@@ -73,7 +73,7 @@ impl ProcessSet {
     pub fn remove(&mut self, id: ProcessId) -> bool {
         let (index, bit) = Self::place(id);
         let was_present = self.contains(id);
-        // `word_mut` would grow the set to make room for an absent id.
+        // Clear the bit only if it is set, because `word_mut` would grow the set to make room for an absent id.
         if was_present {
             *self.word_mut(index) &= !bit;
         }

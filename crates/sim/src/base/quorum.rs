@@ -17,7 +17,7 @@ pub enum Quorum {
     Weight {
         /// The total weight that a quorum needs.
         need: u16,
-        /// The weights of individual acceptors. An acceptor that is not listed has weight 1.
+        /// The weights of individual acceptors, each at least 1. An acceptor that is not listed has weight 1.
         weights: Vec<(ProcessId, u16)>,
     },
     /// Any set that contains one of these sets.
@@ -53,8 +53,8 @@ impl Quorum {
         have >= need
     }
 
-    /// Returns the size of the smallest quorum. For a weight that `acceptors` cannot reach, returns the number of
-    /// acceptors.
+    /// Returns the number of acceptors in the smallest quorum. If all `acceptors` together do not reach the required
+    /// weight, returns how many they are.
     pub fn fewest(&self, acceptors: &ProcessSet) -> u16 {
         match self {
             Quorum::Size(need) => *need,
@@ -125,14 +125,15 @@ pub enum QuorumError {
         /// The phase, 1 or 2.
         phase: u8,
     },
-    /// There are too many sets.
+    /// There are too many sets. Only the validation of a cluster's setup reports this.
     TooMany {
         /// The phase, 1 or 2.
         phase: u8,
         /// The number of sets.
         sets: usize,
     },
-    /// A weight is 0 or too large, or belongs to a process that is not an acceptor.
+    /// A weight is 0 or too large, or belongs to a process that is not an acceptor. Only the validation of a cluster's
+    /// setup reports this.
     Weight {
         /// The process with the invalid weight.
         process: ProcessId,
@@ -187,7 +188,8 @@ impl std::error::Error for QuorumError {}
 impl Quorums {
     /// Creates majority quorums for both phases. With no acceptors the quorum size is 1, so nothing is ever chosen.
     pub fn majority(acceptors: ProcessSet) -> Self {
-        // Any two majorities share an acceptor, which is the only property of quorums that the proof needs.
+        // Any two majorities share an acceptor, which is the only property of quorums that the safety proof of Paxos
+        // needs.
         let size = acceptors.len() / 2 + 1;
         Self {
             acceptors,
@@ -204,10 +206,10 @@ impl Quorums {
         Self::new(acceptors, Quorum::Size(phase1), Quorum::Size(phase2))
     }
 
-    /// Creates arbitrary quorums for phase 1 (`promises`) and phase 2 (`votes`).
+    /// Creates quorums of any kind for phase 1 (`promises`) and phase 2 (`votes`).
     ///
     /// The quorums need not intersect, so that users can see what breaks. [`Quorums::intersect`] checks whether they
-    /// do.
+    /// do. The caller must ensure that no weight is 0.
     ///
     /// # Errors
     /// Fails if a size is 0 or more than all acceptors can reach, or if a set is empty or contains a process that is
@@ -217,7 +219,8 @@ impl Quorums {
         promises: Quorum,
         votes: Quorum,
     ) -> Result<Self, QuorumError> {
-        // An empty quorum would choose a value without any vote, and an unreachable one would never choose.
+        // Reject an empty quorum, which would choose a value without any vote, and an unreachable one, which would
+        // never choose.
         for (phase, quorum) in [(1, &promises), (2, &votes)] {
             if let Quorum::Sets(sets) = quorum {
                 if sets.is_empty() || sets.iter().any(ProcessSet::is_empty) {
@@ -277,11 +280,15 @@ impl Quorums {
     }
 
     /// Returns whether every phase-1 quorum shares an acceptor with every phase-2 quorum. Safety depends on this.
+    /// Weights are subject to the same assumption as in `apart`.
     pub fn intersect(&self) -> bool {
         self.apart().is_none()
     }
 
     /// Returns a phase-1 quorum and a phase-2 quorum with no acceptor in common, if such a pair exists.
+    ///
+    /// Unless a phase has explicit sets, this assumes that both phases give each acceptor the same weight, as they do
+    /// in every cluster's setup. Otherwise it may miss a pair.
     pub fn apart(&self) -> Option<(ProcessSet, ProcessSet)> {
         let others = |set: &ProcessSet| {
             let mut others = self.acceptors.clone();
@@ -308,8 +315,9 @@ impl Quorums {
         }
     }
 
-    /// Finds disjoint quorums when acceptors have weights. For each total weight that suffices for phase 1, it checks
-    /// whether the remaining acceptors form a phase-2 quorum. `others` returns the acceptors that are not in a set.
+    /// Finds disjoint quorums when acceptors have weights. For each total weight that suffices for phase 1, it takes
+    /// one set of that weight and checks whether the remaining acceptors form a phase-2 quorum. One set per weight is
+    /// enough only if both phases use the same weights. `others` returns the acceptors that are not in a set.
     fn disjoint_by_weight(
         &self,
         promises: &Quorum,

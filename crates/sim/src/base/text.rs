@@ -63,7 +63,8 @@ pub fn shorten_name(name: &str, limit: usize) -> String {
     if count <= limit || limit < 2 {
         return shorten(name, limit);
     }
-    // When space is tight, prefer the end, which more often distinguishes names.
+    // The number of characters to keep from the end. That is about half, but two even when space is tight, because the
+    // end more often distinguishes names.
     let end = ((limit - 1) / 2).max(2).min(limit - 1);
     let tail: String = name.chars().skip(count - end).collect();
     let head: String = name.chars().take(limit - 1 - end).collect();

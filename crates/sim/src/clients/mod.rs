@@ -62,8 +62,8 @@ pub struct History {
     /// Each command with its reply.
     pub commands: Vec<Asked>,
     /// The index in `commands` of the first reply that no order of the commands explains. If the search runs out of
-    /// budget while narrowing it down, this is a later reply. `None` means that no violation was found:
-    /// [`History::checked`] says whether the history is linearizable.
+    /// budget while narrowing that down, it may be a later reply. `None` means that no violation was found, which does
+    /// not imply that there is none: [`History::checked`] gives the verdict.
     pub wrong: Option<usize>,
 }
 
@@ -106,20 +106,21 @@ impl History {
                 let result = cluster.result(told.by, op.command, told.after);
                 result.map_or(Answer::Done, Answer::Number)
             });
-            // With leases, the leader answers a read from its own state, so the read has no slot. It takes the even
-            // position after the commands that its server had executed; see `ranks`.
+            // With leases, the leader answers a read from its own state, so the read has no position in the log.
+            // Executed commands have odd positions (see `ranks`), so give the read the even one after the last command
+            // that its server had executed.
             let is_read = has_leases && matches!(request, Ok(Request::Get(_)));
             let read_at = op.told.filter(|_| is_read).map(|told| 2 * told.after);
             let rank = ranks[op.command.0 as usize].take();
             // A text that is not a store command has no effect and no result, so the check skips it.
             if let Ok(request) = request {
-                // A server handles many commands at once, so each command that was proposed directly to a server,
-                // rather than sent by a client process, is a session of its own. That includes a command that was
-                // proposed to a server while it was still queued at its client. `direct` is the logical time of such a
-                // proposal.
+                // The search groups commands into *sessions*, whose commands never overlap. A server handles many
+                // commands at once, so a command that was proposed directly to a server gets a session of its own.
+                // `direct` is the logical time of such a proposal. It also counts if a client had the command queued
+                // but had not yet sent it.
                 let direct =
                     Some(cluster.issued_at(op.command)).filter(|at| (1..=op.asked).contains(at));
-                // Count down from the top, to stay clear of the clients' session numbers.
+                // Count these sessions down from the top, to stay clear of the clients' session numbers.
                 let direct_session = u32::MAX as usize - commands.len();
                 operations.push(Operation {
                     session: direct.map_or_else(
@@ -139,7 +140,8 @@ impl History {
                 answer,
             });
         }
-        // The remaining commands were proposed directly to a server and have no reply, but clients see their effects.
+        // The remaining executed commands were proposed directly to a server and have no reply. Include them, because
+        // clients see their effects.
         for (command, rank) in (0..).map(Value).zip(ranks) {
             if rank.is_some()
                 && let Ok(request) = Request::parse(cluster.text(command))
@@ -164,7 +166,7 @@ pub fn unanswered(cluster: &Cluster) -> usize {
     let clients = cluster
         .processes()
         .filter_map(|(_, process)| process.node.multi()?.client.as_ref());
-    // Skip each client's current command, which was sent and so is among the operations.
+    // Skip each client's current command, which was already sent and is counted in `operations` below.
     let queued: usize = clients.map(|client| client.wanted().skip(1).count()).sum();
     queued
         + cluster
@@ -223,8 +225,8 @@ pub fn overflows(cluster: &Cluster) -> Vec<Arc<str>> {
     overflows
 }
 
-/// Assigns clients' commands to sessions, which are sequences of commands that never overlap. After an unanswered
-/// command, as in a crash, the client starts a new session, because that command may still be executed.
+/// Assigns clients' commands to sessions. After a command that got no reply, such as when its client crashed, the
+/// client starts a new session. That command may still be executed, so it overlaps the later ones.
 struct Sessions {
     /// For each process, the session of its latest command, if that command was answered.
     open: Vec<Option<usize>>,

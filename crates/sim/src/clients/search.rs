@@ -23,13 +23,13 @@ use super::verdict::Linearizability::{self, Holds, Unchecked, Unknown, Violated}
 const BUDGET: usize = 2_000_000;
 /// The extra budget per operation, so that long histories with little concurrency are decided too.
 const BUDGET_PER_OPERATION: usize = 1_000;
-/// The cost of a state, on top of one word per session.
+/// The budget that one search state costs, on top of one word per session.
 const STATE_COST: usize = 16;
 
 /// A command as its client saw it.
 #[derive(Clone, Debug)]
 pub struct Operation {
-    /// The session that it belongs to. Operations of one session never overlap.
+    /// The session that the command belongs to. Operations of one session never overlap.
     pub session: usize,
     /// The parsed command.
     pub request: Request,
@@ -37,9 +37,9 @@ pub struct Operation {
     pub asked: u32,
     /// The logical time and content of the reply, if there was one.
     pub answered: Option<(u32, Answer)>,
-    /// Its index in the history.
+    /// The command's index in the history.
     pub place: usize,
-    /// Its position in the replicated log, if a replica has executed it.
+    /// The command's position in the replicated log, if a replica has executed it.
     pub rank: Option<u32>,
 }
 
@@ -102,8 +102,8 @@ fn sorted<'a>(
     sorted
 }
 
-/// Returns the operation whose reply ends the shortest prefix that is not linearizable, by bisection. The history must
-/// not be linearizable, which implies that it has a reply.
+/// Bisects for the shortest prefix of the history that is not linearizable, and returns the operation whose reply ends
+/// that prefix. The whole history must not be linearizable, which implies that it has a reply.
 fn first_wrong<'a>(operations: &[&'a Operation], budget: &mut usize) -> &'a Operation {
     let mut answered = sorted(operations, |op| (op.end(), op.asked));
     answered.retain(|operation| operation.answered.is_some());
@@ -161,7 +161,8 @@ fn search(operations: &[&Operation], until: u32, budget: &mut usize) -> Option<b
             return Some(true);
         };
         let ready = || next().filter(|(_, op)| op.asked < first_answer);
-        // A read that fits now changes nothing, so there is no need to try it later.
+        // If a read can come next and returns the current value, take only that read. It changes nothing, so trying it
+        // later could not help.
         let read = ready()
             .find(|(_, op)| matches!(op.request, Request::Get(_)) && op.allows(number, until));
         for (place, operation) in ready() {
@@ -263,7 +264,8 @@ mod tests {
             }
         }
         assert_eq!(wrong(&history), None);
-        // This command can still be ordered after the next one, so the next reply is the first impossible one.
+        // Make one result too high. That command can still be ordered after the next one, so the next reply is the
+        // first impossible one.
         history[4_321].4 += 1;
         assert_eq!(wrong(&history), Some(4_322));
     }

@@ -51,7 +51,7 @@ impl AnyMutation {
         label -> &'static str;
         /// Returns an explanation in a sentence or two.
         meaning -> &'static str;
-        /// Returns the label of the line that it changes in the page's pseudocode, such as `A5`.
+        /// Returns the label, such as `A5`, of the line that this mutation changes in the playground's pseudocode.
         line -> &'static str;
         /// Returns where the literature states the rule.
         source -> &'static str;

@@ -1,7 +1,7 @@
 //! What a handler can do besides changing its node: read the clock, send messages and set timers.
 //!
-//! A [`Context`] only collects effects. The simulator applies them in order after the handler returns, so handlers
-//! remain pure functions.
+//! A [`Context`] only collects effects. The simulator applies them in order after the handler returns, so handlers do
+//! no I/O.
 //!
 //! A *node* is the protocol state of one process. A *step* records what one handler did, and why.
 
@@ -39,7 +39,8 @@ pub enum Timing {
     Begins,
     /// The attempt is finished, so the timer stops.
     Ends,
-    /// Too many acceptors have refused this ballot. It can only succeed through messages that are already in flight.
+    /// Too many acceptors have refused this ballot for it to be likely to succeed. With random backoff, the timer may
+    /// be shortened to just the random delay. Otherwise it keeps running.
     Hopeless(Ballot),
 }
 
@@ -91,7 +92,8 @@ impl<'a, M> Context<'a, M> {
         self.heartbeat
     }
 
-    /// Sends a message in addition to the one that follows from the step.
+    /// Sends a message. A step can also imply a message, which `Protocol::message` returns. That one is sent without a
+    /// call to this method.
     pub fn send(&mut self, to: ProcessId, message: M) {
         self.effects.push(Effect::Send(to, message));
     }
@@ -129,12 +131,14 @@ impl<'a, M> Context<'a, M> {
         self.effects.push(Effect::ResetBackoff);
     }
 
-    /// Records that the process timed out while waiting for `left`, which doubles the range of its next random backoff.
+    /// Records that the process timed out while waiting for `left`. This doubles the range of its next random backoff,
+    /// up to a limit.
     pub fn timed_out(&mut self, left: Unfinished) {
         self.effects.push(Effect::TimedOut(left));
     }
 
-    /// Runs a handler of an inner protocol, whose messages convert to this one's.
+    /// Runs a handler of a wrapped protocol with a context of its own. Then adds the handler's effects to this context,
+    /// converting its messages.
     pub fn within<N: Into<M>, T>(&mut self, handler: impl FnOnce(&mut Context<N>) -> T) -> T {
         let mut inner = Context::new(self.now, self.heartbeat, self.running);
         let result = handler(&mut inner);

@@ -50,8 +50,8 @@ pub(super) fn after_step<M>(pulse: Pulse, context: &mut Context<M>) {
     }
 }
 
-/// Handles a timer that has fired while the server was waiting for `left`: it was either a leader's heartbeat or a real
-/// timeout.
+/// Handles a timer that has fired while the server was waiting for `left`. After a leader's heartbeat, schedules the
+/// next one. Anything else is recorded as a timeout.
 pub(super) fn after_timer<M>(left: Unfinished, context: &mut Context<M>) {
     match (left, context.heartbeat()) {
         (Unfinished::Heartbeat, Some(every)) => schedule_heartbeat(every, context),

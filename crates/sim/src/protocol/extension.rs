@@ -41,7 +41,7 @@ pub enum Notice {
     Clock(u64),
     /// This command only reads.
     Read(Value),
-    /// This command is proposed, with this text. Only the observer is told.
+    /// This command was proposed, and has this text. Only the observer, which checks the invariants, gets this notice.
     Text(Value, std::sync::Arc<str>),
     /// This command changes the membership.
     Change(Value, Change),
@@ -141,7 +141,7 @@ impl ExtensionRule {
         self.row().label
     }
 
-    /// Returns the label of the line that it changes in the page's pseudocode, such as `R3`.
+    /// Returns the label, such as `R3`, of the line that this rule changes in the playground's pseudocode.
     pub fn line(self) -> &'static str {
         self.row().line
     }
@@ -208,8 +208,8 @@ pub struct Extensions {
 }
 
 impl Extensions {
-    /// Returns every field. Other crates cannot destructure this type exhaustively, so a new field must be added here,
-    /// which makes the model checker account for it.
+    /// Returns every field. Other crates cannot destructure this type exhaustively, so the model checker uses this
+    /// tuple instead. Adding a field to it then forces the checker to handle that field.
     #[doc(hidden)]
     pub fn fields(self) -> (Option<u32>, Option<LeaseTerms>, ExtensionRules) {
         let Self {

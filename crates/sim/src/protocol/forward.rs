@@ -285,7 +285,7 @@ impl Protocol for Any {
             }
             (AnyObserver::Multi(observer), AnyConfig::Multi(config)) => {
                 let nodes = ProtocolNodes(nodes, AnyNode::multi);
-                // Multi-Paxos does not look at the messages in flight.
+                // Multi-Paxos does not look at the messages in flight, so pass none.
                 Multi::obstacle(observer, config, &nodes, &[])
             }
             _ => None,

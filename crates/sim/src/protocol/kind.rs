@@ -1,8 +1,9 @@
-//! The message kinds of all protocols. Files and commands select a message by its kind.
+//! The message kinds of all protocols. A scenario file, or a simulator command such as `drop`, can select a message by
+//! its kind.
 
 use crate::base::named_enum;
 
-/// The name of a message kind.
+/// The data that `named_enum!` stores for each variant: here only its name.
 struct Row {
     name: &'static str,
 }

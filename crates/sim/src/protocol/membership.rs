@@ -31,9 +31,9 @@ pub struct Membership {
     window: u32,
     /// The configurations, ordered by first slot. Never empty.
     configurations: Vec<Configuration>,
-    /// The number of chosen slots that have been scanned for changes.
+    /// The number of slots, from slot 1 on, that are chosen and have been scanned for changes.
     scanned: u32,
-    /// The commands that are membership changes, with their meaning.
+    /// The commands that are membership changes, each with the change that it stands for.
     changes: Vec<(Value, Change)>,
 }
 
@@ -91,7 +91,7 @@ impl Membership {
             .filter(|last| last.from > self.scanned + 1)
     }
 
-    /// Returns whether a server was a member in an earlier configuration, but is not in that of `slot`.
+    /// Returns whether a server was a member of an earlier configuration, but is not in the configuration of `slot`.
     pub fn has_left(&self, server: ProcessId, slot: u32) -> bool {
         let (earlier, rest) = self.configurations.split_at(self.index_of(slot));
         !rest[0].quorums.is_acceptor(server)
@@ -120,7 +120,8 @@ impl Membership {
         self.changes.push((command, change));
     }
 
-    /// Returns the members after a change. A former member never returns, because it may have lost its disk.
+    /// Returns the members after applying a change to the latest configuration. A former member is not added again,
+    /// because it may have lost its disk.
     pub(crate) fn members_after(&self, change: &Change) -> ProcessSet {
         // Slot `u32::MAX` selects the latest configuration.
         let mut members = self.at(u32::MAX).quorums.acceptors().clone();

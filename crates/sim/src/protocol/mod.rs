@@ -68,7 +68,8 @@ pub use parameters::{Parameters, PrepareTo};
 pub use summary::{Attempt, Milestone, StepSummary};
 pub use tally::{Tally, ballot_of};
 
-// This file needs these names. They are re-exported because they are also deprecated public paths.
+// This file needs to import these names anyway. They are `pub` so that their deprecated paths in this module keep
+// working.
 #[doc(hidden)]
 pub use crate::base::{Amnesia, Ballot, ProcessId, ProcessSet, Value, Vote};
 #[doc(hidden)]
@@ -129,7 +130,8 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
     #[doc(hidden)]
     fn set_time(_: &mut Self::Node, _: &Self::Observer, _now: Option<u64>) {}
 
-    /// Returns whether a node has a timer of its own, which the `timeout` command fires under manual delivery.
+    /// Returns whether a node has set a timer itself, as a user's program can. Under manual delivery, the `timeout`
+    /// command fires that timer.
     #[doc(hidden)]
     fn has_timer(_: &Self::Node) -> bool {
         false
@@ -183,7 +185,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
         false
     }
 
-    /// Returns the name that sentences use for a message kind.
+    /// Returns the name that descriptions of events use for a message kind.
     #[doc(hidden)]
     fn kind_name(_: &Self::Config, kind: Kind) -> &str {
         kind.name()
@@ -386,7 +388,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq {
     fn describe_message(names: &dyn Vocabulary, message: &Self::Message) -> Token;
 }
 
-/// A message that has a [`Kind`], by which commands can select it.
+/// A message that has a [`Kind`], by which simulator commands such as `drop` can select it.
 pub trait HasKind {
     /// Returns the message's kind.
     fn kind(&self) -> Kind;
@@ -438,7 +440,7 @@ pub struct Seen {
     pub configurations: Vec<Configuration>,
 }
 
-/// The fact that a quorum has voted for a value in one ballot.
+/// A choice: a quorum has voted for a value in one ballot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
     /// The slot, if the protocol has a replicated log.
@@ -447,7 +449,7 @@ pub struct Choice {
     pub vote: Vote,
     /// The acceptors that voted for it.
     pub voted_by: ProcessSet,
-    /// An earlier choice, if there was one. A choice of a different value takes precedence over one of the same value.
+    /// An earlier choice, if there was one. If there were several, one with a different value is preferred.
     pub before: Option<Vote>,
 }
 

@@ -264,8 +264,8 @@ impl Mutation {
         self.row().meaning
     }
 
-    /// Returns the label of the line that it changes in the page's pseudocode: the role's initial and a number, such as
-    /// `A5`.
+    /// Returns the label of the line that this mutation changes in the playground's pseudocode: the role's initial and
+    /// a number, such as `A5`.
     pub fn line(self) -> &'static str {
         self.row().line
     }
@@ -324,7 +324,8 @@ impl Mutations {
     pub fn amnesia(self) -> Amnesia {
         let all = self.has(Mutation::Amnesia);
         Amnesia {
-            // Each loss also has a mutation of its own, because either one is enough to violate agreement.
+            // The promise and the vote each have a mutation of their own too, because losing either is enough to
+            // violate agreement.
             promise: all || self.has(Mutation::AmnesiaPromise),
             vote: all || self.has(Mutation::AmnesiaVote),
         }

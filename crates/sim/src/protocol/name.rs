@@ -85,7 +85,7 @@ impl ProtocolName {
         rules
     }
 
-    /// Looks up one of its broken rules or variants by name.
+    /// Looks up one of this protocol's broken rules or variants by name.
     pub fn rule_named(self, name: &str) -> Option<AnyMutation> {
         let mut rules = self.all_rules().into_iter();
         rules.find(|rule| rule.name() == name && self.has(*rule))

@@ -15,9 +15,9 @@ pub trait Nodes<Node> {
 pub struct One<'a, Node> {
     /// The protocol state.
     pub node: &'a Node,
-    /// Whether the process has joined the cluster. Some processes join late.
+    /// Whether the process has joined the cluster. A setup can keep a process out until a command adds it.
     pub joined: bool,
-    /// Whether the process is running rather than crashed.
+    /// Whether the process has not crashed. This is also true for a process that has not joined yet.
     pub up: bool,
 }
 
@@ -30,7 +30,7 @@ impl<'a, Node> dyn Nodes<Node> + 'a {
     /// Returns whether a process has joined and is running.
     pub fn is_up(&self, id: ProcessId) -> bool {
         let one = self.get(usize::from(id.0));
-        // `up` is already true for a process that has not joined yet.
+        // Check `joined` too, because `up` alone does not exclude a process that has not joined.
         one.is_some_and(|one| one.joined && one.up)
     }
 }

@@ -4,7 +4,7 @@
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value};
 
-/// A step that is a key event for a viewer, in any protocol.
+/// A kind of step that is important enough to highlight for someone watching a run, in any protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Milestone {
     /// A proposer adopts the value of a reported vote.

@@ -25,7 +25,8 @@ impl Tally {
 
     /// Returns the voters whose vote is not in the `expected` ballot, with their ballots, lowest id first.
     pub(super) fn outside(&self, expected: Ballot) -> Vec<(ProcessId, Ballot)> {
-        // Correct Paxos always returns here. The rest is for a learner that adds up ballots.
+        // Correct Paxos always takes this early return. The code below is for a learner that adds up votes from
+        // different ballots.
         if self.elsewhere.is_empty() && self.vote.ballot == expected {
             return Vec::new();
         }

@@ -38,7 +38,7 @@ impl<P: Protocol> Cluster<P> {
     fn run_command(&mut self, command: Command, events: &mut Vec<Event<P>>) {
         match self.execute(&command, events) {
             Ok(()) => {}
-            // A script may name a message before it is sent, so this is not an error.
+            // A script may name a message before it is sent, so make the command wait instead of refusing it.
             Err(Refusal::MessageNotSent) => {
                 if let Some(Selector::Nth(which)) = command.message() {
                     let (order, waits) = (self.next_order(), command.clone());
@@ -148,7 +148,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Executes the waiting commands whose message has now been sent. A message arrives in a later step than it is sent
-    /// in, so the commands always run in time.
+    /// in, so these commands always run before their message arrives.
     pub(super) fn run_ready_commands(&mut self, events: &mut Vec<Event<P>>) {
         while let Some(command) = self.waiting.pop_ready() {
             self.count_action(&command);

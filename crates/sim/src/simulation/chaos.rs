@@ -16,7 +16,8 @@ const MAX_DRAWS: usize = 32;
 const VALUES: [&str; 3] = ["red", "green", "blue"];
 
 impl<P: Protocol + 'static> Cluster<P> {
-    /// Returns the next instant at which chaos acts, a little more than one round trip after the previous one.
+    /// Returns the next instant at which chaos acts. These instants are evenly spaced, a little more than one round
+    /// trip apart.
     pub fn next_fault_at(&self) -> Millis {
         let period = u64::from(self.fault_period());
         Millis((self.now.0 / period + 1) * period)
@@ -75,7 +76,7 @@ impl<P: Protocol + 'static> Cluster<P> {
                 by: self.fault_period().saturating_mul(3),
             },
             82..88 => Command::Timeout { process },
-            // Clients with a workload already send commands by themselves.
+            // Propose something, unless clients already send commands by themselves because the setup has a workload.
             88.. if self.setup.workload.is_none() || clients.is_empty() => {
                 let process = pick(rng, &clients).copied().unwrap_or(process);
                 let value = match P::takes_commands(self.config()) {

@@ -1,11 +1,13 @@
 //! A process's local clock, which can run slow. Only leader leases read it, because they expire after a fixed time.
+//!
+//! *Real time* here is the simulation's own time, which all processes share.
 
 use super::Millis;
 
 /// A clock that may run slow. It keeps running while its process is down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Clock {
-    /// Its speed, as a percentage of real time.
+    /// The clock's speed, as a percentage of real time.
     pub(super) speed: u8,
     /// The real time at which the speed was set.
     since: Millis,

@@ -23,7 +23,8 @@ use super::violations::Violations;
 use super::waiting::Waiting;
 use super::{Asked, Command, Envelope, Event, Fact, Millis, Network, Process, Setup, SetupError};
 
-/// The number of *looks* (small operations, such as examining one tally of votes) that cost as much as one event.
+/// The number of *looks* (small operations, such as examining one tally of votes) that take about as long as one event.
+/// A run's *cost* estimates how long it takes to replay, in events.
 const LOOKS_PER_EVENT: u64 = 256;
 
 /// A simulated cluster: its processes, network, timers and virtual time. A clone continues independently.
@@ -57,14 +58,14 @@ pub struct Cluster<P: Protocol = Any> {
     /// The counter that orders things that are due at the same instant.
     next_order: u64,
     /// The number of timers that were started before the script was scheduled. Timers and script entries take their
-    /// orders from one counter, so this converts an entry's order to its number.
+    /// tie-breaking order from one counter, so subtracting this gives an entry's position in the script.
     #[doc(hidden)]
     pub initial_timers: u32,
     /// The id of the next message.
     pub(super) next_message: u64,
     /// The number of events so far.
     pub(super) recorded: u64,
-    /// The cost of the work that produced no event, measured in events.
+    /// The cost of the operations that produced no event, measured in events.
     extra_work: u64,
 }
 
@@ -94,7 +95,7 @@ impl Cluster {
     /// Creates a cluster at time 0, running the built-in protocol that the setup names.
     ///
     /// # Errors
-    /// Fails if the setup is invalid. The error names the field.
+    /// Fails if the setup is invalid.
     pub fn new(setup: &Setup) -> Result<Self, SetupError> {
         Self::of_protocol(setup)
     }
@@ -116,8 +117,8 @@ impl<P: Protocol + 'static> Cluster<P> {
             .built_in()
             .and_then(|cluster| cluster.process(process))
             .and_then(|process| process.node.multi()?.replica.as_ref());
-        // The simulator cannot see what a protocol that is not built in has executed, so it assumes that the command
-        // was.
+        // For a protocol that is not built in, the simulator cannot see which commands were executed. So it assumes
+        // that this one was.
         let is_opaque = self.built_in().is_none() && P::takes_commands(self.config());
         let is_done = is_opaque
             || known
@@ -139,13 +140,14 @@ impl<P: Protocol> Cluster<P> {
         Self::with_config(setup, P::config)
     }
 
-    /// Like [`Cluster::of_protocol`], for a protocol whose settings hold more than a setup provides.
+    /// Like [`Cluster::of_protocol`], for a protocol whose settings need more than a setup provides. `config` builds
+    /// those settings.
     #[doc(hidden)]
     pub fn with_config(
         setup: &Setup,
         config: impl FnOnce(Parameters) -> P::Config,
     ) -> Result<Self, SetupError> {
-        // This is the only validation, and all other code relies on it.
+        // This is the only place where the simulator validates a setup, so the rest of it assumes a valid one.
         setup.validate()?;
         let parameters = setup.parameters()?;
         let quorums = parameters.quorums.clone();
@@ -221,7 +223,7 @@ impl<P: Protocol> Cluster<P> {
         Self::with_config(setup, |it| P::config_again(self.config(), it))
     }
 
-    /// See [`Protocol::is_waiting`].
+    /// Returns whether a step that is computed on another thread is still missing. See [`Protocol::is_waiting`].
     #[doc(hidden)]
     pub fn is_waiting(&self) -> Option<bool> {
         P::is_waiting(self.config())
@@ -401,7 +403,8 @@ impl<P: Protocol> Cluster<P> {
             }
             stays
         });
-        // This includes the commands that wait for a message, which may never be sent.
+        // Canceling everything also removes the replayed commands, and those that wait for a message that may never be
+        // sent.
         if entry.is_none() {
             let asked = std::mem::take(&mut self.replayed);
             let asked = asked.remaining().iter().cloned();
@@ -419,8 +422,8 @@ impl<P: Protocol> Cluster<P> {
         self.recorded
     }
 
-    /// Returns the cost of the run so far, measured in events: the events themselves, plus any other expensive work.
-    /// This predicts the cost of a replay, so budgets are based on it.
+    /// Returns the cost of the run so far, measured in events: the events themselves, plus the equivalent of any other
+    /// expensive operations. This predicts how long a replay takes, so limits on a run's length are based on it.
     pub fn work(&self) -> u64 {
         self.recorded + self.extra_work
     }
@@ -435,7 +438,7 @@ impl<P: Protocol> Cluster<P> {
         self.transit.len() + self.waiting.len() + votes
     }
 
-    /// Returns whether the cluster currently maintains an index of its messages.
+    /// Returns whether the cluster currently maintains its lookup index of the messages in the network.
     #[doc(hidden)]
     pub fn has_message_index(&self) -> bool {
         self.transit.has_index()

@@ -10,7 +10,7 @@ use crate::protocol::{Change, HasKind, Kind};
 
 use super::{DelayRange, Envelope, Link, MessageId, NetworkChange};
 
-/// An input to a running cluster. All outside input is a command, and each variant is one `do` of a scenario file
+/// An input to a running cluster. All outside input is a command. A scenario file names the variant in its `do` field
 /// ([`Command::name`]).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
@@ -42,7 +42,8 @@ pub enum Command {
         /// The proposer or client.
         process: ProcessId,
     },
-    /// Starts a [late](super::Setup::late) process in its initial state. Its links work, even during a partition.
+    /// Starts a process that the setup has kept out of the cluster so far (a [late](super::Setup::late) one), in its
+    /// initial state. Its links work, even during a partition.
     Join {
         /// The process that joins. An acceptor is not a member until [`Command::Reconfigure`] adds it.
         process: ProcessId,
@@ -354,7 +355,7 @@ pub enum Refusal {
     EmptyValue,
     /// The proposer has no higher ballot left.
     OutOfRounds,
-    /// The process has no unfinished ballot and is not waiting for a reply.
+    /// The process has no unfinished ballot and is not waiting for a reply, so there is nothing to retry.
     NothingToRetry,
     /// Both ends of the link are the same process, which always reaches itself.
     SameProcess,
@@ -388,7 +389,7 @@ pub enum Refusal {
     ChangePending,
     /// No acceptor would be left.
     EmptyConfiguration,
-    /// The server was removed earlier.
+    /// The server was removed earlier, and cannot be added again under the same name.
     ReusedName,
     /// The server is not one of the current acceptors.
     NotAMember,

@@ -74,7 +74,7 @@ impl Uneven {
             for set in sets.iter_mut() {
                 *set = set.iter().filter_map(to).collect();
             }
-            // An empty set is not a valid quorum.
+            // Drop the sets that have become empty, because an empty set is not a valid quorum.
             sets.retain(|set| !set.is_empty());
         }
     }

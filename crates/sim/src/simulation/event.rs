@@ -75,8 +75,8 @@ pub enum Fact<P: Protocol = Any> {
         vote: Vote,
         /// The acceptors that voted.
         voted_by: ProcessSet,
-        /// An earlier choice, if there was one. A choice of a different value, which violates agreement, takes
-        /// precedence over one of the same value.
+        /// An earlier choice, if there was one. If there were several, one with a different value (which violates
+        /// agreement) is preferred.
         before: Option<Vote>,
     },
     /// A process timed out. A proposer then starts a higher ballot, and a client tries the next server.
@@ -114,7 +114,7 @@ pub enum Fact<P: Protocol = Any> {
         /// The acceptor's stored state before and after the crash.
         stored: Stored,
     },
-    /// A late process joined the cluster.
+    /// A process that was absent at the start joined the cluster.
     Joined {
         /// The process that joined.
         process: ProcessId,
@@ -184,7 +184,8 @@ pub enum Fact<P: Protocol = Any> {
         /// The reason.
         why: Refusal,
     },
-    /// An invariant was violated for the first time. The cause is the latest earlier event that is not a `Violated`.
+    /// An invariant was violated for the first time. The cause is the most recent preceding event that is not itself a
+    /// `Violated`.
     Violated {
         /// The violated invariant.
         invariant: Invariant,

@@ -1,8 +1,8 @@
 //! Validates and executes each kind of [`Command`].
 //!
 //! A *held* message is paused in the network until a command releases or delivers it. Under *manual delivery*, the user
-//! picks each message to deliver, and no timer runs. That mode is `network.hand` in the code. To *charge* for work is
-//! to add it to the run's estimated cost of a replay.
+//! picks each message to deliver, and no timer runs. That mode is `network.hand` in the code. To *charge* for an
+//! operation is to add it to the estimate of how long the run takes to replay.
 
 use std::sync::Arc;
 
@@ -58,7 +58,8 @@ impl<P: Protocol> Cluster<P> {
             Command::Drop { message } | Command::Duplicate { message } => {
                 self.find_in_network(message).map(drop)
             }
-            // A process's message to itself is allowed here, because it arrives at this instant anyway.
+            // Unlike the other commands, this one may select a process's message to itself, because that arrives at
+            // this instant anyway.
             Command::Deliver { message } => self.find(message).map(drop),
             Command::Delay { message, by } => {
                 self.find_in_network(message)?;
@@ -71,7 +72,8 @@ impl<P: Protocol> Cluster<P> {
                 message: Some(message),
             } => require(self.find_in_network(message)?.held, Refusal::NotHeld),
             Command::Hold { message: None } => {
-                // Even while all messages are held, some may have been released individually.
+                // Even while all messages are held, some may have been released individually. The command then holds
+                // those again.
                 let any_in_flight = self.in_flight().any(|it| !Self::is_local(it.from, it.to));
                 require(!self.network.hold || any_in_flight, Refusal::AlreadyHeld)
             }
@@ -101,7 +103,8 @@ impl<P: Protocol> Cluster<P> {
         // Charge for the lookup before the check, because it costs the same if the message is not found.
         if command.message().is_some() {
             let looks = self.transit.enable_index();
-            // Indexing a message takes much longer than scanning it, so it is charged 64 times as much.
+            // `looks` is the number of messages to index. Indexing one takes much longer than scanning it, hence the
+            // factor of 64.
             self.charge(looks * 64);
         }
         // Check everything first, so that a refused command leaves the processes and the network unchanged.
@@ -136,7 +139,7 @@ impl<P: Protocol> Cluster<P> {
             Command::Partition { ref groups } => {
                 self.charge_partition(groups);
                 self.links = self.partition(groups);
-                // The event keeps the groups as they were given, for its sentence and for replays.
+                // The event keeps the groups as they were given, for describing it and for replays.
                 let groups = groups.clone();
                 self.record(events, Fact::Partitioned { groups });
             }
@@ -164,7 +167,7 @@ impl<P: Protocol> Cluster<P> {
     fn restart(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
         let machine = self.process_mut(process);
         machine.up = true;
-        // The event repeats what the crash left on disk, because it matters from now on.
+        // The event repeats what the crash left on disk, because the process continues from that state.
         let stored = machine.stored.clone();
         self.record(events, Fact::Restarted { process, stored });
         let node = &mut self.processes[usize::from(process.0)].node;
@@ -235,7 +238,7 @@ impl<P: Protocol> Cluster<P> {
     ) -> Result<(), Refusal> {
         let mut envelope = self.take(message)?;
         envelope.slow_down(self.now, Millis(u64::from(by)));
-        // The message gets a new order, after everything that is already due at its new arrival time.
+        // The message gets a new tie-breaker, so it comes after everything that is already due at its new arrival time.
         let order = self.next_order();
         self.transit.put(envelope.clone(), order);
         self.record(events, Fact::Delayed { envelope, by });
@@ -260,7 +263,7 @@ impl<P: Protocol> Cluster<P> {
             stored,
         };
         self.record(events, crashed);
-        // Without a storage fault, a crash changes nothing that an invariant depends on.
+        // Check the invariants only after a storage fault, because no other crash changes anything that they depend on.
         if !lost.is_none() {
             self.observe_loss(process, events);
         }
@@ -335,7 +338,8 @@ impl<P: Protocol> Cluster<P> {
     }
 
     fn check_timeout(&self, process: ProcessId) -> Result<(), Refusal> {
-        // Timers do not run under manual delivery, so this command fires the process's own timer instead.
+        // Timers do not run under manual delivery, so allow the command for any process with a timer that it could
+        // fire.
         if self.network.hand && P::has_timer(&self.joined_process(process)?.node) {
             return Ok(());
         }

@@ -19,7 +19,7 @@ pub(super) struct Links {
 impl Links {
     pub(super) fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         let cut = self.cut.get(usize::from(from.0));
-        // A shared set may contain the sender itself.
+        // Check `from != to` first, because a shared set may contain the sender itself.
         from != to && cut.is_some_and(|cut| cut.contains(to))
     }
 
@@ -98,7 +98,7 @@ impl Links {
     }
 
     pub(super) fn delay(&self, from: ProcessId, to: ProcessId) -> Option<DelayRange> {
-        // This runs for every message, and most runs have no link delays.
+        // A fast path: this runs for every message, and most runs have no link delays.
         if self.delays.is_empty() {
             return None;
         }

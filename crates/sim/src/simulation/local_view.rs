@@ -44,8 +44,8 @@ impl<P: Protocol> Cluster<P> {
                     steps.extend(vote.map(|step| (envelope.from, step)));
                 }
                 Fact::Step { process, step } if *process == id => steps.push((id, step.clone())),
-                // A crash erases what the process had heard from others. Its own steps still count, because its storage
-                // reflects them.
+                // A crash erases what the process had heard from others. Its own steps still count, because their
+                // results are in its durable state.
                 Fact::Crashed { process, .. } if *process == id => {
                     known.processes.clone_from(&blank_processes);
                     steps.retain(|(process, _)| *process == id);
@@ -53,12 +53,13 @@ impl<P: Protocol> Cluster<P> {
                 _ => {}
             }
         }
-        // The observer decides what is chosen. Start a new one, and show it only the steps that this process knows of.
+        // The *observer* is the part of the simulator that determines what is chosen. Start a new one, and show it only
+        // the steps that this process knows of.
         known.observer = match self.processes.get(usize::from(id.0)) {
             Some(process) => P::observer_at(&config.protocol, &process.node),
             None => P::observer(&config.protocol),
         };
-        // The invariants concern the real cluster, not this partial view.
+        // Turn off the invariant checks, because they concern the real cluster and not this partial view.
         P::unwatch(&mut known.observer);
         for (process, step) in &steps {
             let nodes = AllNodes(&known.processes);
@@ -71,7 +72,8 @@ impl<P: Protocol> Cluster<P> {
             );
         }
         known.transit.retain_sent_by(id);
-        // No process knows the state of the network links, or the commands that are scheduled for later.
+        // Clear what no process can know: the state of the network links, and the commands that are scheduled for
+        // later.
         known.links = Links::default();
         known.script = SharedQueue::default();
         known.replayed = SharedQueue::default();

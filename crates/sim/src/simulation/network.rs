@@ -122,7 +122,7 @@ impl Network {
             delay: change.delay.unwrap_or(self.delay),
             loss: change.loss.unwrap_or(self.loss),
             duplicate: change.duplicate.unwrap_or(self.duplicate),
-            // Holding all messages has its own command.
+            // `hold` and `hand` stay as they are. Holding all messages has its own command.
             ..self
         }
     }

@@ -57,7 +57,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Records the observer's findings as events.
     pub(super) fn record_findings(&mut self, seen: Seen, events: &mut Vec<Event<P>>) {
-        // The observer's work counts toward the run's estimated cost of a replay.
+        // Add the observer's operations to the estimate of how long the run takes to replay.
         seen.looks.into_iter().for_each(|looks| self.charge(looks));
         if let Some(choice) = seen.chosen {
             let chosen = Fact::Chosen {

@@ -9,7 +9,7 @@ use super::{Millis, Stored};
 /// A simulated process. It can have several roles, which crash together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Process<P: Protocol = Any> {
-    /// Whether it has joined the cluster. Some processes join late.
+    /// Whether the process has joined the cluster. A setup can keep a process out until a command adds it.
     pub(super) joined: bool,
     /// Whether the process is running rather than crashed.
     pub up: bool,

@@ -19,9 +19,9 @@ pub(super) type Scheduled = (Due, Command);
 
 /// A command that a user gave during a run, with the exact moment at which to replay it.
 ///
-/// The time alone is not enough, because several things can happen in one millisecond. The moment is a count of events,
-/// because files and their readers see events. In contrast, `history::Position` in the scenario crate counts steps,
-/// each of which can produce several events.
+/// The time alone is not enough, because several things can happen in one millisecond. So the moment also has a count
+/// of events, the unit that saved files use. In contrast, `history::Position` in the scenario crate counts simulator
+/// steps, each of which can produce several events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Asked {
     /// The time at which the command was given.

@@ -23,8 +23,8 @@ pub fn read_quorums(text: &str, find: Find) -> Result<Vec<ProcessSet>, String> {
         let mut some = vec![ProcessSet::new()];
         for part in alternative.split('+') {
             let parts = parse_group(part.trim(), find)?;
-            // Combine each set so far with each set of this group. One set above the limit is enough to report the
-            // error.
+            // Combine each set so far with each set of this group. Stop at one set more than the limit, which is enough
+            // to report the error.
             let both = some.iter().flat_map(|one| {
                 parts
                     .iter()

@@ -145,7 +145,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Gives a notice to the observer and to every process, including those that have not joined yet.
     pub(super) fn notify_all(&mut self, notice: &Notice) {
-        // Add this work to the run's estimated cost of a replay.
+        // Add this loop to the estimate of how long the run takes to replay. The 16 is a rough weight per process.
         self.charge(16 * self.processes.len());
         P::saw_notice(&mut self.observer, notice);
         for process in &mut self.processes {
@@ -156,7 +156,7 @@ impl<P: Protocol> Cluster<P> {
 
 impl Cluster {
     /// Returns whether a former member must keep running. It may have the only copy of its configuration's last slots,
-    /// until a majority of the servers in a later configuration have learned them.
+    /// so it is needed until a majority of the servers in a later configuration have learned those slots.
     pub fn is_still_needed(&self, id: ProcessId) -> bool {
         let Some(membership) = self
             .membership()

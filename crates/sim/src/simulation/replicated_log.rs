@@ -16,8 +16,8 @@ impl Cluster {
         }
     }
 
-    /// Returns when a command was first proposed directly to a server, on the clock of [`Operation::asked`]; 0 if
-    /// never.
+    /// Returns the logical time, comparable to [`Operation::asked`], at which a command was first proposed directly to
+    /// a server; 0 if it never was.
     pub(crate) fn issued_at(&self, command: Value) -> u32 {
         self.log_observer()
             .map_or(0, |observer| observer.issued_at(command))
@@ -49,7 +49,7 @@ impl Cluster {
             .result(by, command, after, self.extensions().lease.is_some())
     }
 
-    /// Returns whether a value is a command of the store, and so has a result.
+    /// Returns whether a value is a valid command for the key-value store, and so has a result.
     pub(crate) fn is_request(&self, command: Value) -> bool {
         self.log_observer()
             .is_some_and(|observer| observer.is_request(command))

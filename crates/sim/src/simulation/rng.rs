@@ -5,7 +5,8 @@ use rand_pcg::Pcg32;
 
 use super::Chance;
 
-/// A PCG-XSH-RR 64/32 generator. Share links and files store seeds, so its output must never change. A test pins it.
+/// A PCG-XSH-RR 64/32 generator. Share links and files store seeds, so the numbers that a seed produces must never
+/// change. The test `the_stream_is_pinned` covers the underlying generator, but not the seeding or the scaling.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rng(Pcg32);
 

@@ -10,8 +10,8 @@ use crate::protocol::{HasKind as _, Protocol};
 
 use super::{Cluster, Envelope, Event, Fact, LossReason, MessageId, Millis};
 
-/// The random outcome of sending one message. It always takes four draws, so that changing one setting does not change
-/// what is drawn for the other settings.
+/// The random outcome of sending one message through the network. All four fields are always drawn, so that changing
+/// one setting does not change what is drawn for the other settings.
 struct Outcome {
     delay: Millis,
     lost: bool,
@@ -69,7 +69,7 @@ impl<P: Protocol> Cluster<P> {
         }
     }
 
-    /// Sends a message to one process. A message to the sender itself has no delay and no faults.
+    /// Sends a message to one process. A message that bypasses the network (see `is_local`) has no delay and no faults.
     pub(super) fn send_to(
         &mut self,
         from: ProcessId,
@@ -77,7 +77,7 @@ impl<P: Protocol> Cluster<P> {
         message: P::Message,
         events: &mut Vec<Event<P>>,
     ) {
-        // A process with several roles sends messages to itself.
+        // A process with several roles sends messages to itself, such as from its proposer to its acceptor.
         let is_to_self = Self::is_local(from, to);
         let kind = message.kind();
         // Under manual delivery, the network causes no delays or faults.
@@ -106,7 +106,8 @@ impl<P: Protocol> Cluster<P> {
             copy: false,
         };
         self.record(events, Fact::Sent(envelope.clone()));
-        // The random draws were made even if the link is cut, so cutting one link does not affect the others.
+        // The random draws were made even if the link is cut, so a cut does not change the draws for messages on other
+        // links.
         let lost = if self.links.is_cut(from, to) {
             Some(LossReason::CutWhenSent)
         } else if outcome.lost {

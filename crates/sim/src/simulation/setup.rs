@@ -23,8 +23,8 @@ pub struct Setup {
     pub seed: u64,
     /// The processes. A [`ProcessId`] is an index into this list.
     pub processes: Vec<ProcessSpec>,
-    /// The processes that are absent until a [`Command::Join`](super::Command::Join) starts them. An acceptor can be
-    /// late only if the membership can change.
+    /// The processes that are absent until a [`Command::Join`](super::Command::Join) starts them. This may include an
+    /// acceptor only if the membership can change.
     pub late: ProcessSet,
     /// The number of promises that phase 1 needs, or `None` for a majority.
     pub phase1: Option<u16>,
@@ -130,8 +130,8 @@ impl ProcessSpec {
     }
 }
 
-/// Returns whether a new process may have this name. It needs 1 to [`NAME_LIMIT`] characters, at least one of them
-/// visible, and no control, invisible or bidirectional formatting characters.
+/// Returns whether a process may be given this name, such as in a scenario file. It needs 1 to [`NAME_LIMIT`]
+/// characters, at least one of them visible, and no control, invisible or bidirectional formatting characters.
 pub fn is_name(name: &str) -> bool {
     is_showable(name) && name.chars().count() <= NAME_LIMIT
 }
@@ -222,7 +222,8 @@ impl Setup {
             .ids()
             .filter(|&id| self.spec(id).roles.acceptor && !self.late.contains(id))
             .collect();
-        // The default must bypass validation, because a cluster may have no acceptors, and then no size is valid.
+        // Build the default majorities without validating them, because a cluster may have no acceptors, and then no
+        // size would be valid.
         if self.phase1.is_none() && self.phase2.is_none() && self.uneven.is_none() {
             return Ok(Quorums::majority(acceptors));
         }
@@ -253,7 +254,7 @@ impl Setup {
 
     /// Iterates over all process ids, in order.
     pub fn ids(&self) -> impl Iterator<Item = ProcessId> + use<> {
-        // This can be called before validation has rejected a setup with too many processes.
+        // Saturate, because this can be called before validation has rejected a setup with too many processes.
         let count = u16::try_from(self.processes.len()).unwrap_or(u16::MAX);
         (0..count).map(ProcessId)
     }
@@ -271,7 +272,7 @@ impl Setup {
     /// Checks that a cluster can be created from this setup.
     ///
     /// # Errors
-    /// Returns the first problem, which names the offending field.
+    /// Returns the first problem that it finds.
     pub fn validate(&self) -> Result<(), SetupError> {
         let count = self.processes.len();
         if count > PROCESS_LIMIT {

@@ -1,8 +1,8 @@
 //! The limits on a setup, and the errors for an invalid one.
 //!
-//! A change that is chosen in one slot takes effect a fixed number of slots later; that number is the *window*. A
-//! *lease* lets the leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge to
-//! serve no other leader for a fixed time.
+//! A *membership change* replaces the set of acceptors in Multi-Paxos. It is chosen in one slot of the replicated log
+//! and takes effect a fixed number of slots later; that number is the *window*. A *lease* lets the leader answer reads
+//! from its own state for a fixed time.
 
 use std::fmt;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ pub const NAME_LIMIT: usize = 40;
 /// The largest window of a membership change, in slots.
 pub const WINDOW_LIMIT: u32 = 100;
 
-/// The reason why a setup is invalid. Each message names the field as a scenario file spells it.
+/// The reason why a setup is invalid. Most messages name the offending field, as a scenario file spells it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SetupError {
     /// There are more than [`PROCESS_LIMIT`] processes.
@@ -27,7 +27,9 @@ pub enum SetupError {
         /// The number of processes.
         count: usize,
     },
-    /// A name is blank, too long, or has a control character. A new name must also pass [`is_name`](super::is_name).
+    /// A name is blank, too long, or has a control character. This check is lenient, so that old share links and saved
+    /// sessions still open. The message states the stricter rule of [`is_name`](super::is_name), which scenario files
+    /// must follow.
     Name {
         /// The index of the process.
         index: usize,
@@ -54,7 +56,7 @@ pub enum SetupError {
         /// The index of the process.
         index: usize,
     },
-    /// An acceptor is late, but the membership is fixed.
+    /// An acceptor is set to join after the start, but the membership cannot change.
     LateAcceptor {
         /// The index of the process.
         index: usize,

@@ -127,7 +127,7 @@ impl<P: Protocol> Cluster<P> {
 
     fn cancel_timer(&mut self, process: ProcessId, name: TimerName) {
         let machine = self.process_mut(process);
-        // A shortened retry timer is gone once it is canceled.
+        // Canceling the retry timer also clears `backs_off`, the flag that this timer was shortened.
         machine.backs_off &= name != TimerName::RETRY;
         if let Some(place) = machine.timers.iter().position(|(its, _)| *its == name) {
             let (_, (at, order)) = machine.timers.remove(place);
@@ -148,7 +148,8 @@ impl<P: Protocol> Cluster<P> {
     }
 
     fn start_retry(&mut self, process: ProcessId, backoff: Backoff) {
-        // Always drawn, so that changing the backoff does not change the message delays that follow.
+        // Draw the random delay even if it is not used, so that changing the backoff does not change the message delays
+        // that follow.
         let extra = self.draw_backoff(process);
         let timeout = self.setup.retry.timeout;
         match backoff {

@@ -27,7 +27,7 @@ pub(super) struct Transit<M> {
     held: BTreeMap<MessageId, Envelope<M>>,
     /// The message counts, indexed by sender and then by receiver.
     sent: Vec<Vec<Counts>>,
-    /// Whether a command has ever selected a message.
+    /// Whether a command, such as `drop`, has ever selected a particular message.
     was_selected: bool,
     /// The index, which exists only while there are many messages and a command has selected one. Clones share it until
     /// one of them changes.
@@ -139,8 +139,8 @@ impl<M: HasKind + Clone> Transit<M> {
         self.update_index();
     }
 
-    /// Allows the index to be built, because a command is about to select a message. Returns the cost: the number of
-    /// messages on the first call, and 0 afterward.
+    /// Allows the index to be built, because a command is about to select a message. Returns the number of messages on
+    /// the first call and 0 afterward, as an estimate of the time that this takes.
     pub(super) fn enable_index(&mut self) -> usize {
         if std::mem::replace(&mut self.was_selected, true) {
             return 0;
@@ -149,7 +149,8 @@ impl<M: HasKind + Clone> Transit<M> {
         self.len()
     }
 
-    /// Builds or drops the index. The gap between the two thresholds keeps that rare.
+    /// Builds the index above `MAX_SCAN` messages, and drops it below half that. The gap between the two thresholds
+    /// keeps rebuilding rare.
     #[inline]
     fn update_index(&mut self) {
         match self.index {
@@ -166,7 +167,7 @@ impl<M: HasKind + Clone> Transit<M> {
             index.add(envelope, due.1);
         }
         for envelope in self.held.values() {
-            // The index ignores the order of a held message.
+            // The index does not use a held message's tie-breaking order, so pass 0.
             index.add(envelope, 0);
         }
         self.index = Some(Arc::new(index));

@@ -30,7 +30,7 @@ impl Waiting {
 
     /// Marks the commands that were waiting for this message as ready.
     pub(super) fn sent(&mut self, from: ProcessId, to: ProcessId, kind: Kind, nth: u32) {
-        // This runs for every message, and most runs have no waiting command.
+        // A fast path: this runs for every message, and most runs have no waiting command.
         if self.by_message.is_empty() {
             return;
         }

@@ -5,7 +5,7 @@ use crate::protocol::{Protocol, TimerName};
 
 use super::{Cluster, Command, Event};
 
-/// The timer for the pause between a client's reply and its next command.
+/// The timer for the pause between the reply to a client's command and its next command.
 pub(super) const PAUSE: TimerName = TimerName("workload");
 
 /// The commands that clients send. Every reply reports the value of `x`, so a lost or repeated `add` shows up as a
@@ -24,7 +24,8 @@ impl<P: Protocol> Cluster<P> {
 
     /// Makes a client send the workload's next command.
     pub(super) fn send_workload(&mut self, process: ProcessId, events: &mut Vec<Event<P>>) {
-        // Each command adds a value to the run, so this cycles through the list without a random draw.
+        // Each command adds a value to the run, so indexing by the number of values cycles through the list without a
+        // random draw.
         let value = COMMANDS[self.values().len() % COMMANDS.len()].into();
         let command = Command::Propose { process, value };
         if let Err(why) = self.execute(&command, events) {

@@ -108,7 +108,7 @@ fn concurrent(request: fn(i64) -> Request) -> Vec<Operation> {
 fn an_exhausted_budget_is_unknown_and_hides_no_violation_on_another_key() {
     let mut history = concurrent(|n| Request::Set("x".into(), n));
     assert_eq!(check(&history), (Holds, None));
-    // No command writes the number that this read returns.
+    // No command writes the number that this read returns, and proving that takes more orders than the budget allows.
     history[99].request = Request::Get("x".into());
     assert_eq!(check(&history), (Unknown, None));
     history[50].request = Request::Get("y".into());

@@ -1,7 +1,7 @@
 //! Runs an [`Actor`] as a [`Protocol`].
 //!
-//! A *node* is the protocol state of one process. A *step* records what one handler did, and why. An actor has no
-//! observer, so no invariants are checked.
+//! A *node* is the protocol state of one process. A *step* records what one handler did, and why. A protocol normally
+//! has an *observer* that checks invariants over all processes. An actor has none, so no invariants are checked.
 
 use std::marker::PhantomData;
 use std::sync::Arc;
@@ -25,7 +25,8 @@ const START: TimerName = TimerName("start of the actor");
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Actors<A>(PhantomData<A>);
 
-/// An actor's message. Commands that select a message by its kind see all of them as [`Kind::Request`].
+/// An actor's message. Simulator commands that select a message by its kind see every such message as
+/// [`Kind::Request`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ActorMessage<M>(pub M);
@@ -63,7 +64,8 @@ impl<A: Actor> Protocol for Actors<A> {
     }
 
     fn on_start(roles: &Self::Config, node: &mut Self::Node, context: &mut Context<Self::Message>) {
-        // Try the handler on a copy first, so that one that does nothing causes no event.
+        // Try the handler on a copy first, and set the timer only if it does something. An empty handler then causes no
+        // event.
         let mut tried = node.clone();
         let step = call(roles, &mut tried, A::on_start);
         if tried != *node || step != Step::new(node.0, roles.clone()) {

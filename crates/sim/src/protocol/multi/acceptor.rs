@@ -205,8 +205,8 @@ impl Acceptor {
         mutations: Mutations,
     ) -> AcceptorStep {
         let before = self.promised;
-        // Two broken rules allow a vote below the promise: in every slot, or in every slot but the first. The second
-        // rule still never replaces a higher vote.
+        // Two broken rules allow a vote below the promise. `AcceptIgnoresPromise` does in every slot.
+        // `PromiseForFirstSlotOnly` does in every slot but the first, and never replaces a higher vote.
         let ignores_promise = mutations.has(Mutation::AcceptIgnoresPromise)
             || mutations.has(Mutation::PromiseForFirstSlotOnly)
                 && slot > 1

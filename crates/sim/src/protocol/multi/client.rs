@@ -6,7 +6,7 @@ use crate::base::{ProcessId, Value};
 
 use super::Message;
 
-/// The state of a client. It knows nothing about ballots or slots, and a crash erases all of it.
+/// The state of a client. A client knows nothing about ballots or slots, and a crash erases all of its state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
     id: ProcessId,
@@ -43,7 +43,8 @@ pub enum ClientStep {
         command: Value,
         /// The server that replied.
         by: ProcessId,
-        /// The number of commands that the server had executed. The command's result follows from this.
+        /// The number of commands that the server had executed. The simulator uses this to look up the command's
+        /// result.
         after: u32,
     },
     /// The client ignored a reply to a command for which it is no longer waiting.

@@ -90,7 +90,8 @@ impl Leader {
                 let ballot = *ballot;
                 Some(LeaderStep::Beat { ballot, chosen })
             }
-            // For a stalled leader, `Accept`s or votes may have been lost. The new ballot proposes those slots again.
+            // Start a new ballot. If this server is a stalled leader, `Accept`s or votes may have been lost, and the
+            // new ballot proposes those slots again.
             _ => self.start_ballot(self.waiting.first().copied(), chosen, mutations),
         }
     }
@@ -136,8 +137,8 @@ impl Leader {
         }
     }
 
-    /// Forwards a command to the leader `to`. The command stays in `waiting` until it is executed, because its sender
-    /// may never retry.
+    /// Forwards a command to the leader `to`. The command stays in `waiting` until it is executed, so that it can be
+    /// forwarded again: whoever proposed it may never retry.
     pub(super) fn forward(&mut self, command: Value, to: ProcessId) -> LeaderStep {
         if !self.waiting.contains(&command) {
             self.waiting.push(command);

@@ -25,7 +25,7 @@ pub use step::LeaderStep;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leader {
     pub(super) id: ProcessId,
-    /// The last round that it started. This is durable, so that no ballot is used twice.
+    /// The last round that this server started. This is durable, so that no ballot is used twice.
     last_round: Round,
     /// The highest ballot that this server has heard of.
     pub(super) heard_of: Option<Ballot>,
@@ -101,7 +101,7 @@ impl Leader {
         }
     }
 
-    /// Returns the server that this one believes to be the leader, if that is another server.
+    /// Returns the server that is believed to be the leader, unless that is this server.
     pub fn other_leader(&self) -> Option<ProcessId> {
         let leader = self.heard_of.map(|ballot| ballot.proposer);
         let follows = self.is_outdone() || matches!(self.phase, Phase::Idle);
@@ -181,8 +181,8 @@ impl Leader {
             Phase::Leading {
                 first, log, sent, ..
             } => {
-                // Search only the slots after the chosen prefix. A command in that prefix is already executed, and is
-                // answered before it gets here.
+                // Search only the slots after the chosen prefix. A command in that prefix is already executed, so its
+                // retry is answered without calling this method.
                 let open = (chosen + 1).saturating_sub(*first) as usize;
                 let mut unchosen = log.iter().skip(open);
                 let known = unchosen.position(|entry| entry.value == Some(command));
@@ -296,8 +296,8 @@ impl Leader {
                 promised_by,
                 ..
             } => (*ballot, *from, promises, promised_by, Vec::new()),
-            // Normally one quorum of promises decides all slots. Under this broken rule (a *view* is such a quorum), a
-            // late promise changes the plan for the slots that have not been proposed yet.
+            // Normally the first quorum of promises decides all slots. Under this broken rule, a promise that arrives
+            // after the election changes the plan for the slots that have not been proposed yet.
             Phase::Leading {
                 ballot,
                 promised_by,
@@ -352,7 +352,8 @@ impl Leader {
         }
     }
 
-    /// Returns the step that sends the next `Accept`, if a planned slot has not been proposed yet and may be used.
+    /// Returns the step that sends the next `Accept`, if a planned slot has not been proposed yet and is not beyond
+    /// `limit`.
     pub fn next(&mut self, chosen: u32) -> Option<LeaderStep> {
         let Phase::Leading {
             first, log, sent, ..
@@ -471,8 +472,8 @@ mod tests {
     use super::*;
     use crate::base::Vote;
 
-    /// Returns the slots and commands that a leader proposes when the third of three promises arrives after its
-    /// election, and reports a vote in slot 2.
+    /// Returns the slots and commands that a leader proposes in this case: the third of three promises arrives after
+    /// the election, and reports a vote in slot 2.
     fn sent(mutations: Mutations) -> Vec<(u32, Value)> {
         let acceptors = [1, 2, 3].map(ProcessId);
         let quorums = Quorums::majority(acceptors.into_iter().collect());

@@ -65,7 +65,7 @@ struct ReceivedGrants {
     ballot: Option<Ballot>,
     /// The last slot that the leader's promises reported.
     reported: u32,
-    /// For each granter, when the leader sent the latest request that it granted.
+    /// For each granter, the time at which the leader sent the latest request that this granter has granted.
     grants: Vec<(ProcessId, u64)>,
     /// The time at which the leader sent the latest request that a quorum has granted.
     since: Option<u64>,
@@ -301,7 +301,8 @@ impl Lease {
         self.received.reported
     }
 
-    /// Handles a crash, which ends the lease that this server holds. Its own grant survives unless the disk is lost.
+    /// Handles a crash, which ends the lease that this server holds. The grant that its acceptor has given survives,
+    /// unless the disk is lost or a rule is broken.
     pub(super) fn forget(&mut self, config: &Config, loses_disk: bool) {
         self.received = ReceivedGrants::default();
         if loses_disk || config.breaks(ExtensionRule::RestartForgetsGrant) {

@@ -49,17 +49,19 @@ pub struct Member {
     pub(super) id: ProcessId,
     pub(super) membership: Membership,
     /// The servers that accept commands, as the simulator last announced them. The announcements stand in for a name
-    /// service.
+    /// service such as DNS.
     pub(super) servers: Vec<ProcessId>,
-    /// The servers that were announced earlier and no longer are. One of them may be the only one that has the log.
+    /// The servers that were announced earlier and no longer are. They are still asked for missing slots, because one
+    /// of them may have the only copy.
     pub(super) former: Vec<ProcessId>,
     /// Whether this server has found out that it was removed.
     pub(super) has_left: bool,
-    /// Whether its ballot has ended with its configuration, so that it has to start the next one.
+    /// Whether this server's ballot has used up the slots of its configuration, so that the server has to start the
+    /// next ballot.
     pub(super) is_switching: bool,
-    /// The number of catch-up requests that it has sent. This selects the server to ask next.
+    /// The number of catch-up requests that this server has sent. It selects the server to ask next.
     pub(super) catch_up_count: usize,
-    /// Whether it sent a catch-up request at its last timeout, instead of starting a ballot.
+    /// Whether this server sent a catch-up request at its last timeout, instead of starting a ballot.
     pub(super) skipped_retry: bool,
 }
 
@@ -164,7 +166,8 @@ impl Member {
 }
 
 /// Returns the last slot that a ballot may use if it starts at `first`: the end of that slot's configuration, or
-/// `u32::MAX` if no end is known. One broken rule ignores the end, and another adds a slot to it.
+/// `u32::MAX` if no end is known. The broken rule `Phase1InOldConfig` ignores the end, and `OldConfigForOneMoreSlot`
+/// adds a slot to it.
 pub(super) fn last_slot(config: &Config, membership: &Membership, first: u32) -> u32 {
     match membership
         .end_of(first)

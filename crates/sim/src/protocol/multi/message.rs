@@ -95,7 +95,8 @@ pub enum Message {
         to: ProcessId,
         /// The command.
         command: Value,
-        /// The number of commands that the server had executed. The command's result follows from this.
+        /// The number of commands that the server had executed. The simulator uses this to look up the command's
+        /// result.
         after: u32,
     },
     /// From the leader to the other servers: shows that it is still alive.

@@ -10,14 +10,15 @@ use crate::protocol::Mutation as Single;
 
 use super::Property;
 
-/// The texts and facts that describe a mutation.
+/// The texts that describe a mutation, and what it violates.
 struct Row {
     name: &'static str,
     label: &'static str,
     line: &'static str,
     meaning: &'static str,
     /// The property that this mutation violates on its own, and the numbers of ballots and slots that a counterexample
-    /// needs. It is `None` for a safe variant, and for the two rules whose effect depends on each other.
+    /// needs. It is `None` for a safe variant, and for `GapGetsCommand` and `AckWhenChosen`, whose effects depend on
+    /// each other.
     breaks: Option<(Property, u32, u32)>,
     source: &'static str,
 }
@@ -185,8 +186,8 @@ named_enum! {
             source: "PMS §3: it could, but no-ops let commands keep their order",
         },
         /// Breaks the rule that a client gets a reply only after its command is executed. This violates real-time order
-        /// with three ballots, or with two under [`Mutation::GapGetsCommand`]. Because the number depends on that rule,
-        /// the model checker computes it, and [`Mutation::breaks`] returns `None`.
+        /// with three ballots, or with two under [`Mutation::GapGetsCommand`]. The number of ballots thus depends on
+        /// another rule, so the model checker computes it, and [`Mutation::breaks`] returns `None`.
         AckWhenChosen = Row {
             name: "ack-when-chosen",
             label: "Leaders reply before executing",
@@ -276,7 +277,7 @@ impl Mutation {
         self.row().label
     }
 
-    /// Returns the label of the line that it changes in the page's pseudocode, such as `A5`.
+    /// Returns the label, such as `A5`, of the line that this mutation changes in the playground's pseudocode.
     pub fn line(self) -> &'static str {
         self.row().line
     }
@@ -349,7 +350,7 @@ impl Mutations {
     /// Returns the set's amnesia mutations and safe variants as single-decree mutations, which an acceptor applies to
     /// each slot.
     pub fn in_one_slot(self) -> crate::protocol::Mutations {
-        // This runs for every message, and most runs have no mutation.
+        // A fast path: this runs for every message, and most runs have no mutation.
         if self.0 == 0 {
             return crate::protocol::Mutations::NONE;
         }

@@ -66,7 +66,8 @@ impl Node {
         let votes = self.acceptor.as_ref().map_or(&[][..], Acceptor::votes);
         let known = self.replica.as_ref().map_or(&[][..], Replica::slots);
         let proposals = self.leader.as_ref().map_or(&[][..], Leader::log);
-        // A replica also stores about 5 bytes per slot: the executed command and its progress.
+        // The 5 bytes per slot are for the replica's list of executed commands (4 each) and its progress of each
+        // command (1).
         size_of_val(votes) + size_of_val(known) + size_of_val(proposals) + 5 * known.len()
     }
 
@@ -141,7 +142,8 @@ impl Node {
             }
             _ => {}
         }
-        // With heartbeats, forwarding cannot get stuck: this server will notice if the leader fails.
+        // With heartbeats, forward the command to the leader. It cannot get stuck there, because this server will
+        // notice if the leader fails.
         if let Some(to) = leader.other_leader().filter(|_| leader.has_heartbeats()) {
             return Ok(Step::Leader(leader.forward(command, to)));
         }
@@ -345,7 +347,8 @@ impl Node {
                 acceptor.promised(),
             )));
         }
-        // The leader receives its own request, for the grant of its own acceptor, but must not follow itself.
+        // The leader also receives its own request, so that its own acceptor can grant. Stop here in that case, because
+        // a leader must not follow itself.
         if self
             .leader
             .as_ref()

@@ -23,7 +23,7 @@ pub struct Observer {
     order: Vec<(u32, Value)>,
     /// The executed commands of each process, indexed by process id.
     logs: Vec<Executed>,
-    /// The facts about each command, indexed by value.
+    /// What the observer knows about each command, indexed by value.
     commands: Vec<CommandFacts>,
     /// The highest slot whose command has had a reply.
     last_answered_slot: u32,
@@ -41,19 +41,20 @@ pub struct Observer {
     checks_invariants: bool,
     /// The configurations, if the membership can change.
     pub(super) membership: Option<Box<Membership>>,
-    /// The slot, ballot and acceptors of each proposal whose leader uses a different configuration than the log
-    /// defines. This takes a broken rule.
+    /// The slot, ballot and counted acceptors of each proposal whose leader uses a different configuration than the log
+    /// defines. Only a broken rule causes that.
     voter_overrides: Vec<(u32, Ballot, Quorums)>,
 }
 
-/// The facts about one command. Slot 0 means none.
+/// What the observer knows about one command. In the slot fields, 0 means none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct CommandFacts {
     /// The lowest slot in which it is chosen.
     slot: u32,
     /// Whether it has been proposed.
     issued: bool,
-    /// The highest slot that had a reply when this command was first proposed. Real-time order requires a later slot.
+    /// The highest slot that had a reply when this command was first proposed. Real-time order requires that this
+    /// command gets a later slot.
     must_follow: u32,
     /// The logical time at which it was first proposed directly to a server, or 0 if it never was.
     proposed_at: u32,
@@ -88,7 +89,7 @@ pub struct Told {
 /// The slots and commands that one process has executed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Executed {
-    /// The number of slots that it has passed, including no-ops and duplicates.
+    /// The number of slots that the process has handled, including no-ops and skipped duplicates.
     count: usize,
     /// Whether it has executed each command, indexed by value.
     commands: Vec<bool>,
@@ -134,7 +135,7 @@ impl Observer {
     }
 
     pub(super) fn votes_cast(&self) -> &[Tally] {
-        // This interface has no slot parameter, so it reports slot 1.
+        // The `Protocol` method that calls this has no slot parameter, so report slot 1.
         self.slots
             .first()
             .map_or(&[], |slot| slot.votes().tallies())
@@ -300,7 +301,7 @@ impl Observer {
         }
     }
 
-    /// Returns the facts about a command, and creates them if necessary.
+    /// Returns the record of a command, and creates it if necessary.
     fn facts_mut(&mut self, command: Value) -> &mut CommandFacts {
         let place = command.0 as usize;
         if self.commands.len() <= place {
@@ -365,7 +366,7 @@ impl Observer {
         }
     }
 
-    /// Records that a process has passed a slot, and checks prefix consistency and exactly-once execution.
+    /// Records that a process has executed or skipped a slot, and checks prefix consistency and exactly-once execution.
     /// `is_executed` is false for a no-op or a skipped duplicate.
     fn saw_execution(
         &mut self,
@@ -409,7 +410,7 @@ fn voter_override(
     found.map(|(.., voters)| voters)
 }
 
-/// Returns findings that consist only of these violated invariants.
+/// Returns a `Seen` that reports only these violated invariants.
 fn findings(broken: InvariantSet) -> Seen {
     Seen {
         broken,

@@ -60,7 +60,8 @@ named_enum! {
             meaning: "A given state can be reached.",
         },
         /// A read that a leader answers from its own state, under a lease, is never stale. In the model, the last
-        /// ballot's leader holds the lease. Users cannot select this directly, only through a check of leases.
+        /// ballot's leader holds the lease. Users cannot select this property for Multi-Paxos; it is checked as part of
+        /// a check of leases.
         FreshReads = Row {
             name: "fresh-reads",
             meaning: "A read sees every write that was acknowledged before it.",

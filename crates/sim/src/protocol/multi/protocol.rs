@@ -106,7 +106,7 @@ impl Protocol for Multi {
         turn: usize,
     ) -> Option<Received<Step>> {
         let step = match *message {
-            // Each turn sends one more chosen slot.
+            // The simulator calls this with increasing `turn`, and each call sends one more chosen slot.
             Message::Ask { from: first, .. } => {
                 let slot = first.checked_add(u32::try_from(turn).ok()?)?;
                 node.replica.as_ref()?.tell(from, slot).map(Step::Replica)
@@ -155,7 +155,7 @@ impl Protocol for Multi {
         let acceptor = node.acceptor.as_mut()?;
         match *message {
             Message::Promise { ballot, .. } => {
-                // Only the promise matters here, so ask for the votes of no slot.
+                // Only the promise matters here, so pass `u32::MAX` as the first slot to skip collecting any votes.
                 acceptor.on_prepare(ballot, u32::MAX, Mutations::default());
                 None
             }
@@ -307,7 +307,7 @@ impl Protocol for Multi {
             return Some(Pulse::Stops);
         }
         if matches!(step, Step::Replica(ReplicaStep::Asked { .. })) && node.is_catching_up() {
-            // Restart the timeout, so that this server tries again if the request gets no answer.
+            // `Hears` restarts the timeout, so that this server tries again if its catch-up request gets no answer.
             return Some(Pulse::Hears);
         }
         let leader = node.leader.as_ref().filter(|its| its.has_heartbeats())?;
@@ -345,7 +345,8 @@ impl Protocol for Multi {
         process: ProcessId,
         step: &Step,
     ) -> Seen {
-        // Under a broken rule of membership changes, a leader may count the votes of the wrong acceptors.
+        // Under a broken rule of membership changes, a leader may count the votes of the wrong acceptors. Tell the
+        // observer whose votes it counts, because those decide what is chosen.
         if let (Step::Leader(LeaderStep::Asked { ballot, slot, .. }), true) =
             (step, config.extensions.broken != Default::default())
             && let Some(leader) = nodes.get(usize::from(process.0))

@@ -11,20 +11,20 @@ use super::{Message, Mutation, Mutations, NOOP};
 /// The state of a replica. Its chosen slots and executed commands are durable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Replica {
-    /// Its knowledge of each slot. Index 0 is slot 1.
+    /// What the replica knows about each slot. Index 0 is slot 1.
     slots: Vec<Slot>,
-    /// The number of slots that it knows to be chosen, up to the first gap.
+    /// The number of slots that the replica knows to be chosen, up to the first gap.
     chosen: u32,
-    /// The number of slots that it has executed, up to the first gap.
+    /// The number of slots that the replica has executed, up to the first gap.
     executed: u32,
     /// The executed commands in order, without no-ops and skipped duplicates.
     done: Vec<Value>,
     /// The progress of each command, indexed by value.
     commands: Vec<Progress>,
-    /// The first slot of its latest catch-up request, or 0.
+    /// The first slot of the replica's latest catch-up request, or 0.
     requested_from: u32,
-    /// The first slot that the replica lacked at the last heartbeat, if it sent no catch-up request then, and otherwise
-    /// 0.
+    /// The first slot that the replica lacked at the last heartbeat. It is 0 if the replica sent a catch-up request at
+    /// that heartbeat.
     missing_at_heartbeat: u32,
 }
 
@@ -262,8 +262,7 @@ impl Replica {
         *done = true;
         let (slot, command) = (place as u32 + 1, vote.value);
         let done = |slot: &Slot| matches!(slot, Slot::Chosen(_, true));
-        // Extend the executed prefix. It can grow by more or less than one slot only if slots are executed out of
-        // order.
+        // Extend the executed prefix. It grows by exactly one slot, unless a broken rule executes slots out of order.
         let newly_executed = self.slots[self.executed as usize..]
             .iter()
             .take_while(|it| done(it));

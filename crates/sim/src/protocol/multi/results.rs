@@ -56,9 +56,9 @@ impl Results {
         }
     }
 
-    /// Returns the result of `command` on a server that had executed `after` commands, if it had one. The inner `None`
-    /// is a key that is not set. With leases, the leader answers a read without putting it in the log, so the read
-    /// returns the latest value of its key.
+    /// Returns the result of `command` on a server that had executed `after` commands. The outer `None` means that the
+    /// command was not among those, and the inner `None` is a key that is not set. With leases, the leader answers a
+    /// read without putting it in the log, so a read returns the latest value of its key.
     pub(super) fn result_of(
         &self,
         server: ProcessId,

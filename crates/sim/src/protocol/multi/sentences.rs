@@ -1,4 +1,4 @@
-//! The sentences that describe the steps of Multi-Paxos, and the labels of its messages.
+//! The English sentences that describe the steps of Multi-Paxos, and the labels of its messages.
 //!
 //! A *step* records what one handler did, and why. In this file, `me` is the name of the process that took the step.
 

@@ -26,7 +26,7 @@ pub struct Naive;
 pub struct Node {
     /// Whether the process is a proposer.
     pub proposes: bool,
-    /// The latest value that it was asked to propose. Volatile.
+    /// The latest value that the process was asked to propose. Volatile.
     pub own_value: Option<Value>,
     /// The acceptor's vote: `None` if the process is not an acceptor, and `Some(None)` if it has not voted. Durable.
     pub vote: Option<Option<Value>>,
@@ -99,7 +99,7 @@ impl Protocol for Naive {
         turn: usize,
     ) -> Option<Received<Step>> {
         let step = match *message {
-            // Each message concerns only one role, because proposers do not receive votes.
+            // Each message causes only one step: it concerns only one role, because proposers do not receive votes.
             _ if turn > 0 => return None,
             Message::Suggest { value } => on_suggest(node.vote.as_mut()?, value),
             Message::Voted { value } => node.count(config, from, value)?,
@@ -308,7 +308,7 @@ pub fn on_suggest(vote: &mut Option<Value>, suggested: Value) -> Step {
             *vote = Some(suggested);
             Step::Voted { value: suggested }
         }
-        // A second vote could give two different values a quorum.
+        // Keep the first vote, because a second could give two different values a quorum.
         Some(value) => Step::VotedBefore { value, suggested },
     }
 }

@@ -31,7 +31,7 @@ pub(super) fn step(
             named(value),
             ": the first value it received"
         ],
-        // The acceptor was asked for the same value again, so it refuses nothing.
+        // The acceptor was asked for the same value again, so describe this as a repeat and not as a refusal.
         Step::VotedBefore { value, suggested } if value == suggested => {
             phrase![me, " repeats its vote for ", named(value)]
         }

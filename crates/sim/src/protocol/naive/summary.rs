@@ -40,7 +40,7 @@ pub(super) fn step(step: &Step) -> StepSummary<'_> {
             Step::Counted { have, need, .. } => Some((*have, *need)),
             _ => None,
         },
-        // No vote can be from a different ballot.
+        // This would list the votes from other ballots, which this protocol does not have.
         elsewhere: &[],
     }
 }

@@ -109,8 +109,8 @@ impl AcceptorStep {
                 ballot,
                 vote: report.vote,
             }),
-            // Quorums count acceptors, so a second promise would add nothing. If the first was
-            // lost, the proposer's next ballot asks again.
+            // Stay silent. Quorums count acceptors, so a second promise would add nothing. If the first was lost, the
+            // proposer's next ballot asks again.
             AcceptorStep::AlreadyPromised { .. } => None,
             AcceptorStep::Voted { vote, .. } | AcceptorStep::VotedAgain { vote } => {
                 Some(Message::Accepted {
@@ -122,7 +122,7 @@ impl AcceptorStep {
             | AcceptorStep::AcceptRefused { ballot, promised } => {
                 Some(Message::Nack { ballot, promised })
             }
-            // A `Nack` names a higher promise, and here there is none.
+            // Stay silent, because a `Nack` has to name a higher promise, and here there is none.
             AcceptorStep::NotPromised { .. } | AcceptorStep::HasVoted { .. } => None,
         }
     }
@@ -186,7 +186,8 @@ impl Acceptor {
             };
         }
         match ballot == promised {
-            // The acceptor may have voted in this ballot by now, and a promise reports only votes in lower ballots.
+            // Do not promise again. The acceptor may have voted in this ballot by now, and a promise may report only
+            // votes in lower ballots.
             true => AcceptorStep::AlreadyPromised { ballot },
             // The `Nack` is an optimization. Silence would be just as safe, but slower.
             false => AcceptorStep::PrepareRefused { ballot, promised },
@@ -275,7 +276,8 @@ impl Acceptor {
 
     /// Erases the durable state that a crash with a storage fault loses. Paxos is not safe under such a fault.
     pub fn forget(&mut self, lost: Amnesia) {
-        // Other processes already rely on the promise and the vote, so nothing here can repair the loss.
+        // Other processes already rely on the promise and the vote. The acceptor cannot repair the loss, so it just
+        // continues without them.
         if lost.vote {
             self.vote = None;
         }

@@ -86,16 +86,18 @@ impl Learner {
         &self.tallies
     }
 
-    /// Returns the counted votes for one value in one ballot.
+    /// Returns the counted votes for one value in one ballot. This relies on sorted tallies, so it may miss them under
+    /// `Mutation::LearnerAddsBallots`.
     pub fn tally(&self, vote: Vote) -> Option<&Tally> {
         let index = self.find(vote).ok()?;
         Some(&self.tallies[index])
     }
 
-    /// Returns whether the learner has counted a vote for a different value in the same ballot.
+    /// Returns whether the learner has counted a vote for a different value in the same ballot. This relies on sorted
+    /// tallies, so it is unreliable under `Mutation::LearnerAddsBallots`.
     pub fn has_rival(&self, vote: Vote) -> bool {
         let (Ok(index) | Err(index)) = self.find(vote);
-        // Tallies are sorted by ballot and value, so another value of this ballot would be adjacent.
+        // In sorted tallies, another value of this ballot would be adjacent.
         let near = [index.checked_sub(1), Some(index), index.checked_add(1)];
         let near = near.into_iter().flatten();
         near.filter_map(|index| self.tallies.get(index))
@@ -105,7 +107,7 @@ impl Learner {
     /// Returns the index of a vote's tally, or the index at which to insert it, like a binary search.
     fn find(&self, vote: Vote) -> Result<usize, usize> {
         let key = |vote: Vote| (vote.ballot, vote.value);
-        // Most votes are for the newest ballot, which is last.
+        // Try the last tally before searching, because most votes are for the newest ballot.
         match self.tallies.last() {
             Some(last) if key(last.vote) == key(vote) => Ok(self.tallies.len() - 1),
             Some(last) if key(last.vote) < key(vote) => Err(self.tallies.len()),
@@ -212,8 +214,8 @@ impl Learner {
         }
     }
 
-    /// Returns the cost of the vote that was just counted: the number of tallies that were shifted to insert a new one,
-    /// or scanned because they are unsorted. `before` is the number of tallies before that vote.
+    /// Returns how many tallies had to be shifted or scanned to count the latest vote. The simulator adds this to its
+    /// estimate of how long a run takes to replay. `before` is the number of tallies before that vote.
     pub fn moved(&self, before: usize, vote: Vote, mutations: Mutations) -> usize {
         match self.find(vote) {
             _ if mutations.has(Mutation::LearnerAddsBallots) => before,

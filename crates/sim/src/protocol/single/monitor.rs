@@ -29,8 +29,9 @@ pub struct Monitor {
     acceptors: Vec<AcceptorRecord>,
     /// The proposals that are not chosen but still can be, sorted by ballot and value.
     open: Vec<OpenProposal>,
-    /// The `Accept`s that have no vote, sorted by ballot and value. Below the lowest undecided ballot, only the highest
-    /// for each value is retained: an acceptor that could vote for a lower one could vote for that one too.
+    /// The `Accept`s that have no vote, sorted by ballot and value. Below the lowest ballot that may still send an
+    /// `Accept`, only the highest for each value is retained: an acceptor that could vote for a lower one could vote
+    /// for the highest too.
     unvoted: Vec<(Ballot, Value)>,
     /// The `Accept` with the highest ballot.
     highest: Option<Vote>,
@@ -57,7 +58,7 @@ pub struct Undecided {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct AcceptorRecord {
     promised: Option<Ballot>,
-    /// The highest ballot in which it has ever voted, even if it has since lost that vote.
+    /// The highest ballot in which the acceptor has ever voted, even if it has since lost that vote.
     voted: Option<Ballot>,
 }
 
@@ -81,8 +82,8 @@ impl Monitor {
         self.open.len() + self.unvoted.len()
     }
 
-    /// Returns and resets the number of old votes that the monitor had to examine again. This is the variable part of a
-    /// step's cost.
+    /// Returns and resets the number of old votes that the monitor had to examine again. The simulator adds this to its
+    /// estimate of how long a run takes to replay.
     pub fn take_looks(&mut self) -> usize {
         std::mem::take(&mut self.looks)
     }
@@ -133,8 +134,8 @@ impl Monitor {
     ) -> InvariantSet {
         let vote = Vote { ballot, value };
         let tally = votes.tally(vote);
-        // Until the `Accept` gets a vote, only `unvoted` records it. It is needed if a promise decreases and reopens
-        // the ballot.
+        // Until the `Accept` gets a vote, only `unvoted` records it. That record is needed if a promise decreases and
+        // reopens the ballot.
         if tally.is_none()
             && let Err(index) = self.unvoted.binary_search(&(ballot, value))
         {
@@ -193,7 +194,8 @@ impl Monitor {
             Ok(index) => {
                 let open = &mut self.open[index];
                 open.voted_by.insert(from);
-                // Under a broken rule, an acceptor can vote although its higher promise had ruled that out.
+                // Under a broken rule, an acceptor can vote although its higher promise had removed it from the
+                // possible voters, so add it back.
                 open.possible_voters.insert(from);
             }
             Err(_) => {
@@ -303,7 +305,7 @@ impl Monitor {
         if self.chosen.iter().any(|&chosen| contradicts(chosen)) {
             return false;
         }
-        // Usually only one value is open, which avoids the scan.
+        // Usually no other value has an open proposal, and then the scan of `open` is skipped.
         let mut others = self.open_values.iter().filter(|entry| entry.0 != value);
         others.next().is_none() || !self.open.iter().any(|open| contradicts(open.vote))
     }
@@ -361,7 +363,7 @@ impl Monitor {
             return;
         }
         let closes = |open: &mut OpenProposal| {
-            // A vote that was already cast still counts.
+            // A vote that was already cast still counts, so remove only an acceptor that has not voted.
             if !open.voted_by.contains(id) {
                 open.possible_voters.remove(id);
             }
@@ -406,7 +408,7 @@ impl Monitor {
         let reopened = voted.chain(sent).filter_map(|(vote, voted_by)| {
             looked += usize::from(quorums.acceptors().len());
             let open = self.candidate(vote, voted_by, quorums)?;
-            // A chosen proposal stays chosen, even if its voters have since lost their votes.
+            // Leave out a chosen proposal: it stays chosen, even if its voters have since lost their votes.
             (!quorums.votes().is_filled_by(&open.voted_by)).then_some(open)
         });
         let mut reopened: Vec<OpenProposal> = reopened.collect();

@@ -18,7 +18,7 @@ use super::{
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::protocol) struct Choices {
     votes: Learner,
-    /// The first choice of a different value than the first one, if agreement is violated.
+    /// The first choice whose value differs from the first chosen value, if agreement is violated.
     second: Option<Vote>,
 }
 
@@ -33,7 +33,7 @@ impl Choices {
         Some([self.votes.learned()?, self.second?])
     }
 
-    /// Counts a vote. Returns the choice that it completes, if any, and the cost of counting it.
+    /// Counts a vote. Returns the choice that it completes, if any, and how many tallies had to be shifted to count it.
     pub(in crate::protocol) fn saw_vote(
         &mut self,
         voter: ProcessId,
@@ -42,7 +42,8 @@ impl Choices {
     ) -> (Option<Choice>, usize) {
         let first = self.votes.learned();
         let Vote { ballot, value } = vote;
-        // The definition of chosen stays the same even if the run deliberately breaks a rule of Paxos.
+        // Count without mutations, because the definition of chosen stays the same even if the run deliberately breaks
+        // a rule of Paxos.
         let mutations = Mutations::NONE;
         let known = self.votes.tallies().len();
         let step = self
@@ -229,8 +230,8 @@ impl Observer {
     }
 }
 
-/// Finds the undecided ballots, in which an `Accept` may still be sent because their proposer is in their phase 1 or
-/// has not reached them yet. Returns the lowest of them, and the highest below `ballot`.
+/// Finds the undecided ballots, in which an `Accept` may still be sent: the ballot's proposer is in phase 1 of it, or
+/// has not started it yet. Returns the lowest of them, and the highest below `ballot`.
 fn undecided(nodes: &dyn Nodes<Node>, ballot: Ballot) -> Undecided {
     let Undecided {
         mut below,
@@ -242,7 +243,8 @@ fn undecided(nodes: &dyn Nodes<Node>, ballot: Ballot) -> Undecided {
         };
         let (id, last) = (proposer.id(), proposer.last_round());
         let highest = ballot.below_of(id);
-        // This proposer may still start a ballot below `ballot`. A proposer that has not joined does not count.
+        // `highest` is undecided if this proposer has not reached its round yet. A proposer that has not joined does
+        // not count.
         if one.joined && highest.map(|highest| highest.round) > last {
             below = below.max(highest);
         }
@@ -258,7 +260,8 @@ fn undecided(nodes: &dyn Nodes<Node>, ballot: Ballot) -> Undecided {
         } = *proposer.phase()
         {
             first = Some(current);
-            // A ballot in phase 1 has no value yet. Earlier ballots were abandoned, and will never get one.
+            // A ballot in phase 1 has no value yet, so it is undecided. The proposer's earlier ballots are not, because
+            // it sends no further `Accept` in them.
             if current < ballot {
                 below = below.max(first);
             }

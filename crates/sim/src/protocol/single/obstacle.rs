@@ -1,14 +1,15 @@
 //! Decides whether a single-decree cluster is blocked, taking the messages in flight into account.
 //!
-//! A *held* message is paused in the network until a command releases or delivers it. Such a message counts too.
+//! A *held* message is paused in the network until a command releases or delivers it. It is treated like a message in
+//! flight.
 
 use crate::base::{Ballot, ProcessSet, Quorums, Vote};
 use crate::protocol::{Nodes, Obstacle, Sent};
 
 use super::{Config, Message, Mutation, Node, Observer, Phase, Proposer};
 
-/// Returns the reason why the processes that are up cannot choose a value, if there is one. A ballot in progress counts
-/// as a way to choose, together with any votes of acceptors that have since crashed.
+/// Returns the reason why the processes that are up cannot choose a value, if there is one. There is none while a
+/// ballot in progress can still succeed, counting the votes of acceptors that have since crashed.
 pub(super) fn obstacle(
     observer: &Observer,
     config: &Config,

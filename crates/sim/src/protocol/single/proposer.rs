@@ -20,7 +20,7 @@ pub struct Proposer {
     last_round: Option<Round>,
     /// The highest round that a `Nack` has reported.
     heard_round: Option<Round>,
-    /// The value that it was asked to propose.
+    /// The value that the proposer was asked to propose.
     own_value: Option<Value>,
     phase: Phase,
     /// The acceptors that have refused the current ballot.
@@ -485,7 +485,7 @@ impl Proposer {
         if let Some(why) = self.reason_to_ignore(from, ballot, quorums) {
             return ignored(why);
         }
-        // A chosen value stays chosen, whatever the acceptors promise afterward.
+        // Ignore the refusal: a chosen value stays chosen, whatever the acceptors promise afterward.
         if matches!(self.phase, Phase::Done { .. }) {
             return ignored(Ignored::PhaseOver);
         }

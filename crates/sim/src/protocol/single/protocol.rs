@@ -96,7 +96,7 @@ impl Protocol for Single {
             Message::Nack { ballot, promised } => {
                 let proposer = node.proposer.as_mut()?;
                 let step = match config.prepare_to {
-                    // The usual case needs no new set of recipients.
+                    // In the usual case all acceptors were asked, so there is no need to build a set of recipients.
                     PrepareTo::All => {
                         let asked = config.quorums.acceptors();
                         proposer.on_nack(from, ballot, promised, &config.quorums, asked)
@@ -265,8 +265,8 @@ impl Node {
         vote: Vote,
     ) -> Option<Received<Step>> {
         let (learner, mutations) = (self.learner.as_mut()?, config.mutations);
-        // Counting a vote can cost more as the number of ballots grows. `looks` adds that to the run's estimated cost
-        // of a replay.
+        // Counting a vote can take longer as the number of ballots grows. `looks` reports that extra work, for the
+        // simulator's estimate of how long a run takes to replay.
         let before = learner.tallies().len();
         let step = learner.on_accepted(from, vote.ballot, vote.value, &config.quorums, mutations);
         Some(Received {

@@ -1,4 +1,4 @@
-//! The sentences that describe the steps of single-decree Paxos, and the labels of its messages.
+//! The English sentences that describe the steps of single-decree Paxos, and the labels of its messages.
 //!
 //! A *step* records what one handler did, and why. A *broken rule* is a deliberate bug that can be switched on, to show
 //! why the rule is needed. In this file, `me` is the name of the process that took the step.
@@ -250,7 +250,8 @@ impl Sentences<'_> {
                     must.and(phrase![" instead of ", self.names.value(instead_of)])
                 }
             }
-            // The proposer ignored the reported vote, but that vote is for its own value anyway.
+            // The proposer ignored the reported vote, but that vote is for its own value anyway, so do not mention the
+            // broken rule.
             ValueSource::Insisted { highest } if highest.value == value => {
                 highest_is(highest).and(phrase![", which is also its own value: it sends ", sends])
             }
@@ -287,7 +288,8 @@ impl Sentences<'_> {
                 phrase!["it has no active ballot"]
             }
             Ignored::Repeated => phrase!["it has already counted that acceptor"],
-            // The `Accept` may be this proposer's own, from before it crashed and reused the ballot.
+            // The `Accept` may be this proposer's own, from before it crashed and reused the ballot, so do not
+            // attribute it to another proposer.
             Ignored::PhaseToCome | Ignored::OtherValue if self.forgets() => {
                 phrase!["it does not remember sending that Accept"]
             }
@@ -402,7 +404,7 @@ impl Sentences<'_> {
         }
     }
 
-    /// Says that the acceptor has no such promise, or only that it "remembers" none if crashes can erase promises.
+    /// Returns a clause such as ": it has no promise". If crashes can erase promises, it says "remembers no" instead.
     fn holds_no(&self, promise: &'static str) -> Phrase {
         match self.config.mutations.amnesia().promise {
             true => phrase![": it remembers no ", promise],

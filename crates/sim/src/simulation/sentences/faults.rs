@@ -1,4 +1,4 @@
-//! The sentences that describe faults, commands and refusals.
+//! The English sentences that describe faults, commands and refusals.
 //!
 //! The *script* is the list of commands that are scheduled for later. A *link* is the network connection between two
 //! processes.

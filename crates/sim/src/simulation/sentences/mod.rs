@@ -1,9 +1,10 @@
-//! Describes each event of a run in one sentence, including its reason.
+//! Describes each event of a run in one English sentence, including its reason.
 //!
-//! A sentence is a [`Phrase`], a list of tokens, so that the page can color a ballot while a terminal prints plain
+//! A sentence is a [`Phrase`], a list of tokens, so that the web page can color a ballot while a terminal prints plain
 //! text. Values and process names are untrusted input: they remain plain text, and long values are shortened.
 //!
-//! A `by_hand` field means that a command caused the event, rather than a timer or chance.
+//! A `Fact` is the content of an event. Its `by_hand` field means that a command caused the event, rather than a
+//! timer or chance.
 
 mod faults;
 mod names;

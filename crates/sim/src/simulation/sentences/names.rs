@@ -8,10 +8,10 @@ use crate::base::{
 use crate::protocol::{Any, Kind, Protocol};
 use crate::simulation::{Cluster, Envelope, Millis, Setup};
 
-/// The number of characters of a value that a sentence shows.
+/// The most characters of a value that the description of an event shows.
 const MAX_VALUE_CHARS: usize = 24;
 
-/// Escapes and shortens a value, as sentences show it.
+/// Escapes and shortens a value, as descriptions of events show it.
 pub fn shorten_value(value: &str) -> String {
     shorten(value, MAX_VALUE_CHARS)
 }
@@ -20,7 +20,7 @@ pub fn shorten_value(value: &str) -> String {
 pub struct Names<'a, P: Protocol = Any> {
     setup: &'a Setup,
     pub(super) cluster: &'a Cluster<P>,
-    /// The same cluster, if it runs a built-in protocol, whose replies have results.
+    /// The same cluster, if it runs a built-in protocol. Only then can the results of replies be looked up.
     pub(super) built_in: Option<&'a Cluster>,
     values: &'a [Arc<str>],
     /// The maximum number of characters of a value.
@@ -54,7 +54,8 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
     }
 
     fn value_text(&self, value: Value) -> String {
-        // The event may come from a later state of the run, with a value that this cluster does not have yet.
+        // The event may come from a later state of the run, with a value that this cluster does not have yet. Show its
+        // number in that case.
         let text = self.values.get(value.0 as usize);
         let Some(text) = text else {
             return format!("value {}", value.0);
@@ -82,9 +83,9 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         let servers = self.setup.ids().filter(|id| by.is_none_or(|by| by == *id));
         let mut results = servers.filter_map(|id| cluster.result(id, command, after));
         let result = results.next()?;
-        // If this command is not the last one that the server had executed, its text was proposed again and it gets its
-        // earlier result. A read that the leader answers from its own state is never in the log, and so is not such a
-        // repeat.
+        // If this command is not the last one that the server had executed, the same text was proposed twice, and the
+        // reply repeats the earlier result. Say so, except for a read that the leader answers from its own state, which
+        // is never in the log.
         let replica = by.and_then(|by| cluster.process(by)?.node.multi()?.replica.as_ref());
         let latest = replica.and_then(|its| its.done().get(after.checked_sub(1)? as usize));
         let is_repeat = latest.is_some_and(|latest| *latest != command);
@@ -192,7 +193,7 @@ impl<'a, P: Protocol> Names<'a, P> {
         P::describe_message(self, message)
     }
 
-    /// Returns the name that sentences use for a message kind.
+    /// Returns the name that descriptions of events use for a message kind.
     #[doc(hidden)]
     pub fn kind(&self, kind: Kind) -> &'a str {
         P::kind_name(self.cluster.config(), kind)

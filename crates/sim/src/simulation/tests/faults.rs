@@ -1,7 +1,7 @@
 //! Tests crashes, cut links, partitions, and random loss and duplication.
 //!
 //! `sim("PABCL")` has one process per letter: P and Q are proposers, L is a learner, and the others are acceptors.
-//! Every message takes 50 ms. Each expected sentence starts with its time.
+//! Every message takes 50 ms. `sentences` returns the English description of each event, prefixed with its time.
 
 use crate::base::Amnesia;
 

@@ -187,7 +187,7 @@ fn holding_all_messages_lets_commands_control_delivery() {
     let message = sim.nth(Kind::Prepare, 'P', 'B', 1);
     let delay = Command::Delay { message, by: 0 };
     assert_eq!(sim.check(delay), Err(Refusal::NoChange));
-    // After one message is released, holding all messages changes something again.
+    // After one message is released, the command to hold all messages is no longer refused.
     sim.apply(Command::Release {
         message: Some(message),
     });

@@ -102,7 +102,8 @@ impl Sim {
         self.cluster.run_until(Millis(time), &mut self.events);
     }
 
-    /// Removes the events recorded so far, and returns their sentences, each prefixed with its time.
+    /// Removes the events recorded so far, and returns the English description of each (its *sentence*), prefixed with
+    /// its time.
     pub(super) fn sentences(&mut self) -> Vec<String> {
         let names = Names::new(&self.setup, &self.cluster);
         let events = self.events.drain(..);

@@ -1,8 +1,9 @@
-//! Tests that each broken rule violates invariants in a running cluster, and that the same commands are safe without
-//! it.
+//! Tests, for a selection of broken rules, that each violates invariants in a running cluster, and that the same
+//! commands are safe without it.
 //!
 //! A broken rule, or *mutation*, is a deliberate bug. `sim("PABCL")` has one process per letter: P, Q and R are
-//! proposers, L is a learner, and the others are acceptors. Every message takes 50 ms by default.
+//! proposers, L is a learner, and the others are acceptors. Every message takes 50 ms by default. The ballot 1.P is
+//! round 1 of proposer P.
 
 use super::*;
 
@@ -144,7 +145,7 @@ fn a_hidden_vote_lets_a_chosen_value_be_replaced() {
 }
 
 impl Sim {
-    /// Returns whether the run has no mutation, or some sentence says "(broken rule)".
+    /// Returns whether the run has no mutation, or the description of some event says "(broken rule)".
     fn reports_broken_rule(&mut self) -> bool {
         self.cluster.mutations() == Mutations::NONE
             || !self.sentences_with("(broken rule)").is_empty()

@@ -5,13 +5,14 @@ use crate::base::Ballot;
 /// The election state of one server. A handler has no clock, so it measures time by counting heartbeats.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heartbeats {
-    /// The number of heartbeats without progress after which the server acts.
+    /// The number of heartbeats without progress after which a leader starts a new ballot, or a follower forwards its
+    /// commands again.
     pub patience: u32,
-    /// The ballot of the leader that it follows.
+    /// The ballot of the leader that the server follows.
     pub follows: Option<Ballot>,
-    /// The number of heartbeats without progress. A leader counts those that it has sent while a proposed slot stayed
-    /// unchosen and the chosen prefix did not grow. A follower counts those that it has received since it last
-    /// forwarded its commands.
+    /// The number of heartbeats without progress. A leader counts the heartbeats that it has sent while a proposed slot
+    /// stayed unchosen and the chosen prefix did not grow. A follower counts the heartbeats that it has received since
+    /// it last forwarded its commands.
     pub without_progress: u32,
     /// The last slot up to which the replicated log was known to be chosen when this server last sent a heartbeat.
     pub chosen: u32,

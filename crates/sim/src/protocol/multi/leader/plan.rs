@@ -76,7 +76,7 @@ pub(super) fn plan(
     let adopted: Vec<Option<Vote>> = (from..=reported)
         .map(|slot| adopted_vote(slot, from, promises, mutations))
         .collect();
-    // Only the slots before the last adopted vote can be gaps.
+    // The number of slots up to the last one with an adopted vote. Only those can be gaps.
     let constrained = adopted
         .iter()
         .rposition(Option::is_some)
@@ -110,7 +110,8 @@ pub(super) fn plan(
         });
     }
     while let Some(command) = next(&log) {
-        // Only a broken rule leaves a reported vote in these slots.
+        // These slots have a reported vote only if a broken rule made the leader overlook it. Record such a vote in the
+        // source.
         let overlooked = highest(from + log.len() as u32);
         log.push(Entry {
             value: Some(command),

@@ -66,7 +66,8 @@ pub enum LeaderStep {
         /// The last slot up to which the leader knows the log to be chosen.
         chosen: u32,
     },
-    /// The leader held a command back, because a possible membership change keeps it from using the command's slot yet.
+    /// The leader held a command back. A possible membership change could give the command's slot other acceptors, so
+    /// the leader may not use that slot yet.
     Deferred {
         /// The slot.
         slot: u32,

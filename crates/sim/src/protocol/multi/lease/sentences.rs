@@ -1,4 +1,4 @@
-//! Sentences and summaries for the steps of leases.
+//! Describes each lease step in an English sentence, and as a protocol-independent summary.
 //!
 //! A *lease* lets the leader answer reads from its own state. It needs a quorum of *grants*, in which acceptors pledge
 //! to serve no other leader for a fixed time. A *step* records what one handler did, and why.

@@ -1,4 +1,4 @@
-//! Sentences and summaries for the steps of membership changes.
+//! Describes each step of a membership change in an English sentence, and as a protocol-independent summary.
 //!
 //! A *configuration* is the set of acceptors that decides a range of slots. A *step* records what one handler did, and
 //! why.

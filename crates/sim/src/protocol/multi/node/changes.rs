@@ -26,8 +26,8 @@ impl Node {
         })
     }
 
-    /// Returns whether a membership change is proposed in an open slot, or is chosen and ends this ballot's
-    /// configuration.
+    /// Returns whether a membership change is proposed in a slot that is not yet chosen, or is chosen and ends this
+    /// ballot's configuration.
     pub(in super::super) fn expects_change(&self) -> bool {
         let (Some(membership), Some(leader)) = (self.membership(), &self.leader) else {
             return false;
@@ -45,9 +45,10 @@ impl Node {
 
     /// Returns whether this server may start a ballot.
     ///
-    /// With heartbeats, an acceptor must be a current member, because heartbeats tell a new server when it becomes one.
-    /// Without heartbeats, the previous leader may have left silently, so only a former member is barred. A new
-    /// server's `Prepare` then either fetches the log that it lacks, or lets it finish the change that adds it.
+    /// With heartbeats, a server that is an acceptor must be a current member. A new server finds out from the
+    /// heartbeats when it has become one. Without heartbeats it might never find out, because the previous leader may
+    /// have left silently. So only a former member is barred. A new server's `Prepare` then either fetches the log that
+    /// it lacks, or lets it finish the change that adds it.
     pub(in super::super) fn may_lead(&self) -> bool {
         let has_heartbeats = self.leader.as_ref().is_some_and(Leader::has_heartbeats);
         let is_allowed = |member: &Member| match has_heartbeats {
@@ -92,8 +93,8 @@ impl Node {
         let (chosen, last) = (self.chosen(), self.last_slot(config));
         let member = self.member.as_mut()?;
         let is_removed = member.membership.is_removed(member.id);
-        // A removed leader leaves only once its last slot is chosen. That is later than its removal only under a broken
-        // rule.
+        // A removed leader leaves only once the last slot of its ballot is chosen. Unless a rule is broken, that is
+        // already the case when its removal takes effect.
         let has_slot_left = last < u32::MAX && chosen < last;
         if is_removed && !member.has_left && !has_slot_left {
             member.has_left = true;

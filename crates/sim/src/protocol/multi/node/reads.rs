@@ -73,7 +73,8 @@ impl Node {
         let has_lease = left.is_some() || config.breaks(ExtensionRule::ReadsWithoutLease);
         let has_recovered =
             executed >= lease.reported() || config.breaks(ExtensionRule::ReadsBeforeRecovery);
-        // Grants do not bind the acceptors of the next configuration.
+        // Grants do not bind the acceptors of the next configuration, so do not read locally while a membership change
+        // is expected.
         let is_safe = has_lease && has_recovered && !self.expects_change();
         let after = replica.done().len() as u32;
         is_safe.then_some(Step::Lease(LeaseStep::Read {
