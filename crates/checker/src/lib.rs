@@ -1,6 +1,6 @@
 //! A model checker for Paxos and Multi-Paxos. The [`checker`] module explains how it works.
 //!
-//! The `paxos-playground` crate re-exports that module at its stable path.
+//! The `paxos-playground` crate re-exports that module as `paxos_playground::checker`, which is its stable path.
 
 pub mod checker;
 mod compat;

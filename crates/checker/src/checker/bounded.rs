@@ -35,7 +35,7 @@ pub trait Bounded {
     #[doc(hidden)]
     fn part(&self, limits: Limits, me: usize, parts: usize) -> Result<Box<dyn Part>, ModelError>;
 
-    /// Starts the coordinator of those workers.
+    /// Starts the coordinator of `parts` workers that share no memory.
     #[doc(hidden)]
     fn lead(&self, limits: Limits, parts: usize)
     -> Result<Box<dyn Lead<Self::Action>>, ModelError>;
@@ -141,7 +141,7 @@ impl<A: 'static> Begin<A> for AsCoordinator {
     }
 }
 
-// Each model tries its keys from the narrowest to the widest, because more small states fit in the CPU caches.
+// Each model tries its key types from the narrowest to the widest, because more small states fit in the CPU caches.
 
 impl Model {
     fn begin<B: Begin<Action>>(&self, how: &B) -> Result<B::Searcher, ModelError> {
@@ -152,7 +152,7 @@ impl Model {
                 .or_else(|_| Naive::<u128>::new(self).map(|space| how.begin(space)))
                 .or_else(|_| Naive::<Wide>::new(self).map(|space| how.begin(space)));
         }
-        // The message encoding checks no invariant but agreement.
+        // The message encoding can check agreement and search for a target state, but it checks no other invariant.
         let fits_message_encoding = matches!(
             self.property,
             Property::One(Invariant::Agreement) | Property::Reach | Property::Decides

@@ -50,7 +50,7 @@ pub(super) struct Coordinator<S: Space> {
     depth: u32,
     /// The size of each level that is completely known.
     levels: Vec<u64>,
-    /// The counts at the start of the current level.
+    /// The numbers of states and steps at the start of the current level.
     level: Level,
     /// Whether the last order told the workers to start a new level.
     began: bool,
@@ -67,7 +67,7 @@ pub(super) struct Coordinator<S: Space> {
     stuck: Option<u64>,
     /// The paths that are still being fetched from the workers. The last one is fetched first.
     pending_paths: Vec<PendingPath<S::Key>>,
-    /// The final statistics, if the search has ended early.
+    /// The final statistics, if the search has ended before it visited all states.
     ended: Option<Progress>,
     verdict: Option<Verdict<S::Action>>,
     /// The steps that lead to the state `stuck`, once they are fetched.
@@ -85,11 +85,11 @@ struct PendingPath<K> {
 
 /// The kind of state at which a path ends.
 enum PathEnd {
-    /// A violation of this invariant, or the target state if there is no invariant.
+    /// A state that violates this invariant. With `None`, a state that the search was asked to find.
     Violation(Option<Invariant>),
     /// A terminal state in which nothing is chosen, when that is the target of the search.
     Terminal,
-    /// Such a terminal state when it is not the target, for [`Outcome::stuck`].
+    /// A terminal state in which nothing is chosen, when that is not the target. It is reported in [`Outcome::stuck`].
     Stuck,
 }
 
@@ -118,8 +118,8 @@ impl<S: Space> Coordinator<S> {
 
     /// Adds up the workers' statuses after a round, and ends the search if they decide the verdict.
     fn handle_statuses(&mut self, statuses: &[Status<S::Key>]) {
-        // The states that were just inserted were generated in the previous round, so they come before this round's
-        // steps.
+        // The states that were just inserted were generated in the previous round, so look for a violation in them
+        // before looking at this round's steps.
         self.found = statuses.iter().map(|status| status.found).sum();
         if self.fetch_violation(statuses, true) {
             return;
@@ -166,9 +166,9 @@ impl<S: Space> Coordinator<S> {
         true
     }
 
-    /// Starts fetching the path to a violation and returns `true`, if a worker reports one. `in_received` selects
-    /// violations in inserted states rather than by this round's steps. The lowest packed state wins, so that the order
-    /// of the workers does not matter.
+    /// If a worker reports a violation, starts fetching the path to it and returns `true`. `in_received` selects
+    /// violations in inserted states rather than by this round's steps. Of several violations, the one whose packed
+    /// state is the lowest integer is taken, so that the order of the workers does not matter.
     fn fetch_violation(&mut self, statuses: &[Status<S::Key>], in_received: bool) -> bool {
         let statuses = statuses
             .iter()
@@ -207,7 +207,8 @@ impl<S: Space> Coordinator<S> {
         pending.path.push(take_key(&mut reply));
     }
 
-    /// Turns each path that has reached the initial state into a trace.
+    /// Turns each path that has reached the initial state into a list of steps, and stores it in the verdict or in
+    /// `to_stuck`.
     fn finish_paths(&mut self) {
         while let Some(pending) = self.pending_paths.pop_if(|pending| pending.number == 0) {
             let PendingPath { path, to, .. } = pending;

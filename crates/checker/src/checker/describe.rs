@@ -1,4 +1,5 @@
-//! Describes the steps of a single-decree counterexample as sentences, action names and numbers.
+//! Describes each step of a single-decree counterexample: in English, by its action's name, and by the numbers of its
+//! acceptor, ballot and value.
 
 use crate::checker::Action;
 use crate::checker::ModelNames;

@@ -140,7 +140,8 @@ struct Proposer {
     /// The ballot and value of the highest vote that a promise has reported.
     reported: (u8, u8),
     voted_by: u8,
-    /// Whether it has ever started a ballot. This is recorded only under [`Patience::OneLeader`], which needs it.
+    /// Whether the proposer has ever started a ballot. This is recorded only under [`Patience::OneLeader`], which needs
+    /// it.
     has_tried: bool,
 }
 
@@ -313,13 +314,14 @@ impl Graph {
         graph
     }
 
-    /// Returns the steps from a state after which still no value is chosen, with the indices of their target states.
+    /// Returns those of a state's steps that leave no value chosen, with the indices of their target states.
     fn undecided_steps(&self, from: usize) -> impl Iterator<Item = (DuelStep, usize)> {
         let steps = self.steps[from].iter().copied();
         steps.filter(|&(_, to)| !self.states[to].is_done())
     }
 
-    /// Returns the bit set of the proposers that have no step in a state. For fairness, that counts as their turn.
+    /// Returns the bit set of the proposers that have no step in a state. For fairness, such a proposer counts as
+    /// having had its turn.
     fn disabled_proposers(&self, state: usize) -> usize {
         let can = |who| {
             self.steps[state]
@@ -329,8 +331,9 @@ impl Graph {
         usize::from(!can(0)) | usize::from(!can(1)) << 1
     }
 
-    /// Returns the shortest path of at most `most` steps from `start` to a node that satisfies `is_end`, on which no
-    /// value is chosen. A node is a state's index and the bit set of the proposers that have had a turn on the path.
+    /// Returns the shortest path from `start` to a node that satisfies `is_end`. The path has at most `most` steps, and
+    /// no value is chosen along it. A node is a state's index and the bit set of the proposers that have had a turn on
+    /// the path.
     fn shortest_path(
         &self,
         start: (usize, usize),
@@ -368,8 +371,7 @@ impl Graph {
         None
     }
 
-    /// Returns the shortest fair cycle through a state, if it has at most `most` steps. Both proposers have a turn in
-    /// it.
+    /// Returns the shortest cycle through a state in which both proposers have a turn, if it has at most `most` steps.
     fn cycle(&self, state: usize, most: usize) -> Option<Vec<DuelStep>> {
         let start = (state, self.disabled_proposers(state));
         self.shortest_path(start, most, |next| next == (state, 0b11))

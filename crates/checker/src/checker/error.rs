@@ -46,9 +46,10 @@ pub enum ModelError {
     },
     /// A broken rule does not belong to the protocol.
     NoSuchRule(NoSuchRule),
-    /// `forgets` limits how often acceptors lose their storage, but no storage rule is broken.
+    /// The option `forgets`, which limits how often acceptors lose their storage, was given although no storage rule is
+    /// broken.
     NobodyForgets,
-    /// Quorums, or another setting, that the model cannot represent. The lease and reconfiguration models report their
+    /// The model cannot represent the quorums or another setting. The lease and reconfiguration models report their
     /// invalid settings this way too.
     Quorums {
         /// The command-line option, or the field of the scenario file.
@@ -66,8 +67,8 @@ pub enum ModelError {
         /// The unknown name.
         name: String,
     },
-    /// The liveness property `decides` is checked in terminal states, which have no further step. But a broken rule
-    /// lets a run loop forever without reaching one.
+    /// The liveness property `decides` is checked in terminal states, which have no further step. It cannot be checked
+    /// here, because a broken rule lets a run loop forever without reaching such a state.
     NeverRests {
         /// The name of that rule.
         mutation: &'static str,
@@ -122,7 +123,7 @@ impl ModelError {
     /// Returns whether the error message begins with the name of the offending command-line option.
     pub fn names_an_option(&self) -> bool {
         match self {
-            // These two are fields of the scenario file.
+            // `quorum` and `processes` are fields of the scenario file, not options.
             ModelError::Quorums { field, .. } => !matches!(*field, "quorum" | "processes"),
             ModelError::OutOfRange { .. }
             | ModelError::Given { .. }

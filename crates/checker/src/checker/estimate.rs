@@ -32,7 +32,7 @@ pub(super) fn remaining_states(levels: &[u64]) -> Option<u64> {
         size += slope;
     }
     let known: u64 = levels.iter().sum();
-    // An extrapolation to more than 20 times the known states is unreliable.
+    // An extrapolation to 20 times the known states or more is unreliable, so return no estimate then.
     (rest < 20.0 * known as f64).then_some(rest as u64)
 }
 

@@ -73,7 +73,7 @@ pub(super) struct Full<K> {
 struct PackedMove {
     ballot: u32,
     answer: Answer,
-    /// The offset of the bit of the message that the acceptor answers.
+    /// The offset of the bit that says whether the message to be answered was sent.
     needs: u32,
     /// The offset of the bit of the answer, within the acceptor's block.
     sends: u32,
@@ -107,7 +107,8 @@ impl<K: Key> Full<K> {
             block += width;
             Field { at, width }
         };
-        // Only these mutations let a promise report a vote from a ballot above the promised one.
+        // Only these mutations let a promise report a vote from a ballot above the promised one, so only they need
+        // report bits for all ballots.
         let above = [
             Mutation::AcceptKeepsPromise,
             Mutation::KeepsHighestVote,
@@ -115,8 +116,8 @@ impl<K: Key> Full<K> {
         ];
         let above = above.iter().any(|&mutation| mutations.has(mutation));
         let equal = u32::from(mutations.has(Mutation::AnswersEqualPrepare));
-        // The number of ballots whose votes a promise for `ballot` can report. Each has one report per value, and one
-        // more report stands for no vote.
+        // The number of ballots whose votes a promise for `ballot` can report. The promise's field has one bit for each
+        // of those ballots and each value, and one more bit for reporting no vote.
         let reported = |ballot: u32| if above { ballots } else { ballot + equal };
         let promises: Vec<Field> = (0..ballots)
             .map(|ballot| field(1 + reported(ballot) * values))
@@ -126,7 +127,7 @@ impl<K: Key> Full<K> {
         let forgotten = field(most.map_or(0, |&most| bits_for(most + 1)));
         let prepared = block * acceptors;
         let bits = prepared + ballots + ballots * values;
-        // A field must fit in 64 bits.
+        // A field is read as a `u64`, so reject a model that needs a wider one.
         let widest = promises.iter().map(|field| field.width).max().unwrap_or(0);
         if bits > K::BITS || widest > 64 {
             return Err(ModelError::TooWide { bits });
@@ -256,7 +257,8 @@ impl<K: Key> Full<K> {
     /// Returns the bit set of an acceptor's reports that the proposer counts toward a ballot.
     fn counted(&self, state: K, acceptor: u32, ballot: u32) -> u64 {
         // Under the broken rule `stale-promise`, one proposer owns all ballots and counts its promises for lower
-        // ballots too. A report has the same number in every ballot, so the sets can be merged.
+        // ballots too. A given report has the same bit index in every ballot's set, so the sets can be merged with a
+        // bitwise OR.
         let lowest = if self.model.has_one_proposer() {
             0
         } else {
@@ -307,17 +309,20 @@ impl<K: Key> Full<K> {
             // Take the reported votes one ballot at a time, lowest ballot first.
             let reported_ballot =
                 vote(reported.trailing_zeros(), values).map_or(0, |vote| index(vote.ballot));
-            // `here` has the report bits of this ballot, and `lower` and `higher` those of the other ballots.
+            // `here` masks the report bits of this ballot, `lower` those of the lower ballots, and `higher` those of
+            // the higher ones.
             let first = 1 + reported_ballot * values;
             let here = ones(values) << first;
             let (lower, higher) = (ones(first) & !1, !ones(first) & !here);
-            // An acceptor cannot be in the quorum if it reports a vote that the proposer would prefer to these.
+            // For the proposer to adopt a vote of this ballot, its quorum must leave out every acceptor that reports a
+            // vote that it would prefer.
             let excluding = match self.choice {
                 Choice::Highest => higher,
                 Choice::Lowest => lower,
                 Choice::Any | Choice::Most | Choice::Own => 0,
             };
-            // If the remaining acceptors are a quorum, their promises may have arrived first.
+            // If the remaining acceptors are a quorum, their promises may have arrived first. So allow the values that
+            // they report for this ballot.
             let quorum = promisers_where(&|set| set & excluding == 0);
             if model.may_propose(quorum) {
                 let votes = each_bit(quorum).fold(0, |all, who| all | sets[who as usize] & here);
@@ -331,7 +336,9 @@ impl<K: Key> Full<K> {
     /// Returns the allowed values if the proposer adopts the most frequently reported value. Enumerates all quorums.
     fn most_reported(&self, promised: u64, sets: &[u64], free: u64) -> u64 {
         let values = self.model.values;
-        // With quorums by size, a proposer proceeds as soon as it has exactly that many promises.
+        // If quorums are defined by their size, a proposer proceeds as soon as it has `need` promises, so only sets of
+        // exactly that size count. One acceptor is enough for a proposer that counts messages instead of senders,
+        // because a promise can be duplicated.
         let sized = self.model.promise_sets.is_empty();
         let need = if self.model.counts_messages() {
             1
@@ -386,7 +393,8 @@ impl<K: Key> Full<K> {
         ballot: u32,
         step: &mut impl FnMut(Action, K, InvariantSet),
     ) {
-        // A single proposer that owns all ballots never returns to a lower one.
+        // A single proposer that owns all ballots never returns to a lower ballot, so it has no step here once it has
+        // started a higher one.
         let higher = ballot + 1..self.model.ballots;
         if self.model.has_one_proposer() && higher.clone().any(|it| self.is_prepared(state, it)) {
             return;
@@ -398,7 +406,8 @@ impl<K: Key> Full<K> {
         if self.proposed(state, ballot) != 0 && !self.mutations().reuses_ballots() {
             return;
         }
-        // Promises for lower ballots can form a quorum before this ballot has even started.
+        // Such a single proposer also counts promises for its lower ballots, which can form a quorum before this ballot
+        // has started. It must not send `Accept` until it has sent `Prepare`.
         if self.model.has_one_proposer() && !self.is_prepared(state, ballot) {
             return;
         }
@@ -515,8 +524,8 @@ impl<K: Key> Space for Full<K> {
     type Key = K;
     type Action = Action;
 
-    /// Returns whether all paths to a state are equally long. They may not be under a mutation that affects acceptors,
-    /// where a step may send no new message: it may repeat an earlier vote, or be a crash.
+    /// Returns `true` if all paths to a state are known to be equally long. They may not be under a mutation that
+    /// affects acceptors, where a step may send no new message: it may repeat an earlier vote, or be a crash.
     fn is_graded(&self) -> bool {
         self.model.messages_determine_state()
     }
@@ -546,9 +555,11 @@ impl<K: Key> Space for Full<K> {
     }
 
     fn wants_terminal_state(&self) -> bool {
+        // `Rest` asks for a state in which nothing is chosen and every remaining step is optional.
         matches!(self.model.wanted, Some(Wanted::Rest(_)))
     }
 
+    /// Returns whether a run may end without this step, because it is a crash or its process is allowed to stop.
     fn is_optional(&self, action: &Action) -> bool {
         let wanted = self.model.wanted.as_ref();
         wanted.is_some_and(|wanted| !wanted.is_required(action))

@@ -39,7 +39,7 @@ pub(super) fn each_bit(mut mask: u64) -> impl Iterator<Item = u32> + Clone {
     })
 }
 
-/// An odd number near 2^64 divided by the golden ratio.
+/// The multiplier of the hash functions: an odd number near 2^64 divided by the golden ratio.
 const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Key for u64 {

@@ -148,7 +148,7 @@ impl LeaseModel {
     }
 }
 
-/// A step of a [`LeaseModel`]. Numbers are acceptors, from 0.
+/// A step of a [`LeaseModel`]. A `u32` is the number of an acceptor, from 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeaseAction {
     /// The holder asks for a lease.
@@ -169,7 +169,8 @@ pub enum LeaseAction {
     Vote(u32),
     /// The rival acknowledges the write.
     Acknowledge,
-    /// The holder answers a read that misses the write. Other reads change no state.
+    /// The holder answers a read that misses the rival's acknowledged write. Other reads change no state, so they are
+    /// not steps.
     Read,
 }
 
@@ -182,8 +183,9 @@ const STALE: u64 = 4;
 /// The number of flags, which are the lowest bits of a state.
 const FLAGS: u32 = 3;
 
-/// The bit sets of acceptors in a state, which follow the flags in this order: those that have promised the rival,
-/// voted for its write, granted the lease, and whose grant has reached the holder.
+/// The four bit sets of acceptors in a state, which follow the flags in this order. They hold the acceptors that have
+/// promised the rival, that have voted for its write, that have granted the lease, and whose grant has reached the
+/// holder.
 #[derive(Clone, Copy)]
 enum Set {
     Promised,
@@ -273,7 +275,7 @@ impl Lease {
         if self.is_majority(state, Set::Voted) {
             each(LeaseAction::Acknowledge, state | ACKNOWLEDGED);
         }
-        // The holder runs on acceptor 0, so it knows when that acceptor has promised the rival.
+        // The holder runs on acceptor 0, so it stops answering reads once that acceptor has promised the rival.
         let still_leads = self.members(state, Set::Promised) & 1 == 0;
         let may_read = self.has_lease(state) || model.breaks(ExtensionRule::ReadsWithoutLease);
         if still_leads && may_read && state & ACKNOWLEDGED != 0 {
@@ -341,8 +343,8 @@ impl Space for Lease {
         }
     }
 
-    // A `LeaseProperty` is not an `Invariant` of the simulator. Its violations are the target of the search instead,
-    // which `is_wanted` detects.
+    // A `LeaseProperty` is not an `Invariant` of the simulator, so this reports nothing. Instead, `is_wanted` makes a
+    // violating state the target of the search.
     fn broken(&self, _: u64) -> InvariantSet {
         InvariantSet::default()
     }

@@ -170,7 +170,7 @@ impl<K: Key> Messages<K> {
     /// the promising acceptors allows.
     fn allowed(&self, state: K, ballot: u32, promised: u64) -> u64 {
         // Any quorum could have answered first, but there is no need to enumerate them. A reported value is allowed if
-        // the acceptors that report no preferred vote are still a quorum.
+        // a quorum remains after leaving out the acceptors that report a vote that the proposer would prefer.
         if !self.may_propose(promised) {
             return 0;
         }
@@ -183,13 +183,14 @@ impl<K: Key> Messages<K> {
         let mut left = promised;
         let mut above = 0;
         for lower in (0..ballot).rev() {
-            // `left` has the acceptors that report this ballot, a lower one or no vote, and `here` has those that
-            // report this one.
+            // `left` has the acceptors that report a vote in ballot `lower`, an earlier vote or none. `here` has those
+            // that report a vote in `lower`.
             let here = left & self.votes(state, lower);
             if here == 0 {
                 continue;
             }
-            // The promising acceptors that report no vote that the proposer would prefer to one in this ballot.
+            // The promising acceptors, without those that report a vote that the proposer would prefer to a vote in
+            // `lower`.
             let eligible = match self.choice {
                 Choice::Highest => left,
                 Choice::Lowest => promised & !(left & !here & self.voted_below(state, lower)),
@@ -254,7 +255,7 @@ impl<K: Key> Space for Messages<K> {
 
     #[inline(always)]
     fn steps(&self, state: K, mut each: impl FnMut(Action, K, InvariantSet)) {
-        // The acceptors that promised or voted in a higher ballot, and so ignore this one.
+        // The acceptors that promised or voted in a ballot above the loop's current one, and so ignore the current one.
         let mut moved_on = 0;
         for ballot in (0..self.ballots).rev() {
             let promised = self.promises(state, ballot);
@@ -289,7 +290,7 @@ impl<K: Key> Space for Messages<K> {
                     each(Action::Phase2a { ballot, value }, next, InvariantSet::EMPTY);
                 }
             }
-            // The loop goes down the ballots, so that this one mask covers all higher ballots.
+            // The loop goes down the ballots, so `moved_on` accumulates the acceptors of all higher ballots.
             moved_on |= promised | voted;
         }
     }
@@ -299,7 +300,8 @@ impl<K: Key> Space for Messages<K> {
         if !self.checks_agreement {
             return InvariantSet::EMPTY;
         }
-        // Bit 0 stays clear, because a ballot without a value has no votes.
+        // The bit set of the chosen values, each plus one. Bit 0 stays clear, because a ballot without a value has no
+        // votes.
         let mut chosen = 0_u64;
         for ballot in 0..self.ballots {
             if self.chooses(self.votes(state, ballot)) {

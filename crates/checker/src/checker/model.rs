@@ -14,7 +14,8 @@ use super::wanted::Wanted;
 pub const VALUE_LIMIT: u32 = 16;
 /// The largest number of ballots in a [`Model`].
 pub const BALLOT_LIMIT: u32 = 16;
-/// The largest number of values with symmetry reduction of values, which tries all their permutations for each state.
+/// The largest number of values if symmetry reduction of values is on, because that tries all their permutations for
+/// each state.
 pub const SYMMETRIC_VALUE_LIMIT: u32 = 6;
 /// The largest limit that can be set on how often an acceptor loses its storage.
 pub const FORGET_LIMIT: u32 = 15;
@@ -59,8 +60,9 @@ pub enum Property {
     One(Invariant),
     /// All invariants always hold.
     All,
-    /// Liveness: a value is eventually chosen if the [*fair*](super::Fair) processes, which are those that are not
-    /// allowed to stop, keep taking steps. The search looks for a state that disproves this ([`Wanted::Rest`]).
+    /// Liveness: a value is eventually chosen, provided that the processes that are not allowed to stop (the
+    /// [*fair*](super::Fair) ones) keep taking steps. The search looks for a state that disproves this
+    /// ([`Wanted::Rest`]).
     Decides,
     /// No invariant is checked. The search looks for a target state instead ([`Wanted::State`]).
     Reach,
@@ -223,7 +225,7 @@ impl Model {
         }
         if let Some(budgets) = &self.forgets {
             let most = budgets.iter().copied().max().unwrap_or(0);
-            // If every limit is 0, storage is not broken at all, which is a different model.
+            // Reject limits that are all 0 too: storage would then not be broken at all, which is a different model.
             if most == 0 || most > FORGET_LIMIT || budgets.len() != self.acceptors as usize {
                 return Err(ModelError::OutOfRange {
                     field: "forgets",
@@ -271,8 +273,8 @@ impl Model {
     pub fn free_values(&self, ballot: u32) -> u64 {
         match &self.own_values {
             None => (1 << self.values) - 1,
-            // If ballots are reused, any proposer may propose its value in this one, because the state does not record
-            // which proposer sent the `Prepare`.
+            // If ballots are reused, any proposer may propose its value in any ballot, because the state does not
+            // record which proposer sent the `Prepare`.
             Some(own_values) if self.mutations.reuses_ballots() => own_values
                 .iter()
                 .fold(0, |all, own_value| all | 1 << own_value),
@@ -290,7 +292,8 @@ impl Model {
         !self.mutations.reuses_ballots() || !(0..self.values).all(wanted)
     }
 
-    /// Returns whether this invariant is checked: the property includes it, and no safe variant gives it up.
+    /// Returns whether this invariant is checked: the property includes it, and every enabled safe variant maintains
+    /// it.
     pub(super) fn checks(&self, invariant: Invariant) -> bool {
         self.property.asks(invariant) && !self.mutations.replaced().contains(invariant)
     }

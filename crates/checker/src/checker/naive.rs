@@ -94,7 +94,7 @@ impl<K: Key> Naive<K> {
             0 => state,
             width => state.put(at, width, times + 1),
         };
-        // The set of all its past votes stays, because that determines what is chosen.
+        // Keep the set of all the acceptor's past votes, because that determines what is chosen.
         may.then(|| self.with_vote(counted, acceptor, None))
     }
 
@@ -115,8 +115,8 @@ impl<K: Key> Space for Naive<K> {
     type Key = K;
     type Action = Action;
 
-    /// Returns whether all paths to a state are equally long. Each step sends a new proposal or vote, unless crashes
-    /// can lose votes.
+    /// Returns whether all paths to a state are known to be equally long. They are unless crashes can lose votes,
+    /// because every other step sends a new proposal or vote.
     fn is_graded(&self) -> bool {
         !self.forgets
     }

@@ -42,7 +42,7 @@ impl ModelNames {
         };
         fill(&mut self.acceptors, "ABCDEFGH", model.acceptors);
         fill(&mut self.proposers, "PQRSTU", model.ballots);
-        // All ballots belong to the first proposer in such a model.
+        // In a model with a single proposer, give every ballot the first proposer's name.
         if model.has_one_proposer()
             && let Some((first, others)) = self.proposers.split_first_mut()
         {
@@ -57,7 +57,8 @@ impl ModelNames {
         }
     }
 
-    /// Returns a ballot's name, such as `1.P`. The round counts that proposer's ballots in the model.
+    /// Returns a ballot's name: a round and a proposer, such as `1.P`. A proposer's lowest ballot is round 1, its next
+    /// is round 2, and so on.
     pub fn ballot(&self, ballot: u32) -> String {
         let proposer = &self.proposers[ballot as usize];
         let before = self.proposers[..ballot as usize].iter();

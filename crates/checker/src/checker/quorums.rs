@@ -3,7 +3,7 @@
 /// The largest number of acceptors for weighted quorums, because [`Sets::weighing`] enumerates all their subsets.
 pub const WEIGHED_LIMIT: u32 = 16;
 
-/// The quorums of one phase, each a bit set of acceptors. Any superset of one is a quorum too.
+/// The quorums of one phase, each a bit set of acceptors. Any superset of a listed quorum is a quorum too.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Sets(pub Vec<u32>);
 
@@ -37,7 +37,7 @@ impl Sets {
             let members = members.filter(|(place, _)| set >> place & 1 == 1);
             members.map(|(_, weight)| weight).sum::<u32>()
         };
-        // A set is minimal if it is too light without any one of its members.
+        // A set is minimal if removing any one member takes its weight below `need`.
         let is_small = |set: u32| {
             let members = (0..weights.len()).filter(|place| set >> place & 1 == 1);
             members

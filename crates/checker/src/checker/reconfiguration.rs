@@ -48,13 +48,14 @@ pub struct ReconfigurationModel {
     pub old: u32,
     /// Bit set of the acceptors after the change.
     pub new: u32,
-    /// The number of ordinary commands. The change is the value with this number.
+    /// The number of ordinary commands, which are the values from 0 up. The value with the number `commands` is the
+    /// membership change.
     pub commands: u32,
     /// The number of slots.
     pub slots: u32,
     /// The number of ballots.
     pub ballots: u32,
-    /// The window: how many slots after its own a change takes effect.
+    /// The window: a change that is decided in slot `s` takes effect in slot `s + alpha`.
     pub alpha: u32,
     /// The broken rules.
     pub broken: ExtensionRules,
@@ -259,8 +260,9 @@ impl Reconfiguration {
     /// Returns the bit set of the values that the promises of some majority of `among` let a leader propose.
     fn safe_values(&self, state: u128, ballot: u32, slot: u32, among: Configuration) -> u64 {
         let promised = state.field(self.promises_at(ballot), self.acceptors);
-        // Going down the ballots, this has the promising acceptors that report no vote above the ballot `earlier`. If
-        // they are a majority, their highest vote may be adopted, or any value if they report none.
+        // `eligible` has the promising acceptors that report no vote above the ballot `earlier`, which the loop lowers.
+        // While they are a majority, their highest vote may be adopted. If a majority is left at the end, it reports no
+        // vote, so any value is allowed.
         let mut eligible = promised & self.members(among);
         let mut values = 0;
         for earlier in (0..ballot).rev() {
@@ -316,7 +318,7 @@ impl Reconfiguration {
 
     #[inline(never)]
     fn all_steps(&self, state: u128, each: &mut Each) {
-        // The acceptors that have not taken part in a higher ballot.
+        // The acceptors that have not taken part in a ballot above the loop's current one.
         let mut willing = ones(self.acceptors);
         for ballot in (0..self.model.ballots).rev() {
             let mut taking_part = state.field(self.promises_at(ballot), self.acceptors);

@@ -56,8 +56,8 @@ impl Default for Limits {
 /// The statistics of a running or finished search.
 ///
 /// The final numbers count whole levels of the breadth-first search, so that they depend neither on the order within
-/// the last level nor on the number of threads. After a violation, they cover the states that were known when the
-/// search started to expand the level that leads to it. At a limit, they cover the states found within the limit.
+/// the last level nor on the number of threads. After a violation, they cover the states that were known before the
+/// search expanded the level that leads to the violation. At a limit, they cover the states found within the limit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// The number of distinct states found.
@@ -164,16 +164,16 @@ pub(super) struct Bfs<S: Space> {
     states: ChunkedList<S::Key>,
     /// The index of each state's parent in `states`.
     parents: ChunkedList<u32>,
-    /// The index of the next state to expand. Its level ends at `level_end`.
+    /// The index of the next state to expand. The current level ends at the index `level_end`.
     next: usize,
     level_end: usize,
     depth: u32,
     generated: u64,
     /// The size of each level that is completely known.
     levels: Vec<u64>,
-    /// The counts at the start of the current level.
+    /// The numbers of states and steps at the start of the current level.
     level: Level,
-    /// The final statistics, if the search has ended early.
+    /// The final statistics, if the search has ended before it visited all states.
     ended: Option<Progress>,
     /// The most bytes that were in use so far.
     peak: usize,
@@ -185,7 +185,7 @@ pub(super) struct Bfs<S: Space> {
     slots: Vec<u32>,
 }
 
-/// The counts at the moment when a search starts to expand a level.
+/// The numbers of states and steps at the moment when a search starts to expand a level.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Level {
     /// The number of states in all earlier levels.
@@ -290,7 +290,8 @@ impl<S: Space> Bfs<S> {
         } else {
             Some(Stop::Memory)
         };
-        // A violation is real even if a limit was reached too.
+        // Report a violation in preference to a limit that was reached in the same batch, because the counterexample is
+        // valid either way.
         match (violation, stop) {
             (Some(violation), _) => Err(self.explain(&violation)),
             (None, Some(stop)) => Err(Verdict::Incomplete(stop)),
@@ -302,7 +303,8 @@ impl<S: Space> Bfs<S> {
     /// property, unless `violation` is already set.
     fn store_new_states(&mut self, violation: &mut Option<Violation<S::Key>>) -> Option<Stop> {
         for (&(state, parent), &slot) in self.successors.iter().zip(&self.slots) {
-            // The search is breadth-first, so a state that was seen before already has a shortest path.
+            // Skip a state that was seen before. The search is breadth-first, so that state already has a shortest
+            // path.
             if !self.visited.insert(state, slot as usize) {
                 continue;
             }
@@ -377,21 +379,22 @@ impl<S: Space> Bfs<S> {
             .push((self.states.len() - self.level_end) as u64);
         self.level_end = self.states.len();
         self.depth += 1;
-        // If all paths to a state are equally long, later levels cannot contain a state of this one.
+        // If all paths to a state are equally long, no state can recur in a later level, so the hash table can forget
+        // the states found so far.
         if self.space.is_graded() {
             self.visited.clear();
         }
         true
     }
 
-    /// Returns the trace to a stuck state, if that is the target of the search and one was found.
+    /// Returns a verdict with the steps to a stuck state, if that is the target of the search and one was found.
     fn stuck_verdict(&self) -> Option<Verdict<S::Action>> {
         let index = self.stuck.filter(|_| self.space.wants_terminal_state())?;
         let trace = actions_along(&self.space, self.path_to(index), &|_, _| true);
         Some(Verdict::Found { trace })
     }
 
-    /// Returns the verdict for a violation, with its trace.
+    /// Returns the verdict for a violation, with the steps that lead to it.
     fn explain(&self, violation: &Violation<S::Key>) -> Verdict<S::Action> {
         let mut path = vec![violation.state];
         path.extend(self.path_to(violation.parent));
@@ -427,8 +430,8 @@ pub(super) fn verdict_for_path<S: Space>(
     Verdict::Violated { invariant, trace }
 }
 
-/// Reconstructs the actions along a reversed path. If several steps lead to the final state, `is_last` picks one, given
-/// its successor and the invariants that it violates.
+/// Reconstructs the actions along a reversed path. Several steps may lead to the final state, so the first one that
+/// `is_last` accepts is taken. `is_last` gets the step's resulting state and the invariants that the step violates.
 #[cold]
 #[inline(never)]
 pub(super) fn actions_along<S: Space>(
@@ -506,7 +509,7 @@ impl<S: Space + Send> Search<S::Action> for Bfs<S> {
             let end = (self.next + BATCH.min(left)).min(self.level_end);
             left -= end - self.next;
             if let Err(verdict) = self.batch(end) {
-                // The violating state is one level deeper than the one that was expanded.
+                // The violating state is one level deeper than the state that was expanded.
                 if let Verdict::Violated { .. } | Verdict::Found { .. } = verdict {
                     self.depth += 1;
                 }

@@ -91,7 +91,7 @@ impl<K: Key> Shard<K> {
     }
 
     /// Starts the next level, and returns whether this shard has any state in it. `graded` says that all paths to a
-    /// state are equally long, so the states of earlier levels cannot recur and leave the hash table.
+    /// state are equally long. The states of earlier levels then cannot recur, so they are removed from the hash table.
     pub(super) fn next_level(&mut self, graded: bool) -> bool {
         let any = self.level_end < self.states.len();
         self.level_end = self.states.len();
@@ -101,7 +101,8 @@ impl<K: Key> Shard<K> {
         any
     }
 
-    /// Expands up to `most` states, or fewer if their successors would take too much of `limit` bytes.
+    /// Expands up to `most` states. Stops early once their successors could take a quarter of the memory `limit`, which
+    /// is in bytes.
     pub(super) fn expand<S: Space<Key = K>>(
         &mut self,
         space: &S,
@@ -109,8 +110,8 @@ impl<K: Key> Shard<K> {
         most: usize,
         limit: usize,
     ) {
-        // Successors get a quarter of the memory. Each is in an outgoing and an incoming list, whose capacity may be
-        // twice its length, hence the 16.
+        // Each successor is in an outgoing and an incoming list, whose capacity may be twice its length. So it takes up
+        // to 4 times its size, within a quarter of the memory: hence the 16.
         let max_generated = self.generated + (limit / size_of::<Successor<K>>() / 16) as u64;
         let first = self.next;
         let shards = self.outgoing.len();
@@ -173,7 +174,7 @@ impl<K: Key> Shard<K> {
             if !self.visited.insert(state, slot as usize) {
                 continue;
             }
-            // The other shards finish their round. The caller then checks `full` on all of them.
+            // Out of memory: only set `full`. The caller checks that flag once all shards have finished their round.
             if !self.states.push(state) || !self.parents.push(parent) {
                 self.full = true;
                 return;

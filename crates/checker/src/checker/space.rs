@@ -29,8 +29,8 @@ pub trait Space: Sync {
     /// [`Space::is_optional`].
     fn wants_terminal_state(&self) -> bool;
 
-    /// Returns whether a run may end without taking this step, because its process is allowed to stop or because it is
-    /// a fault. A state is *terminal* if that is true of all its steps.
+    /// Returns whether a run may end without taking this step, because the step's process is allowed to stop or the
+    /// step is a fault. A state is *terminal* if all its steps are optional.
     fn is_optional(&self, action: &Self::Action) -> bool;
 
     /// Returns whether a state is the target of the search.

@@ -33,7 +33,8 @@ const ROUND_STATES: usize = 8_192;
 /// With fewer states than this to expand, starting threads costs more than it saves.
 const MIN_PARALLEL_STATES: usize = 2_048;
 
-/// The fewest bytes with which a thread is useful. A lower memory limit means fewer threads.
+/// The least memory, in bytes, that makes a thread worthwhile. If the memory limit cannot give each thread this much,
+/// fewer threads are used.
 const MIN_SHARD_BYTES: usize = 256 << 10;
 
 pub(super) struct Threads<S: Space> {
@@ -43,7 +44,7 @@ pub(super) struct Threads<S: Space> {
     depth: u32,
     /// The size of each level that is completely known.
     levels: Vec<u64>,
-    /// The counts at the start of the current level.
+    /// The numbers of states and steps at the start of the current level.
     level: Level,
     ended: Option<Progress>,
     peak: usize,
@@ -83,7 +84,8 @@ impl<S: Space> Threads<S> {
     fn round(&mut self, most: usize) -> usize {
         let Self { space, shards, .. } = self;
         let (space, count) = (&*space, shards.len());
-        // The first levels are so small that starting threads would take longer than expanding them.
+        // Stay on the calling thread if few states are waiting, because starting threads would take longer than
+        // expanding them.
         let waiting: usize = shards.iter().map(Shard::waiting).sum();
         let sequential = waiting < MIN_PARALLEL_STATES;
         let most = (most / count).clamp(1, ROUND_STATES);
@@ -236,7 +238,7 @@ impl<S: Space + Send> Search<S::Action> for Threads<S> {
 
     fn stuck(&self) -> Option<Vec<S::Action>> {
         // A state is *stuck* if nothing is chosen in it and it has no step that must be taken. Each shard knows its own
-        // first one, and the nearest of all is among those.
+        // first stuck state, so take the one among those with the shortest path.
         let firsts = self.shards.iter().filter_map(|shard| shard.stuck);
         let paths = firsts.map(|first| self.path_to(first as usize));
         let path = paths.min_by_key(|path| (path.len(), path.first().copied()))?;

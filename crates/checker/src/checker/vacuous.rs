@@ -24,11 +24,11 @@ pub enum Vacuous {
     Validity,
     /// No learner's rule is broken, so the model's learners learn only chosen values.
     Learners,
-    /// The invariant does not apply: a safe variant gives it up, or only Multi-Paxos has it.
+    /// The invariant does not apply: an enabled safe variant of Paxos does not maintain it, or only Multi-Paxos has it.
     Replaced(Invariant),
     /// The property is about ballots, but the protocol has none.
     NoBallots(Property),
-    /// None of the broken rules can violate the property. This names the first of them.
+    /// None of the broken rules can violate the property. The mutation is the first of those rules.
     Untouched(Mutation, Property),
     /// The broken rule can cause a violation, but not with these quorum sizes.
     Quorums(Mutation),
@@ -106,7 +106,7 @@ fn threatens_safety(rule: &Mutation) -> bool {
     !rule.is_variant() && *rule != Mutation::FirstVoteOnly
 }
 
-/// Returns whether only a replicated log has this invariant.
+/// Returns whether this invariant exists only in Multi-Paxos, because it is about the replicated log.
 fn needs_log(invariant: Invariant) -> bool {
     !ProtocolName::default().invariants().contains(invariant)
 }
@@ -142,20 +142,20 @@ impl Model {
         }
     }
 
-    /// Returns a broken rule that a passing safety check has failed to expose. This covers the cases that the table
-    /// below does not: quorum sets, and rules that mask each other.
+    /// Returns a broken rule that should threaten safety, for use after a safety check has passed anyway. This covers
+    /// the cases that the table in `needs_for` does not: quorum sets, and rules that mask each other.
     #[doc(hidden)]
     pub fn unsafe_rule(&self) -> Option<Mutation> {
         let is_safety = matches!(self.property, Property::One(_) | Property::All);
         self.mutations.iter().find(|rule| {
-            // Surviving a limited number of crashes that lose storage is a meaningful result.
+            // Surviving a limited number of crashes that lose storage is a meaningful result, so skip such rules.
             let limited = self.forgets.is_some() && !Mutations::of([*rule]).amnesia().is_none();
             is_safety && threatens_safety(rule) && !limited
         })
     }
 
-    /// Returns why a check of a protocol without ballots is vacuous. There, a lost vote violates agreement with any
-    /// quorum sizes.
+    /// Returns why a check of a protocol without ballots is vacuous. Quorum sizes are never the reason, because a lost
+    /// vote violates agreement with any sizes.
     fn without_ballots(&self) -> Option<Vacuous> {
         match self.property {
             Property::All | Property::One(Invariant::Agreement) => {
@@ -186,7 +186,7 @@ impl Model {
     /// Returns why the bounds are too small for the property to fail, or why the model cannot violate it at all.
     fn why_bounds_are_too_small(&self) -> Option<Vacuous> {
         use Invariant::*;
-        // For `all`, agreement decides, because the other invariants only exist to support it.
+        // Treat `all` like agreement, because the other invariants only exist to support it.
         let is_about = |some: &[Invariant]| match self.property {
             Property::All => some.contains(&Agreement),
             Property::One(one) => some.contains(&one),
@@ -238,7 +238,7 @@ impl Model {
             Needs::Ballots(ballots) => Some((ballots, mutation)),
             Needs::Quorums | Needs::Impossible => None,
         });
-        // Among several broken rules, the one that needs the fewest ballots decides.
+        // One violation is enough, so only the broken rule that needs the fewest ballots matters.
         if let Some((ballots, mutation)) = with_ballots.min() {
             return (ballots > self.ballots).then_some(Vacuous::Ballots(mutation, ballots));
         }
@@ -304,8 +304,8 @@ impl Model {
             {
                 return Needs::Impossible;
             }
-            // A vote below the promise lowers both the promise and the last vote. A later promise hides the higher vote
-            // only with a third ballot, between the two or above both.
+            // A vote below the promise lowers both the promise and the last vote. For a later promise to hide the
+            // higher vote takes a third ballot, between the two or above both.
             (Mutation::AcceptIgnoresPromise, Agreement | AcceptIsSafe | PromiseNeverFalls) => 2,
             (Mutation::AcceptIgnoresPromise, ReportedVotesWereCast) => 3,
             (Mutation::AcceptKeepsPromise, _) => {
@@ -315,8 +315,9 @@ impl Model {
                 }
             }
             (Mutation::OwnValueAlways, Agreement | AcceptIsSafe) => 2,
-            // A third ballot must hear of two votes for different values. If all acceptors must promise, the second
-            // ballot always hears of the first vote. If all must vote, a chosen value replaces every older vote.
+            // A third ballot must hear of two votes for different values. That cannot happen if all acceptors must
+            // promise, because the second ballot then always hears of the first vote. It is harmless if all must vote,
+            // because a chosen value then replaces every older vote.
             (
                 Mutation::LowestVote
                 | Mutation::AnyVote
@@ -336,7 +337,8 @@ impl Model {
             ) => 2,
             (Mutation::PromiseAsVoteBallot, ReportedVotesWereCast) => 3,
             (Mutation::StalePromise, Agreement | AcceptIsSafe) => 2,
-            // If all acceptors must vote, any single one intersects every phase-2 quorum, so one promise is enough.
+            // If all acceptors must vote, any single one intersects every phase-2 quorum, so proceeding on one promise
+            // is safe.
             (Mutation::CountsMessages, Agreement | AcceptIsSafe) if votes == all => {
                 return Needs::Quorums;
             }
@@ -412,8 +414,8 @@ impl Model {
         }
     }
 
-    /// Returns the fewest ballots among which two can have the same value. That is two if the second can adopt the
-    /// value of the first.
+    /// Returns the smallest number of ballots that allows two of them to have the same value. That is two if the second
+    /// can adopt the value of the first.
     fn ballots_to_repeat_a_value(&self) -> u32 {
         let never_adopts = [Mutation::OwnValueAlways, Mutation::PromiseHidesVote];
         let never_adopts = never_adopts

@@ -54,7 +54,7 @@ impl<K: Key> Visited<K> {
             if *found == key {
                 return false;
             }
-            // An empty slot ends the probing, because single keys are never removed.
+            // An empty slot shows that the key is absent, because keys are never removed one at a time.
             if *found == K::default() {
                 *found = key;
                 self.len += 1;

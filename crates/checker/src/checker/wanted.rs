@@ -1,7 +1,7 @@
 //! The targets that a search can look for instead of a violated invariant: a state that satisfies some conditions
-//! (`--reach`), or a terminal state in which nothing is chosen (`--property decides`).
+//! (`paxos check --reach`), or a terminal state in which nothing is chosen (`--property decides`).
 //!
-//! A state is *terminal* if none of the *fair* processes, which are those that are not allowed to stop, has a step.
+//! The *fair* processes are those that are not allowed to stop. A state is *terminal* if none of them has a step.
 
 use super::action::Action;
 use super::key::each_bit;
@@ -94,7 +94,8 @@ pub(super) trait StateQueries<K> {
 }
 
 impl Wanted {
-    /// Returns whether a state satisfies a [`Wanted::State`]. The search detects terminal states separately.
+    /// Returns whether a state satisfies a [`Wanted::State`]. This is always `false` for `Rest`, because the search
+    /// detects terminal states separately.
     #[cold]
     pub(super) fn is_satisfied<K: Copy>(&self, space: &impl StateQueries<K>, state: K) -> bool {
         match self {
@@ -112,9 +113,9 @@ impl Wanted {
         }
     }
 
-    /// Returns whether the acceptors, and whether the values, remain interchangeable for symmetry reduction. They do
-    /// not if the target singles some out. [`Term::HasVoted`] is not counted as doing so, which is right only if it is
-    /// given for all acceptors.
+    /// Returns two flags for symmetry reduction: whether the acceptors remain interchangeable, and whether the values
+    /// do. They do not if the target names a particular one. [`Term::HasVoted`] is not counted as naming an acceptor,
+    /// which is right only if it is given for all acceptors.
     pub(super) fn interchangeable(&self) -> (bool, bool) {
         match self {
             Wanted::State(terms) => {

@@ -14,7 +14,7 @@ use crate::protocol::Invariant;
 pub(super) enum Order {
     /// Insert the received successors, start the next level if `next_level` is set, and expand up to `states` states.
     Expand { next_level: bool, states: u64 },
-    /// The owner of the state with this number replies with its parent's number and its key.
+    /// Asks the owner of the state with this number for the state's key and the number of its parent.
     Fetch { number: u64 },
 }
 

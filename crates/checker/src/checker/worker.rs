@@ -21,8 +21,8 @@ pub trait Part {
     fn round(&mut self, order: &[u8], received: &[Vec<u8>]) -> Vec<Vec<u8>>;
 }
 
-/// The base-2 logarithm of the size of the cache of sent states. A state is often generated again soon, by the same
-/// steps in another order.
+/// The base-2 logarithm of the number of entries in the cache of sent states. The cache pays off because a state is
+/// often generated again soon, by the same steps in another order.
 const SENT_BITS: u32 = 15;
 
 pub(super) struct Worker<S: Space> {
@@ -31,7 +31,7 @@ pub(super) struct Worker<S: Space> {
     me: usize,
     /// The most bytes that the shard may use.
     limit: usize,
-    /// The successors that this worker owns itself, which need not be serialized.
+    /// The successors that this worker both generated and owns, which need not be serialized.
     local_successors: Vec<Successor<S::Key>>,
     cache: SentCache<S::Key>,
 }
@@ -109,8 +109,8 @@ impl<S: Space> Worker<S> {
         }
     }
 
-    /// Serializes the parent's number and the packed form of the state with this number, which encodes its owner and
-    /// its index there. Returns no bytes unless this worker owns the state.
+    /// Serializes one state: its parent's number, and then its packed form. `number` encodes the state's owner and its
+    /// index in the owner's list. Returns no bytes unless this worker is the owner.
     fn fetch(&self, number: u64) -> Vec<u8> {
         let parts = self.shard.outgoing.len();
         let (owner, index) = (number as usize % parts, number as usize / parts);

@@ -54,7 +54,8 @@ impl<K: Key> Full<K> {
         was_cast && last <= reported.map(|vote| index(vote.ballot))
     }
 
-    /// Returns whether `Accept(at, value)` satisfies [`Invariant::AcceptIsSafe`].
+    /// Returns whether `Accept(at, value)` satisfies [`Invariant::AcceptIsSafe`]: no lower ballot can choose another
+    /// value, and this one cannot be chosen if a higher ballot has already sent another.
     pub(super) fn is_safe(&self, state: K, at: u32, value: u32) -> bool {
         let others = !(1 << value);
         let shared = self.mutations().reuses_ballots();
@@ -92,7 +93,7 @@ impl<K: Key> Full<K> {
             // The promised ballot is stored plus one.
             let promised = state.field(acceptor * self.block, self.promise_width);
             let voted = self.votes(state, acceptor, ballot) & 1 << value != 0;
-            // The acceptor may still vote, because a promise of this or a lower ballot does not forbid it.
+            // The acceptor may still vote in this ballot unless it has promised a higher one.
             let may = promised <= u64::from(ballot) + 1;
             could |= u64::from(voted || may) << acceptor;
         }
@@ -120,7 +121,7 @@ impl<K: Key> Full<K> {
     }
 
     /// Returns the bit set of the values that are chosen in a ballot. Only proposed values are considered, because
-    /// validity checks that there are no votes for others.
+    /// `is_valid` checks that no other value has a vote.
     #[inline(always)]
     pub(super) fn chosen_in_ballot(&self, state: K, ballot: u32) -> u64 {
         let mut chosen = 0;
@@ -135,8 +136,8 @@ impl<K: Key> Full<K> {
         chosen
     }
 
-    /// Returns the bit set of the values that a learner could learn, given the `chosen` ones. The two differ only if a
-    /// learner's rule is broken.
+    /// Returns the bit set of the values that a learner could learn. That is the set `chosen`, unless a learner's rule
+    /// is broken.
     fn learnable(&self, state: K, chosen: u64) -> u64 {
         let (adds, one_is_enough) = (
             self.mutations().has(Mutation::LearnerAddsBallots),
@@ -183,7 +184,7 @@ mod tests {
     use super::*;
     use crate::checker::Model;
 
-    /// No mutation leads to an invalid state, so no search would notice if this check were missing.
+    /// No broken rule leads to an invalid state, so no search would notice if `is_valid` always returned `true`.
     #[test]
     fn unwanted_or_unproposed_value_violates_validity() {
         let model = Model {

@@ -8,7 +8,8 @@
 use crate::base::{Ballot, ProcessId, Round, Value, Vote};
 use crate::checker::model::Model;
 
-/// Encodes the vote that a promise reports: 0 for no vote, and then by ballot and value.
+/// Encodes the vote that a promise reports as a number: 0 for no vote, and from 1 on the votes in order of ballot and
+/// then value.
 pub(super) fn report(vote: Option<Vote>, values: u32) -> u32 {
     vote.map_or(0, |vote| 1 + index(vote.ballot) * values + vote.value.0)
 }

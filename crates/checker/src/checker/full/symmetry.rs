@@ -23,7 +23,8 @@ impl<K: Key> Full<K> {
             });
             report(renamed, values)
         };
-        // Values occur in each acceptor's last vote, its reports and its sent votes, and in the `Accept` messages.
+        // Rename the values in each acceptor's last vote, its reports and its sent votes, and then in the `Accept`
+        // messages.
         let mut renamed = state;
         for acceptor in 0..self.model.acceptors {
             let at = acceptor * self.block;
@@ -74,7 +75,7 @@ impl<K: Key> Full<K> {
             // A block holds everything about one acceptor, so swapping blocks swaps the acceptors.
             *place = block(acceptor);
         }
-        // The blocks are usually still sorted, because a step changes at most one acceptor.
+        // A step changes at most one acceptor, so the blocks are usually still sorted and need not be written back.
         if blocks.is_sorted() {
             return state;
         }

@@ -1,5 +1,5 @@
-//! Stores one acceptor's state in a packed Multi-Paxos state, for the mutations (deliberately broken rules or safe
-//! variants) under which it does not follow from the sent messages.
+//! Stores one acceptor's state in a packed Multi-Paxos state. This is needed only under the mutations (deliberately
+//! broken rules or safe variants) that make it impossible to derive the acceptor's state from the sent messages.
 //!
 //! A correct acceptor's promise is the highest ballot that it took part in, and each of its promises reports its
 //! earlier votes. Votes below the promise, lost storage (amnesia) and most safe variants break that. Each acceptor then
@@ -130,7 +130,7 @@ impl Block {
         key.put(at, (1 + self.slots) * self.ballot, bits)
     }
 
-    /// Counts one more amnesia crash, unless the acceptor has had `most` of them.
+    /// Counts one more amnesia crash. Returns `None` if the acceptor has already had `most` of them.
     pub(super) fn count_crash<K: Key>(&self, key: K, at: u32, most: u32) -> Option<K> {
         let at = at + (1 + self.slots) * self.ballot;
         let times = key.field(at, self.count);
@@ -141,7 +141,8 @@ impl Block {
     pub(super) fn add_report<K: Key>(&self, key: K, at: u32, ballot: u32, disk: &Disk) -> K {
         let reports = self.reports[ballot as usize];
         let votes = &disk.votes[..self.slots as usize];
-        // Without votes, the promise is not part of the report and must not distinguish two states.
+        // A report without votes does not reveal the previous promise, so store 0 for it. Otherwise equal reports would
+        // give different states.
         let is_reported = self.reports_promise && votes.iter().any(|vote| *vote != 0);
         let first = if is_reported { disk.promise.into() } else { 0 };
         let number = votes.iter().rev().fold(first, |all: u32, vote| {

@@ -110,7 +110,8 @@ impl<K: Key> Log<K> {
         executed: &Executed,
         each: &mut dyn FnMut(LogAction, K),
     ) {
-        // The leader may read once a quorum has promised that reports no vote beyond the slots that it has executed.
+        // The leader may read once it has a quorum of promises that report no vote beyond the slots that it has
+        // executed.
         let has_caught_up = |acceptor: &u32| {
             let disk = state.disk_before(*acceptor, ballot as usize, self.model.slots as usize);
             self.model.reads_before_recovery
@@ -130,7 +131,8 @@ impl<K: Key> Log<K> {
         }
     }
 
-    /// Generates the steps in which a leader answers a command that was chosen in its ballot, once it has executed it.
+    /// Generates the steps in which a leader tells the client that a command is done. Unless a rule is broken, the
+    /// command must be chosen in the leader's ballot, and the leader must have executed it.
     fn answer(
         &self,
         key: K,
@@ -192,7 +194,8 @@ impl<K: Key> Log<K> {
                 logs.iter()
                     .any(|one| logs.iter().any(|other| differ(one, other)))
             }
-            // Unless the broken rule `NoSessions` is on, a replica skips a command that it has already executed.
+            // A replica skips a command that it has already executed, so a repeated entry is a violation only under the
+            // broken rule `NoSessions`.
             Property::ExactlyOnce => {
                 self.has(Mutation::NoSessions)
                     && logs.any(|log| {

@@ -25,9 +25,10 @@ pub(super) struct Layout {
     sent: u32,
     /// The offset of the bit set of the ballots whose `Prepare` was sent.
     pub(super) prepared: u32,
-    /// The offset of the acceptors' blocks, which store their promises and votes. See `block`.
+    /// The offset of the acceptors' *blocks*, the fields that store their promises and votes. See the module `block`.
     blocks: u32,
-    /// The layout of each acceptor's state, unless that follows from the messages.
+    /// The layout of one acceptor's block, or `None` if the acceptors' state follows from the messages and is not
+    /// stored.
     pub(super) block: Option<Block>,
     /// The offset of the entries that the replicas have executed. Each replica has room for one entry per slot.
     log: u32,
@@ -35,7 +36,8 @@ pub(super) struct Layout {
     pub(super) slot: u32,
     /// The offset of the bit set of answered commands.
     pub(super) answered: u32,
-    /// The offset of the flag that a read has missed an answered command. It exists only if that is checked.
+    /// The offset of the flag that a read has missed an answered command. The flag exists only if the property is
+    /// `fresh-reads`.
     pub(super) stale: u32,
     /// The total width of a key.
     pub(super) bits: u32,

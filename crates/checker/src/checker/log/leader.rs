@@ -21,16 +21,16 @@ type Promise = (u8, Report);
 struct Constraints {
     /// For each slot, the bit set of the values of the highest reported votes.
     best: [u8; MAX_SIZE],
-    /// For each slot, the bit set of the values that the leader must pick from, or 0 if it is free. This equals `best`
-    /// unless a rule is broken.
+    /// For each slot, the bit set of the values that the leader must pick from, or 0 if the slot is unconstrained. This
+    /// equals `best` unless a rule is broken.
     binding: [u8; MAX_SIZE],
     /// The number of slots up to and including the last constrained one.
     top: usize,
 }
 
 impl<K: Key> Log<K> {
-    /// Calls `each` with the proposals that a ballot's leader may send: the quorum that it must remember as its view
-    /// (or 0), the slot, and the bit set of allowed values.
+    /// Calls `each` with the proposals that a ballot's leader may send. The arguments are the quorum that the leader
+    /// must remember as its view (0 without views), the slot, and the bit set of allowed values.
     pub(super) fn may_send(
         &self,
         key: K,
@@ -95,7 +95,7 @@ impl<K: Key> Log<K> {
                 }
             }
         }
-        // Without views, the quorum is not stored, so a value that several quorums allow is only one step.
+        // Without views, the quorum is not stored, so merge the quorums' values and call `each` once per slot.
         for (slot, values) in any.into_iter().enumerate() {
             if values != 0 {
                 each(0, slot, values);
@@ -134,8 +134,9 @@ impl<K: Key> Log<K> {
         report
     }
 
-    /// Returns the bit set of the values that a leader may pick for an unconstrained slot. That is any value, except in
-    /// the *contested* slot, where each leader has a command of its own and may pick only that or the no-op.
+    /// Returns the bit set of the values that a leader may pick for an unconstrained slot. That is any value, unless
+    /// the search is for a leader that adopts another's command in this slot. Each leader then has a command of its
+    /// own, and may pick only that or the no-op.
     fn pickable_values(&self, ballot: usize, slot: usize) -> u8 {
         match self.contested_slot == Some(slot as u32) {
             true => self.own_command(ballot) | !self.commands,
@@ -209,7 +210,7 @@ impl<K: Key> Log<K> {
         if self.model.style == Style::Free {
             return self.values;
         }
-        // A gap gets the no-op, unless a rule is broken.
+        // A gap (an unconstrained slot below a constrained one) gets the no-op, unless a rule is broken.
         if slot < constraints.top {
             return if self.has(Mutation::GapGetsCommand) {
                 self.commands

@@ -150,16 +150,17 @@ pub(super) struct Log<K> {
     quorums: Vec<u8>,
     /// A lookup table with one bit per set of acceptors: whether the set is a phase-1 quorum.
     elects: u64,
-    /// The same table for phase-2 quorums.
+    /// A lookup table like `elects`, for phase-2 quorums.
     chooses: u64,
     /// Each kind of storage loss that a crash can cause.
     crash_losses: Vec<Amnesia>,
     /// The parts of [`Property::All`] that are checked.
     invariants: Vec<(Property, Invariant)>,
-    /// The processes that must keep taking steps, if the search is for a terminal state: one in which none of them has
-    /// a step.
+    /// The processes that must keep taking steps. This is set only if the search is for a terminal state, in which none
+    /// of them has a step.
     fair: Option<Fair>,
-    /// The slot in which each leader has its own command, if the search needs one.
+    /// The slot in which each leader has a command of its own. There is one only if the search is for a leader that
+    /// adopts another's command.
     contested_slot: Option<u32>,
     /// The groups of acceptors that are interchangeable.
     groups: Vec<Vec<u32>>,
@@ -226,7 +227,7 @@ impl<K: Key> Log<K> {
         self.model.mutations.has(mutation)
     }
 
-    /// Converts a value of a key to the `command` of an action, which is `None` for the no-op.
+    /// Converts a value, as numbered in a key, to the `command` of an action, which is `None` for the no-op.
     fn command(&self, value: u8) -> Option<u32> {
         let command = u32::from(value) - 1;
         (command < self.model.commands).then_some(command)
@@ -327,8 +328,8 @@ impl<K: Key> Space for Log<K> {
     type Key = K;
     type Action = LogAction;
 
-    /// Returns whether all paths to a state are equally long. Each step adds a message, unless acceptors have explicit
-    /// state.
+    /// Returns whether all paths to a state are known to be equally long. They are if the key stores only messages,
+    /// because each step then adds one.
     fn is_graded(&self) -> bool {
         self.layout.block.is_none()
     }
@@ -340,8 +341,8 @@ impl<K: Key> Space for Log<K> {
         self.all_steps(key, std::hint::black_box(each));
     }
 
-    /// Only the property `all` has to say which invariant failed. The violation of a single property is the target of
-    /// the search instead, which `is_wanted` detects.
+    /// Returns the violated invariants if the property is `all`, which has to say which of them failed. For a single
+    /// property this returns none: `is_wanted` makes a violating state the target of the search instead.
     fn broken(&self, key: K) -> InvariantSet {
         if self.invariants.is_empty() {
             return InvariantSet::EMPTY;

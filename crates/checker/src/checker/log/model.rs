@@ -44,8 +44,8 @@ pub struct LogModel {
     pub symmetry: Symmetry,
     /// How often each acceptor may lose its state if a storage rule is broken; by default, any number of times.
     pub forgets: Option<Vec<u32>>,
-    /// The target of [`Property::Reach`]: pairs of a slot and a condition on it, which must all hold. The value after
-    /// the last command is the no-op.
+    /// The target of [`Property::Reach`]: pairs of a slot and a condition on it, which must all hold. In a condition,
+    /// the value number `commands` stands for the no-op.
     pub wanted: Vec<(u32, Wanted)>,
     /// For [`Property::FreshReads`]: whether a leader answers reads before it has executed the slots that its promises
     /// reported. This is the broken rule `reads-before-recovery`.
@@ -106,7 +106,8 @@ impl LogModel {
         ];
         in_range(&ranges)?;
         self.one_slot().validate()?;
-        // An acceptor that votes below its promise, or forgets without limit, can repeat its steps forever.
+        // An acceptor that votes below its promise, or forgets without limit, can repeat its steps forever. `Decides`
+        // is checked only where runs end, so reject that combination.
         let looping = [
             Mutation::AcceptIgnoresPromise,
             Mutation::PromiseForFirstSlotOnly,
@@ -181,14 +182,16 @@ impl LogModel {
     pub fn is_sequential(&self) -> bool {
         match self.property {
             Property::RealTimeOrder => true,
-            // The other invariants need two concurrent commands, so a third must be left.
+            // A sequential client makes the first two commands never concurrent. The other invariants need two
+            // concurrent commands, so `all` uses such a client only if there is a third command.
             Property::All => self.commands > 2 && self.slots > 1,
             _ => false,
         }
     }
 
-    /// Returns whether the state includes replicas and replies. With one slot, correct replicas can only execute and
-    /// acknowledge what is chosen, so `all` reduces to agreement.
+    /// Returns whether the state includes replicas and their replies to clients. For the property `all` with one slot,
+    /// it does only if a replica's rule is broken: correct replicas can only execute and acknowledge what is chosen, so
+    /// checking agreement is enough.
     pub fn executes(&self) -> bool {
         let is_about_replicas = |rule: Mutation| {
             rule.breaks()
@@ -213,8 +216,8 @@ impl LogModel {
         }
     }
 
-    /// Returns the slot in which each leader has its own command. There is one only if the search is for a leader that
-    /// adopts another leader's command ([`Term::GaveWay`]).
+    /// Returns the slot in which each leader has its own command. Such a slot exists only if the search is for a leader
+    /// that adopts another leader's command ([`Term::GaveWay`]).
     #[doc(hidden)]
     pub fn contested_slot(&self) -> Option<u32> {
         let mut wanted = self.wanted.iter();

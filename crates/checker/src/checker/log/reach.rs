@@ -1,7 +1,7 @@
 //! Evaluates the conditions of `paxos check --reach` in a Multi-Paxos state. Each condition is about one slot.
 //!
-//! A state is packed into one integer, the `key`, and `state` has its messages unpacked. In both, ballots and values
-//! that may be absent count from 1, with 0 for none. The conditions count from 0.
+//! A state is packed into one integer, the `key`, and `state` has its messages unpacked. Both number ballots and values
+//! from 1 wherever 0 is needed for "none". The conditions number them from 0.
 
 use super::super::key::Key;
 use super::super::wanted::StateQueries;
@@ -31,8 +31,8 @@ impl<K: Key> Log<K> {
         })
     }
 
-    /// Returns a leader's own command, as a bit set with one member. Leaders have their own commands only in the
-    /// *contested* slot, where the search looks for one that adopts another's.
+    /// Returns a leader's own command, as a bit set with one member. This matters only in the slot where the search
+    /// looks for a leader that adopts another's command.
     pub(super) fn own_command(&self, ballot: usize) -> u8 {
         1 << (ballot as u32 % self.model.commands)
     }

@@ -1,7 +1,7 @@
 //! Unpacks the sent messages of a Multi-Paxos state into arrays, and derives the state of correct acceptors from them.
 //!
-//! The arrays are indexed by ballots and slots that count from 0. A ballot that is stored as a value counts from 1, and
-//! 0 means none.
+//! The arrays are indexed by ballots and slots that count from 0. A ballot that is an array's element rather than its
+//! index counts from 1, and 0 means none.
 
 use super::super::key::{Key, each_bit};
 use super::block::Disk;
@@ -39,7 +39,7 @@ impl State {
             state.view[place] = layout.view(ballot).map_or(0, mask);
             for slot in 0..layout.slots {
                 let sent = key.field(layout.sent(ballot, slot), layout.value) as u8;
-                // There are no votes without an `Accept`.
+                // There are no votes without an `Accept`, so the voters need to be read only if one was sent.
                 if sent != 0 {
                     state.sent[place][slot as usize] = sent;
                     state.voted[place][slot as usize] = mask(layout.voted(ballot, slot));

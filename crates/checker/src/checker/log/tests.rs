@@ -13,7 +13,7 @@ use crate::protocol::multi::{
 use super::super::Sets;
 use super::*;
 
-/// The real acceptors, and every message that was sent.
+/// The simulator's acceptors, and every message that was sent.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct World {
     acceptors: Vec<Acceptor>,
@@ -65,7 +65,7 @@ fn quorums(model: &LogModel) -> Quorums {
 }
 
 impl World {
-    /// Returns the world after an action, which the real acceptor handles.
+    /// Returns the world after an action. The simulator's acceptor handles the acceptors' actions.
     fn after(&self, model: &LogModel, action: LogAction) -> Self {
         let mut next = self.clone();
         match action {
@@ -154,7 +154,7 @@ impl World {
             .collect()
     }
 
-    /// Returns every log that a real leader may propose in ballot `number`, over all orders of promises and of
+    /// Returns every log that the simulator's leader may propose in ballot `number`, over all orders of promises and of
     /// commands.
     fn plans(&self, model: &LogModel, number: u32) -> HashSet<Vec<(u32, Value)>> {
         let promises: Vec<_> = self
@@ -188,7 +188,7 @@ impl World {
         plans
     }
 
-    /// Returns the value that a real replica learns in a slot from all votes.
+    /// Returns the value that the simulator's replica learns in a slot from all votes.
     fn learned(&self, model: &LogModel, slot: u32) -> Option<Value> {
         let mut replica = Replica::default();
         for &(acceptor, slot, vote) in &self.votes {
@@ -250,7 +250,8 @@ fn compare_leaders(log: &Log<u128>, key: u128, world: &World) {
             .filter(|promise| promise.1 == number)
             .map(|promise| promise.0)
             .collect();
-        // The model gives a leader all of an acceptor's promises at once, and a real leader counts only one.
+        // The model gives a leader all of an acceptor's promises at once, but the simulator's leader counts only one.
+        // So compare them only if no acceptor has promised twice.
         if senders.iter().collect::<HashSet<_>>().len() == senders.len() {
             assert_eq!(
                 model_plans(log, key, number, 0),
@@ -282,7 +283,8 @@ fn compare(model: &LogModel, with_leaders: bool) -> usize {
                 LogAction::Phase1a { .. } | LogAction::Phase2a { .. }
             )
         });
-        // The model stores a promise's true votes, so it can tell apart two promises that misreport them the same way.
+        // Under these rules, different votes can lead to the same promise message. The model stores the true votes, so
+        // it has a step where the simulator only repeats a message. Leave such steps out.
         let misreports = [
             Mutation::PromiseAsVoteBallot,
             Mutation::OneVoteBallotForAll,
@@ -362,7 +364,8 @@ fn quorum_sets_match_the_handlers() {
 fn every_rule_matches_the_handlers() {
     use Mutation::*;
     for rule in Mutation::ALL {
-        // Under these rules the model, like `MultiPaxos.tla`, lets a leader send more than the simulator's does.
+        // Under these rules the model, like `MultiPaxos.tla`, lets a leader send more than the simulator's leader does,
+        // so leaders are not compared.
         let is_looser = matches!(
             rule,
             NoPhase1 | TakesOneWholeLog | LeaderMixesViews | NoSessions | GapGetsCommand
@@ -384,7 +387,8 @@ fn every_rule_matches_the_handlers() {
 
 #[test]
 fn every_pair_of_acceptor_rules_matches_the_handlers() {
-    // The acceptor's lines in the pseudocode start with A.
+    // Select the acceptor's rules: each rule names its line in the pseudocode, and the acceptor's line labels start
+    // with A.
     let rules = Mutation::ALL
         .into_iter()
         .filter(|rule| rule.line().starts_with('A'));

@@ -84,14 +84,16 @@ impl LogModel {
         }
         let threatens =
             |rule: &Mutation| self.breaks(*rule).is_some_and(|(its, ..)| its == property);
-        // Surviving a limited number of crashes that lose storage is a meaningful result.
+        // Surviving a limited number of crashes that lose storage is a meaningful result, so such crashes do not count
+        // as a threat.
         let is_limited =
             |rule: Mutation| self.forgets.is_some() && !Mutations::of([rule]).amnesia().is_none();
         let mut rules = self.mutations.iter().filter(|rule| !is_limited(*rule));
         rules.find(threatens).map(Mutation::name)
     }
 
-    /// Returns whether a property is the checked one, or would be a part of it with larger bounds.
+    /// Returns whether `property` is the one that the model checks, or would be checked as a part of `all` with larger
+    /// bounds.
     fn covers(&self, property: Property) -> bool {
         let is_invariant = property == Property::Agreement || property.is_about_execution();
         property == self.property || self.property == Property::All && is_invariant
@@ -109,8 +111,9 @@ impl LogModel {
     /// this takes the other broken rules into account.
     fn breaks(&self, rule: Mutation) -> Option<(Property, u32, u32)> {
         match rule {
-            // An early answer lets a later command take an open slot below it: either the next leader fills the gap
-            // with that command, or a third leader adopts it from a deposed one.
+            // Answering the client early lets its next command take an open slot below the answered one. With
+            // `GapGetsCommand`, the second leader fills that gap with the command. Otherwise a third leader must adopt
+            // the command from a deposed one.
             Mutation::AckWhenChosen => {
                 let fills_gaps = self.mutations.has(Mutation::GapGetsCommand);
                 Some((Property::RealTimeOrder, if fills_gaps { 2 } else { 3 }, 2))

@@ -46,7 +46,8 @@ fn compare_encodings(model: &Model) -> usize {
             let Some(next_other) = others.remove(&action) else {
                 panic!("{action:?} is only in the message encoding, in {unpacked:?} of {model:?}");
             };
-            // All paths to a state are equally long, which lets the search forget the states at lower depths.
+            // Assert that all paths to a state are equally long, which the search relies on to forget the states at
+            // lower depths.
             let pair = (next_other, sent + 1);
             match known.entry(next) {
                 Entry::Occupied(before) => assert_eq!(*before.get(), pair, "{action:?}"),

@@ -130,8 +130,8 @@ impl<'a> Handlers<'a> {
         }
     }
 
-    /// Returns the values that a ballot's proposer may send, over all orders of all selections of one promise per
-    /// acceptor.
+    /// Returns the values that a ballot's proposer may send. Tries every choice of one promise per acceptor, in every
+    /// order of arrival.
     fn sent(&mut self, number: u32, promises: &[Set]) -> Set {
         let key = (number, promises.to_vec());
         if let Some(&known) = self.sent.get(&key) {
@@ -150,8 +150,8 @@ impl<'a> Handlers<'a> {
         sent
     }
 
-    /// Tries each promise as the next to arrive, recursively, and adds the values that are sent to `all`. `heard` is
-    /// the bit set of the senders so far and the number of promises so far.
+    /// Tries each promise as the next to arrive, recursively, and adds the values that are sent to `all`. `heard` is a
+    /// pair: the bit set of the senders so far, and the number of promises so far.
     fn deliver_promises(
         &self,
         proposer: &Proposer,
@@ -177,7 +177,8 @@ impl<'a> Handlers<'a> {
                     Some(other) => panic!("{other:?}"),
                     None => assert!(heard.1 != self.model.phase1, "{step:?}"),
                 }
-                // A duplicate of the promise changes nothing.
+                // A duplicate of the promise must change nothing, unless the proposer counts messages instead of
+                // senders.
                 let mut after_duplicate = proposer.clone();
                 let twice = after_duplicate.on_promise(from, current, vote, quorums, mutations);
                 let ignored = matches!(twice, ProposerStep::PromiseIgnored { .. });

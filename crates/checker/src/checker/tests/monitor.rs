@@ -123,7 +123,8 @@ impl Monitored {
     }
 }
 
-/// Returns the ballots that may still send an `Accept`, which the monitor needs to check a `Phase2a` step.
+/// Returns the two ballots that the monitor needs to check a `Phase2a` step. Among those that may still send an
+/// `Accept`, they are the highest below the step's ballot and the lowest of all.
 fn undecided(space: &Full<Wide>, model: &Model, state: Wide, action: Action) -> Undecided {
     let Action::Phase2a { ballot: at, .. } = action else {
         return Undecided::default();
@@ -259,7 +260,8 @@ fn checker_and_monitor_agree_on_each_broken_rule() {
         let counts = compare(&watched(&[mutation], 3, 2, ballots), walks);
         assert!(counts[invariant as usize] > 0, "{mutation:?} {counts:?}");
         compare(&watched(&[mutation], 2, 3, 3), 200);
-        // A single acceptor gets more of the steps, and no other acceptor's violation comes first.
+        // Also try a single acceptor, which gets more of a walk's steps. No other acceptor's violation can then come
+        // first.
         compare(&watched(&[mutation], 1, 2, 4), 1_000);
     }
 }

@@ -16,7 +16,8 @@ use crate::checker::model::{Model, Symmetry};
 use crate::checker::space::Space;
 use crate::protocol::Mutation;
 
-/// Returns an action with its acceptor and value renamed.
+/// Returns an action with its acceptor and value renamed. `Suggest` and `Vote` belong to the protocol without ballots,
+/// which no test here uses, and keep their values.
 fn renamed(action: Action, acceptors: &[u32], values: &[u32]) -> Action {
     let who = |acceptor: u32| acceptors[acceptor as usize];
     let what = |value: u32| values[value as usize];
@@ -55,7 +56,8 @@ fn renamed(action: Action, acceptors: &[u32], values: &[u32]) -> Action {
     }
 }
 
-/// Takes random walks under every renaming in lockstep, and asserts that their states have the same canonical state.
+/// Takes `walks` random walks. Replays each in lockstep under every renaming, and asserts that the renamed states have
+/// the same canonical state.
 fn assert_one_canonical_state<S: Space<Key: std::fmt::Debug, Action = Action>>(
     space: &S,
     model: &Model,

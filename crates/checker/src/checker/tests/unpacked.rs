@@ -26,17 +26,18 @@ pub(super) fn each(set: Set) -> impl Iterator<Item = u32> {
 pub(super) struct Unpacked {
     /// Each acceptor's `maxBal`, `maxVBal` and `maxVal`.
     pub(super) acceptors: Vec<Acceptor>,
-    /// The 1a messages: their ballots.
+    /// The `Prepare` (1a) messages: their ballots.
     pub(super) prepared: Set,
-    /// The 1b messages, by ballot and then by acceptor: the numbers of their [`report`]s.
+    /// The promises (1b), by ballot and then by acceptor: the numbers of their [`report`]s.
     pub(super) promises: Vec<Vec<Set>>,
-    /// The 2a messages, by ballot: their values.
+    /// The `Accept` (2a) messages, by ballot: their values.
     pub(super) proposed: Vec<Set>,
-    /// The 2b messages, by ballot and then by acceptor: their values.
+    /// The votes (2b), by ballot and then by acceptor: their values.
     pub(super) votes: Vec<Vec<Set>>,
 }
 
-/// Encodes the vote that a promise reports: 0 for no vote, and then by ballot and value.
+/// Encodes the vote that a promise reports as a number: 0 for no vote, and from 1 on the votes in order of ballot and
+/// then value.
 pub(super) fn report(vote: Option<Vote>, model: &Model) -> u32 {
     vote.map_or(0, |vote| {
         1 + (vote.ballot.round.0 - 1) * model.values + vote.value.0
