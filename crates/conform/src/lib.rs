@@ -1,6 +1,6 @@
 //! Trace validation for Paxos and Multi-Paxos implementations. The [`conform`] module explains how it works.
 //!
-//! The `paxos-playground` crate re-exports that module at its stable path.
+//! The `paxos-playground` crate re-exports that module as `paxos_playground::conform`, which is its stable path.
 
 pub mod conform;
 

@@ -45,7 +45,7 @@ pub fn check(index: &Index, findings: &mut Findings) {
         for &at in index.entries_of(participant) {
             let entry = index.trace.entry(at);
             match entry.step {
-                // A promise without a group is a retransmission.
+                // Skip a retransmitted promise, which the index marks with a `group` of `NONE`.
                 Step::Promise { ballot, .. } if index.group[at as usize] != NONE => {
                     acceptor.promise(at, entry, ballot)
                 }
@@ -65,7 +65,8 @@ struct Acceptor<'a, 'b> {
     by: ProcessId,
     /// The ballot and entry of each promise that was the acceptor's highest at the time.
     raising: &'b mut Vec<(Ballot, u32)>,
-    /// The promises in `raising` that are still the highest for some slot, in the order of their first slots.
+    /// The promises in `raising` that are still the highest for some slot. A promise covers its own slot and all later
+    /// ones, and these are ordered by that first slot.
     covering: &'b mut Vec<(Ballot, u32)>,
     /// The highest ballot in which the acceptor has voted.
     voted: Option<Ballot>,
@@ -98,7 +99,7 @@ impl Acceptor<'_, '_> {
             self.findings.variant(variant, at);
         }
         if Some(ballot) >= promised {
-            // A promise covers its slot and all later ones, so it replaces the promises that begin there or later.
+            // This promise replaces the earlier ones that begin at its slot or later.
             while self
                 .covering
                 .pop_if(|(_, other)| trace.entry(*other).slot >= entry.slot)
@@ -112,7 +113,8 @@ impl Acceptor<'_, '_> {
             if let Some(vote) = hidden {
                 self.blame_hidden(at, reports, vote);
             }
-            // Of the reported votes that were not cast, blame the first certain one, or else the first.
+            // Of the reported votes that were not cast, blame the first that is certainly a violation, or else the
+            // first.
             let mut uncast = (0..)
                 .zip(reports)
                 .filter_map(|(place, report)| Some((place, self.uncast(at, entry, *report)?)));
@@ -190,7 +192,8 @@ impl Acceptor<'_, '_> {
         else {
             return self.findings.add(hidden, Reason::BelowPromise(at), true);
         };
-        // A server may discard the votes of slots that it knows to be chosen. That is safe only if the leader is told.
+        // A server may discard the votes of slots that it knows to be chosen, which is safe if it tells the leader. So
+        // the finding is uncertain if the server may have discarded this vote.
         let mut learns = index
             .learns
             .with(&[trace.decision_of(vote), trace.participant(vote).node]);
@@ -213,8 +216,9 @@ impl Acceptor<'_, '_> {
         let (index, trace) = (self.index, self.index.trace);
         let participant = trace.participant(entry);
         let decision = trace.decision(participant.instance, slot);
-        // The vote may be on a later line, as a retransmission or because it was flushed together with the promise. The
-        // report is still true, unless this very report is needed to justify the vote's value.
+        // The vote may be logged after the promise, as a retransmission or because both were flushed together. The
+        // report still counts as true, unless the vote's value is justified only by reports of that same ballot, which
+        // would be circular.
         let may_follow = |cast: u32| {
             Some(vote.ballot) < entry.step.ballot() || {
                 let mut promises = index.promises_for(cast);
@@ -236,8 +240,8 @@ impl Acceptor<'_, '_> {
             self.findings.variant(Variant::ReportsLearned, at);
             return None;
         }
-        // No missing line could hold the vote if its ballot carries another value, or if another value was chosen by
-        // then, unless the reported value is chosen too.
+        // No missing line could hold the reported vote if its ballot carries another value, or if a ballot up to that
+        // one chose another value. The exception is a reported value that is chosen too.
         let is_choice = index
             .choices
             .with(&[decision, vote.value.0, rank(vote.ballot)])
@@ -252,7 +256,8 @@ impl Acceptor<'_, '_> {
             chosen.is_some_and(|chosen| index.proposal(chosen).1.ballot <= vote.ballot);
         let is_impossible =
             (is_taken || is_too_late) && index.choice_of(decision, vote.value).is_none();
-        // An acceptor that does not log what it learns may be reporting the chosen value.
+        // An acceptor that does not log what it learns may be reporting the chosen value as that safe variant does, so
+        // even a complete trace leaves the finding uncertain.
         let may_be_learned = is_choice
             && index
                 .learns
@@ -262,7 +267,8 @@ impl Acceptor<'_, '_> {
         Some(is_impossible || trace.header.is_complete() && !may_be_learned)
     }
 
-    /// Checks a vote. One below the acceptor's highest ballot is a retransmission, a safe variant or a broken promise.
+    /// Checks a vote. A vote below the acceptor's highest ballot is a retransmission, a safe variant or a broken
+    /// promise.
     fn vote(&mut self, at: u32, entry: &Entry, vote: Vote) {
         let (index, trace) = (self.index, self.index.trace);
         let highest = self.promised().max(self.voted);
@@ -280,7 +286,7 @@ impl Acceptor<'_, '_> {
         if same.next().is_some_and(|row| row[3] < at) {
             return;
         }
-        // The last of these is the highest promise that covers the vote's slot.
+        // Keep the promises that cover the vote's slot. The last of them is the highest.
         let covering = &self.covering[..self
             .covering
             .partition_point(|(_, promise)| trace.entry(*promise).slot <= entry.slot)];
@@ -311,8 +317,8 @@ impl Acceptor<'_, '_> {
         if reported(promise) == Some(Some(vote)) {
             return;
         }
-        // The acceptor's first promise above the vote's ballot. If it or `promise` reports no vote or a lower one, this
-        // vote cannot have come before.
+        // `first` is the acceptor's first promise above the vote's ballot. If it or `promise` reports no vote or a
+        // lower one, this vote cannot have been cast before that promise, so it is certainly a violation.
         let first = self.raising[self
             .raising
             .partition_point(|(ballot, _)| *ballot <= vote.ballot)]
@@ -331,8 +337,8 @@ impl Acceptor<'_, '_> {
         {
             return;
         }
-        // This could be a retransmission, but a trace that reaches back to the ballot's phase 1 would have the
-        // original.
+        // This vote could be a retransmission whose original is missing. But a trace that reaches back to the ballot's
+        // phase 1 would have the original, so there the vote is taken to be new.
         let has_phase_1 = index
             .promises
             .with(&[trace.participant(entry).instance, rank(vote.ballot)])
@@ -340,7 +346,8 @@ impl Acceptor<'_, '_> {
             .is_some();
         let is_first =
             reported(promise).is_none() && has_phase_1 && trace.header.complete.is_none();
-        // The order of two lines is certain only within one file.
+        // The order of two lines is certain only within one file, so lines in different files make the finding
+        // uncertain.
         let is_ordered =
             trace.source.file_of(entry.line) == trace.source.file_of(trace.entry(promise).line);
         self.findings.add(
@@ -362,8 +369,8 @@ impl Lowest {
         } else {
             0
         };
-        // The second half has a leaf for each row. Node i holds the row with the lower ballot (column 2) of nodes 2i
-        // and 2i + 1.
+        // The second half of `tree` has a leaf for each row. Node i holds whichever of the rows in nodes 2i and 2i + 1
+        // has the lower ballot (column 2).
         let mut tree: Vec<u32> = (0..count).map(|_| 0).chain(0..count as u32).collect();
         for node in (1..count).rev() {
             tree[node] = std::cmp::min_by_key(tree[2 * node], tree[2 * node + 1], |&row| {

@@ -67,7 +67,8 @@ impl Order {
         for [.., proposal] in index.choices.iter(0..index.choices.len()) {
             walk.awaits_votes[proposal as usize] = true;
         }
-        // Go through the file. A participant that is already stuck at an earlier entry goes on only when it is woken.
+        // Go through the entries in file order. Skip a participant that is stuck at an earlier entry: it continues only
+        // when another participant's step wakes it.
         for (at, entry) in (0..).zip(&trace.entries) {
             if walk.order.head(index, entry.participant) == Some(at) {
                 walk.advance(entry.participant, at);
@@ -93,8 +94,9 @@ struct Walk<'a, 'b> {
     order: Order,
     /// For each entry, whether it is a violation whatever the quorums are and whichever lines are missing.
     is_wrong: Vec<bool>,
-    /// The heads of the linked lists of waiting participants. A ballot's list, for those that need its promises, is at
-    /// the ballot's first row in [`Index::promises`]. After those comes a list for each decision, for the learners.
+    /// The heads of the linked lists of waiting participants. Each ballot has a list of those that wait for its
+    /// promises, whose index is the ballot's first row in [`Index::promises`]. After those lists comes one for each
+    /// decision, with the learners that wait for a value to be chosen.
     waiting: Vec<u32>,
     /// For each waiting participant, the next one in its list.
     next_waiting: Vec<u32>,
@@ -108,12 +110,12 @@ struct Walk<'a, 'b> {
     woken: Vec<u32>,
 }
 
-/// The waiting list for a step that is not yet justified, or `None` if no other step can justify it.
+/// The index of the waiting list for a step that is not yet justified, or `None` if no other step can justify it.
 type Stuck = Option<usize>;
 
 impl Walk<'_, '_> {
-    /// Advances a participant, and any that it wakes, up to entry `last`. That limit keeps the order close to the
-    /// file's.
+    /// Advances a participant, and any that it wakes, up to entry `last`. That limit keeps the causal order close to
+    /// the order of the file.
     fn advance(&mut self, participant: u32, last: u32) {
         self.woken.push(participant);
         while let Some(participant) = self.woken.pop() {
@@ -147,7 +149,8 @@ impl Walk<'_, '_> {
 
     /// Takes an entry's step, if the steps that are ordered so far justify it.
     fn step(&mut self, at: u32, entry: &Entry) -> Result<(), Stuck> {
-        // `group` is a promise's waiting list, or the proposal of a `propose` or `accept` step.
+        // For a promise, `group` is the index of its ballot's waiting list. For a `propose` or `accept` step, it is the
+        // proposal.
         let (index, group) = (self.index, self.index.group[at as usize]);
         let decision = index.trace.decision_of(entry);
         let decision_list = index.promises.len() + decision as usize;
@@ -169,7 +172,8 @@ impl Walk<'_, '_> {
             }
             Step::Learn { value } => {
                 let first = self.order.chosen[decision as usize];
-                // In a faulty run, a later proposal may have chosen another value than the first.
+                // In a faulty run, a later proposal may have chosen a different value from the first, so check the
+                // other choices too.
                 let is_chosen = first != NONE
                     && (index.proposal(first).1.value == value
                         || index
@@ -200,8 +204,8 @@ impl Walk<'_, '_> {
         is_chosen
     }
 
-    /// Marks a proposal as sent, if the promises given so far allow it. Proposers need not log anything, because a vote
-    /// implies its proposal.
+    /// Marks a proposal as sent, if the promises given so far allow it, and otherwise returns what it waits for. A vote
+    /// calls this too, because proposers need not log their proposals.
     fn send(&mut self, proposal: Proposal, entry: &Entry, vote: Vote) -> Result<(), Stuck> {
         let (index, at) = (self.index, proposal as usize);
         if matches!(
@@ -210,8 +214,8 @@ impl Walk<'_, '_> {
         ) {
             let instance = index.trace.participant(entry).instance;
             let list = index.promises.range(&[instance, rank(vote.ballot)]).next();
-            // A shortcut: if the slot has no rival value, any quorum of promises will do, and an earlier slot has shown
-            // that the ballot has one.
+            // A shortcut that skips `allows`: if only one value appears in the slot, any quorum of promises will do,
+            // and an earlier slot has shown that the ballot has a quorum.
             let is_covered = list.is_some_and(|list| self.covered[list] <= entry.slot)
                 && self.proposers.is_unopposed[at]
                 && index.trace.header.changes.is_empty();

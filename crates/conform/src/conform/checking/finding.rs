@@ -11,14 +11,14 @@ pub enum Reason {
     BelowPromise(u32),
     /// The step is a promise that fails to report this vote.
     HidesVote(u32),
-    /// The step is a promise that reports a vote that is not in the trace. The number is the position among its
-    /// reports.
+    /// The step is a promise that reports a vote that is not in the trace. The number is that vote's position in the
+    /// promise's list of votes.
     NeverCast(u32),
     /// The step's ballot already carries another value, in this proposal.
     BallotHasOtherValue(Proposal),
     /// The promises for the step's ballot do not allow its value.
     Unjustified,
-    /// The step's value differs from that of this lower proposal, which every phase 1 quorum has to report.
+    /// The step's value differs from that of this proposal in a lower ballot, which every phase 1 quorum has to report.
     Overwrites(Proposal),
     /// The step can only be justified by steps that follow it.
     Circular,
@@ -30,10 +30,10 @@ pub enum Reason {
     LearnedEarly(u32),
     /// By the timestamps, the promises that allow the step's value come later.
     Premature,
-    /// The step is a vote below this earlier vote, and a later proposal suggests that the acceptor then reported the
-    /// lower one.
+    /// The step is a vote in a lower ballot than this earlier vote of the same acceptor. A later proposal suggests that
+    /// the acceptor then reported the lower vote instead of the higher.
     BelowVote(u32),
-    /// The step needs a safe variant that `--strict` does not allow.
+    /// The step is valid only in a safe variant of Paxos, and `--strict` forbids variants that are not declared.
     Variant(Variant),
 }
 
@@ -66,7 +66,7 @@ pub struct Findings {
     pub all: Vec<Finding>,
     /// Each variant that the trace shows, with the first entry that shows it.
     pub variants: Vec<(Variant, u32)>,
-    /// How many missing promises were assumed to have been given, as `--partial` allows.
+    /// How many missing promises were assumed to have been given, which the option `--partial` allows.
     pub assumed: usize,
 }
 

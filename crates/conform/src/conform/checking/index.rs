@@ -12,19 +12,19 @@ use super::promises::Promise;
 use crate::conform::reading::tables::{NONE, Rows};
 use crate::conform::reading::trace::{Entry, Log, Step, highest, numbered, rank};
 
-/// The largest number of different promises by one acceptor for one ballot that are considered.
+/// The largest number of different promises that are indexed for one acceptor and ballot. Further ones are ignored.
 const MAX_PROMISES_PER_BALLOT: usize = 8;
 
 /// A value that a ballot carries for one decision, as an index into [`Index::proposals`].
 pub type Proposal = u32;
 
-/// The sorted tables of one trace. Each [`Rows`] field lists its four columns.
+/// The sorted tables of one trace. The comment on each [`Rows`] field names its four columns.
 #[derive(Debug)]
 pub struct Index<'a> {
     pub trace: &'a Log,
     /// The entries, grouped by participant.
     order: Vec<u32>,
-    /// Where each participant's entries begin in `order`, and where the last one's end.
+    /// The offset in `order` of each participant's entries, followed by the total length.
     begins: Vec<u32>,
     /// Acceptor, decision, ballot and entry of each vote, without retransmissions.
     pub votes: Rows,
@@ -36,7 +36,7 @@ pub struct Index<'a> {
     pub choices: Rows,
     /// Decision, ballot, value and entry of each `propose` and `accept`.
     proposal_rows: Rows,
-    /// Where each proposal begins in `proposal_rows`, and where the last one ends.
+    /// The offset in `proposal_rows` of each proposal's rows, followed by the total length.
     proposals: Vec<u32>,
     /// For each `propose` or `accept` entry, its proposal. For each promise, the first row of its ballot in `promises`,
     /// or [`NONE`] if it is a retransmission.
@@ -204,7 +204,7 @@ impl<'a> Index<'a> {
         self.proposal_rows.iter(rows).map(|row| row[3])
     }
 
-    /// Returns the entry to blame for a proposal: the proposer's own if it is logged, or else the first vote.
+    /// Returns the entry to blame for a proposal: its `propose` step if that is logged, or else its first vote.
     pub fn author(&self, proposal: Proposal) -> u32 {
         let mut entries = self.entries(proposal);
         let own = entries
@@ -213,8 +213,8 @@ impl<'a> Index<'a> {
         own.or_else(|| entries.next()).unwrap_or(0)
     }
 
-    /// Returns the votes for a proposal, as acceptors and entries. Only the acceptors of its slot's configuration
-    /// count.
+    /// Returns the votes for a proposal, as acceptors and entries. Votes of nodes that are not acceptors for the
+    /// proposal's slot are left out.
     pub fn votes_for(&self, proposal: Proposal) -> impl Iterator<Item = (ProcessId, u32)> + '_ {
         self.entries(proposal).filter_map(|at| {
             let entry = self.trace.entry(at);
@@ -282,8 +282,8 @@ impl<'a> Index<'a> {
     ) -> Option<u32> {
         let rows = self.votes.range(&[by.0.into(), decision]);
         let mut end = self.votes.partition(rows.clone(), |row| row[2] < ballot);
-        // If that vote is logged too late, search by entry. This assumes that the acceptor's ballots rise with its
-        // lines, so the result is checked again below.
+        // If that vote is logged after `before`, search by entry instead. This assumes that the acceptor's ballots rise
+        // with its lines, so the result is checked again below.
         if end > rows.start && self.votes.get(end - 1)[3] > before {
             end = self.votes.partition(rows.start..end, |row| row[3] < before);
         }
@@ -292,8 +292,8 @@ impl<'a> Index<'a> {
             .filter(|&entry| entry < before)
     }
 
-    /// Returns the promises for a ballot that cover a slot and whose entry passes `counts`. If a line does not say what
-    /// its promise reports, the report is inferred from the acceptor's earlier votes.
+    /// Returns the promises for a ballot that cover a slot and whose entry satisfies `counts`. If a line does not say
+    /// what its promise reports, the report is inferred from the acceptor's earlier votes.
     pub fn promises(
         &self,
         instance: u32,
@@ -366,7 +366,7 @@ impl<'a> Index<'a> {
     }
 }
 
-/// Returns the last vote in a slot that the acceptor of entry `before` logged before that entry.
+/// Returns the last vote in `slot` that an acceptor logged before its own entry `before`.
 pub fn last_vote(index: &Index, before: u32, slot: u32) -> Option<u32> {
     let is_vote = |entry: &Entry| matches!(entry.step, Step::Accept { .. }) && entry.slot == slot;
     let past = index

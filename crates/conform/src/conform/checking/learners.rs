@@ -1,7 +1,8 @@
 //! Checks the learner's rule in a trace: only a chosen value is learned.
 //!
 //! A *decision* is one slot of one run of the protocol, and `at` is the index of a step (*entry*) in the trace. The
-//! last argument of `findings.add` says whether the step is a violation whichever lines are missing.
+//! last argument of `findings.add` says whether the step is certainly a violation, even if lines are missing from the
+//! trace.
 
 use crate::base::{ProcessId, ProcessSet, Value};
 
@@ -20,7 +21,8 @@ pub fn check(index: &Index, findings: &mut Findings) {
         let rows = learns
             .iter(start..learns.len())
             .take_while(|row| row[0] == decision);
-        // The decision's earliest `learn`, which the others are compared with if nothing is known to be chosen.
+        // The decision's earliest `learn`. If no value is known to be chosen, the other `learn` steps must agree with
+        // this one.
         let [.., first_value, first] = rows.clone().min_by_key(|row| row[3]).unwrap_or_default();
         for [.., value, at] in rows {
             start += 1;
@@ -46,7 +48,8 @@ pub fn check(index: &Index, findings: &mut Findings) {
 /// Returns the first `learn` whose timestamp is before its value was chosen, and the vote that chose it.
 pub fn learned_early(index: &Index) -> Option<(u32, u32)> {
     let time = |entry: u32| index.trace.entry(entry).time;
-    // The deciding vote for the latest decision and value. The rows are sorted, so one cached result is enough.
+    // Caches the vote that chose the most recently seen pair of decision and value. The rows are sorted, so one cached
+    // result is enough.
     let mut known: Option<((u32, u32), Option<u32>)> = None;
     let timed = index
         .learns
@@ -59,7 +62,8 @@ pub fn learned_early(index: &Index) -> Option<(u32, u32)> {
                 .choices
                 .with(&[decision, value])
                 .map(|row| deciding_vote(index, row[3]));
-            // Several ballots may choose the value: take the earliest, unless one of them lacks timestamps.
+            // Several ballots may choose the value, so take the earliest deciding vote. If one of the ballots lacks
+            // timestamps, the time is unknown and nothing is reported.
             votes.reduce(|one, other| {
                 Some(std::cmp::min_by(one?, other?, |&one, &other| {
                     time(one).total_cmp(&time(other))

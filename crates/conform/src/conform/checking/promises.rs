@@ -22,7 +22,7 @@ pub enum Obstacle {
     Bound(Promise, Vote),
 }
 
-/// Returns the highest ballot in which a promise reports this value.
+/// Returns the ballot of the highest reported vote for this value.
 fn ceiling(promises: &[Promise], value: Value) -> Option<Ballot> {
     let votes = promises.iter().filter_map(|promise| promise.vote);
     votes
@@ -31,16 +31,16 @@ fn ceiling(promises: &[Promise], value: Value) -> Option<Ballot> {
         .max()
 }
 
-/// Returns the promises that report no vote, or one up to this ballot.
+/// Returns the promises that report no vote, or a vote in this ballot or a lower one.
 fn up_to(promises: &[Promise], ballot: Option<Ballot>) -> impl Iterator<Item = &Promise> {
     promises
         .iter()
         .filter(move |promise| promise.vote.map(|vote| vote.ballot) <= ballot)
 }
 
-/// Checks that some quorum of these promises reports no vote, or its highest vote for this value.
+/// Checks that some quorum of these promises reports no vote, or that its highest reported vote is for this value.
 pub fn allows(promises: &[Promise], value: Value, quorum: &Quorum) -> Result<(), Obstacle> {
-    // Leave out the promises that report a vote above the value's highest. The rest must still be a quorum.
+    // Leave out the promises that report a higher vote than any for this value. The rest must still be a quorum.
     if quorum.is_filled_by(
         &up_to(promises, ceiling(promises, value))
             .map(|promise| promise.by)
@@ -75,8 +75,8 @@ pub fn leading_to(promises: &[Promise], value: Value, quorum: &Quorum) -> Vec<Pr
             quorum,
         )
     };
-    // If no quorum allows the value, the proposer has broken the rule. It then hears from every acceptor that has
-    // promised.
+    // If no quorum allows the value, the proposer has broken the rule. List every acceptor that has promised in that
+    // case.
     let broken = || {
         until_filled(&mut promises.iter(), quorum)
             .map(|_| promises.iter().map(|promise| promise.by).collect())

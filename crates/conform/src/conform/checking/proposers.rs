@@ -23,7 +23,8 @@ use crate::conform::reading::variant::Variant;
 pub enum Status {
     /// The proposal has not been examined yet.
     Unexamined,
-    /// The promises in the trace allow the proposal, but the causal order has not reached enough of them.
+    /// The promises in the trace allow the proposal, but too few of them are in the *causal order* yet. That order puts
+    /// each step after the steps that justify it.
     Allowed,
     /// The proposal is justified at this point of the causal order.
     Sent,
@@ -37,13 +38,14 @@ pub struct Proposers {
     pub status: Vec<Status>,
     /// For each proposal, whether no other value appears in its decision. Then any quorum of promises allows it.
     pub is_unopposed: Vec<bool>,
-    /// For each proposal, whether a lower one rules its value out.
+    /// For each proposal, whether a proposal in a lower ballot rules its value out.
     overwrites: Vec<bool>,
     /// The earliest entry that was reported for having too few promises, which may just be missing from the trace.
     first_with_too_few_promises: u32,
     /// For each instance, its lowest ballot.
     lowest: Vec<u32>,
-    /// The instances and ballots for which promises were assumed, if that is allowed.
+    /// The instances and ballots for which missing promises were assumed. It is `None` unless the option `--partial`
+    /// allows that.
     assumed: Option<HashSet<(u32, u32)>>,
 }
 
@@ -63,7 +65,8 @@ impl Proposers {
             let lowest = &mut this.lowest[trace.participant(entry).instance as usize];
             *lowest = entry.step.ballot().map_or(NONE, rank).min(*lowest);
         }
-        // If a promise reports a vote that is not in the trace, there may be values that no proposal shows.
+        // If a promise reports a vote that is not in the trace, there may be values that no proposal shows, so no
+        // proposal counts as unopposed.
         let reports_others = findings
             .all
             .iter()
@@ -83,8 +86,8 @@ impl Proposers {
         this
     }
 
-    /// Reports those of one decision's proposals that share a ballot, or that overwrite a value which phase 1 must have
-    /// found.
+    /// Adds findings for the proposals of one decision that give a ballot a second value, or that overwrite a value
+    /// which phase 1 must have found.
     fn compare(
         &mut self,
         index: &Index,
@@ -145,8 +148,8 @@ impl Proposers {
             return;
         };
         let instance = index.trace.participant(index.trace.entry(author)).instance;
-        // The lowest ballot may skip phase 1, as a safe variant. That it is the lowest possible one, and not just the
-        // lowest in the trace, is known only if its round is 0 or the variant is declared.
+        // As a safe variant, the lowest possible ballot may skip phase 1. The lowest ballot in the trace is known to be
+        // the lowest possible only if its round is 0 or the variant is declared.
         let is_first = promises.is_empty()
             && self.lowest[instance as usize] == rank(vote.ballot)
             && !index.has_old_promises(author);
@@ -188,8 +191,8 @@ impl Proposers {
             };
     }
 
-    /// With `--partial`, assumes that the other acceptors promised and reported their last votes. Returns whether that
-    /// allows the proposal.
+    /// With `--partial`, assumes that each acceptor without a logged promise did promise, and reported its last vote.
+    /// Returns whether that allows the proposal.
     fn assume(
         &mut self,
         index: &Index,
@@ -255,8 +258,8 @@ pub fn sent_early(index: &Index) -> Option<u32> {
     early.min()
 }
 
-/// Returns the promises for a `propose` or `accept` entry. If it is premature, those with a later timestamp are left
-/// out.
+/// Returns the promises for a `propose` or `accept` entry. If `why` is `Premature`, promises with a later timestamp
+/// than the entry are left out.
 pub fn promises_in_time(index: &Index, at: u32, why: Reason) -> Vec<Promise> {
     let time = |at: u32| index.trace.entry(at).time;
     let mut promises = index.promises_for(at);
@@ -265,8 +268,9 @@ pub fn promises_in_time(index: &Index, at: u32, why: Reason) -> Vec<Promise> {
 }
 
 /// Returns whether the trace has every acceptor's report for a ballot, so that no missing promise could allow another
-/// value. A promise that reports a vote in this ballot or later does not count, because it may repeat a missing one.
-/// Nothing counts if acceptors answer lower ballots, because they may have promised again with a newer vote.
+/// value. A promise that reports a vote in this ballot or later does not count, because it may repeat a missing
+/// promise. The result is `false` if acceptors answer lower ballots, because they may have promised again with a newer
+/// vote.
 fn has_every_answer(index: &Index, findings: &Findings, promises: &[Promise], author: u32) -> bool {
     let ballot = index.vote(author).ballot;
     let mut first = promises.to_vec();
@@ -284,7 +288,7 @@ fn has_every_answer(index: &Index, findings: &Findings, promises: &[Promise], au
             .all(|(variant, _)| *variant != Variant::AnswersAnyPrepare)
 }
 
-/// Returns the acceptors that have none of these promises.
+/// Returns the acceptors that gave none of these promises.
 pub fn missing(quorums: &Quorums, promises: &[Promise]) -> ProcessSet {
     let mut missing = quorums.acceptors().clone();
     for promise in promises {

@@ -15,8 +15,8 @@ pub struct Overwrite {
     pub new: Value,
 }
 
-/// Returns whether the trace has two of three signs of a register: a key, a value that looks derived from the old one,
-/// and a third chosen value.
+/// Returns whether the trace shows at least two of three signs of a register: its lines have a `key` field, the new
+/// value looks derived from the old one, and three different values are chosen.
 pub fn is_register(index: &Index, Overwrite { entry, old, new }: Overwrite) -> bool {
     let trace = index.trace;
     let entry = trace.entry(entry);

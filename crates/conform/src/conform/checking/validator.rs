@@ -49,7 +49,8 @@ impl Conclusion {
     }
 }
 
-/// A trace with the results of all checks.
+/// A trace with the results of all checks. `order` is a *causal order*, in which each step follows the steps that
+/// justify it.
 #[derive(Debug)]
 pub struct Validator<'a> {
     pub trace: &'a Log,
@@ -85,8 +86,8 @@ impl<'a> Validator<'a> {
     fn add_remaining(&mut self, is_partial: bool) {
         let (trace, header) = (self.trace, &self.trace.header);
         if self.findings.all.is_empty() {
-            // Every step is justified by itself, so one that cannot be ordered depends on later steps. Blame a `learn`
-            // only if nothing else is stuck.
+            // There is no finding, so each step has its justification somewhere in the trace. A step that cannot be
+            // ordered therefore depends on later steps. Blame a `learn` only if nothing else is stuck.
             let stuck = (0..trace.participants.len() as u32)
                 .filter_map(|participant| self.order.head(&self.index, participant));
             let is_learn = |&at: &u32| matches!(trace.entry(at).step, Step::Learn { .. });
@@ -115,8 +116,8 @@ impl<'a> Validator<'a> {
         })
     }
 
-    /// Returns whether a stuck vote's promises are really late rather than lost: the trace is a single file, and the
-    /// acceptors that did not promise never appear in it.
+    /// Returns whether a stuck vote's promises were really given after it, and are not just missing from the trace.
+    /// That is assumed if the trace is a single file, and the acceptors that did not promise never appear in it.
     fn has_only_late_promises(&self, at: u32) -> bool {
         let trace = self.trace;
         if matches!(trace.entry(at).step, Step::Learn { .. })
@@ -154,8 +155,8 @@ impl<'a> Validator<'a> {
                 } => trace.value(value).trim_matches('"'),
                 _ => "",
             };
-            // Two conflicting values may be the same if one is a prefix of the other, on a last line that may be cut
-            // off.
+            // Two conflicting values may really be equal if the shorter is a prefix of the longer, and is on a last
+            // line that may be cut off.
             let is_start_of =
                 |one: u32, other: u32| is_cut(one) && value(other).starts_with(value(one));
             let may_be_cut = rival.is_some_and(|rival| {
@@ -168,8 +169,8 @@ impl<'a> Validator<'a> {
         }
     }
 
-    /// Returns the finding to report among those that pass `counts`. Prefers certain findings, then causes to effects,
-    /// and then the earliest.
+    /// Returns the finding to report among those that satisfy `counts`. Prefers certain findings, then causes to
+    /// effects, and then the earliest.
     fn best(&self, counts: impl Fn(&Finding) -> bool) -> Option<Finding> {
         let rank = |finding: &Finding| {
             let effect = match finding.why {
@@ -178,8 +179,8 @@ impl<'a> Validator<'a> {
                 Reason::Variant(_) => 3,
                 _ => 0,
             };
-            // Among certain findings, prefer one at which the causal order has stopped: its process's earlier steps are
-            // all justified.
+            // Among certain findings, prefer the first step of a process that could not be put in causal order, because
+            // that process's earlier steps are all justified.
             let is_reached = self
                 .order
                 .head(&self.index, self.trace.entry(finding.entry).participant)
@@ -206,7 +207,8 @@ impl<'a> Validator<'a> {
             self.overwrite(finding)
                 .is_some_and(|it| is_register(&self.index, it))
         }) {
-            // A register replaces values on purpose, but its acceptors must still follow the rules.
+            // A register replaces values on purpose, but its acceptors must still follow the rules. So report a certain
+            // violation of those rules if there is one.
             let other = self.best(|other| other.is_certain && other.why.is_local());
             return other.map_or(Conclusion::Register(finding), Conclusion::Step);
         }
@@ -231,10 +233,11 @@ impl<'a> Validator<'a> {
         }
     }
 
-    /// Returns an earlier step that is a likelier culprit than the one that proves the violation.
+    /// Returns a finding for an earlier step that is a likelier culprit than the step of `proof`, which proves the
+    /// violation.
     fn cause(&self, proof: Finding) -> Option<Finding> {
         match proof.why {
-            // The learner disagrees with a choice whose proposer ignored a reported vote.
+            // If the learner disagrees with a chosen value whose proposer ignored a reported vote, blame that proposer.
             Reason::Disagrees(rival) => {
                 self.best(|finding| finding.entry == rival && self.overwrite(*finding).is_some())
             }
@@ -317,7 +320,7 @@ impl<'a> Validator<'a> {
         let mut pairs = choices
             .iter(0..choices.len())
             .zip(choices.iter(0..choices.len()).skip(1));
-        // The columns are the slot's decision, the value, the ballot and the proposal.
+        // The columns are the slot (as an index over all runs of the protocol), the value, the ballot and the proposal.
         let (one, other) = pairs.find(|(one, other)| one[0] == other[0] && one[1] != other[1])?;
         let one = self.index.choice_of(one[0], Value(one[1]))?;
         Some([one.min(other[3]), one.max(other[3])])

@@ -19,7 +19,8 @@ pub enum Kind {
     Uuid(u8),
 }
 
-/// A ballot as the trace writes it. The derived order is only for tables; `ties::Order` is the protocol's order.
+/// A ballot as the trace writes it. The derived `Ord` is only for lookup tables; `ties::Order` compares ballots as the
+/// protocol does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Label {
     pub kind: Kind,
@@ -35,8 +36,8 @@ const SHAPES: &str = "must be a whole number, a tuple that begins with one such 
 const UNORDERED: &str = "the order of its fields is unclear: name them with the most significant first, as in \
                          --map ballot=ballot.epoch+ballot.round";
 
-/// Reads a ballot. Returns `None` for a spelling of "no ballot", such as `null` or `-1`. The error is the end of a
-/// sentence.
+/// Reads a ballot. Returns `None` for a spelling of "no ballot", such as `null` or `-1`. An error is a clause that
+/// completes a message such as "ballot is X, but …".
 pub fn read(node: &Node, tails: &mut Texts) -> Result<Option<Label>, &'static str> {
     if is_nothing(node) {
         return Ok(None);
@@ -74,7 +75,7 @@ pub fn read(node: &Node, tails: &mut Texts) -> Result<Option<Label>, &'static st
     }))
 }
 
-/// Splits `1.P`, `1,P`, `1:P` or `(1, 'P')`.
+/// Splits a ballot that is written as `1.P`, `1,P`, `1:P` or `(1, 'P')`, and appends the pieces to `parts`.
 fn split<'a>(text: &'a str, parts: &mut Vec<Cow<'a, str>>) {
     let is_bracketed = text.starts_with(['(', '[', '<', '{']);
     let text = match is_bracketed {
@@ -110,7 +111,7 @@ fn flatten<'a>(node: &'a Node, parts: &mut Vec<Cow<'a, str>>) -> Result<(), &'st
 }
 
 /// Orders an object's fields from most to least significant, guessing from their names. Their order in the line means
-/// nothing, because many encoders sort them.
+/// nothing, because many encoders sort fields alphabetically.
 fn by_significance(fields: &Object) -> Result<Vec<u32>, &'static str> {
     const OWNERS: [&str; 12] = [
         "node", "proposer", "leader", "server", "replica", "owner", "host", "peer", "uid", "pid",

@@ -23,7 +23,7 @@ use super::tables::{NONE, Numbered, Rows, Texts, ranks, sorted};
 use super::ties::{Order, Ties, is_tie};
 use super::trace::{Entry, Log, Participant, Place, Slot, Step, Votes, numbered, rank};
 
-/// An error: a line number and a message. Line 0 means that the options are at fault.
+/// An error: a line number and a message. Line 0 means that the user's options are at fault, not a line of the trace.
 pub type LineError = (u32, String);
 
 /// A trace that is being read. Until [`Builder::finish`], an entry's `participant` holds the number of its node, and
@@ -34,9 +34,10 @@ pub struct Builder {
     pub source: Source,
     pub keys: Texts,
     pub values: Texts,
-    /// Reported votes in ballot 0 for an empty value. Each means "no vote" unless the trace has that vote.
+    /// The reported votes in ballot 0 for an empty value. Such a report means "no vote", unless an acceptor in the
+    /// trace really casts that vote.
     pub zero_votes: Vec<Vote>,
-    /// Whether a reported vote names its own slot.
+    /// Whether any vote that a promise reports has a slot field of its own.
     pub reports_slots: bool,
     /// The first timestamp's whole part, which is subtracted from all timestamps.
     pub origin: Option<i64>,
@@ -121,7 +122,7 @@ impl Builder {
         });
     }
 
-    /// Returns the trace, or an error together with the source that locates it.
+    /// Returns the trace, or an error together with the `Source`, which maps the error's line number to a file.
     pub fn finish(mut self) -> Result<Log, Box<(Source, LineError)>> {
         match self.settle_header() {
             Ok((header, acceptors)) => Ok(self.into_log(header, acceptors)),
@@ -174,15 +175,16 @@ impl Builder {
         header: &Header,
         acceptors: &[Option<ProcessId>],
     ) -> Result<(), LineError> {
-        // A standby server may promise and vote without being counted. But a name is probably misspelled if it differs
-        // from an acceptor's only in case, or if no acceptor has a step.
+        // A node that is not an acceptor is taken for a standby, unless its name is probably misspelled: it differs
+        // from an acceptor's only in case, or no acceptor has a step.
         let mut steps = self
             .entries
             .iter()
             .filter(|entry| entry.step.needs_acceptor());
         let is_member = |entry: &Entry| acceptors[entry.participant as usize].is_some();
         let has_members = self.source.membership.is_some() || steps.clone().any(is_member);
-        // A standby's vote in a ballot that no acceptor takes part in suggests an undeclared membership change.
+        // A standby's vote in a ballot that no acceptor takes part in suggests an undeclared membership change, so that
+        // is an error too.
         let mut known = std::collections::HashSet::new();
         let has_outsiders = self.source.membership.is_none() && !steps.clone().all(is_member);
         known.extend(
@@ -235,7 +237,8 @@ impl Builder {
             .take(PROCESS_LIMIT)
             .map(|&node| Arc::from(self.nodes.list().get(node)));
         let names: Vec<Arc<str>> = names.collect();
-        // Quorums cannot be built without an acceptor. The verdict does not use this placeholder.
+        // Quorums cannot be built without an acceptor, so return an empty name if there is none. The verdict does not
+        // use this placeholder.
         if names.is_empty() {
             vec!["".into()]
         } else {
@@ -279,7 +282,8 @@ impl Builder {
             named_slot = named_slot.or((own.slot == Slot::Text).then_some(entry.line));
         }
         let [key, early, late, reported] = first;
-        // Slots after phase 1 but never in it mean that one promise covers many slots, as in Multi-Paxos.
+        // If the lines after phase 1 have slots and those of phase 1 do not, one promise covers many slots, as in
+        // Multi-Paxos.
         let promises_span_slots = late[1].is_some() && early[0].is_some() && early[1].is_none();
         if !header.is_protocol_declared && (promises_span_slots || self.reports_slots) {
             header.protocol = ProtocolName::MultiPaxos;
@@ -288,8 +292,8 @@ impl Builder {
         if let Some(line) = named_slot.filter(|_| is_multi) {
             return Err((line, "slot must be a whole number in Multi-Paxos".into()));
         }
-        // The lines after phase 1 must agree with the reported votes in Multi-Paxos, and with the lines of phase 1
-        // otherwise.
+        // Decide which lines must agree on having a slot: those after phase 1, together with the reported votes in
+        // Multi-Paxos, or with the lines of phase 1 otherwise.
         let other = if is_multi { reported } else { early };
         let slot = [0, 1].map(|has| late[has].into_iter().chain(other[has]).min());
         for (name, lines) in [("key", key), ("slot", slot)] {
@@ -304,7 +308,7 @@ impl Builder {
     }
 
     fn into_log(self, header: Header, acceptors: Vec<Option<ProcessId>>) -> Log {
-        // Free the hash tables first, to lower the peak memory use.
+        // The `into_…` calls free the hash tables before the passes below, to lower the peak memory use.
         let mut trace = Log {
             header,
             source: self.source,
@@ -395,7 +399,8 @@ fn number_places(trace: &mut Log, mut places: Numbered<Place>) {
             trace.slots.clear();
         }
     } else {
-        // Each place is an instance with one slot. Only Multi-Paxos reads a promise's `from`, so it is ignored here.
+        // Each place is an instance with one slot. A promise's `from` field (the first slot that it covers) means
+        // something only in Multi-Paxos, so it is ignored here.
         for (number, (instance, _)) in located.iter_mut().enumerate() {
             let place = places.items()[number];
             *instance = if place.slot == Slot::From {
@@ -423,8 +428,8 @@ fn number_places(trace: &mut Log, mut places: Numbered<Place>) {
     }
 }
 
-/// Renumbers the ballots in ascending order. A *tie*, between ballots of the same round, is broken the way the
-/// acceptors seem to break it.
+/// Renumbers the ballots in ascending order. Ballots of the same round are *tied*, and are put in the order that the
+/// acceptors seem to use.
 fn order_ballots(trace: &mut Log) {
     let order = |ties| Order {
         ties,

@@ -11,7 +11,7 @@ use crate::simulation::PROCESS_LIMIT;
 /// An example for error messages.
 pub const CHANGE: &str = r#"{"paxos":1,"from":5,"acceptors":["B","C","D"]}"#;
 
-/// The largest number of configurations in one trace.
+/// The largest number of configurations (sets of acceptors) that one trace may declare.
 const MAX_CONFIGURATIONS: usize = 1_000;
 
 /// The declared changes in slot order: each has its first slot, its line and its acceptors.
@@ -24,7 +24,7 @@ impl Changes {
         self.0.first().map(|(_, line, _)| *line)
     }
 
-    /// Adds a change. Every server may log the same one.
+    /// Adds a change. Repeating it is allowed, because every server may log the same change.
     pub fn add(&mut self, line: u32, from: &Node, acceptors: Vec<Arc<str>>) -> Result<(), String> {
         let slot = super::json_value::word(from).and_then(|slot| slot.parse().ok());
         let slot: u64 = slot.ok_or_else(|| {

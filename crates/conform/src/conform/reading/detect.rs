@@ -1,5 +1,6 @@
-//! Distinguishes a trace from a scenario or a saved session by the start of its text. This is the only part of trace
-//! validation that is compiled into the page itself.
+//! Distinguishes a trace (the logged steps of a user's implementation) from the playground's own files, scenarios and
+//! saved sessions, by the start of its text. This is the only part of trace validation that is compiled into the web
+//! page's main module.
 
 use super::shorthand::is_shorthand;
 
@@ -15,7 +16,8 @@ pub fn is_log(begin: &str) -> bool {
     {
         return false;
     }
-    // Fragments of JSON and logfmt steps, simulator events, ITF, one JSON object per line, ShiViz, and TLC's output.
+    // Typical fragments of each format: JSON and logfmt steps, simulator events, ITF (from Quint and Apalache), one
+    // JSON object per line, ShiViz logs, and the output of the model checker TLC.
     let marks = [
         "\"paxos\":",
         "\"step\"",

@@ -27,7 +27,7 @@ const OTHER_FIELDS: [&str; 7] = [
     "strict",
 ];
 
-/// The source of the knowledge about the quorums.
+/// How the quorums are known, if at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Basis {
     /// An option or a header line declares the acceptors or the quorums.
@@ -52,11 +52,11 @@ pub struct Header {
     pub basis: Basis,
     /// The proposers in tie-breaking order: within a round, a later one has the higher ballot.
     pub proposers: Vec<Arc<str>>,
-    /// The declared safe variants of Paxos that the simulator can play.
+    /// The declared safe variants of Paxos that the simulator implements.
     pub variants: Mutations,
     /// The declared safe variants that the validator can recognize in a trace.
     pub allowed: Vec<Variant>,
-    /// Whether every promise and vote is in the trace, or `None` if that is not declared.
+    /// Whether the user has declared that the trace has every promise and vote, or `None` if nothing is declared.
     pub complete: Option<bool>,
     /// Whether all timestamps come from one clock.
     pub has_shared_clock: bool,
@@ -70,7 +70,8 @@ impl Header {
     }
 }
 
-/// Header fields as JSON text. Options take precedence over header lines, and those over the format's defaults.
+/// The header's fields as JSON text, by origin. The user's options take precedence over header lines, and header lines
+/// over the format's defaults.
 #[derive(Debug, Default)]
 pub struct Declarations {
     options: Vec<(&'static str, String)>,
@@ -181,7 +182,8 @@ impl Declarations {
                 "paxos is {shown}, but must be 1, the version of the trace format"
             ));
         }
-        // The first configuration may also have a `from` field, if that is slot 0 or 1.
+        // A `from` field normally marks a membership change. But if no acceptors are declared yet and it is slot 0 or
+        // 1, the line is an ordinary header.
         let is_first = !self.has_acceptors()
             && field(object, "from")
                 .and_then(word)
@@ -223,7 +225,7 @@ impl Declarations {
             match self.lines.iter_mut().find(|(known, _)| *known == name) {
                 None => self.lines.push((name, json)),
                 Some((_, known)) if *known == json => {}
-                // If two headers disagree on whether the trace is complete, it is not.
+                // If two headers disagree on whether the trace is complete, treat it as incomplete.
                 Some((_, known)) if name == "complete" => *known = "false".into(),
                 Some((_, known)) if name == "acceptors" => {
                     let known = parse_start(known).map_err(|problem| problem.why)?.0;
@@ -338,7 +340,7 @@ impl Declarations {
     }
 }
 
-/// Returns an option's text as JSON.
+/// Converts an option's text to JSON: unchanged if it already is JSON, and otherwise as a string.
 fn scalar(text: &str) -> String {
     match parse_start(text) {
         Ok((_, length)) if length == text.len() => text.into(),
@@ -412,7 +414,7 @@ fn names(list: &Node, field: &str) -> Result<Vec<Arc<str>>, String> {
     Ok(all.into_iter().map(Arc::from).collect())
 }
 
-/// Reads the quorum fields with the parser for scenario files, because they mean the same there.
+/// Reads the quorum fields with the parser for scenario files, in which these fields have the same meaning.
 fn quorums(fields: &Object, acceptors: &[Arc<str>]) -> Result<Quorums, String> {
     let spec = |name: &Arc<str>| ProcessSpec {
         name: name.clone(),

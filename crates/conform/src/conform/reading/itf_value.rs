@@ -7,8 +7,8 @@ use crate::scenario::json::{Json, Node};
 use super::json_value::{canonical, field, node, word};
 use super::tables::sorted;
 
-/// Returns a value without ITF's wrappers. A set becomes a sorted list, a function an object, and an option its content
-/// or null.
+/// Returns a value without ITF's wrappers. A set becomes a sorted list, a function becomes an object, and an optional
+/// value becomes its content or null.
 pub fn plain<'a>(value: &'a Node<'a>) -> Node<'a> {
     let fields = match &value.json {
         Json::List(items) => return node(Json::List(items.iter().map(plain).collect())),
@@ -84,8 +84,8 @@ fn is_named(tag: &str, none: &str) -> bool {
         || rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_uppercase))
 }
 
-/// Returns whether a value is the unit. Quint writes that as an empty tuple, and Apalache as a record with the tag
-/// `UNIT`.
+/// Returns whether a value is the unit value, like Rust's `()`. Quint writes that as an empty tuple, and Apalache as a
+/// record with the tag `UNIT`.
 fn is_unit(value: &Node) -> bool {
     match &value.json {
         Json::List(items) => items.is_empty(),
@@ -112,8 +112,8 @@ pub fn text(value: &Node) -> String {
     word(value).map_or_else(|| canonical(value), str::to_owned)
 }
 
-/// Returns the keys and values of a function. A function whose domain is a range of numbers is written as a list, whose
-/// first key is `first`.
+/// Returns the keys and values of a TLA+ function (a map). A function whose domain is a range of numbers is written as
+/// a list, and `first` is the key of its first item.
 pub fn entries<'n, 'a>(
     function: &'n Node<'a>,
     first: usize,

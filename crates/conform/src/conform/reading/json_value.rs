@@ -10,7 +10,7 @@ use super::tables::sorted;
 /// The fields of an object.
 pub type Object<'a> = [(Cow<'a, str>, Node<'a>)];
 
-/// Wraps a value that has no position in any text.
+/// Wraps a JSON value in a `Node`, with 0 as its offset because it was not parsed from a text.
 pub fn node(json: Json) -> Node {
     Node { at: 0, json }
 }
@@ -32,7 +32,7 @@ pub fn word<'a>(node: &'a Node) -> Option<&'a str> {
     }
 }
 
-/// Returns a name, which may be written as a number.
+/// Returns the text of a name, which is a nonempty string or a number.
 pub fn name<'a>(node: &'a Node) -> Option<&'a str> {
     word(node).filter(|name| !name.is_empty())
 }

@@ -1,8 +1,11 @@
-//! The first stage of trace validation: parses a trace, in any supported format, into one list of steps.
+//! The first stage of trace validation: parses a trace (the logged steps of a user's implementation), in any supported
+//! format, into one list of steps.
 //!
 //! `reader` splits the input into lines and detects the format. `records` handles JSON and logfmt, with one step per
-//! line. `tlc`, `states`, `shiviz` and `shorthand` handle the formats in which one text holds a whole run. All of them
-//! add steps to a `builder`, which produces the parsed `trace`.
+//! line. Four modules handle the formats in which one text holds a whole run: `tlc` for the output of the model checker
+//! TLC, `states` for sequences of a specification's states, `shiviz` for logs with vector clocks, and `shorthand` for
+//! runs that are written by hand. All of them pass their steps to `builder`, which produces the parsed form that
+//! `trace` defines.
 
 mod ballots;
 mod builder;

@@ -12,12 +12,12 @@ use crate::scenario::json::{Json, Node};
 use super::json_value::{Object, field, word};
 use super::vocabulary::{Name, STEPS, Vocabulary};
 
-/// Parts of the names of steps that refuse a request.
+/// Substrings that mark a step's name as the refusal of a request.
 const REFUSALS: [&str; 11] = [
     "nack", "nak", "reject", "refus", "denied", "deny", "preempt", "ignor", "declin", "stale",
     "fail",
 ];
-/// Parts of the names of other steps that change nothing that safety depends on.
+/// Substrings that mark a step's name as irrelevant to safety.
 const HARMLESS: [&str; 12] = [
     "heartbeat",
     "timeout",
@@ -32,12 +32,12 @@ const HARMLESS: [&str; 12] = [
     "receive",
     "send",
 ];
-/// Parts of other common names for the steps of the protocol.
+/// Substrings that suggest that a step's name is a synonym for a step of the protocol.
 const SYNONYMS: [&str; 12] = [
     "promis", "accept", "learn", "vote", "commit", "decid", "decision", "chose", "1a", "1b", "2a",
     "2b",
 ];
-/// Parts of the names of steps that change the set of acceptors.
+/// Substrings that mark a step's name as a change of the set of acceptors.
 const MEMBERSHIP: [&str; 7] = [
     "reconf",
     "member",
@@ -141,9 +141,10 @@ pub fn is_debug_output(vocabulary: &Vocabulary, text: &str) -> bool {
             .is_some_and(|step| STEPS[..5].contains(&step))
 }
 
-/// Returns the name of a field of `object` that is one typo away from `name`, and is not read as another field.
+/// Returns the name of a field of `object` that is one typo away from `name`, and that the vocabulary does not use for
+/// anything else.
 pub fn misspelled<'o>(vocabulary: &Vocabulary, object: &'o Object, name: Name) -> Option<&'o str> {
-    // These are one typo away from `node`, `vote` or `step`, but are words of their own.
+    // These are one typo away from `node`, `vote` or `step`, but are real words, so they do not count as typos.
     let is_word = |other: &str| ["note", "voter", "stop", "steps"].contains(&other);
     let mut names = object.iter().map(|(other, _)| &**other);
     names.find(|other| {
@@ -151,7 +152,7 @@ pub fn misspelled<'o>(vocabulary: &Vocabulary, object: &'o Object, name: Name) -
     })
 }
 
-/// Returns the path of a field that names a step of the protocol.
+/// Returns the dotted path of a field whose value is the name of a protocol step.
 pub fn step_path(vocabulary: &Vocabulary, object: &Object) -> Option<String> {
     let is_step = |node: &Node| {
         word(node)
@@ -171,7 +172,7 @@ pub fn lacks_step(vocabulary: &Vocabulary, object: &Object) -> bool {
     let has = |name| vocabulary.get(object, name).is_some();
     let has_payload = has(Name::Value) || has(Name::Vote) || has(Name::Votes);
     if !has(Name::Node) || !(has(Name::Ballot) || has_payload) {
-        // Without the fields of a step, it is a protocol line only if it wraps a whole one.
+        // An object without the fields of a step is a protocol line only if one of its fields holds a complete step.
         let is_whole = |inner: &Object| {
             ["step", "node"]
                 .iter()

@@ -1,8 +1,8 @@
 //! Reads a trace from one or more files: splits the input into lines, enforces the size limits, and detects the format.
 //!
 //! A trace has the logged steps of a user's Paxos implementation, usually one JSON or logfmt object per line. It may
-//! also be the output of the model checker TLC, an ITF (Informal Trace Format) file, a ShiViz export, or the shorthand
-//! that the docs call lecture notation.
+//! also be the output of the model checker TLC, an ITF (Informal Trace Format) file, an export for the log visualizer
+//! ShiViz, or a shorthand such as `A: p1 a1x`, which the docs call lecture notation.
 
 use std::fmt;
 
@@ -21,7 +21,7 @@ pub const SIZE_LIMIT: u64 = 2_000_000_000;
 
 /// The largest number of lines, including unrelated ones.
 const ALL_LINES: u32 = 50_000_000;
-/// The largest number of bytes of input that has to be parsed as a whole.
+/// The largest number of bytes in a trace whose format is parsed as a whole rather than line by line.
 const WHOLE_LIMIT: usize = 100_000_000;
 
 /// The reason why a trace cannot be read.
@@ -41,7 +41,7 @@ impl fmt::Display for ReadError {
 
 impl std::error::Error for ReadError {}
 
-/// A [`ReadError`] with its file. Line 0 means that the options are at fault.
+/// A [`ReadError`] with its file. Line 0 means that the user's options are at fault, not a line of the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FileError {
@@ -109,7 +109,8 @@ pub struct Reader {
     /// Whether the last byte was CR, so that an LF belongs to the same line break.
     is_after_cr: bool,
     block: Option<Block>,
-    /// The error for a line that ends too early. It is dropped if that is the last line of its file.
+    /// The error for a line that ends too early. It is held back, and dropped if that line turns out to be the last of
+    /// its file.
     cut: Option<LineError>,
     /// Whether the current file has had a line with content.
     has_begun: bool,
@@ -148,7 +149,7 @@ impl Reader {
     pub fn file(&mut self, name: &str) -> Result<(), FileError> {
         self.end_file().map_err(|wrong| self.locate(wrong))?;
         let files = &mut self.records.builder.source.files;
-        // Drop the unnamed default file, unless it has had lines.
+        // Drop the unnamed default file, unless lines were read from it.
         files.retain(|file| file.name.is_some() || self.line > 0);
         files.push(File {
             name: Some(name.into()),
@@ -311,7 +312,7 @@ impl Reader {
             let why = "the encoding changes here between UTF-8 and UTF-16; convert the parts before joining them";
             return Err((line, why.into()));
         }
-        // A crash can leave a file padded with NUL.
+        // A crash can leave a file padded with NUL, so trim that along with whitespace and byte order marks.
         self.text(text.trim_matches(|c: char| c.is_whitespace() || matches!(c, '\u{feff}' | '\0')))
     }
 
@@ -362,7 +363,8 @@ impl Reader {
             {
                 return Ok(());
             }
-            // Another line follows the one that was cut off, so that one is an error after all.
+            // Only a file's last line may be cut off. Another line has followed, so report the error that was held
+            // back.
             if let Some(wrong) = self.cut.take() {
                 return Err(wrong);
             }
@@ -441,7 +443,8 @@ impl Reader {
         read(&mut self.records.builder, *line, text)
     }
 
-    /// Parses the JSON or logfmt in a text that begins at `line`. With `numbers_items`, each object counts as a line.
+    /// Parses the JSON or logfmt in a text that begins at `line`. With `numbers_items`, the line number advances with
+    /// each object.
     fn record(&mut self, line: u32, text: &str, numbers_items: bool) -> Result<(), LineError> {
         let is_first = !std::mem::replace(&mut self.has_begun, true);
         self.records.line = line;
@@ -452,7 +455,8 @@ impl Reader {
             Ok(()) => {}
             Err(RecordError::Invalid(why)) => return Err((line, why)),
             Err(RecordError::MissingEnd(why)) => self.cut = Some((line, why)),
-            // Rotation by size, and `tail -c`, cut the first line.
+            // Log rotation by size, and `tail -c`, can cut off the start of a file's first line, so skip that line
+            // instead of failing.
             Err(RecordError::MissingStart) if is_first => {
                 self.records.builder.source.cut.push(line)
             }
@@ -474,7 +478,7 @@ fn braces(line: &str) -> i32 {
         match byte {
             b'\\' => _ = bytes.next(),
             b'"' => in_string = !in_string,
-            // A comment begins.
+            // A comment begins, so ignore the rest of the line.
             b'/' if !in_string => break,
             b'{' if !in_string => open += 1,
             b'}' if !in_string => open -= 1,

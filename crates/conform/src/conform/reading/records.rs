@@ -78,7 +78,7 @@ fn without_colors(text: &str) -> String {
 }
 
 impl Records {
-    /// Reads a line, or an object that spans lines. With `numbers_items`, each object counts as a line.
+    /// Reads a line, or an object that spans lines. With `numbers_items`, the line number advances with each object.
     pub fn text(&mut self, text: &str, numbers_items: bool) -> Result<(), RecordError> {
         if text.contains("\x1b[") {
             return self.text(&without_colors(text), numbers_items);
@@ -110,7 +110,8 @@ impl Records {
         Ok(())
     }
 
-    /// Fails if the text around a line's objects looks like a damaged step. `found` is the number of objects before it.
+    /// Fails if `gap`, the text before, between or after a line's objects, looks like a damaged step. `found` is the
+    /// number of objects before the gap.
     fn check_gap(&self, gap: &str, found: usize) -> Result<(), RecordError> {
         if found == 0 && noise::is_debug_output(&self.vocabulary, gap) {
             return Err(RecordError::Invalid(
@@ -141,8 +142,8 @@ impl Records {
             .iter()
             .any(|word| word.starts_with(rest));
         if !noise::is_suspect(&self.vocabulary, json) && !json.contains("\"states\"") {
-            // The text does not look like a step. But if it is cut off, the whole line might have been one, so record
-            // that.
+            // The text does not look like a step, so skip it. If it is cut off, it may have been a step, so count it as
+            // cut rather than unrelated.
             match is_cut && json.len() == text.len() {
                 true => self.builder.source.cut.push(self.line),
                 false => self.builder.source.unrelated += 1,
@@ -255,7 +256,7 @@ impl Records {
                 .simulator_events
                 .read(&mut self.builder, number, object)?);
         }
-        // Docker, journald and log shippers wrap each line in a string.
+        // Docker, journald and log shippers wrap each line in a string field, so read that string as a line.
         let wrapped = ["log", "msg", "message"]
             .iter()
             .filter_map(|name| word(field(object, name)?));
@@ -283,7 +284,8 @@ impl Records {
     }
 
     fn header(&mut self, header: &Object) -> Result<(), RecordError> {
-        // The last line of `paxos run --json` is a header with further fields, which are ignored.
+        // Check the unknown fields for typos. The exception is the last line of `paxos run --json`, a header with an
+        // `event` field and others that are ignored.
         let unknown = header
             .iter()
             .map(|(name, _)| name)
@@ -306,8 +308,8 @@ impl Records {
         Ok(())
     }
 
-    /// Refuses to combine a format that holds a whole run in one text with any other input. `is_whole` says whether the
-    /// input at hand has such a format.
+    /// Fails if a format that holds a whole run in one text is combined with any other input. `is_whole` says whether
+    /// the current input has such a format.
     pub fn check_alone(&mut self, is_whole: bool) -> Result<(), String> {
         if self.builder.source.is_whole_run
             || is_whole && (self.builder.len() > 0 || self.builder.source.files.len() > 1)

@@ -1,5 +1,5 @@
-//! Reads this project's own export for ShiViz, a visualizer of distributed logs, as a trace. Its events are sentences,
-//! of which those about sent messages, learned values and crashes become steps.
+//! Reads this project's own export for ShiViz, a visualizer of distributed logs, as a trace. The export describes each
+//! event in an English sentence. Those about sent messages, learned values and crashes become steps.
 
 use crate::base::Vote;
 use crate::record::CONFIGURATION_MARK;
@@ -13,7 +13,8 @@ use super::trace::{Place, Step, Votes};
 /// Reads the events. `first` is the line at which the text begins.
 pub fn read(builder: &mut Builder, first: u32, text: &str) -> Result<(), LineError> {
     let mut acceptors = Texts::default();
-    // An export of Multi-Paxos says so in its header. One that has slots but no header is too old.
+    // An export of Multi-Paxos says so in its header. An export that has slots but no header is in an older format, so
+    // reject it.
     let has_slots = text.contains("\"protocol\":\"multi-paxos\"");
     if !has_slots
         && let Some(at) = text
@@ -91,7 +92,8 @@ fn event<'t>(
     let sent = says
         .split_once(" sends ")
         .and_then(|(from, rest)| Some((from, rest.rsplit_once(") to ")?)));
-    // The sentence of a step may also mention a sent message, after a colon or a period. Skip those.
+    // The sentence about a process's step may also mention a message that it sends, after a colon or as "it sends".
+    // Skip those mentions.
     if let Some((from, (message, to))) =
         sent.filter(|(from, _)| !from.contains(": ") && !from.ends_with(" it"))
     {
@@ -163,7 +165,7 @@ fn message_step(
                 ballot: sent_vote.ballot,
             },
         ),
-        // The text of a Multi-Paxos promise does not have its votes.
+        // The text of a Multi-Paxos promise does not list its votes, so mark them as not logged.
         "Promise" if has_slots => (
             Place::NOWHERE,
             Step::Promise {

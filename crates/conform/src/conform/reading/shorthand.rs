@@ -57,7 +57,7 @@ fn token(step: &str) -> Option<(&str, &str)> {
     (round > 0 && is_plain && is_vote != value.is_empty()).then_some((ballot, value))
 }
 
-/// How many promises with a named proposer are compared with each vote.
+/// How many promises with a named proposer, such as `p1.alice`, are compared with each vote to detect an ambiguous one.
 const MAX_NAMED: usize = 100;
 
 /// Returns whether a vote's ballot was split too early, so that its value begins with the rest of a promised ballot.

@@ -24,7 +24,7 @@ pub struct Location<'a> {
     pub line: u32,
 }
 
-/// The files of a trace, and notes on the input that did not become a step.
+/// The files of a trace, and a record of the input that did not become a step.
 #[derive(Debug)]
 pub struct Source {
     pub files: Vec<File>,
@@ -33,7 +33,7 @@ pub struct Source {
     /// How many steps were skipped as irrelevant to safety. `skipped_names` has their names.
     pub skipped: usize,
     pub skipped_names: Vec<String>,
-    /// Fields that were not read.
+    /// The names of the fields that were not read.
     pub ignored: Vec<String>,
     /// Lines that were cut off, and so skipped.
     pub cut: Vec<u32>,

@@ -70,7 +70,7 @@ fn find<'o, 'a>(fields: &'o Object<'a>, names: &[&str]) -> Option<&'o Node<'a>> 
     names.iter().find_map(|name| field(fields, name))
 }
 
-/// Returns a required field of a message. The error is the end of a sentence.
+/// Returns a required field of a message. An error is a phrase such as "without bal", which the caller completes.
 fn need<'o, 'a>(fields: &'o Object<'a>, names: &[&str]) -> Result<&'o Node<'a>, String> {
     find(fields, names).ok_or_else(|| format!("without {}", names[0]))
 }
@@ -163,8 +163,8 @@ impl<'b> States<'b> {
                     .into(),
             );
         }
-        // Add the acceptors of such a list. It does not say whether its keys begin at 0 or 1, but the senders of the
-        // messages do.
+        // If `maxBal` is a list, add an acceptor for each of its items. The list does not say whether its keys begin at
+        // 0 or 1, so assume 0 only if a message came from acceptor 0.
         let first = usize::from(self.acceptors.find("0").is_none());
         (first..first + self.listed).for_each(|key| _ = self.acceptors.whole(&key.to_string()));
         let names = self.acceptors.into_list();
@@ -207,7 +207,8 @@ impl<'b> States<'b> {
             match &value.json {
                 Json::List(messages) if holds_messages(name) => {
                     for message in messages {
-                        // A new message gets the next unused number.
+                        // Interning gives an unseen message the next unused number, which is how new messages are
+                        // recognized.
                         let known = self.messages.list().len();
                         if self.messages.abridged(&(canonical(message) + name)) == known {
                             self.message(name, message)
@@ -346,8 +347,9 @@ impl<'b> States<'b> {
     }
 
     fn vote(&mut self, ballot: &Node, value: &Node) -> Result<Option<Vote>, String> {
-        // A specification whose ballots begin at 1 uses 0 for "no ballot". Assume that if the value has never been
-        // proposed. Without messages, `change` learns the spelling of "no vote" from the initial state instead.
+        // A specification whose ballots begin at 1 uses 0 for "no ballot". Assume that meaning if the value has never
+        // been proposed. For a specification without messages, `change` takes the spelling of "no vote" from the
+        // initial state instead.
         let is_zero = word(ballot) == Some("0")
             && self.builder.values.find(&canonical(value)).is_none()
             && !self.stores_votes();
@@ -437,7 +439,8 @@ impl<'b> States<'b> {
     /// Derives an acceptor's steps from its variables `now` and in the previous state. `has_votes` says whether the
     /// specification has `maxVBal`.
     fn change(&mut self, who: &str, at: usize, now: Stored, has_votes: bool) {
-        // The initial state says how the specification writes "no promise" and "no vote".
+        // An acceptor's first state is not a step. Its vote shows how the specification writes "no vote", so remember
+        // that.
         let Some(before) = self.stored[at].replace(now) else {
             self.builder.zero_votes.extend(
                 now.vote
@@ -447,7 +450,7 @@ impl<'b> States<'b> {
         };
         let is_vote = |vote: &Vote| !self.builder.zero_votes.contains(vote);
         let (voted, vote) = (before.vote.filter(is_vote), now.vote.filter(is_vote));
-        // A vote also raises the promise to its ballot, which is not a step of its own.
+        // A vote also raises the promise to the vote's ballot. Do not count that as a separate promise.
         let is_new_promise = now.promised != before.promised
             && now.promised != vote.filter(|_| vote != voted).map(|vote| vote.ballot);
         // An acceptor that loses its vote or its promise has crashed.

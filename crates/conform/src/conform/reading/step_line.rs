@@ -164,10 +164,11 @@ impl<'a> StepLine<'a, '_> {
         })
     }
 
-    /// Reads the votes that a promise reports, from `votes`, from `vote`, or from two fields of the line itself.
+    /// Reads the votes that a promise reports: from the field `votes`, from `vote`, or from two top-level fields with
+    /// the vote's ballot and value.
     fn votes(&mut self, place: Place) -> Result<Votes, String> {
         let mut reports = Reports::new();
-        // The line's own two fields take precedence only if the user has mapped them.
+        // The two top-level fields take precedence only if the user has named them with `--map`.
         let flat = self
             .vocabulary
             .is_mapped(Name::VoteBallot)
@@ -230,7 +231,8 @@ impl<'a> StepLine<'a, '_> {
                 if let Some(slot) = get(Name::Slot) {
                     let number = whole(&slot)
                         .ok_or_else(|| self.wrong(Name::Slot, &slot, "a whole number"))?;
-                    // A single-decree vote may repeat the slot of its line. Only another slot implies Multi-Paxos.
+                    // A single-decree vote may repeat the slot of its line, so only a different slot is a sign of
+                    // Multi-Paxos.
                     self.builder.reports_slots |= place != place.in_slot(number);
                     place = place.in_slot(number);
                 }
@@ -309,7 +311,8 @@ impl<'a> StepLine<'a, '_> {
     }
 }
 
-/// The largest number of distinct zero values that can stand for "no vote": one per acceptor of a large cluster.
+/// The largest number of distinct zero ballots and values that can stand for "no vote". This allows one for each
+/// acceptor of a large cluster.
 const MAX_ZERO_VOTES: usize = 64;
 
 fn whole(node: &Node) -> Option<u64> {
@@ -319,8 +322,9 @@ fn whole(node: &Node) -> Option<u64> {
     }
 }
 
-/// Reads a number in any unit, or an RFC 3339 timestamp as microseconds. The result counts from `origin`, the whole
-/// part of the trace's first timestamp, because an `f64` is too imprecise for nanoseconds since 1970.
+/// Reads a timestamp: either a number in any unit, or an RFC 3339 date, which is converted to microseconds. The result
+/// counts from `origin`, the whole part of the trace's first timestamp, because an `f64` is too imprecise for
+/// nanoseconds since 1970.
 fn time(node: &Node, origin: &mut Option<i64>) -> Option<f64> {
     let text = word(node)?;
     let exact = || {

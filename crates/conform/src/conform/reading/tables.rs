@@ -115,7 +115,7 @@ pub struct Texts {
     list: TextList,
 }
 
-/// Once a table holds this many bytes, [`Texts::abridged`] keeps only [`ABRIDGED`] bytes of each new string.
+/// Once a table holds this many bytes, [`Texts::abridged`] keeps only the first [`ABRIDGED`] bytes of each new string.
 const ABRIDGE_AFTER: usize = 8_000_000;
 const ABRIDGED: usize = 20;
 

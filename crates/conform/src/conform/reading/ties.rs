@@ -1,5 +1,5 @@
-//! Orders ballots that have the same round. Paxos is safe with any total order and implementations differ, so the
-//! reader picks the candidate order that best fits the trace.
+//! Orders ballots that have the same round. Paxos is safe with any total order and implementations differ, so the trace
+//! parser picks the candidate order that best fits the trace.
 //!
 //! A ballot's [`Label`] has a round (`major`) and a *tail*: its remaining parts, usually a proposer's name. For a UUID,
 //! the timestamp is the round, and the low 64 bits break the tie.
@@ -13,7 +13,8 @@ use super::tables::TextList;
 /// A way to break ties between ballots of the same round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ties {
-    /// By the header's `proposers`, then numbers as numbers and other names as strings. UUIDs compare as unsigned.
+    /// By position in the `proposers` list of the trace's header, then numbers as numbers and other names as strings.
+    /// UUIDs compare as unsigned.
     Usual,
     /// By comparing tails as strings, so 10 is before 9.
     Strings,
@@ -35,7 +36,7 @@ impl Ties {
         }
     }
 
-    /// Describes an unusual order.
+    /// Describes this order for the user, or returns `None` for the usual one.
     pub fn describe(self) -> Option<&'static str> {
         match self {
             Self::Usual => None,
@@ -94,7 +95,8 @@ impl Order<'_> {
         order.then_with(|| one.cmp(other))
     }
 
-    /// Returns what precedes the proposer's name, the proposer's rank in the header, and its name.
+    /// Splits a tail into the parts before the proposer's name, the proposer's position in `proposers`, and the name.
+    /// An unlisted proposer comes last.
     fn split<'t>(&self, tail: &'t str) -> (&'t str, usize, &'t str) {
         let rank = |name: &str| self.proposers.iter().position(|known| **known == *name);
         let (middle, name) = tail

@@ -1,4 +1,5 @@
-//! Reads the error trace that TLC, the model checker for TLA+, prints with or without `-tool`.
+//! Reads the counterexample that TLC, the model checker for TLA+, prints. It may have been run with or without its
+//! option `-tool`, which marks up the output for other programs.
 
 use super::builder::{Builder, LineError};
 use super::states::{States, is_read};

@@ -26,7 +26,7 @@ pub struct Entry {
     pub line: u32,
     /// The participant that takes the step, as an index into [`Log::participants`].
     pub participant: u32,
-    /// The slot, or the first slot that a promise covers. Slots that the trace names are numbered from 1.
+    /// The slot, or the first slot that a promise covers. Slots are renumbered from 1, whatever the trace calls them.
     pub slot: u32,
     /// The timestamp, or NaN.
     pub time: f64,
@@ -103,19 +103,19 @@ pub struct Participant {
 pub enum Slot {
     None,
     Number,
-    /// A slot that is not a number. Its JSON is stored in the table of keys.
+    /// A slot that is not a number. Its JSON is stored in `Log::keys`.
     Text,
-    /// A promise's `from`: the first slot that it covers. Only Multi-Paxos reads it.
+    /// A promise's `from` field: the first slot that the promise covers. It is used only in Multi-Paxos.
     From,
 }
 
 /// The `key` and `slot` of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    /// The index of the key's JSON in the table of keys, or [`NONE`].
+    /// The index of the key's JSON in `Log::keys`, or [`NONE`].
     pub key: u32,
     pub slot: Slot,
-    /// The slot's number or, for [`Slot::Text`], its index in the table of keys.
+    /// The slot's number or, for [`Slot::Text`], the index of its JSON in `Log::keys`.
     pub number: u64,
 }
 
@@ -142,8 +142,8 @@ impl Place {
     }
 }
 
-/// Returns the placeholder ballot that stands for this rank among the trace's ballots, from 0. It is the inverse of
-/// [`rank`].
+/// Returns the placeholder ballot that stands for the trace's ballot with this rank, counted from 0. This is the
+/// inverse of [`rank`].
 pub fn numbered(number: u32) -> Ballot {
     Ballot {
         round: Round(number + 1),
@@ -231,7 +231,7 @@ impl Log {
         )
     }
 
-    /// Returns whether the trace could be that of a CASPaxos register.
+    /// Returns whether the trace could be that of CASPaxos, a register that replaces its chosen value on purpose.
     pub(crate) fn may_be_register(&self) -> bool {
         !self.header.is_protocol_declared && !self.is_multi()
     }
@@ -307,7 +307,7 @@ impl Log {
             .copied()
     }
 
-    /// Returns the index of the decision for a slot, from 1, of an instance.
+    /// Returns the index of the decision for one slot of an instance. `slot` counts from 1.
     pub(crate) fn decision(&self, instance: u32, slot: u32) -> u32 {
         self.decisions_of(instance).start + slot - 1
     }

@@ -25,12 +25,13 @@ impl Variant {
         self.row().0
     }
 
-    /// Returns what a process does under this variant, as the predicate of a sentence.
+    /// Returns what a process does under this variant, as a phrase that follows the process's name.
     pub fn meaning(self) -> &'static str {
         self.row().1
     }
 
-    /// Returns the line that this variant departs from in the pseudocode of Paxos that the page shows, such as `A2`.
+    /// Returns the label, such as `A2`, of the line that this variant departs from in the playground's pseudocode of
+    /// Paxos.
     pub fn rule(self) -> &'static str {
         self.row().2
     }

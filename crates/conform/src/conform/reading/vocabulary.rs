@@ -1,4 +1,5 @@
-//! Maps a trace's own names for steps and fields (`theirs`) to the standard names (`ours`), as given with `--map`.
+//! Maps a trace's own names for steps and fields (`theirs`) to the standard names (`ours`). The user gives the pairs
+//! with `paxos conform --map`.
 
 use std::borrow::Cow;
 
@@ -7,7 +8,7 @@ use crate::scenario::json::{Json, Node};
 
 use super::json_value::{Object, field, node};
 
-/// The seven steps of the protocol, followed by three that are skipped.
+/// The standard names of the seven steps of the protocol, followed by three names for lines that are skipped.
 pub const STEPS: [&str; 10] = [
     "prepare", "promise", "propose", "accept", "learn", "crash", "restart", "send", "receive",
     "skip",
@@ -44,7 +45,7 @@ pub enum Name {
     VoteValue,
 }
 
-/// The pairs of `--map`.
+/// The trace's names for steps and fields, where they differ from the standard ones.
 #[derive(Clone, Debug, Default)]
 pub struct Vocabulary {
     /// Pairs of a standard step name and the trace's name. A step can have several.
@@ -120,7 +121,8 @@ impl Vocabulary {
         self.theirs(name).rsplit('.').next().unwrap_or("")
     }
 
-    /// Returns whether a top-level field of a line is read.
+    /// Returns whether a top-level field with this name is one that the parser reads, under its standard or its mapped
+    /// name.
     pub fn reads(&self, name: &str) -> bool {
         let begins = |path: &str| {
             path == name
@@ -141,7 +143,8 @@ impl Vocabulary {
             })
     }
 
-    /// Returns a field of a line. Fields that are joined by `+` make a list.
+    /// Returns a field of a line. If the field is mapped to several paths joined by `+`, their values are returned as a
+    /// list.
     pub fn get<'o, 'a>(&self, object: &'o Object<'a>, name: Name) -> Option<Cow<'o, Node<'a>>> {
         match &self.fields[name as usize] {
             None => field(object, FIELDS[name as usize]).map(Cow::Borrowed),
@@ -177,7 +180,8 @@ fn joined<'o, 'a>(
     Some(Cow::Owned(node(Json::List(parts.collect::<Option<_>>()?))))
 }
 
-/// Follows a path through nested objects. A field's own name may contain dots too.
+/// Follows a dotted path through nested objects. A field's own name may contain dots too, so the whole path is first
+/// tried as one name.
 fn follow<'o, 'a>(object: &'o Object<'a>, path: &str) -> Option<&'o Node<'a>> {
     field(object, path).or_else(|| {
         let (first, rest) = path.split_once('.')?;

@@ -29,7 +29,7 @@ use crate::conform::reading::trace::{Log, Step};
 pub struct Judging {
     /// Whether promises that are not in the trace may be assumed.
     pub is_partial: bool,
-    /// Whether to turn the trace into a scenario as well.
+    /// Whether to also turn the trace into a scenario, which the simulator can replay.
     pub is_played: bool,
 }
 
@@ -45,7 +45,8 @@ pub enum Verdict {
     Undecided,
 }
 
-/// The result of validating a trace, as sentences and as data. A *finding* is a step that the trace does not justify.
+/// The result of validating a trace, as English text and as data. A *finding* is a step that the trace does not
+/// justify.
 #[derive(Clone, Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
@@ -57,7 +58,7 @@ pub struct Answer {
     pub line: Option<u32>,
     /// The name of the file that has that line.
     pub file: Option<String>,
-    /// The process that logged that line.
+    /// The process that logged `line`.
     pub node: Option<String>,
     /// The finding in a sentence, without the line number.
     pub says: String,
@@ -65,7 +66,7 @@ pub struct Answer {
     pub related: Vec<Related>,
     /// For an undecided trace, what to log or declare.
     pub help: Option<String>,
-    /// The broken line of the pseudocode of Paxos that the page shows, such as `A3`.
+    /// The label, such as `A3`, of the violated line in the playground's pseudocode of Paxos.
     pub rule: Option<&'static str>,
     /// The broken rule that is the likeliest cause.
     pub mutation: Option<&'static str>,
@@ -77,11 +78,11 @@ pub struct Answer {
     pub skipped: usize,
     /// How many processes took steps.
     pub processes: usize,
-    /// The first hundred chosen values.
+    /// The chosen values, up to a hundred.
     pub chosen: Vec<Choice>,
     /// How many missing promises were assumed, as [`Judging::is_partial`] allows.
     pub supposed: usize,
-    /// How many lines of a long trace the scenario leaves out, because they do not affect it.
+    /// How many lines of a long trace are left out of `scenario`, because they do not affect the part that it replays.
     pub left_out: usize,
     /// The safe variants that the trace shows.
     pub variants: Vec<&'static str>,
@@ -102,8 +103,8 @@ pub struct Answer {
     /// The likely cause in a sentence.
     #[serde(skip)]
     pub explained: Option<String>,
-    /// The trace as a scenario for the simulator. If the trace has several instances of the protocol, this plays the
-    /// one with the finding, or else the first. For Multi-Paxos it plays one slot.
+    /// The trace as a scenario, which the simulator can replay. If the trace has several independent runs of the
+    /// protocol, this has the run with the finding, or else the first. For Multi-Paxos it has only one slot.
     #[serde(skip)]
     pub scenario: Option<Scenario>,
 }
@@ -133,16 +134,17 @@ pub struct Choice {
     pub value: String,
 }
 
-/// The length of the shortest counterexample for a broken rule, and a share link that plays it.
+/// The length of the shortest counterexample for a broken rule, and a share link that replays the counterexample.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct HarmShape {
     /// The number of steps in the counterexample.
     pub steps: usize,
-    /// The counterexample as the fragment of the page's URL, after `#`, if the simulator can play it.
+    /// The counterexample, encoded as the part after `#` of a URL of the playground. It is `None` if the simulator
+    /// cannot replay it.
     pub link: Option<String>,
 }
 
-/// How many lines of a long trace are played. The smaller numbers are tried if the scenario gets too large.
+/// How many lines of a long trace go into its scenario. The smaller numbers are tried if the scenario gets too large.
 const PLAYED_LINES: [usize; 3] = [2_500, 1_200, 500];
 
 /// The largest number of chosen values that an answer lists.
@@ -182,7 +184,7 @@ impl Answer {
                     ", because the quorums do not intersect"
                 };
                 (answer.verdict, answer.says) = (Verdict::Violated, says + why);
-                // The slot matters only for describing a promise, and these are votes.
+                // The slot argument matters only for describing a promise. These steps are votes, so any slot will do.
                 answer.relate(&validator, &votes, 1);
             }
             Conclusion::Register(_) => {
@@ -290,7 +292,7 @@ impl Answer {
         }
     }
 
-    /// Sets the line, the process, the sentence and the related lines for a finding.
+    /// Sets the line, the process, the description and the related lines for a finding.
     fn describe(&mut self, validator: &Validator, finding: Finding) {
         let (trace, describer) = (validator.trace, Describer(validator));
         let (says, related) = describer.finding(finding);
@@ -318,7 +320,7 @@ impl Answer {
         );
     }
 
-    /// Sets the verdict and the sentence for a trace that conforms.
+    /// Sets the verdict and its summary for a trace that conforms.
     fn conforms(&mut self, validator: &Validator) {
         let chosen = match self.chosen.as_slice() {
             [] => "nothing".into(),
@@ -377,8 +379,8 @@ impl Answer {
         }
     }
 
-    /// Converts the trace to a scenario, leaving out older lines until it is small enough. Returns `None` if the
-    /// simulator cannot play it.
+    /// Converts the trace to a scenario, leaving out older lines until the scenario is small enough. Returns `None` if
+    /// the simulator cannot replay the trace.
     fn play(&mut self, validator: &Validator, finding: Option<Finding>) -> Option<Scenario> {
         let trace = validator.trace;
         let first = trace
@@ -415,7 +417,8 @@ impl Answer {
             let scenario = playback
                 .scenario()
                 .filter(|it| !it.script.is_empty() || playback.violation.is_some())?;
-            // A larger scenario could not be opened, and one with a note that never appears would not show the finding.
+            // Try fewer lines if the scenario is too large to be opened, or if its note (the caption that explains the
+            // violation) would never be shown.
             let is_small = scenario.script.len() <= limits::SCRIPT
                 && scenario.to_json().len() <= limits::FILE
                 && scenario.story().left_out.is_empty();
@@ -440,7 +443,8 @@ impl Answer {
             });
     }
 
-    /// Returns the sentences that follow the finding and its related lines, each with its label.
+    /// Returns the messages to print after the finding and its related lines, each with a label such as `help:` or
+    /// `warning:`.
     pub fn remarks(&self) -> Vec<String> {
         let disagreement = self
             .disagreement
@@ -475,7 +479,7 @@ fn related(trace: &Log, entry: u32, says: String) -> Related {
     }
 }
 
-/// Returns the line of the pseudocode that a finding breaks.
+/// Returns the label of the pseudocode line that a finding violates.
 fn rule(validator: &Validator, Finding { entry, why, .. }: Finding) -> &'static str {
     match why {
         Reason::BelowPromise(_) => "A5",

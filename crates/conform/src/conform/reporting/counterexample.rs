@@ -13,19 +13,20 @@ use crate::scenario::Scenario;
 pub struct Counterexample {
     /// The number of steps in the counterexample.
     pub steps: usize,
-    /// The counterexample as a scenario, if the simulator can play it.
+    /// The counterexample as a scenario, if the simulator can replay it.
     pub scenario: Option<Scenario>,
 }
 
-/// Returns the shortest counterexample for a broken rule with three acceptors. A rule that Multi-Paxos's model lacks is
-/// shown for a single slot.
+/// Returns the shortest counterexample for a broken rule with three acceptors. If the model of `protocol` lacks the
+/// rule, single-decree Paxos is searched instead.
 pub fn shortest_counterexample(name: &str, protocol: ProtocolName) -> Option<Counterexample> {
     let mut protocols = [protocol, ProtocolName::default()].into_iter();
     protocols.find_map(|protocol| with_protocol!(protocol, P => shortest::<P>(name)))
 }
 
 fn shortest<P: Checkable>(rule: &str) -> Option<Counterexample> {
-    // Build the query that exposes the rule, and then its model, without a scenario.
+    // `exposing` gives the checker options under which the rule causes a violation, and `pose` builds their model.
+    // `None` means that no scenario supplies the cluster.
     let posed = P::pose(&P::exposing(rule)?, None).ok()?;
     let verdict = check(posed.model(), Limits::default()).ok()?.verdict;
     let (Verdict::Violated { trace, .. } | Verdict::Found { trace }) = &verdict else {

@@ -1,8 +1,8 @@
 //! Describes what the verdict on a trace covers: the rules that were and were not checked, the assumptions, and
 //! warnings.
 //!
-//! Most traces have one logged step per line. The source `is_whole_run` if it instead is one text in a fixed format,
-//! such as TLC's output, to which the user cannot add fields. `at` is the index of a step in the trace.
+//! Most traces have one logged step per line. The flag `is_whole_run` marks a trace that is instead one text in a fixed
+//! format, such as TLC's output, to which the user cannot add fields. `at` is the index of a step in the trace.
 
 use super::sentences::{Describer, MAX_LISTED, and, count};
 use crate::conform::checking::finding::Reason;

@@ -1,5 +1,5 @@
 //! Finds the likely causes of a violation in a trace: the implementation mistakes that would produce the offending
-//! step. Most are broken rules (*mutations*) that the simulator can play.
+//! step. Most are broken rules (*mutations*) that the simulator can reproduce.
 //!
 //! `at` is the index of a step (*entry*) in the trace. `add(name, fits)` appends a cause if `fits` is true, so the
 //! order of the calls is the order of likelihood.
@@ -29,12 +29,13 @@ const PICKS_VALUE_AGAIN: &str = "picks-value-again";
 /// How many earlier promises are searched for one that a proposer may have counted again.
 const MAX_OLDER_PROMISES: usize = 200;
 
-/// Returns the broken rules that would produce a finding, the likeliest first.
+/// Returns the broken rules that would produce a finding (a step that the trace does not justify), the likeliest first.
 pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Explanation> {
     let (trace, entry) = (index.trace, index.trace.entry(at));
     let mut names: Vec<&'static str> = Vec::new();
     let mut add = |name: &'static str, fits: bool| names.extend(fits.then_some(name));
-    // The step whose effect the acceptor has lost, and the rule under which a crash loses it.
+    // If lost storage could explain the finding: the step that the acceptor seems to have forgotten, and the broken
+    // rule under which a crash erases that step.
     let mut lost = None;
     match why {
         Reason::BelowPromise(promise) => {
@@ -68,7 +69,8 @@ pub fn explain(index: &Index, Finding { entry: at, why, .. }: Finding) -> Vec<Ex
             if_restarted: false,
         })
         .collect();
-    // Lost state is the likeliest cause if the acceptor has crashed in between, and otherwise the least likely.
+    // Lost storage is the likeliest cause if the acceptor has crashed since the forgotten step, and otherwise the least
+    // likely.
     if let Some((since, amnesia)) = lost {
         let mut between = index
             .entries_of(entry.participant)
@@ -99,8 +101,8 @@ fn hidden_vote(index: &Index, at: u32, vote: u32, add: &mut dyn FnMut(&'static s
         matches!(reports, [only] if only.slot > slot),
     );
     add(Mutation::PromiseHidesVote.name(), reported.is_none());
-    // If the promise reports the acceptor's last vote, that lower vote has overwritten the higher one. It was forbidden
-    // if a higher promise preceded it.
+    // If the promise reports the acceptor's most recent vote, that lower vote has overwritten the higher one. The lower
+    // vote was itself forbidden if a higher promise preceded it.
     let last = last_vote(index, at, slot).filter(|&last| Some(index.vote(last)) == reported);
     let forbids = |other: &Entry| matches!(other.step, Step::Promise { ballot, .. } if Some(ballot) > reported.map(|vote| vote.ballot));
     let was_forbidden = index
@@ -144,7 +146,8 @@ fn two_values(index: &Index, at: u32, rival: Proposal, add: &mut dyn FnMut(&'sta
             .vote
             .is_some_and(|its| its.ballot < vote.ballot && values.contains(&its.value))
     });
-    // A ballot that names its proposer is not shared, unless another node has logged a proposal in it.
+    // The ballot's sole proposer, if there is one: the ballot must name it, and no other node may have logged a
+    // proposal in the ballot.
     let owner = trace.proposer(vote.ballot).filter(|owner| {
         let is_shared = |entry: &Entry| {
             matches!(entry.step, Step::Propose { .. })
@@ -217,7 +220,7 @@ fn proposer(
     add(Mutation::LowestVote.name(), is_lowest);
     add(Mutation::AnyVote.name(), is_reported);
     add(Mutation::OwnValueAlways.name(), has_quorum);
-    // If a promise's line does not say what it reports, the acceptor may be at fault.
+    // If a promise's line does not say what it reports, the acceptor may have hidden its vote from the proposer.
     let may_hide = |promise: &Promise| {
         trace.reports(trace.entry(promise.entry)).is_none()
             && promise.vote.is_some_and(|its| its.value != vote.value)
@@ -232,7 +235,7 @@ fn proposer(
         .any(|promise| promise.vote.is_none_or(|its| its.value == vote.value));
     if !has_quorum && index.has_old_promises(at) {
         // The promises are from the acceptors before a membership change. If a new acceptor has voted in this ballot,
-        // the leader knows of the change.
+        // the leader knew of the change, which rules out `WindowIgnored`.
         let is_new = |voter| {
             trace
                 .quorums_before(at)

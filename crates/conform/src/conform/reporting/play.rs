@@ -1,8 +1,9 @@
-//! Turns a trace into a scenario, in which a simulated cluster repeats the trace's steps one line at a time.
+//! Turns a trace (the logged steps of a user's implementation) into a scenario: a script with which a simulated cluster
+//! repeats, or *plays*, those steps one line at a time.
 //!
 //! The network holds all messages, and each line releases the messages that its step needs. If the trace has a
 //! violation, the cluster first runs with the likely broken rule (*mutation*), to reproduce the offending step and its
-//! consequences. If that fails, it shows what correct Paxos does instead.
+//! consequences. If that does not reproduce the step, the cluster shows what correct Paxos does instead.
 //!
 //! An *entry* is one step of the trace, often passed by its index. An *instance* is one independent run of the protocol
 //! within the trace.
@@ -24,7 +25,8 @@ use crate::conform::reading::trace::{Entry, Step};
 /// The simulated time per line, which is longer than a message's delay.
 const TIME_PER_LINE: Millis = Millis(100);
 
-/// The id of every scenario that plays a trace. If the trace has a violation, the scenario's first note is about it.
+/// The id of every scenario that plays a trace. If the trace has a violation, the scenario's first *note* (a caption
+/// that appears during playback) describes it.
 pub const SCENARIO: &str = crate::scenario::TRACE;
 
 /// The part of a trace that is played: one slot of one instance, up to and beyond the violation if there is one.
@@ -61,15 +63,16 @@ impl<'a> Playback<'a> {
     pub fn scenario(&self) -> Option<Scenario> {
         let broken = self.mutation.map(|mutation| Mutations::of([mutation]));
         let broken = broken.and_then(|mutations| self.played(mutations, true));
-        // The implementation may break the rule only on that one line. The cluster then shows what correct Paxos does.
+        // The implementation may break the rule only on the offending line, whereas the cluster breaks it always. If
+        // that run fails, show what correct Paxos does instead.
         broken.or_else(|| self.played(Mutations::NONE, false))
     }
 
     /// Plays the trace with these broken rules. With `with_violation`, the cluster must reproduce the offending step.
     fn played(&self, mutations: Mutations, with_violation: bool) -> Option<Scenario> {
         let variants = self.validator.trace.header.variants;
-        // Switch on the safe variants that the trace shows, except together with the broken rule: a step that the rule
-        // explains can look like a variant too.
+        // Switch on the safe variants that the trace shows, but not when reproducing the violation: a step that the
+        // broken rule explains can look like a variant too.
         let shown = self
             .validator
             .findings
@@ -88,7 +91,7 @@ impl<'a> Playback<'a> {
                 .acceptor(entry.participant)
                 .is_none_or(|id| !self.quorums().is_acceptor(id));
             if !(is_outsider && entry.step.needs_acceptor()) {
-                // A vote happens before the promise that reports it, even if it is logged later.
+                // A vote happens before the promise that reports it, so play it first even if it is logged later.
                 let late = self.validator.index.late_vote(at, self.slot);
                 if let Some(vote) = late.filter(|&vote| self.is_played(vote)) {
                     player.play(trace.entry(vote))?;
@@ -96,7 +99,7 @@ impl<'a> Playback<'a> {
                 player.play(entry)?;
             }
         }
-        // If entries were left out, the acceptors must still end in the state that the trace shows.
+        // If entries were left out, give up unless the acceptors still end in the state that the trace shows.
         if self.only.is_some() && !player.acceptors_match(&before) {
             return None;
         }
@@ -128,8 +131,9 @@ impl<'a> Playback<'a> {
     pub fn before_violation(&self) -> Vec<u32> {
         let mut done = self.validator.order.done.as_slice();
         if let Some(violation) = self.violation {
-            // Play up to the last ordered step that precedes the violation in the file. With one file per node, earlier
-            // steps can also be on later lines, so include the nodes that begin after the violation, up to its ballot.
+            // Play up to the last causally ordered step that precedes the violation in the file. With one file per
+            // node, earlier steps can also be on later lines. So also count the steps of nodes whose lines begin after
+            // the violation, unless their ballot is higher than the violation's.
             let (index, trace) = (&self.validator.index, self.validator.trace);
             let ballot = trace.entry(violation.entry).step.ballot();
             let last = done.iter().rposition(|&at| {
@@ -163,7 +167,7 @@ impl<'a> Playback<'a> {
         trace.participants[participant as usize].instance == self.instance && self.is_played(index)
     }
 
-    /// Returns whether an entry is selected, and concerns the played slot or all slots.
+    /// Returns whether an entry is played: `only` does not exclude it, and it concerns the played slot or all slots.
     fn is_played(&self, index: u32) -> bool {
         let only = self.only.as_ref();
         let entry = self.validator.trace.entry(index);
@@ -190,7 +194,7 @@ struct Player<'a> {
     promises: HashMap<Ballot, Vec<Promise>>,
     /// The value of the `Accept` that the cluster has sent in each of its ballots.
     proposed: HashMap<Ballot, Value>,
-    /// Whether playing has reached the violating entry.
+    /// Whether playback has reached the violating entry.
     is_at_violation: bool,
 }
 
@@ -274,7 +278,7 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// Returns whether the violating entry, which is still to come, answers this same message.
+    /// Returns whether the violating entry is still to come and answers this same message.
     fn is_needed_again(&self, kind: Kind, to: ProcessId, ballot: Ballot) -> bool {
         let Some(violation) = self.playback.violation else {
             return false;
@@ -325,7 +329,7 @@ impl<'a> Player<'a> {
             Step::Promise { ballot, .. } => {
                 self.begin(ballot)?;
                 let to = self.acceptor(entry.participant)?;
-                // A repeated promise has no message left to release, so it is skipped.
+                // A repeated promise has no `Prepare` left to release, so ignore a failure here.
                 self.receive(Kind::Prepare, self.processes.ballots[&ballot].0, to, ballot);
                 self.settle();
                 self.promised(entry, ballot);
@@ -341,7 +345,7 @@ impl<'a> Player<'a> {
                     vote.ballot,
                 );
             }
-            // The proposer has sent its `Accept` when `promised` delivered its quorum.
+            // There is nothing to do: the proposer sent its `Accept` when `promised` delivered its quorum of promises.
             Step::Propose { .. } => return Some(()),
             Step::Learn { value } => self.learn(entry, value),
             Step::Crash | Step::Restart => self.crash(entry),
@@ -360,21 +364,21 @@ impl<'a> Player<'a> {
         if begun(self)? >= round {
             return Some(());
         }
-        // The value that the ballot carries in the trace, if it gets that far.
+        // The value that the ballot carries in the trace, or `?` if it never gets one.
         let value = self
             .processes
             .values
             .get(&ballot)
             .map(|value| self.text(*value));
         let value = value.unwrap_or_else(|| "?".into());
-        // Each proposal raises the round by one, so go through the rounds that other proposers used.
+        // Each `Propose` command raises the round by one, so repeat it to skip the rounds that other proposers used.
         while begun(self)? < round {
             let value = value.clone();
             let propose = Command::Propose { process, value };
             self.cluster.check(&propose).ok()?;
             let before = begun(self)?;
             self.command(propose);
-            // A proposer that knows the outcome starts no further ballot.
+            // A proposer that knows the outcome starts no further ballot, so give up if the round has not risen.
             (begun(self)? > before).then_some(())?;
         }
         Some(())
@@ -520,7 +524,7 @@ impl<'a> Player<'a> {
 
     /// Returns the played commands as a scenario. The violating entry, if any, was played at time `end`.
     fn scenario(mut self, end: Millis) -> Scenario {
-        // Drop each undelivered message just after it was sent, or it would clutter the picture.
+        // Drop each undelivered message just after it was sent, or it would stay on screen for the rest of the run.
         let left = std::mem::take(&mut self.held);
         let drops = left.into_iter().map(|(_, nth, sent)| {
             let message = Selector::Nth(nth);

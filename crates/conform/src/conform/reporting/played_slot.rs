@@ -1,4 +1,5 @@
-//! Picks the one slot of a Multi-Paxos trace that the simulator plays as a scenario.
+//! Picks one slot of a Multi-Paxos trace to replay in the simulator, which shows a trace as a run of single-decree
+//! Paxos.
 
 use std::collections::{BTreeMap, HashSet};
 

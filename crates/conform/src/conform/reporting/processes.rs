@@ -1,6 +1,6 @@
-//! Chooses the simulated processes that play a trace: a proposer for each ballot, the trace's acceptors, and a learner
+//! Chooses the simulated processes that replay a trace: the ballots' proposers, the trace's acceptors, and a learner
 //! for each node that learns. A trace may hold several independent runs (*instances*) of the protocol, of which one is
-//! played.
+//! replayed.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -21,14 +21,14 @@ enum Proposer {
     Named(Arc<str>),
     /// The ballot is only a number. Each such ballot gets its own proposer, because several may be active at once.
     OnePerBallot(Ballot),
-    /// One proposer for all such ballots, if there are too many to give each its own.
+    /// One proposer for all ballots that are only numbers, if there are too many to give each its own.
     Shared,
 }
 
 /// The names of the proposers of ballots that are only numbers.
 const LETTERS: [&str; 8] = ["P", "Q", "R", "S", "T", "U", "V", "W"];
 
-/// The simulated processes that play one instance of a trace: proposers, then acceptors, then learners. The simulator
+/// The simulated processes that replay one instance of a trace: proposers, then acceptors, then learners. The simulator
 /// orders ballots by round and then by the proposer's position in that list.
 pub struct Processes<'a> {
     validator: &'a Validator<'a>,
@@ -45,8 +45,8 @@ pub struct Processes<'a> {
 }
 
 impl<'a> Processes<'a> {
-    /// Chooses the processes for those entries of an instance that pass `is_played`. Returns `None` if a name is not
-    /// valid for a simulated process.
+    /// Chooses the processes for those steps of an instance whose index satisfies `is_played`. Returns `None` if a name
+    /// is not valid for a simulated process.
     pub fn new(
         validator: &'a Validator<'a>,
         instance: u32,
@@ -58,7 +58,8 @@ impl<'a> Processes<'a> {
         proposers.sort_unstable();
         proposers.dedup();
         let place = |who: &Proposer| proposers.iter().position(|its| its == who);
-        // To keep the trace's order of ballots, start a new round unless this proposer comes after the previous one.
+        // To keep the trace's order of ballots, start a new round unless this ballot's proposer comes later in the list
+        // than the previous ballot's.
         let (mut round, mut last) = (1, None);
         let ballots = ballots.iter().map(|(ballot, proposer)| {
             let place = place(proposer).unwrap_or(0);
@@ -112,7 +113,8 @@ impl<'a> Processes<'a> {
         });
         let moved = |id: ProcessId| ProcessId(self.first_acceptor + id.0);
         let mut processes: Vec<ProcessSpec> = processes.collect();
-        // Acceptors that are not members in the played slot become learners, so that they cannot vote.
+        // A process that is an acceptor only in other slots becomes a learner, so that it cannot vote in the replayed
+        // slot.
         for id in (0..header.acceptors.len() as u16)
             .map(ProcessId)
             .filter(|id| !quorums.is_acceptor(*id))
@@ -163,8 +165,9 @@ struct Names {
 }
 
 impl Names {
-    /// Reserves a name, appending primes (′) until it is unique. A server with several roles becomes several processes,
-    /// because its messages to itself would arrive at once, whatever order the trace has.
+    /// Reserves a name, appending primes (′) until it is unique. This is needed because a server with several roles
+    /// becomes several processes. As one process, its messages to itself would arrive at once, whatever order the trace
+    /// has.
     fn reserve(&mut self, name: &str) -> Option<Arc<str>> {
         let primes = (0..).map(|primes| Arc::from(name.to_owned() + &"′".repeat(primes)));
         let mut primes = primes.filter(|name| !self.taken.contains(name));

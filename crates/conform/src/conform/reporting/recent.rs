@@ -1,5 +1,5 @@
-//! Selects the steps (*entries*) of a long trace that are played as a scenario: the latest ones, and the earlier ones
-//! that determine the acceptors' state at that point.
+//! Selects the steps (*entries*) of a long trace that the simulator replays as a scenario: the latest ones, and those
+//! earlier ones that determine the acceptors' state when the latest ones begin.
 //!
 //! This keeps the scenario small enough to be saved, shared and embedded like any other, however long the trace is.
 
@@ -10,7 +10,8 @@ use crate::base::Ballot;
 use super::play::Playback;
 use crate::conform::reading::trace::{Step, rank};
 
-/// Selects about `most` entries to play, and returns them with the number that are left out. Returns `None` if all fit.
+/// Selects about `most` entries to replay, and returns them with the number that are left out. Returns `None` if all
+/// fit.
 pub fn recent(playback: &Playback, most: usize) -> Option<(HashSet<u32>, usize)> {
     let before = playback.before_violation();
     let violation_and_rest: Vec<u32> = match playback.violation {
@@ -21,7 +22,7 @@ pub fn recent(playback: &Playback, most: usize) -> Option<(HashSet<u32>, usize)>
     if all <= most {
         return None;
     }
-    // The consequences of a violation appear soon after it, if at all.
+    // The consequences of a violation appear soon after it, if at all, so they get at most a quarter of the entries.
     let violation_and_rest = &violation_and_rest[..violation_and_rest.len().min(most / 4)];
     let latest = before.len().min(most - violation_and_rest.len());
     let (older, latest) = before.split_at(before.len() - latest);
@@ -50,7 +51,7 @@ fn deciding(
     let step = |index: u32| trace.entries[index as usize].step;
     let mut ballots = BTreeSet::new();
     ballots.extend(seen.filter_map(|index| step(index).ballot()));
-    // Each acceptor's last promise (under `false`) and last vote (under `true`).
+    // The ballots of each acceptor's last promise (with `false` in the key) and last vote (with `true`).
     let mut last_ballots: HashMap<(u32, bool), Ballot> = HashMap::new();
     for index in older {
         let participant = trace.entries[*index as usize].participant;
@@ -78,7 +79,8 @@ fn add_sources(playback: &Playback, ballots: &mut BTreeSet<Ballot>, most: usize)
         let proposal = index.proposals_of(&[decision, rank(ballot)]).next()?;
         Some(index.proposal(proposal).1.value)
     };
-    // Work down from the highest ballot. If every lower selected ballot has the same value, nothing can change it.
+    // Work down from the highest ballot. Skip a ballot if every lower selected ballot has the same value, because it
+    // could then not adopt any other.
     let mut open = ballots.clone();
     while let Some(ballot) = open.pop_last().filter(|_| ballots.len() <= most) {
         let Some(own) = value(ballot) else { continue };

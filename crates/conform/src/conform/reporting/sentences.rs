@@ -1,9 +1,9 @@
-//! Writes the sentences about a suspicious step of a trace: what the step does, which lines it conflicts with, and what
-//! would settle an undecided verdict.
+//! Writes the English text about a suspicious step of a trace: what the step does, which lines it conflicts with, and
+//! what would settle an undecided verdict.
 //!
 //! An *entry* is one step, passed by its index `at`. A *finding* is a step that the trace does not justify. A
 //! *decision* is one slot of one independent run (*instance*) of the protocol, and a *proposal* is a value that a
-//! ballot carries there.
+//! ballot carries for a decision.
 
 use crate::base::{Ballot, ProcessId, Value, Vote, shorten};
 use crate::protocol::Mutation;
@@ -81,7 +81,8 @@ impl Describer<'_> {
         )
     }
 
-    /// Returns "in slot 3, ", "in instance k, ", or nothing if the trace has one decision.
+    /// Returns the start of a sentence that locates a step, such as "in slot 3, " or "in instance k, ". It is empty if
+    /// the trace names neither.
     fn place(self, entry: &Entry, slot: Option<u32>) -> String {
         let (trace, instance) = (self.0.trace, self.0.trace.participant(entry).instance);
         let slot = slot
@@ -367,7 +368,7 @@ impl Describer<'_> {
         (says, best.map(|best| self.votes(best)).unwrap_or_default())
     }
 
-    /// Returns advice on what to log or declare to settle an uncertain finding.
+    /// Returns advice on what to log or declare to settle a finding that missing lines could explain.
     pub fn help(self, Finding { entry: at, why, .. }: Finding, causes: &[Explanation]) -> String {
         let (trace, index, who) = (self.0.trace, &self.0.index, self.node(at));
         let advice = match why {
