@@ -13,7 +13,8 @@ use crate::words::{count, list};
 /// The maximum number of processes in a check or a test.
 pub const MAX_PROCESSES: usize = 16;
 
-/// The bounds of a check or a test, and its property. An omitted bound comes from the scenario, or has a default.
+/// The bounds of a check or a test, and the property to verify. An omitted bound comes from the scenario that the
+/// program's file may include, or has a default.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 #[non_exhaustive]
@@ -36,7 +37,7 @@ pub struct Bounds {
     pub max_states: Option<u64>,
     /// The memory limit, in MiB.
     pub max_memory: Option<u64>,
-    /// The number of servers of a program that uses them; 3 by default.
+    /// The number of servers, for a program that runs on identical servers instead of separate roles; 3 by default.
     pub servers: Option<u32>,
     /// The total number of steps in all random runs; 500,000 by default.
     pub steps: Option<u64>,
@@ -50,10 +51,11 @@ pub struct Bounds {
     /// The runs that must satisfy agreement.
     #[doc(hidden)]
     pub agreement: AgreementIn,
-    /// Whether a test of progress leaves the retries to the proposer, and does not call `propose` after the faults.
+    /// Whether a test of progress leaves retrying to the program itself, instead of calling `propose` again once the
+    /// faults have stopped.
     #[doc(hidden)]
     pub proposes_once: bool,
-    /// Whether the clients of a test send each command only once, until the faults stop.
+    /// Whether the clients of a test refrain from resending a command while faults are still being injected.
     #[doc(hidden)]
     pub distinct_commands: bool,
     /// Whether a test of progress also demands that, without faults, a replicated log answers every command after the
@@ -62,8 +64,8 @@ pub struct Bounds {
     pub steady_state: bool,
 }
 
-/// The runs that must satisfy agreement. Early exercises of the editor's Paxos course demand it only of easy runs. The
-/// exhaustive search treats every variant except `Never` as `Always`.
+/// The runs that must satisfy agreement. Early exercises of the Paxos course in the page's code editor demand it only
+/// of easy runs. The exhaustive search treats every variant except `Never` as `Always`.
 #[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "camelCase")]
 pub enum AgreementIn {
@@ -79,7 +81,7 @@ pub enum AgreementIn {
 /// [`Bounds`] with the defaults filled in.
 #[derive(Clone)]
 pub struct Plan {
-    /// The numbers of proposals to check, in order.
+    /// The bounds on the number of proposals. The exhaustive search uses one after another.
     pub proposals: Vec<u32>,
     pub crashes: u32,
     pub properties: Vec<Property>,
@@ -180,7 +182,8 @@ impl Bounds {
                     "{name} does not apply to a program that runs on servers: set `servers` instead"
                 )));
             }
-            // Use the scenario's servers, without its clients, unless a number is given or they do not suit a check.
+            // Use the scenario's servers, without its clients, unless the option `servers` is set or they do not suit a
+            // check.
             let mut scenario_servers = file.scenario.setup.processes.clone();
             scenario_servers.retain(|it| !it.roles.client);
             return match self.servers.is_none()

@@ -5,8 +5,8 @@ use std::ops::Range;
 
 use similar::{Algorithm, DiffTag, capture_diff_slices};
 
-/// If the changed parts of two versions average more lines than this, they count as one change, because diffing them
-/// would take long.
+/// If the changed parts of two versions average more lines than this, all changes are reported as one, because diffing
+/// them would take long.
 const MAX_LINES: usize = 600;
 
 /// A range of old lines and the new lines that replace it, counted from 0. Either range may be empty.
@@ -47,7 +47,7 @@ fn code_lines(source: &str) -> (Vec<usize>, Vec<&str>) {
 pub fn is_rewrite(old: &str, new: &str) -> bool {
     let [old, new] = [old, new].map(|it| BTreeSet::from_iter(code_lines(it).1));
     let (shared, most) = (old.intersection(&new).count(), old.len().max(new.len()));
-    // In a very short program, any edit changes most lines.
+    // In a very short program, any edit changes most lines, so nothing counts as a rewrite.
     most > 8 && 2 * shared < old.len().min(new.len())
 }
 

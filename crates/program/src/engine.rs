@@ -6,11 +6,12 @@
 /// The engine's memory limit, in bytes.
 pub const MEMORY: usize = 32 << 20;
 
-/// How often the engine may poll for an interrupt during one request, before the request is stopped. It polls once per
-/// 10,000 calls and jumps.
+/// How many times the engine may poll for an interrupt during one request, before the request is stopped. The engine
+/// polls once per 10,000 calls and jumps, so this limits the running time.
 pub const INTERRUPTS: u32 = 500;
 
-/// The prefix of the error message when the code that hosts an engine has stopped it. The cause follows the prefix.
+/// The prefix of the error message if the engine's host (the code that embeds it) has stopped a call. The cause follows
+/// the prefix.
 pub const STOPPED: &str = "stopped: ";
 
 /// An engine that has evaluated [`harness`].
@@ -48,7 +49,8 @@ pub fn harness() -> String {
         include_str!("../harness/stored.js"),
         include_str!("../harness/main.js"),
     ];
-    // The modules are concatenated into one scope, without imports and exports, so the engine needs no module loader.
+    // The modules are concatenated into one scope, with `import` and `export` removed, so the engine needs no module
+    // loader.
     let mut in_import = false;
     let lines = MODULES.iter().flat_map(|module| module.lines());
     let lines = lines.filter(|line| {
@@ -82,9 +84,9 @@ mod native {
     /// running.
     static PULSES: Mutex<Vec<Weak<AtomicU64>>> = Mutex::new(Vec::new());
 
-    /// Detects an engine that stays inside one call, which a built-in function can do without polling for interrupts.
-    /// For each busy engine, it holds the counter, that counter's last value, and the number of samples that have had
-    /// this value.
+    /// Detects an engine that is stuck in one call. That can happen in a built-in function, which does not poll for
+    /// interrupts. For each busy engine, the watchdog holds its counter from `PULSES`, the counter's last value, and
+    /// the number of samples that have had this value.
     #[doc(hidden)]
     #[derive(Default)]
     pub struct Watchdog(Vec<(Weak<AtomicU64>, u64, u32)>);
@@ -163,7 +165,8 @@ mod native {
                 if !reply.is_empty() {
                     return Ok(reply);
                 }
-                // A promise job fails only if the engine stops it. The remaining jobs must not leak into the next step.
+                // A promise job fails only if the engine stops it. Keep draining after a failure, so that no job leaks
+                // into the next step.
                 let mut stopped = None;
                 while let Err(error) = js.drain_jobs() {
                     stopped = Some(error.to_string());

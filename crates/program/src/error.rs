@@ -7,7 +7,7 @@ use paxos_sim::base::shorten;
 /// The error for a program that uses `servers` in a cluster of separate roles.
 pub const NEEDS_SERVERS: &str = "the program runs on servers, so each process must be a proposer, an acceptor and a learner, or else a client";
 
-/// The error for clients of a program that takes no commands.
+/// The error for a scenario with clients, if the program takes no commands.
 pub const NEEDS_REQUEST: &str = "the scenario has clients, but the program has no `request`";
 
 /// An error in a program, as opposed to a property that it violates.
@@ -20,7 +20,7 @@ pub struct ProgramError {
     pub line: Option<u32>,
     /// What is wrong, and what to write instead.
     pub cause: String,
-    /// The variable that has exceeded the size limit, if that is the cause.
+    /// The variable that is too large to store as JSON, if that is the cause.
     pub(crate) oversized: Option<String>,
     /// Whether the program is valid, but the exhaustive search cannot store its state as JSON.
     pub(crate) needs_live_state: bool,

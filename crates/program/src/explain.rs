@@ -1,7 +1,7 @@
-//! Writes the notes that narrate a counterexample of a user's program: what is unusual in it, where the user's edit
-//! first matters, and what goes wrong.
+//! Writes the *notes* (captions that playback shows at given events) for a counterexample of a user's program: what is
+//! unusual in the run, where the user's edit first matters, and what goes wrong.
 //!
-//! Throughout, `passed` is the same schedule run with the code from before the edit.
+//! Throughout, `passed` is the same schedule, run with the code from before the edit.
 
 mod events;
 mod headings;
@@ -26,8 +26,8 @@ use remarks::{decision, log_milestone, remark, second_choice};
 /// The maximum number of notes about late messages, duplicates and crashes.
 const MAX_REMARKS: usize = 8;
 
-/// A run that already has this many notes keeps, of the generated notes, only the opening, the first difference and the
-/// violation.
+/// If a run already has at least this many notes, the only generated notes that are added are the opening, the first
+/// difference and the violation.
 const NARRATED: usize = 4;
 
 /// Returns a sentence that says what a violation of a property means.
@@ -46,8 +46,8 @@ pub fn headline(property: Property, program: &Program) -> &'static str {
     }
 }
 
-/// Returns the narration of a counterexample: generated notes, followed by those of its author. `passed` is the same
-/// schedule run with an earlier version of the code, which did not violate the property.
+/// Returns the narration of a counterexample: generated notes, followed by the notes that the scenario's author wrote.
+/// `passed` is the same schedule, run with an earlier version of the code that did not violate the property.
 pub fn explain(run: &Played, passed: Option<&Played>) -> Option<Narration> {
     let property = violated_by(run.scenario())?;
     let mut narration = run.narration().cloned().unwrap_or_default();
@@ -105,8 +105,9 @@ fn notes_on_steps(run: &mut Played, passed: Option<&Played>) -> Vec<EventNote> {
     // The first event that differs between the two versions.
     let divergence = passed.and_then(|passed| Some((passed, Parting::of(passed, run)?.event)));
     let monitor = run.cluster().observer();
-    // The hue (color index) that identifies the second value that is learned, for a note where that value is proposed.
-    // There is no such note after an edit, because the notes about the edit explain more.
+    // Playback gets a note where the second of two conflicting values is proposed. This is that value's hue (color
+    // index), which identifies it in messages. After an edit the note is omitted, because the notes about the edit
+    // explain more.
     let second = monitor
         .second
         .as_ref()
@@ -128,8 +129,8 @@ fn notes_on_steps(run: &mut Played, passed: Option<&Played>) -> Vec<EventNote> {
             notes.push(note(here(), SPREAD, text));
         } else if let Some((title, text)) = remark(run, before).filter(|_| remarks < MAX_REMARKS) {
             remarks += 1;
-            // Begin with the event's own sentence, except after a violation: that sentence would name the violation,
-            // which has a note of its own.
+            // Begin with the event's own description, except after a violation: that description would name the
+            // violation, which has a note of its own.
             let text = match run.cluster().observer().violations.is_empty() {
                 true => format!("{} {text}", here().text),
                 false => text,

@@ -1,4 +1,5 @@
-//! Exports a program's run.
+//! Writes a program's run as a file for other tools: an HTML figure, an SVG image, a Mermaid diagram, a ShiViz log or a
+//! scenario.
 
 use paxos_scenario::history::Run;
 use paxos_sim::simulation::Names;
@@ -30,7 +31,7 @@ impl Playback {
     ) -> Result<ExportFile, ProgramError> {
         find_rows(&self.program);
         let mut run = self.run.clone();
-        // Use the author's notes. A counterexample without any gets generated ones.
+        // Use the captions that the scenario's author wrote. A counterexample without any gets generated ones.
         let is_silent = run.scenario().notes.is_empty();
         run.set_narration(
             self.file

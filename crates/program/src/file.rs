@@ -1,4 +1,5 @@
-//! A program with its cluster and its script: a `.js` file, or a scenario file with a `program` field.
+//! Reads and writes a user's program together with its cluster and its script. The file is either JavaScript, which
+//! gets a default scenario, or a scenario file with a `program` field.
 
 use std::rc::Rc;
 
@@ -33,7 +34,7 @@ pub const BUILT_IN_ONLY: [&str; 7] = [
     "lease",
 ];
 
-/// The values of the proposers, in their order.
+/// The values that the proposers propose: `x` for the first proposer, `y` for the second, and so on.
 pub const VALUES: [&str; 4] = ["x", "y", "z", "w"];
 
 /// The roles of a server.
@@ -61,7 +62,8 @@ pub struct ProgramFile {
     /// The program's name in error messages.
     pub(crate) name: String,
     pub(crate) source: String,
-    /// The scenario. Its script's message kinds are placeholders until [`ProgramFile::resolved`] maps them to handlers.
+    /// The scenario. The message kinds in its script are placeholders until [`ProgramFile::resolved`] maps them to the
+    /// program's handlers.
     pub(crate) scenario: Scenario,
     pub(crate) expect: Expect,
     pub(crate) narration: Option<Narration>,
@@ -108,7 +110,8 @@ impl ProgramFile {
         }
     }
 
-    /// Creates a file with the default scenario for a program with these traits.
+    /// Creates a file with the default scenario for a program with these `traits`, which say what features its code
+    /// uses.
     fn with_default_scenario(
         name: &str,
         source: &str,
@@ -148,7 +151,8 @@ impl ProgramFile {
             ("script", script.collect()),
         ];
         if traits.uses_timers || traits.takes_requests {
-            // Programs choose their timeouts for a local network.
+            // Programs choose their timeouts for a local network, so use short delays. Timers may never stop, so limit
+            // the time.
             fields.extend([
                 ("network", json!({"delay": [5, 15]})),
                 ("until", json!(UNTIL)),
@@ -429,7 +433,8 @@ pub fn servers(count: u32) -> Vec<ProcessSpec> {
         .collect()
 }
 
-/// Returns proposers, acceptors and learners, named from P, A and L.
+/// Returns a cluster of proposers, acceptors and learners, whose names are consecutive letters that start at P, A and
+/// L.
 pub fn cluster(proposers: u32, acceptors: u32, learners: u32) -> Vec<ProcessSpec> {
     let groups = [
         ('P', proposers, Roles::PROPOSER),
@@ -447,7 +452,8 @@ pub fn cluster(proposers: u32, acceptors: u32, learners: u32) -> Vec<ProcessSpec
     groups.into_iter().flat_map(group).collect()
 }
 
-/// Writes a scenario file, with one list item per line. If `processes` is empty, `fields` must include them.
+/// Returns the text of a scenario file, with one list item per line. If `processes` is empty, `fields` must include a
+/// `processes` field.
 pub fn write(processes: &[ProcessSpec], source: &str, fields: &[(&str, Value)]) -> String {
     let process =
         |it: &ProcessSpec| json!({"id": &*it.name, "roles": Vec::from_iter(it.roles.names())});

@@ -34,7 +34,7 @@ pub struct History {
     pub disks: HashMap<Entry, Result<Rc<str>, ProgramError>>,
     /// The bytes of all messages that the steps have sent, counted for each recipient.
     pub traffic: usize,
-    /// The entry at which each process's live instance is.
+    /// For each process, the entry that describes the current state of its live instance.
     live: HashMap<ProcessId, Entry>,
 }
 

@@ -7,17 +7,18 @@ use rand_core::Rng as _;
 use rand_pcg::Pcg32;
 use serde_json::json;
 
-/// In manual delivery, proposing the same value again advances the clock to at least this many milliseconds after the
-/// previous proposal.
+/// In manual delivery, where the user triggers every step, proposing the same value again advances the program's clock
+/// to at least this many milliseconds after the previous proposal.
 pub const RETRY_INTERVAL: u64 = 300;
 
-/// The index under which the engine holds a live process. The simulator uses odd indices and the tests even ones.
+/// The index under which the engine holds a live process. The simulator uses odd indices and the random tests use even
+/// ones, so both can share an engine.
 #[derive(Clone, Copy)]
 pub struct Slot {
     pub process: ProcessId,
     pub index: u16,
-    /// Whether each reply also has what the simulator shows: messages and values as text, their source lines,
-    /// `console.log` output and the variables.
+    /// Whether each reply also includes the information that the simulator shows: messages and values as text, their
+    /// source lines, `console.log` output and the variables.
     is_detailed: bool,
 }
 
@@ -80,7 +81,7 @@ impl Slot {
 /// An input that makes a live process take a step.
 #[derive(Clone, Copy)]
 pub enum Call<'a> {
-    /// Runs the top-level code with an encoded disk.
+    /// Starts or restarts the process by running the top-level code. `disk` is its persistent storage, as JSON.
     Start {
         seed: u64,
         restarts: u32,

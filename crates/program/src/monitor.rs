@@ -21,19 +21,19 @@ use crate::words;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
     pub property: Property,
-    /// What happened, as a sentence.
+    /// A sentence that describes the violation.
     pub text: String,
     /// The line that threw or asserted.
     pub line: Option<u32>,
 }
 
-/// A command that has been sent.
+/// A client command, such as `set x 1`, that has been sent to the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Command {
     pub text: Arc<str>,
     request: Request,
-    /// The client that sent the command. Without one, it was given directly to a server, and a call of `reply` answers
-    /// it.
+    /// The client that sent the command. If `None`, the command was given directly to a server, and counts as answered
+    /// as soon as the program calls `reply`.
     pub client: Option<ProcessId>,
     /// The logical time (see `Monitor::ticks`) at which the command started.
     asked: u32,
@@ -76,9 +76,9 @@ pub struct Monitor {
     pub commands: BTreeMap<i64, Command>,
     /// A logical clock, which advances whenever a command starts or is answered.
     ticks: u32,
-    /// Whether the linearizability search has run out of budget.
+    /// Whether the latest linearizability check ran out of budget before reaching a verdict.
     is_order_unknown: bool,
-    /// Whether `learn` has been called with a second argument.
+    /// Whether `learn` has been called with a second argument, which suggests that the user meant `commit`.
     pub learns_pairs: bool,
     /// The time of the latest step.
     pub clock: u64,
@@ -173,7 +173,8 @@ impl Monitor {
                 asked: it.asked,
                 answered: it.answered,
                 place,
-                // Most commands take effect in the order of their answers.
+                // Most commands take effect in the order of their answers, so suggest that order to the linearizability
+                // check.
                 rank: it.answered.map(|(at, _)| at),
             });
         operations.collect()

@@ -56,7 +56,8 @@ fn short_name<'a>(name: &'a str, all: &[&Variable]) -> &'a str {
     }
 }
 
-/// Returns whether a run that has been played to its end still violates a property.
+/// Returns whether a cluster that has run to the end of a counterexample still violates a property. If that is a safety
+/// property, a violation of any safety property counts.
 pub fn still_violates(cluster: &Cluster<Programmed>, property: Property) -> bool {
     let monitor = cluster.observer();
     let is_uninformed = |(id, it): (ProcessId, &Process<Programmed>)| {
@@ -72,11 +73,11 @@ pub fn still_violates(cluster: &Cluster<Programmed>, property: Property) -> bool
     }
 }
 
-/// Returns the liveness property that a counterexample violates, once its script has been played to its end with no
-/// action added.
+/// Returns the liveness property that a counterexample violates, if its script has run to the end and the user has
+/// added no action.
 fn violated_liveness(cluster: &Cluster<Programmed>) -> Option<Property> {
     let (property, length) = cluster.config().counterexample?;
-    // In manual delivery, the time is the number of actions so far.
+    // A counterexample uses manual delivery, where the time is the number of actions so far.
     let is_over = cluster.now().0 as usize == length && cluster.planned().next().is_none();
     Some(property).filter(|it| it.is_liveness() && is_over && still_violates(cluster, *it))
 }
@@ -164,8 +165,8 @@ impl Described for Programmed {
         let mut fields = Vec::from_iter(variables.iter().map(field));
         // The number of rows for variables. An acceptor's card always has two, and `extra_rows` adds the rest.
         let room = usize::from(moment.extra_rows.of(roles)) + 2 * usize::from(roles.acceptor);
-        // An acceptor's accepted value matters most. If its variable does not fit on the card, it replaces the last one
-        // that does.
+        // An acceptor's accepted value matters most. If the variable that holds it does not fit on the card, swap it
+        // with the last variable that does.
         let with_value = fields.iter().position(|it| it.tint != Tint::Nobody);
         if let Some(index) = with_value.filter(|&it| roles.acceptor && it >= room) {
             fields.swap(index, room - 1);
@@ -249,7 +250,8 @@ impl Described for Programmed {
         cluster.config().program.links.get().map_or(&[], |it| it)
     }
 
-    /// A message has the color of its value, or else of the proposer at either end.
+    /// A message has the color of the value that it carries, or else the color of the proposer that sends or receives
+    /// it.
     fn style(setup: &Setup, message: &Message, from: ProcessId, to: ProcessId) -> Style {
         let style = Style::of_sender(setup, from);
         let proposer = [from, to]
@@ -269,7 +271,7 @@ impl Described for Programmed {
         }
     }
 
-    /// While a counterexample plays unchanged, only the messages that its script still refers to are drawn.
+    /// While a counterexample runs as scripted, only the messages that the rest of its script refers to are drawn.
     ///
     /// If an edit of the code has fixed a safety violation, all messages in flight appear when the script ends, so that
     /// the user can deliver them. A program that takes commands has too many messages for that, so they appear only
@@ -364,7 +366,7 @@ impl Described for Programmed {
     /// ring.
     fn floor<'a>(moment: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
         let mut floor = Floor::without_quorums(moment.cluster, placement.frame, placement.figures);
-        // Labels and messages avoid the `written` areas, so add each leader's crown to those.
+        // Labels and messages avoid the areas in `written`, so add the area of each leader's crown.
         let leaders = moment
             .cluster
             .processes()
@@ -398,7 +400,7 @@ impl Described for Programmed {
                 need: count,
                 chosen: true,
             };
-            // If two different values are learned, neither quorum is drawn as the one that chose.
+            // If two different values are learned, neither outline gets the style of a chosen value.
             let kind = if support.decisions.len() > 1 {
                 OutlineKind::Forming
             } else {

@@ -20,7 +20,7 @@ use crate::property::Property;
 use crate::protocol::{Message, Programmed, first_start, start_run};
 use crate::reply::Learned;
 
-/// An event. Fields that do not apply are left out of its JSON.
+/// One event of a run. Fields that do not apply are left out of its JSON.
 #[derive(Clone, Debug, Default, Serialize)]
 #[non_exhaustive]
 pub struct Record {
@@ -28,7 +28,7 @@ pub struct Record {
     pub at: u64,
     /// The kind of event.
     pub event: &'static str,
-    /// The event as a sentence.
+    /// A sentence that describes the event.
     pub text: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     process: Option<String>,
@@ -72,7 +72,7 @@ pub struct Violated {
     pub invariant: Property,
     /// The time of the first violation.
     pub at: u64,
-    /// What happened, as a sentence.
+    /// A sentence that describes the violation.
     pub text: String,
     /// The line that threw or asserted.
     pub line: Option<u32>,
@@ -127,7 +127,7 @@ pub struct Summary {
     /// The first value that any process has committed for each key.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub committed: BTreeMap<String, String>,
-    /// The commands that have been sent.
+    /// The client commands that have been sent.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub commands: Vec<Answered>,
     /// Whether the replies are linearizable, if there are commands: `holds`, `violated`, `unknown` or `unchecked`.
@@ -135,7 +135,7 @@ pub struct Summary {
     pub linearizability: Option<&'static str>,
     /// The violated properties, in order.
     pub violations: Vec<Violated>,
-    /// The time of the next event, if the run ended before it.
+    /// The time of the next pending event, if the run was cut off before that event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next: Option<u64>,
     /// A description of the limit that cut the run short.
@@ -192,7 +192,7 @@ impl Playback {
     /// Fails if a handler exceeds its limit on time or memory, or breaks the rules in `docs/programs.md`.
     pub fn step(&mut self) -> Result<Option<Vec<Record>>, ProgramError> {
         let mut records = Vec::new();
-        // The first call returns only what the top-level code has logged.
+        // The first call takes no step. It only returns the `console.log` output of the program's top-level code.
         if !std::mem::replace(&mut self.has_started, true) {
             for id in self.program.ids() {
                 let start = first_start(&self.program, id, self.run.scenario().setup.seed)?;
@@ -276,7 +276,7 @@ impl Playback {
         }
     }
 
-    /// Describes the limit on events, if it keeps the run from going on.
+    /// Returns a description of the limit on events, if that limit has stopped the run.
     fn limit(&self) -> Option<String> {
         let (cluster, limit) = (self.run.cluster(), self.max_events);
         let (at, events) = (cluster.moment(cluster.now()), cluster.recorded());
@@ -328,7 +328,8 @@ impl Playback {
         };
         let mut logs = Vec::new();
         match fact {
-            // [`Playback::step`] adds its own record for each violation, with the monitor's sentence.
+            // Skip this event: [`Playback::step`] adds its own record for each violation, with the safety monitor's
+            // description.
             Fact::Violated { .. } => return Ok(()),
             Fact::Step { process, step } => {
                 step.error.clone().map_or(Ok(()), Err)?;

@@ -1,4 +1,4 @@
-//! The functions that the page needs to run a program like a built-in protocol.
+//! The functions that the web page needs to run a user's program like a built-in protocol.
 
 use std::rc::Rc;
 
@@ -130,11 +130,11 @@ fn message_name(program: &Program, kind: Kind) -> Option<&str> {
     program.handlers.get(kind as usize + 1)?.message()
 }
 
-/// Returns the current branch of a run as a scenario file, with its program and its notes.
+/// Returns a scenario file with a run's current branch (the history that is shown), its program and its captions.
 pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
     let mut whole = run.clone();
     let mut scenario = Scenario::clone(run.scenario());
-    // The user's commands, each with its time and the number of events before it.
+    // The commands that the user has given during the run, each with its time and the number of events that precede it.
     let mut asked = Vec::new();
     for (at, command) in run.commands() {
         whole.seek_to(at);
@@ -178,7 +178,7 @@ pub fn scenario_file(run: &Run<Programmed>) -> Result<String, ProgramError> {
             );
         }
     }
-    // Expect the run's safety violation, or else the liveness violation of an unchanged counterexample.
+    // The file expects the run's safety violation, or else the liveness violation of an unchanged counterexample.
     let found = whole
         .cluster()
         .observer()

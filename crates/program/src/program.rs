@@ -19,7 +19,7 @@ use crate::live::{Call, Slot};
 use crate::reply::{Effects, Failure, Handler, Reply, Traits};
 use crate::stored_state::{Boots, State};
 
-/// The limit on the total size of the messages in a program's runs on the page, in MiB.
+/// The limit on the total size of the messages that a program sends in the web page's simulator, in MiB.
 const MAX_TRAFFIC_MIB: usize = 64;
 
 /// A request to the engine whose reply is recorded in the [`History`].
@@ -27,7 +27,8 @@ const MAX_TRAFFIC_MIB: usize = 64;
 pub(crate) struct Query {
     pub process: ProcessId,
     pub key: Key,
-    /// The line in which the step's code starts. A request for the disk has none.
+    /// The source line in which the step's code starts. `None` marks a request for the process's `disk` instead of a
+    /// step.
     pub line: Option<u32>,
 }
 
@@ -55,9 +56,9 @@ pub struct Program {
     pub(crate) rows: OnceCell<Vec<(Roles, Vec<String>)>>,
     /// The pairs of roles that exchange messages in the sample run of `find_rows`, sender first.
     pub(crate) links: OnceCell<Vec<[Roles; 2]>>,
-    /// Receives the steps that are not in the history yet, if the engine is on another thread.
+    /// If the engine is on another thread, the queries whose replies are not in `history` yet are posted here.
     pub(crate) outbox: Option<Box<dyn Outbox>>,
-    /// The distinct results of running the top-level code, from which the exhaustive search's states descend.
+    /// The distinct results of running the program's top-level code. Each state of the exhaustive search refers to one.
     pub(crate) boots: RefCell<Boots>,
     /// The stored initial state of each process, once requested.
     pub(crate) initial: OnceCell<Vec<State>>,
@@ -73,7 +74,7 @@ impl Program {
         exact.or_else(|| names().position(|name| name.is_some_and(is_similar)))
     }
 
-    /// Loads a program. `cluster` chooses its processes, given its traits.
+    /// Loads a program. `cluster` chooses the processes, given the program's traits (the features that its code uses).
     pub(crate) fn load(
         file: &str,
         source: &str,
@@ -226,7 +227,7 @@ impl Program {
         }
     }
 
-    /// Runs one step of the live process in a slot.
+    /// Runs one step of a process whose state stays in the engine. `slot` is the engine's index for that process.
     pub(crate) fn call(&self, slot: Slot, clock: u64, call: Call) -> Result<Effects, ProgramError> {
         let (request, line) = (
             slot.request(clock, call, &self.quoted_names),
@@ -297,7 +298,8 @@ impl Program {
         );
     }
 
-    /// Returns the requests that bring the live process to the query's entry, followed by the query's own request.
+    /// Returns the requests that replay the engine's instance of the process up to the query's history entry, followed
+    /// by the query's own request.
     pub(crate) fn requests(&self, Query { process, key, .. }: &Query) -> Vec<String> {
         let mut requests = self.history.borrow_mut().path(*process, key.0);
         requests.push(key.1.clone());
@@ -328,8 +330,9 @@ impl Program {
         }
     }
 
-    /// On the page, which replays steps on its main thread, abridges a step's texts, and fails once `traffic`, the
-    /// bytes sent so far, is over the limit.
+    /// Applies the web page's limits to a step: shortens its long texts, and fails once `traffic`, the bytes sent so
+    /// far, is over the limit. The page needs them because it replays steps on its main thread. Elsewhere this does
+    /// nothing.
     fn bounded(
         &self,
         effects: Effects,

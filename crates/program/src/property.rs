@@ -19,7 +19,7 @@ pub enum Property {
     Termination,
     /// With a minority of acceptors down, a proposer that retries alone can get a value learned.
     Progress,
-    /// Some order of the commands explains every reply.
+    /// The clients' commands can be put in one order that explains every reply and respects real time.
     Linearizability,
 }
 
@@ -48,7 +48,8 @@ impl Property {
         }
     }
 
-    /// Returns whether this is a liveness property. A violation of any other property outranks it.
+    /// Returns whether this is a liveness property. If a safety property is violated too, reports show that one
+    /// instead.
     #[doc(hidden)]
     pub fn is_liveness(self) -> bool {
         matches!(self, Self::Termination | Self::Progress)

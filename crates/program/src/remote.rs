@@ -1,9 +1,9 @@
-//! Runs programs whose engine is on another thread, so that no program can block the page.
+//! Runs users' programs whose JavaScript engine is on another thread, so that no program can block the web page.
 //!
-//! The page's thread has the [history](crate::history) of each program, which answers every known step. For any other
-//! step, the program records a missing [`Request`] and fails, and its runs do not advance. The caller takes the
-//! request, has the engine answer it, and tries again. The engine's thread has no state beyond one engine: each
-//! [`Batch`] contains everything that it needs.
+//! The page's thread has the [history](crate::history) of each program, which holds the result of every step taken so
+//! far. For any other step, the program records a *missing* [`Request`] and fails, and its runs do not advance. The
+//! caller takes the request, has the engine answer it, and tries again. The engine's thread has no state beyond one
+//! engine: each [`Batch`] contains everything that the thread needs.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -30,7 +30,7 @@ pub struct Batch {
 /// Something that a program needs from the engine.
 pub struct Request(Rc<Instance>, Need);
 
-/// A request that loads the program, or a step or disk of a loaded one.
+/// What a request is for: loading the program, or a query for a step or the `disk` of a loaded program's process.
 enum Need {
     Loading(String),
     Step(Query),
@@ -83,7 +83,7 @@ impl Engine for Replay {
     fn call(&self, request: &str) -> Result<String, String> {
         let (Self(instance, _), index) = (self, self.1.replace(self.1.get() + 1));
         let transcript = instance.transcript.borrow();
-        // Once loading has succeeded or failed, it needs no further request.
+        // Once loading has succeeded or failed, record no further request as missing.
         let has_ended = instance.program.borrow().strong_count() > 0
             || transcript.iter().any(|it| it.1.is_err());
         if index == transcript.len() && !has_ended {
@@ -160,7 +160,7 @@ impl Remote {
         self.missing.borrow().is_some()
     }
 
-    /// Takes the first request that has been missing since the last call.
+    /// Takes the first request that was recorded as missing since the last call.
     pub fn take_missing(&self) -> Option<Request> {
         self.missing.take()
     }
@@ -198,7 +198,7 @@ impl Remote {
 
     /// Records the answer to the last batch.
     pub fn receive(&self, reply: Result<String, String>) {
-        // An engine that has been stopped may be in any state.
+        // An engine that has been stopped may be in any state, so make the next batch start a fresh one.
         if reply.is_err() {
             self.owner.take();
         }

@@ -35,15 +35,15 @@ pub struct Traits {
 }
 
 impl Traits {
-    /// Returns whether the program mentions `learn`, `commit` or `reply`. Otherwise only its own assertions can fail
-    /// it.
+    /// Returns whether the program mentions `learn`, `commit` or `reply`. If not, a check can only find exceptions and
+    /// failed assertions.
     pub fn decides(self) -> bool {
         self.uses_learn || self.uses_commit || self.uses_reply
     }
 }
 
-/// The code that receives an input: `propose` or `request`, a message's `receive…` function, or the promise of a
-/// `call`.
+/// The code that receives an input: `propose` or `request`, a message's `receive…` function, or the promise that a
+/// `call` (a remote procedure call) has returned.
 #[derive(Debug, Deserialize, PartialEq, Eq)]
 pub struct Handler {
     /// The function's name, or for a `call`'s promise, the name of the message that was called.
@@ -79,7 +79,7 @@ pub struct Sent {
     pub payload: Payload,
     /// The arguments as text, in a detailed step.
     pub text: String,
-    /// The arguments as shorter text, for the stage.
+    /// The arguments as shorter text, for the message's label in the picture of the cluster.
     pub brief: String,
     /// The line of the `send`, in a detailed step.
     pub line: Option<u32>,
@@ -111,7 +111,7 @@ pub struct Failure {
     pub line: u32,
 }
 
-/// A variable and its value, as full text and as shorter text for the stage.
+/// A variable and its value, as full text and as shorter text for the picture of the cluster.
 #[derive(Clone, Debug, Deserialize, PartialEq, Eq)]
 pub struct Variable {
     pub name: String,
@@ -128,7 +128,7 @@ pub struct Response {
     /// The command's id.
     pub id: i64,
     pub result: Option<i64>,
-    /// Whether the program has passed a number or `null`.
+    /// Whether the program has passed a result, which is a number or `null`.
     pub has_result: bool,
 }
 
@@ -150,9 +150,10 @@ pub struct Effects {
     pub asserts: bool,
     /// Whether the step has passed a second argument to `learn`, in a detailed step.
     pub learns_pairs: bool,
-    /// The step's work, in units of an ordinary step.
+    /// How much JavaScript the step has executed, as a multiple of an ordinary step.
     pub cost: u64,
-    /// The name and line of a timer's function, or the line of the `call` that it settles, in a detailed step.
+    /// In a detailed step that a timer has caused, the name and line of the timer's function. If the step settles a
+    /// `call`, the line is that of the `call`.
     pub callback: Option<(String, u32)>,
     /// The variables after a detailed step of a *live* process, whose state stays in the engine.
     pub variables: Rc<[Rc<Variable>]>,
@@ -312,7 +313,7 @@ impl Reply {
         let mut effects = Effects {
             logs: self.logs,
             asserts: self.asserts,
-            // The harness reports only the work beyond an ordinary step.
+            // The harness reports only the cost beyond that of an ordinary step.
             cost: 1 + self.cost,
             callback: self.callback,
             ..Effects::default()

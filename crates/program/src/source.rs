@@ -1,4 +1,4 @@
-//! Removes what surrounds a pasted program's code, without changing its line numbers.
+//! Removes what surrounds a pasted program's code, such as Markdown fences, without changing its line numbers.
 
 /// The maximum size of a program, in bytes.
 pub const LIMIT: usize = 64_000;

@@ -1,5 +1,5 @@
-//! What a server of a user's program has returned from its optional `status()` function, as `harness/status.js` reports
-//! it, and which slots of its replicated log it has committed. Slots count from 1.
+//! The result of the optional `status()` function of a user's program, as `harness/status.js` reports it for one
+//! server, and the set of replicated log slots that a server has committed. Slots count from 1.
 
 use std::collections::BTreeSet;
 
@@ -45,7 +45,7 @@ impl Status {
     }
 }
 
-/// Returns the hue (color index) of a term. Consecutive terms differ, and term 0 has none.
+/// Returns the hue (color index) of a term. Consecutive terms get different hues, and term 0 has none.
 pub fn hue_of(term: &str) -> Option<usize> {
     // A term that is not a number, such as `2.P`, counts as the sum of its bytes.
     let number: u64 = term
@@ -54,7 +54,7 @@ pub fn hue_of(term: &str) -> Option<usize> {
     Some((number.checked_sub(1)? % HUES as u64) as usize)
 }
 
-/// A set of slots that is small while it has no gaps.
+/// A set of slots, which takes constant space while it has no gaps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Slots {
     /// The set contains every slot up to and including this one.

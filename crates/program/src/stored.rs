@@ -41,18 +41,18 @@ pub struct Outcome {
     pub sends: Vec<Sent>,
     /// The arguments of `learn`.
     pub learns: Vec<Learned>,
-    /// The output of `console.log`, in a detailed step.
+    /// The output of `console.log`, if the step was run with `is_detailed`.
     pub logs: Vec<String>,
     /// Why the step failed, if it did.
     pub failure: Option<Failure>,
     /// Whether the step has reached an `assert`.
     pub(crate) asserts: bool,
-    /// The step's work, in units of an ordinary step.
+    /// How much JavaScript the step has executed, as a multiple of an ordinary step.
     pub(crate) cost: u64,
     /// Bit mask of the kinds of container whose iteration order has affected the step, although the state does not
     /// preserve it.
     pub(crate) depends_on_order: u32,
-    /// Whether the step may have inspected a proposed value, so that it can matter which proposer has which.
+    /// Whether the step may have inspected a proposed value, so that it can matter which proposer has which value.
     pub(crate) compares_values: bool,
 }
 
@@ -187,7 +187,8 @@ impl Program {
         let mut reply = self.ask(&format!(r#"["storedStart",{is_detailed},{arguments}]"#), 1)?;
         let state = reply.state.take().map(|json| {
             // The shape describes what the boot has created apart from the state. Boots with the same shape are
-            // interchangeable, so they share an entry, which holds the arguments that repeat the first of them.
+            // interchangeable, so they share an entry in `boots`, which holds the request arguments for repeating the
+            // first such boot.
             let mut boots = self.boots.borrow_mut();
             let entry = boots.entry((id, ordered, std::mem::take(&mut reply.shape)));
             let boot = entry.index() as u32;

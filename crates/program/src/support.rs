@@ -78,8 +78,8 @@ impl Support {
                 .rfind(|it| it.0 == message && senders.len() == 1);
             let supporters = match (relayed, message.1) {
                 (Some((_, voters)), _) => voters.clone(),
-                // Otherwise a lone matching message suggests a learner that counts by ballot alone, so include the
-                // votes for other values.
+                // Otherwise, learning after only one matching message suggests a learner that counts votes by ballot
+                // and ignores their values, so include the votes for other values.
                 (None, (handler, _, number @ Some(_))) if senders.len() == 1 => {
                     self.senders(process, |it| (it.0, it.2) == (handler, number))
                 }

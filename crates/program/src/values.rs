@@ -13,7 +13,8 @@ use crate::program::Program;
 pub struct Values(Rc<[(String, usize)]>);
 
 impl Values {
-    /// Returns the values with one more proposal. A value has the hue of its proposer, unless that is taken.
+    /// Returns a copy with one more proposed value. The value gets the hue of its proposer, unless another value has
+    /// that hue.
     pub fn with(&self, program: &Program, proposer: ProcessId, value: &str) -> Self {
         let (json, proposers) = (
             serde_json::Value::from(value).to_string(),

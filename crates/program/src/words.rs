@@ -1,4 +1,4 @@
-//! Formats counts, lists and commands for sentences.
+//! Formats counts, lists and client commands for the texts that users read.
 
 /// Formats a count, as in “1 crash” or “2 crashes”.
 pub fn count(number: u64, one: &str, several: &str) -> String {

@@ -1,5 +1,5 @@
-//! The *greedy* form of the exhaustive search. It replaces a process's move (a sequence of its steps) with one that
-//! *dominates* it: one that ends in the same state, but has sent more.
+//! The *greedy* form of the exhaustive search. It replaces a process's move (a sequence of its steps) with a move that
+//! *dominates* it, which means that it ends in the same state but has sent more messages.
 //!
 //! Messages may be lost, so having sent more only adds possibilities. A search over such moves therefore finds a
 //! violation if there is one, and needs far fewer states, but its runs are not the shortest.
@@ -10,7 +10,8 @@ use hashbrown::HashSet;
 
 use super::machine::{CRASH, Halt, Machine};
 
-/// The maximum number of outcomes that are compared. Any limit is sound.
+/// The number of outcomes at which `Outcome::reachable` stops looking for more. A lower limit only makes moves less
+/// greedy, and hides no violation.
 const MAX_OUTCOMES: usize = 200;
 
 /// A process after a sequence of deliveries.
@@ -30,7 +31,7 @@ impl Outcome {
     /// nothing.
     fn after(&self, machine: &mut Machine, input: u32) -> Result<Option<Self>, Halt> {
         let effect = match machine.step(self.state, input) {
-            // The main search also takes this step, and handles the error.
+            // Ignore the error here: the search also takes this step as an ordinary move, and handles the error then.
             Err(Halt::Rejected(_)) => return Ok(None),
             result => result?,
         };
@@ -62,7 +63,7 @@ impl Outcome {
         Ok(self)
     }
 
-    /// Returns this outcome and those that further deliveries reach, in breadth-first order.
+    /// Returns this outcome and the outcomes that further deliveries reach, breadth-first, up to about `MAX_OUTCOMES`.
     pub fn reachable(self, machine: &mut Machine, inputs: &[u32]) -> Result<Vec<Self>, Halt> {
         let (mut all, mut seen, mut index) = (vec![self], HashSet::new(), 0);
         while index < all.len() && all.len() < MAX_OUTCOMES {

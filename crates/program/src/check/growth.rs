@@ -17,7 +17,8 @@ use super::machine::{Halt, PROPOSE};
 use super::search::{Rules, Search};
 use super::space::Space;
 
-/// More versions than this, beyond those that the proposals explain, count as unbounded growth.
+/// The number of versions of one message that a process may send, plus the square of the number of proposals. Any more
+/// count as unbounded growth.
 const MAX_VERSIONS: usize = 6;
 /// The maximum number of states in the search for the next version.
 const MAX_STATES: u64 = 30_000;
@@ -58,7 +59,7 @@ fn start(space: &mut Space, proposals: u32) -> Result<Vec<u32>, Halt> {
 
 /// Returns a description of what grows without bound, if the search finds such a run.
 pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
-    // `start` makes the proposals. From there, every process only receives messages.
+    // `start` makes the proposals. After that, the search only delivers messages.
     let rules = Rules {
         active: u32::MAX,
         proposers: 0,
@@ -94,7 +95,8 @@ pub fn find(space: &mut Space, proposals: u32) -> Result<Option<String>, Halt> {
             let message = space.machine.program.handlers[handler]
                 .message()
                 .unwrap_or_default();
-            // Blame the variable of that process that has varied most over the record states, or else the message.
+            // Blame the variable of that process that has varied most over the states in `history`, or else the
+            // message.
             let states = history
                 .iter()
                 .map(|nodes: &Vec<u32>| space.nodes.row(nodes[process])[0]);

@@ -20,7 +20,7 @@ use crate::reply::Variable;
 use crate::stored::Input;
 use crate::stored_state::State;
 
-/// A slow handler call counts as one extra call for every `WORK_PER_CALL` ordinary steps' worth of its work.
+/// The cost of a handler call, in ordinary steps, that counts as one extra call against `Machine::fuel`.
 const WORK_PER_CALL: usize = 4;
 
 /// `PROPOSE` and `CRASH` are the two inputs that are not messages. Any other input is an index into
@@ -28,7 +28,7 @@ const WORK_PER_CALL: usize = 4;
 pub const PROPOSE: u32 = u32::MAX;
 pub const CRASH: u32 = u32::MAX - 1;
 
-/// Why a computation has not finished. It is always safe to start the computation again.
+/// Why a computation has not finished. Calling the same function again is always safe.
 #[derive(Debug)]
 pub enum Halt {
     /// The current time slice has no engine calls left.
@@ -69,7 +69,7 @@ pub struct Machine {
     pub compares_values: bool,
     /// Whether any step has reached an `assert`.
     pub has_asserted: bool,
-    /// The number of engine calls, with a slow call counting as several.
+    /// The number of engine calls so far, with an expensive call counting as several.
     pub cost: u64,
     pub messages: IndexSet<Message, DefaultHashBuilder>,
     /// The process states, each with its process. A state's index is its id.

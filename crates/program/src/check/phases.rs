@@ -80,10 +80,8 @@ impl Check {
         })
     }
 
-    /// Does about as much work as it takes to visit this many states, and returns whether the check has ended.
-    ///
-    /// # Errors
-    /// Fails if a handler exceeds its limit on time or memory, or breaks the rules in `docs/programs.md`.
+    /// Continues the check for about as long as it takes to visit `states` states, and returns whether the check has
+    /// ended.
     pub fn advance(&mut self, states: usize) -> Result<bool, ProgramError> {
         // Convert the number of states to a number of random steps, each of which calls the engine.
         let steps = states as u64 / 8 + 100;
@@ -130,15 +128,15 @@ impl Check {
     }
 
     /// Replays the search's violation on live state, and stores the result in `shortest`. Stored state is stricter in a
-    /// few ways (functions are frozen, for example), so if the violation does not recur, the program is reported as
-    /// unsupported by the search.
+    /// few ways (functions are frozen, for example), so the violation may not recur. In that case the program is
+    /// reported as unsupported by the search.
     pub(super) fn confirm(&mut self) -> Result<(), ProgramError> {
         let search = &mut self.search;
         let (found, stall) = (search.found.take(), search.stall.take());
         let Some(mut violation) = found.or(stall) else {
             return Ok(());
         };
-        // A search that ended early may have found a run with needless steps.
+        // A search that a limit ended early may have found a run with needless steps, so remove them.
         if search.limit.is_some() {
             replay::prune(&mut search.space.machine, &mut violation);
         }
@@ -160,7 +158,7 @@ impl Check {
         Ok(())
     }
 
-    /// Stops the check. Its report then covers the work so far.
+    /// Stops the check. Its report then covers what has been tested and searched so far.
     pub fn stop(&mut self) {
         if self.phase == Phase::Ended {
             return;

@@ -27,11 +27,12 @@ const MAX_STATES: u64 = 500_000;
 /// The search for a state from which a proposer cannot recover.
 pub struct Recovery {
     search: Search,
-    /// Every combination of a proposer and a largest minority of acceptors that is down.
+    /// The *cases* to try: every combination of a proposer and a largest minority of acceptors that is down.
     cases: Vec<Stall>,
     /// The combinations of a case and the active processes' closures that have already been tried.
     tried: Table,
-    /// The rows of process states, each followed by the index of a case that is known to recover from them.
+    /// Rows that consist of each process's state and then the index of a case, whose proposer is known to recover from
+    /// those states.
     recovers: Table,
     /// The shortest violation so far, and the case that fails after it.
     best: Option<(Finding, Stall)>,

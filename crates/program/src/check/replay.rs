@@ -62,7 +62,8 @@ fn results(
 /// Removes the steps that a violation does not need. The greedy search (see [`super::dominance`]) adds many, because it
 /// makes every delivery that sends a message.
 pub fn prune(machine: &mut Machine, found: &mut Violation) {
-    // `results` ignores when a value is learned, which matters to all other properties.
+    // `results` ignores when a value is learned, so it cannot tell whether a shorter trace still violates any other
+    // property.
     if !matches!(
         found.property,
         Property::Agreement | Property::Exception | Property::Assertion
@@ -79,7 +80,8 @@ pub fn prune(machine: &mut Machine, found: &mut Violation) {
     }
 }
 
-/// Returns the violation's schedule. For `progress`, it goes on with the faults and the retries that fail.
+/// Returns the violation's schedule. For a violation of progress, the schedule continues with the faults and the
+/// retries that fail.
 pub fn schedule(machine: &mut Machine, found: &Violation) -> Result<Schedule, Halt> {
     machine.fuel = usize::MAX;
     let program = machine.program.clone();

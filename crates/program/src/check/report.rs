@@ -20,7 +20,7 @@ use crate::words::{count, list};
 pub struct Report {
     /// `holds`, `violated` or `incomplete`.
     pub verdict: &'static str,
-    /// The violated property, or else the one that was asked for.
+    /// The violated property, or else the property that the options selected.
     pub property: &'static str,
     /// The number of distinct states, summed over all searches.
     pub distinct: u64,
@@ -28,7 +28,7 @@ pub struct Report {
     pub generated: u64,
     /// The number of states on the longest path that the last search has taken.
     pub depth: u32,
-    /// If the check is incomplete, the last search has tried every run of up to this many steps.
+    /// For an incomplete check, the number of steps up to which the last search has tried every run, if that is known.
     pub within: Option<u32>,
     /// The number of states that were found but not expanded.
     pub frontier: u64,
@@ -42,13 +42,14 @@ pub struct Report {
     pub bytes: u64,
     /// The counterexample. It is a shortest one unless there is a `limit`.
     pub trace: Vec<TraceStep>,
-    /// For `progress`, the first steps of the retries that fail.
+    /// For a violation of progress, the first steps of the retries that fail to get a value learned.
     pub retries: Vec<TraceStep>,
     /// What goes wrong at the end of the counterexample, as a sentence.
     pub cause: Option<String>,
-    /// Always `None`, like [`About::warning`].
+    /// Always `None`. The field exists because the built-in checkers' reports have it.
     stuck: Option<()>,
-    /// `stopped`, `max-states`, `max-memory`, `max-calls`, `growth`, `recovery`, `unsupported` or `shortening`.
+    /// Why the search ended early, if it did: `stopped`, `max-states`, `max-memory`, `max-calls`, `growth`, `recovery`,
+    /// `unsupported` or `shortening`.
     pub limit: Option<&'static str>,
     /// The reason for `limit`, as a clause.
     #[serde(rename = "limitSays")]
@@ -106,7 +107,8 @@ pub struct About {
     pub says: Vec<String>,
     /// Always `None`. The field exists because the built-in checkers' reports have it.
     pub warning: Option<String>,
-    /// Whether the program mentions `learn`, `commit` or `reply`. Otherwise only its own assertions can fail it.
+    /// Whether the program mentions `learn`, `commit` or `reply`. If not, the check can only find exceptions and failed
+    /// assertions.
     pub decides: bool,
 }
 
@@ -169,8 +171,8 @@ impl Check {
                 Some(search.describe_limit(Limit::Shortening)).unzip();
         }
         if is_shortest && found.property.is_liveness() {
-            // The searches that followed the liveness violation checked only safety, so report neither their number of
-            // proposals nor their limit.
+            // The searches that followed the liveness violation checked only safety, so do not report their number of
+            // proposals, or a limit that they reached.
             report.about.proposals = search.stall_proposals;
             if search.limit != Some(Limit::Stopped) {
                 (report.limit, report.limit_says) = (None, None);
@@ -202,7 +204,7 @@ impl Check {
             distinct: progress.distinct,
             generated: progress.generated,
             depth,
-            // `depth` counts states, not steps, and its last level is unfinished.
+            // Subtract 2, because `depth` counts states rather than steps, and its last level is unfinished.
             within: limit
                 .filter(|_| {
                     is_exact && search.unsupported.is_none() && !search.has_permutations_left()
@@ -329,7 +331,7 @@ impl Exhaustive {
                 )
             }
         });
-        // Nothing has passed until it has passed with every assignment of values to proposers that matters.
+        // Claim no search as passed while other assignments of values to proposers remain to be tried.
         covered.filter(|_| !self.has_permutations_left()).collect()
     }
 

@@ -50,8 +50,8 @@ impl Safety {
             self.ambiguous_learners |= u32::from(closure.learns.len() > 1) << process.0;
             for (value, path) in &closure.learns {
                 self.has_learned = true;
-                // The proposer at index i has the value with id i + 1, and sets bit i when it proposes. No process
-                // proposes a value with a higher id.
+                // Check validity. The proposer at index i has the value with id i + 1, and sets bit i when it proposes.
+                // A value with a higher id was never proposed, so its bit is never set.
                 if visit.proposed.checked_shr(value - 1).unwrap_or(0) & 1 == 0 {
                     self.offer(Property::Validity, visit, &[(*process, path)]);
                 }

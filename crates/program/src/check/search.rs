@@ -1,8 +1,8 @@
 //! Visits the states of a cluster in the order of their distance in steps from the start.
 //!
-//! A state has one *node* per process: the id of its variables and the messages that it has sent. An edge is a
-//! [`Move`], which may be several steps of one process. The process's *closure* lists its moves. [`super::space`]
-//! defines all three.
+//! A state has one *node* per process: an id that stands for the process's variables and the messages that it has sent.
+//! An edge is a [`Move`], which may be several steps of one process. The process's *closure* lists its moves.
+//! [`super::space`] defines all three terms.
 
 use std::rc::Rc;
 
@@ -164,7 +164,8 @@ impl Search {
     /// Queues the successors of the state that [`Search::peek`] has returned.
     pub fn expand(&mut self, visit: &Visit, space: &Space) {
         let width = space.processes() + 1;
-        // If any process has an urgent move, expand only the first such process.
+        // An urgent move only sends messages and disables nothing. If any process has one, expand only the first such
+        // process.
         let urgent = visit.closures.iter().position(|(_, it)| it.is_urgent);
         for (process, closure) in
             urgent.map_or(&visit.closures[..], |index| &visit.closures[index..=index])

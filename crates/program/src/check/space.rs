@@ -45,8 +45,8 @@ pub struct Move {
 #[derive(Default)]
 pub struct Closure {
     pub moves: Vec<Move>,
-    /// Whether the closure's only move sends without changing the state. That can never disable anything, so a greedy
-    /// search (see [`super::dominance`]) tries no other move first.
+    /// Whether the closure's only move sends messages without changing the state. Such a move can never disable
+    /// another, so a greedy search (see [`super::dominance`]) makes it before any other.
     pub is_urgent: bool,
     /// Each value that the process has learned or can learn without a proposal or a crash.
     pub learns: Vec<(u32, Path)>,
@@ -95,14 +95,15 @@ pub struct Space {
     pub versions: Vec<(usize, usize)>,
     /// Interned lists: those of `outboxes`, and those that [`Closure::waiting_id`] identifies.
     lists: Table,
-    /// Everything that each closure depends on. A key's id is its closure's index in `closures`.
+    /// One row per closure, with everything that the closure depends on. A row's id is the index in `closures`.
     keys: Table,
     closures: Vec<Rc<Closure>>,
     /// A description of what grows without bound, such as a variable's name, once growth has been detected.
     pub growth: Option<String>,
     /// Whether a step was left out because its state is too large.
     pub is_truncated: bool,
-    /// Whether closures are cut short to save calls. A search then finds some violations, but proves nothing.
+    /// Whether closures are cut short to save calls of the JavaScript engine. A search then finds some violations, but
+    /// proves nothing.
     pub is_shallow: bool,
     /// Whether closures fill in [`Closure::waiting`].
     keeps_waiting: bool,
@@ -240,7 +241,8 @@ impl Space {
     }
 
     /// Replaces the closure's moves with one urgent move, if the process can send without changing its state. Otherwise
-    /// replaces each move that ends in a delivery with the one that reaches the same state and has sent the most.
+    /// replaces each move that ends in a delivery with the move that reaches the same state and sends the most
+    /// messages.
     fn make_greedy(
         &mut self,
         closure: &mut Closure,
@@ -370,8 +372,9 @@ impl Space {
         closure.waiting_id = self.lists.add(&Vec::from_iter(summary)).0;
     }
 
-    /// Returns whether a silent delivery should become a move of its own. That is always sound, and necessary when the
-    /// delivery repeats an earlier one, because the closure of a process with a counter would be infinite.
+    /// Returns whether a silent delivery should become a move of its own, which is always sound. It does if it repeats
+    /// an earlier delivery, because the closure of a process with a counter would otherwise be infinite. It also does
+    /// if the state is known to grow and the closure is already large.
     fn ends_closure(
         &mut self,
         tree: &[Entry],
@@ -381,7 +384,8 @@ impl Space {
     ) -> Result<bool, Halt> {
         let earlier = ancestry(tree, parent);
         let repeated = earlier.iter().rposition(|it| it.input == input);
-        // Unless growth is already known, repeat the steps since that earlier delivery to see whether they cause it.
+        // Unless growth is already known, repeat the steps since that earlier delivery to see whether a variable keeps
+        // growing.
         if let (Some(first), None) = (repeated, &self.growth) {
             let cycle = earlier[first + 1..]
                 .iter()

@@ -28,7 +28,7 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::test::value_of_rank;
 
-/// A search that has this many states, or has made this many engine calls, is probed for growth.
+/// A safety search that exceeds the first number in states, or the second in engine calls, is probed for growth.
 const PROBE_AFTER: (u64, u64) = (20_000, 5_000);
 /// The number of states and the number of engine calls that a check may still use once something grows without bound.
 pub const BUDGET_WITH_GROWTH: (u64, u64) = (400_000, 20_000);
@@ -59,8 +59,9 @@ pub enum Stage {
     Safety(u32),
     Termination,
     Progress(u32),
-    /// A second safety search, after proposers that retry by themselves have exhausted the first search's budget. The
-    /// proposers now get only as many attempts as there are proposals, so the search goes deep but proves nothing.
+    /// A second safety search, which runs if proposers that retry by themselves have exhausted the first search's
+    /// budget. The proposers now get only as many attempts as there are proposals, so the search goes deep but proves
+    /// nothing.
     FewRetries(u32),
 }
 
@@ -72,7 +73,7 @@ pub enum Limit {
     Memory,
     Calls,
     Growth,
-    /// The search for a delivery order that recovers has exceeded its budget.
+    /// The check of progress has exceeded its budget while looking for a delivery order in which retries succeed.
     Recovery,
     /// The program's state cannot be stored.
     Unsupported,
@@ -99,9 +100,10 @@ pub struct Exhaustive {
     keeps_sending: bool,
     /// The statistics of the safety search that ran out of budget before [`Stage::FewRetries`].
     pub(super) exhausted: Option<Progress>,
-    /// The numbers of states and engine calls at which the budget [`BUDGET_WITH_GROWTH`] ends.
+    /// The total numbers of states and engine calls at which [`BUDGET_WITH_GROWTH`] is used up. Set once growth is
+    /// detected.
     growth_ends: Option<(u64, u64)>,
-    /// Whether a stage that has passed never saw the program learn.
+    /// Whether some stage has passed without finding any run in which a value is learned.
     pub(super) never_learns: bool,
     /// The union of [`Task::ambiguous_learners`] over the stages that have passed.
     pub(super) ambiguous_learners: u32,
@@ -240,13 +242,14 @@ impl Exhaustive {
 
     /// Visits up to this many states, and returns whether the search has ended.
     pub fn advance(&mut self, states: usize) -> Result<bool, ProgramError> {
-        // The number of engine calls that this slice of work may make.
+        // The number of engine calls that this call of `advance` may make.
         let mut fuel = states / 8 + 100;
         for _ in 0..states {
             if self.has_ended {
                 break;
             }
-            // One visit can need any number of engine calls, so their limit applies within a visit.
+            // Visiting one state can need any number of engine calls, so the machine must enforce their limit during
+            // the visit.
             let allowed =
                 usize::try_from(self.most_calls().saturating_sub(self.space.machine.cost))
                     .unwrap_or(usize::MAX);
@@ -256,7 +259,8 @@ impl Exhaustive {
             fuel -= granted.saturating_sub(self.space.machine.fuel);
             match result {
                 Ok(()) => {}
-                // Only this slice's fuel has run out. In the arms below, `Pause` means that the whole budget has.
+                // Only this call's `fuel` has run out. In the arms below, `Pause` means that the check's whole budget
+                // has.
                 Err(Halt::Pause) if granted < allowed => break,
                 Err(Halt::Pause) if self.is_shortening() => self.end(Some(Limit::Shortening)),
                 Err(Halt::NeedsOrder(kinds)) => {
@@ -421,7 +425,7 @@ impl Exhaustive {
         self.has_ended = false;
     }
 
-    /// Returns whether the last stage that checks a liveness property has passed.
+    /// Returns whether a liveness property is decided, because the last stage that checks it has passed.
     pub fn has_passed(&self, property: Property) -> bool {
         let last = self.plan.proposals[self.plan.proposals.len() - 1];
         let stage = if property == Property::Termination {
@@ -455,7 +459,7 @@ impl Exhaustive {
             all.distinct + self.earlier.distinct,
             all.generated + self.earlier.generated,
         );
-        // Tables double when they grow, so they take up to twice what they hold.
+        // Tables double when they grow, so count twice the size of their contents.
         all.bytes = 2 * (all.bytes + self.space.bytes());
         all
     }

@@ -1,8 +1,8 @@
 //! The exhaustive check of the property *termination*: with one proposal, and each message delivered exactly once in
 //! any order, every learner learns.
 //!
-//! It suffices that any one process learns if the run ends without a message to a learner, or if the program runs on
-//! *servers*, which each have every role.
+//! That is the *goal* of a run. It suffices that any one process learns if the run ends without a message to a learner,
+//! or if the program runs on *servers*, which each have every role.
 
 use paxos_checker::checker::Progress;
 use paxos_sim::base::ProcessId;
@@ -25,7 +25,7 @@ pub struct Termination {
     /// the first cell, bit i says that process i has learned, bit 30 is [`LEARNER_REACHED`], and bit 31 marks the
     /// initial state.
     states: Table,
-    /// For each state, its predecessor, and the process and input of the step from there.
+    /// For each state, its predecessor, and the process and input of the step between the two.
     parents: Vec<(u32, ProcessId, u32)>,
     /// The id of the next state to visit. Ids are in breadth-first order.
     next: u32,

@@ -1,5 +1,5 @@
 //! Replays in the simulator a violation that a random test or the exhaustive search has found in a user's program. The
-//! replay confirms the violation, and supplies the sentence for each step.
+//! replay confirms the violation, and supplies a description of each step.
 
 mod script;
 
@@ -28,7 +28,8 @@ pub struct Schedule {
     pub property: Property,
     pub seed: u64,
     pub moves: Vec<Move>,
-    /// How many of the moves lead to the violation. For `progress`, the others are the retries that fail.
+    /// How many of the moves lead to the violation. In a violation of progress, the remaining moves are the retries
+    /// that fail.
     pub length: usize,
     /// A description of what goes wrong, if the run alone does not show it.
     pub cause: Option<String>,
@@ -62,7 +63,7 @@ pub struct TraceStep {
     /// Whether the delivered message has arrived before.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     duplicate: bool,
-    /// The step as a sentence.
+    /// A sentence that describes the step.
     pub says: String,
     /// The step's `console.log` output.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -77,7 +78,7 @@ impl Schedule {
         program: &Rc<Program>,
     ) -> Result<Option<Counterexample>, ProgramError> {
         let property = self.property.name();
-        // Write the run as a scenario file, in manual delivery (`hand`), and play that file.
+        // Write the run as a scenario file that uses manual delivery (`hand`), and run that file in the simulator.
         let mut fields = vec![
             ("id", json!(format!("violates-{property}"))),
             ("title", json!(format!("A run that violates {property}"))),
@@ -170,7 +171,8 @@ fn trace_step(program: &Program, process: ProcessId, step: &Step, is_repeated: b
     let broadcasts = step.messages.chunk_by(|(_, one), (_, other)| one == other);
     let sends = broadcasts.map(|same| {
         let recipients = Vec::from_iter(same.iter().map(|(to, _)| program.name(*to)));
-        // If the line that sends is above the handler, the handler has called another function, so name that line.
+        // If the line that sends is above the handler, it is in a function that the handler has called, so name that
+        // line.
         let is_elsewhere =
             |line: &u32| step.handler.as_ref().is_some_and(|(_, start)| line < start);
         let line = same[0]

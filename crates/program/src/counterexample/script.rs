@@ -1,5 +1,5 @@
-//! Writes a counterexample as a scenario's script for manual delivery, in which each entry proposes, delivers,
-//! duplicates or drops, fires a timer, or crashes or restarts a process.
+//! Writes a counterexample as a scenario's script for manual delivery, in which each entry proposes a value, delivers,
+//! duplicates or drops a message, fires a timer, or crashes or restarts a process.
 //!
 //! A script names a message by a *selector*: its name, sender, receiver and ordinal, or else the simulator's id for it.
 

@@ -1,4 +1,5 @@
-//! Accessors for the events and the variables of a program's run, used to write its notes.
+//! Accessors for the events and the variables of a program's run, used to write the captions that explain a
+//! counterexample.
 
 use paxos_scenario::history::Run;
 use paxos_sim::base::{ProcessId, shorten};
@@ -8,7 +9,7 @@ use crate::picture::used_variables;
 use crate::protocol::{Message, Programmed, Step};
 use crate::words::{MAX_SHOWN, list};
 
-/// The maximum number of variables in a sentence.
+/// The maximum number of variables that one caption lists.
 pub const MAX_VARIABLES: usize = 6;
 
 /// A recorded run of a program.

@@ -1,4 +1,5 @@
-//! The headings of generated notes. They also distinguish generated notes from an author's.
+//! The headings of the notes (playback captions) that are generated for a counterexample. They also distinguish
+//! generated notes from those that a scenario's author wrote.
 
 use paxos_scenario::scenario::EventNote;
 
@@ -15,9 +16,9 @@ pub const DECISION: &str = "A value is learned";
 pub const LEADER: &str = "A new leader";
 pub const COMMIT: &str = "A value is committed";
 pub const ANSWER: &str = "A client is answered";
-/// Heads a note that the page adds to a check's counterexample, and that `explain` leaves in place.
+/// The heading of a note that the web page adds to a check's counterexample, and that `explain` leaves in place.
 pub const RETRIES: &str = "The retries start";
-/// Heads a note that is added and kept in the same way as [`RETRIES`].
+/// The heading of another note that the web page adds, like [`RETRIES`], and that `explain` leaves in place.
 pub const SLOW: &str = "Too many round trips";
 pub const VIOLATION: &str = "The violation";
 const HEADINGS: [&str; 16] = [

@@ -1,5 +1,5 @@
-//! Decides whether the last step of a program's counterexample deserves a note, and writes the note's heading and text.
-//! Throughout, `before` is the cluster before that step.
+//! Decides whether the latest step of a program's counterexample deserves a *note* (a caption during playback), and
+//! writes the note's heading and text. Throughout, `before` is the cluster before that step.
 
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Fact};
@@ -44,7 +44,8 @@ fn stale_request(run: &Played, process: ProcessId) -> Option<String> {
 pub fn second_choice(run: &Played, hue: usize) -> Option<String> {
     let (process, step) = last_step(run)?;
     let (program, cluster) = (&run.cluster().config().program, run.cluster());
-    // An acceptor's messages may only report the value, so a process that is also an acceptor does not count.
+    // An acceptor's messages may contain the value merely to report a vote, so skip a proposer that is also an
+    // acceptor.
     let is_informed = matches!(step.cause, Cause::Delivery(..))
         && program.roles(process).proposer
         && !program.roles(process).acceptor;
@@ -82,8 +83,8 @@ pub fn remark(run: &Played, before: &Cluster<Programmed>) -> Option<(&'static st
     reused_ballot(run, process, step).or_else(|| unusual_delivery(run, process, step))
 }
 
-/// Returns a note if, in the last step, a process other than an acceptor has sent a message with the name and ballot
-/// (first argument) of an earlier one, but other contents.
+/// Returns a note if, in the last step, a process other than an acceptor has sent a message with the same name and
+/// ballot (first argument) as one that it sent earlier, but with different contents.
 fn reused_ballot(run: &Played, process: ProcessId, step: &Step) -> Option<(&'static str, String)> {
     let (program, earlier) = (
         &run.cluster().config().program,

@@ -26,7 +26,7 @@ pub struct Clients {
 }
 
 impl Clients {
-    /// Updates the ledger to the run's cursor. Moving forward reads only the new events.
+    /// Updates the ledger to the run's current position. Moving forward reads only the new events.
     pub fn update(&mut self, run: &Run<Programmed>) {
         let ((starts_over, events), monitor) = (self.reader.read(run), run.cluster().observer());
         if starts_over {

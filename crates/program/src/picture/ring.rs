@@ -1,5 +1,6 @@
 //! Describes the servers and clients of a program that takes commands (it defines `request`), for drawing. They are
-//! drawn as small figures arranged in a ring, with what the program's optional `status()` function returns.
+//! drawn as small figures arranged in a ring, and labeled with the result of the program's optional `status()`
+//! function.
 
 use paxos_sim::base::{Phrase, ProcessId, phrase};
 use paxos_sim::simulation::{Cluster, Process};
@@ -12,7 +13,7 @@ use crate::reply::Variable;
 use crate::status::{Status, hue_of};
 use crate::words::without_number;
 
-/// Describes one process. The ring has room for two lines of text below it.
+/// Describes one process. Its figure has room for two lines of text below it.
 pub fn describe(
     cluster: &Cluster<Programmed>,
     id: ProcessId,
@@ -85,7 +86,7 @@ fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) ->
         role: ["leader", "candidate", "follower"]
             .into_iter()
             .find(|it| *it == status.role),
-        // The circle around the name has the term's color. Only a leader's is filled.
+        // The circle around the name has the term's color. It is filled only for a leader.
         emblem: Some((tint, if leads { tint } else { Tint::Nobody })),
         badges: badges.into_iter().flatten().collect(),
         ..with_lines([title].into_iter().chain(fault))

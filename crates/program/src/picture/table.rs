@@ -39,12 +39,12 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
     let lengths = servers().filter_map(|(_, it)| it.node.status.as_ref()?.length);
     let used = lengths.fold(monitor.slots.last(), u32::max);
     let most = most.clamp(1, 15) as u32;
-    // A table of more than four columns has an empty one for the next command. A short log is padded to four slots, if
-    // they fit.
+    // A table of more than four columns ends with an empty column for the next command. A short log is padded to four
+    // slots, if they fit.
     let last = (used + u32::from(most > 4)).max(most.min(4));
     let mut slots = Vec::from_iter(last.saturating_sub(most) + 1..=last);
-    // The first column goes back to a conflict (two values committed for one slot), or else to the first uncommitted
-    // slot, because execution waits for that one.
+    // The first column shows an earlier slot if one matters more: a conflict (two values committed for one slot), or
+    // else the first uncommitted slot, which holds up execution.
     let conflict = monitor.conflict.as_ref().and_then(|it| slot_of(&it.0));
     slots[0] = slots[0].min(conflict.unwrap_or(monitor.slots.prefix + 1));
     let column = |&slot: &u32| {

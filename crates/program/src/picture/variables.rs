@@ -1,4 +1,5 @@
-//! Selects the variables that the stage shows for a process, and formats their values.
+//! Selects the variables of a user's program that the picture of the cluster shows for a process, and formats their
+//! values.
 
 use std::rc::Rc;
 

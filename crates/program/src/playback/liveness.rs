@@ -1,4 +1,4 @@
-//! Checks a finished run of a program for violations of termination (one proposal without faults is learned) and
+//! Checks a finished run of a program for violations of termination (without faults, a single proposal is learned) and
 //! progress (retries succeed while a majority is up).
 
 use paxos_scenario::history::Run;
@@ -88,7 +88,7 @@ fn describe_retries(
     (last, value): (ProcessId, Value),
     has_decided: bool,
 ) -> (bool, String) {
-    // A command is retried at any server, but a proposal by the same proposer.
+    // A client command may be retried at any server, whereas a proposal is retried by the same proposer.
     let is_retry = |it: &&(ProcessId, _)| {
         if program.traits.takes_requests {
             it.1 == value

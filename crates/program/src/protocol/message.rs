@@ -59,7 +59,7 @@ pub struct Message {
     pub name: Rc<str>,
     /// The arguments as text.
     pub args: Rc<str>,
-    /// The arguments as shorter text, for the stage.
+    /// The arguments as shorter text, for the message's label in the picture of the cluster.
     pub brief: Rc<str>,
     /// The line of the `send`.
     pub line: Option<u32>,
@@ -67,7 +67,7 @@ pub struct Message {
     pub exchange: Option<Exchange>,
     /// The hue (color index) of the proposed value that the message carries, or else of its sender's term.
     pub hue: Option<usize>,
-    /// Whether the message is a heartbeat or the answer to one.
+    /// Whether the message is a heartbeat or the answer to one, which are drawn less prominently.
     pub is_quiet: bool,
 }
 

@@ -42,11 +42,11 @@ pub use step::{Cause, Step};
 /// The one simulator timer of each process. It is set to the earliest of the program's timers.
 const EARLIEST: TimerName = TimerName("program");
 
-/// The protocol in which every process runs a program.
+/// The protocol in which every process except the clients runs a user's program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Programmed;
 
-/// Runs the top-level code of a process that is not a client.
+/// Runs the top-level code of a process, and returns its history entry and effects. Returns `None` for a client.
 pub fn first_start(
     program: &Program,
     id: ProcessId,
@@ -202,7 +202,8 @@ impl Protocol for Programmed {
         name: TimerName,
         _: &mut Context<Message>,
     ) -> Tried<Rc<Step>> {
-        // In manual delivery, any timeout fires the program's earliest timer. A timeout that fires none is a retry.
+        // In manual delivery, any timeout fires the program's earliest timer. A timeout that has no timer to fire
+        // retries the proposal or command instead.
         let Some(due) = node.due.filter(|_| name == EARLIEST || node.moves_clock) else {
             return Self::retry(config, node);
         };
@@ -217,8 +218,8 @@ impl Protocol for Programmed {
         message: &Message,
         turn: usize,
     ) -> Option<Received<Rc<Step>>> {
-        // The simulator counts `turn` up until this returns `None`. Turn 0 handles the message, and in a later turn a
-        // client sends its next command.
+        // The simulator calls this with `turn` = 0, 1, … until it returns `None`. Turn 0 handles the message, and in a
+        // later turn a client sends its next command.
         let step = match (&message.exchange, turn) {
             (&Some(Exchange::Reply(reply)), 0) => {
                 node.as_client(config, Some(reply), |client, servers| {

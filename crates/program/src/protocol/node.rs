@@ -1,5 +1,6 @@
-//! One process of a program's run in the simulator. It is either a client, or runs the program: its JavaScript state
-//! then stays in the engine, and the node holds only its position in the program's history, and what is drawn.
+//! One process of a program's run in the simulator. It is either a client, or runs the program. The JavaScript state
+//! stays in the engine, so the node holds only what is drawn, and an entry of the program's history (the tree of all
+//! steps taken so far) that identifies this state.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -55,7 +56,7 @@ pub struct Node {
     pub(crate) proposal: Option<(Value, Arc<str>, u64)>,
     /// The time at which the earliest timer is due.
     pub due: Option<u64>,
-    /// The time at which the earliest timer became the earliest, where its countdown starts.
+    /// The time at which `due` last changed. The countdown that is drawn for the timer starts then.
     pub(crate) waits_since: u64,
     pub(super) clock: u64,
     /// Whether the process's own steps advance its clock, as in manual delivery.
@@ -133,7 +134,7 @@ impl Node {
         let mut changes = Vec::new();
         if entry.is_some() && outcome.failure.is_none() {
             self.entry = entry;
-            // A restarted server has to find out again which of its entries are committed.
+            // A restarted server has to find out again which of its log entries are committed, so forget them.
             if cause == Cause::Restart
                 && outcome
                     .status
@@ -144,7 +145,7 @@ impl Node {
             }
             changes = self.update(&outcome);
         } else if cause == Cause::Timer {
-            // The step has failed and has no effect, so its timer would fire again at once.
+            // The step has failed and has no effect. Clear its timer, which would otherwise fire again at once.
             self.due = None;
         }
         let handler = |index: usize| {

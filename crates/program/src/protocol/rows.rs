@@ -1,6 +1,6 @@
-//! Finds which variables to draw for each process, as the rows of its box, and which network links to draw. Every
-//! process has all of the file's code, so a sample run tells which variables each role uses, and which roles exchange
-//! messages.
+//! Finds which variables to draw for each process, as the rows of its box, and which network links to draw. All
+//! processes run the same code, whatever their roles, so it takes a sample run to tell which variables each role uses,
+//! and which roles exchange messages.
 
 use std::rc::Rc;
 
@@ -16,12 +16,12 @@ use crate::program::Program;
 /// The maximum number of steps in the sample run.
 const MAX_STEPS: usize = 80;
 
-/// A message of more bytes ends the sample run, because a program whose engine is on another thread replays that run
-/// after each new step.
+/// A message larger than this ends the sample run. If the engine is on another thread, the run is replayed after each
+/// new step, and large messages would make that slow.
 const MAX_MESSAGE_BYTES: usize = 20_000;
 
-/// Plays the sample run, and sets the program's `rows` and `links`, unless they are set. If the engine is on another
-/// thread, call this again after each of its replies.
+/// Simulates the sample run and sets the program's `rows` and `links`, unless they are already set. If the engine is on
+/// another thread, call this again after each of its replies.
 pub fn find_rows(program: &Rc<Program>) {
     if program.rows.get().is_some() {
         return;
@@ -37,7 +37,7 @@ pub fn find_rows(program: &Rc<Program>) {
     } else {
         VALUES[0]
     };
-    // A second attempt reaches the code that handles earlier votes.
+    // Propose twice, because only a second attempt reaches the code that handles earlier votes.
     for (at, process) in [0, 1_000]
         .into_iter()
         .filter_map(|at| Some((at, proposer?)))
@@ -94,8 +94,8 @@ fn links(program: &Program, run: &Run<Programmed>) -> Vec<[Roles; 2]> {
     links
 }
 
-/// Returns the variables that processes with these roles have changed, or that their handlers assign. The latter are
-/// included because a bug can keep a variable from changing.
+/// Returns the variables that processes with these roles have changed, or that their handlers' code assigns to. The
+/// second kind is included because a bug can keep a variable from changing.
 fn variables(program: &Program, run: &Run<Programmed>, roles: Roles) -> Vec<String> {
     let peers = run
         .cluster()

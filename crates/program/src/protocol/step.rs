@@ -40,7 +40,8 @@ pub struct Step {
     pub changes: Vec<(String, String)>,
     pub messages: Vec<(ProcessId, Message)>,
     pub outcome: Rc<Effects>,
-    /// Why the engine has refused the step, if it has. The step then has no effect, and playback ends.
+    /// Why the step has failed with an error in the program, such as an exceeded limit. The step then has no effect,
+    /// and playback ends.
     pub error: Option<ProgramError>,
 }
 

@@ -20,7 +20,7 @@ pub struct Activity {
     pub commits: u64,
     /// The number of commands that were answered.
     pub replies: u64,
-    /// How often the first server to commit a key or answer a command differed from the previous one.
+    /// How often a new key was committed, or a command answered, by a different server than the previous time.
     pub leader_changes: u64,
     /// The number of crashes, each followed by a restart.
     pub crashes: u64,

@@ -1,8 +1,9 @@
-//! Decides whether a random run must satisfy agreement. Early exercises of the editor's course demand it only of some
-//! runs, as [`AgreementIn`] says. The answer depends only on the run's steps, so it also applies to a shrunk run.
+//! Decides whether a random run of a user's program must satisfy agreement. Early exercises of the Paxos course demand
+//! it only of some runs, as [`AgreementIn`] says. The answer depends only on the run's steps, so it also applies after
+//! steps have been removed to shorten a counterexample.
 //!
-//! Each step has a *label*, which increases along the run. A message's `origin` is the label of the step that sent it,
-//! and its `route` is its sender, its receiver and its handler.
+//! Each step has a *label*, a number that increases along the run. A message's `origin` is the label of the step that
+//! sent it, and its `route` is its sender, its receiver and its handler.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,7 +42,7 @@ fn majorities(world: &World) -> usize {
     sizes.filter(|size| 2 * size > acceptors.len()).count()
 }
 
-/// Returns whether a proposal was made while a delivered message was in flight.
+/// Returns whether any proposal was made between the sending and the delivery of a message.
 fn has_overlap(world: &World) -> bool {
     let mut latest = 0;
     for (label, action) in &world.steps {

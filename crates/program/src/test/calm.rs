@@ -1,5 +1,8 @@
-//! The *calm*: the fault-free end of a random run, which tests liveness. Timers are punctual, and messages arrive
-//! without delay.
+//! The *calm*: the fault-free end of a random run of a user's program, which tests liveness. Timers are punctual, and
+//! messages arrive without delay.
+//!
+//! A calm *succeeds* if a value is learned or a command is answered, and *stalls* if that does not happen in time. It
+//! is *undecided* if it ends without showing either.
 
 use std::sync::Arc;
 
@@ -23,8 +26,8 @@ const MAX_IN_FLIGHT: usize = 2_000;
 /// After this many deliveries the clock may advance, so that an endless exchange of messages does not starve the
 /// timers.
 const DELIVERIES_PER_INSTANT: u32 = 500;
-/// The message delays that a command may need in the *steady state*, when a leader is established: two for a round
-/// trip, and one to announce the result.
+/// The number of message delays that a command may take in the *steady state*, when a leader is established: two for a
+/// round trip, and one to announce the result.
 const MAX_HOPS: u32 = 3;
 /// The commands of a test of the steady state. The first may take any time, because it may need an election.
 const STEADY_COMMANDS: [&str; 4] = ["set x 1", "add x 2", "add x 3", "set x 4"];
@@ -36,7 +39,8 @@ pub enum Proposing {
     Usual,
     /// Not at all: the proposer received the value before the calm, and must retry by itself.
     Never,
-    /// Repeatedly until it is answered. Further commands follow, each of which must be answered within [`MAX_HOPS`].
+    /// Repeatedly until the command is answered. Further commands follow, each of which must be answered within
+    /// [`MAX_HOPS`] message delays.
     Steady,
 }
 
@@ -62,7 +66,7 @@ pub struct Calm {
 pub enum Ending {
     Succeeds,
     Stalls,
-    /// Safety is violated, or the calm is too costly.
+    /// Safety is violated, the calm exceeds a limit, or the run does not suit this kind of calm.
     Undecided,
 }
 
@@ -74,9 +78,9 @@ struct Settling<'a, 'w> {
     random: Random,
     /// The messages in flight, as indices into the world's messages.
     queue: Vec<usize>,
-    /// The number of messages that have already been queued, delivered or lost.
+    /// How many of the run's messages have already been queued, delivered or lost.
     seen: usize,
-    /// The world's cost beyond which the calm is undecided.
+    /// The calm is undecided once the run's cost, in steps, exceeds this.
     cost_limit: u64,
 }
 
@@ -94,7 +98,7 @@ impl Calm {
         }
     }
 
-    /// Continues a run without faults. Its messages in flight are lost.
+    /// Continues a run without faults. The messages that are in flight at that point are lost.
     pub fn play(&self, world: &mut World, properties: &[Property]) -> Result<Ending, ProgramError> {
         let (seen, cost_limit) = (world.messages.len(), world.cost + MAX_COST);
         let random = Random::new(self.seed, 0);
@@ -114,7 +118,7 @@ impl Calm {
         }
     }
 
-    /// Describes the violation, if the property is `progress`.
+    /// Describes how the calm has stalled, if it tests progress.
     pub fn stall(&self, program: &Program) -> Option<String> {
         let (seconds, asked) = (PATIENCE / 1_000, program.name(self.asked[0]));
         let fails = match self.proposing {
@@ -168,8 +172,8 @@ impl Settling<'_, '_> {
         })
     }
 
-    /// Waits for the proposer to retry by itself. It gets as many timer firings as it would otherwise get retries,
-    /// however long its timers are.
+    /// Waits for the proposer to retry by itself. However long its timeouts are, it gets at least as many timer firings
+    /// as `ask` would make retries.
     fn wait(&mut self) -> Result<Ending, ProgramError> {
         let proposer = self.calm.asked[0];
         if !self.world.is_proposing(proposer) {
@@ -188,7 +192,7 @@ impl Settling<'_, '_> {
     /// Sends the [`STEADY_COMMANDS`] to one server in turn. The calm stalls if any but the first needs more than
     /// [`MAX_HOPS`] message delays.
     fn ask_steadily(&mut self) -> Result<Ending, ProgramError> {
-        // A server that does not lead may ignore commands.
+        // A server that is not the leader may ignore commands, so an unanswered first command is not a violation.
         if self.ask()? != Ending::Succeeds {
             return Ok(Ending::Undecided);
         }
@@ -196,7 +200,7 @@ impl Settling<'_, '_> {
         for &command in &STEADY_COMMANDS[1..] {
             self.world.take(Action::Propose(server, command.into()))?;
             for _ in 0..MAX_HOPS {
-                // A server may collect commands until its next timer.
+                // A server may batch commands until its next timer, so fire that timer if the server has sent nothing.
                 let is_idle = self.seen == self.world.messages.len();
                 if is_idle && !self.world.is_answered(command) && self.can_go_on() {
                     self.world.take(Action::Fire(server))?;
@@ -226,8 +230,8 @@ impl Settling<'_, '_> {
         self.world.violation(self.properties).is_none() && self.world.cost <= self.cost_limit
     }
 
-    /// Delivers messages, and fires the timers that are due by `until`. Returns `None` if nothing is left to do and the
-    /// ending is still open.
+    /// Delivers messages, and fires the timers that are due by `until`. Returns how the calm ends, or `None` if it has
+    /// not ended but nothing is left to do.
     fn settle(&mut self, until: u64) -> Result<Option<Ending>, ProgramError> {
         let mut deliveries = 0;
         loop {

@@ -44,8 +44,8 @@ impl Limits {
         limits
     }
 
-    /// Returns the limits that keep every run within the bounds of a check. A program that takes commands gets a test's
-    /// wider defaults.
+    /// Returns the limits that keep every run within the bounds of a check. As an exception, a program that takes
+    /// commands gets the wider defaults `COMMANDS` and `CRASHES`.
     pub fn of_check(bounds: &Bounds, plan: &Plan, traits: Traits) -> Self {
         let has_no_bounds = |bound: Option<u32>| traits.takes_requests && bound.is_none();
         let most = if has_no_bounds(bounds.proposals) {

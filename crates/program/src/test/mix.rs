@@ -1,8 +1,8 @@
-//! The fault rates of one random run. No single mix finds every bug, so each run draws its own (Groce et al., *Swarm
-//! Testing*, 2012).
+//! The *mix*: the fault rates of one random run of a user's program. No single mix finds every bug, so each run draws
+//! its own (Groce et al., *Swarm Testing*, 2012).
 //!
-//! The `nemesis` module applies the rates. It lets one process, the *focus*, work with a bare majority, and then
-//! isolates it, so that another process takes over. The focus plays the part of a leader.
+//! The `nemesis` module applies the rates. It partitions the network so that one process, the *focus*, reaches only a
+//! bare majority, and then isolates that process, so that another takes over. The focus is therefore like a leader.
 
 use super::random::Random;
 use crate::reply::Traits;
@@ -24,7 +24,7 @@ pub enum Signal {
 /// The fault rates of a run. Every field except `length` is a probability in percent.
 #[derive(Clone, Copy)]
 pub struct Mix {
-    /// The maximum number of steps, for three acceptors.
+    /// The maximum number of steps in a cluster with three acceptors. Larger clusters get proportionally more.
     pub length: usize,
     /// The chance that the focus can reach only a bare majority.
     pub bare: u8,
@@ -42,7 +42,8 @@ pub struct Mix {
     pub take_over: u8,
     /// The chance that an idle process gets a command or a proposal, rather than having its timer fire.
     pub idle_command: u8,
-    /// The chance that the first message of an attempt crosses the partition, although the reply cannot come back.
+    /// The chance that a message which starts an attempt (such as `Prepare`) crosses the partition, although the reply
+    /// cannot come back.
     pub leak: u8,
     /// The chance that a message is held back.
     pub hold: u8,
@@ -52,9 +53,10 @@ pub struct Mix {
     pub stale: [u8; 2],
     /// The chance that the messages held back from earlier leaders arrive before another process takes over.
     pub release: u8,
-    /// The chance that a process crashes when the focus is isolated. A sixth of it applies after every step.
+    /// The chance that a process crashes when the focus is isolated. A sixth of this chance also applies after every
+    /// step.
     pub crash: u8,
-    /// The chance that a random process's timer fires or it gets a command, whatever is in flight.
+    /// The chance that a random process gets a command or has its timer fire, regardless of the messages in flight.
     pub noise: u8,
     /// The chance that a random queued message arrives next, rather than the oldest.
     pub reorder: u8,
@@ -85,7 +87,7 @@ const STRIKE: Mix = Mix {
     retry: 10,
 };
 
-/// Each attempt reaches only a minority, which the next attempt then does not hear from.
+/// Each attempt reaches only a minority, and the next attempt does not hear from that minority.
 const MINORITIES: Mix = Mix {
     command: [0, 90, 0, 10],
     isolate: [0, 0, 85, 60],
@@ -93,7 +95,7 @@ const MINORITIES: Mix = Mix {
     ..STRIKE
 };
 
-/// Each phase has another majority, and the messages of an earlier leader arrive after those of a later one.
+/// Each phase reaches a different majority, and the messages of an earlier leader arrive after those of a later one.
 const OVERTAKING: Mix = Mix {
     command: [0, 90, 0, 0],
     redraw: [0, 30, 70, 0],
@@ -127,8 +129,8 @@ const RETRYING: Mix = Mix {
     ..STRIKE
 };
 
-/// A write reaches only a minority in its last phase, and later commands finish with different majorities. That phase
-/// is where a leaderless register is vulnerable, rather than when it receives a command.
+/// A write reaches only a minority in its last phase, and later commands finish with different majorities. A leaderless
+/// register is vulnerable in that phase, so this mix isolates a server then, not when it receives a command.
 const UNFINISHED_WRITES: Mix = Mix {
     length: 120,
     command: [0; 4],
@@ -164,7 +166,8 @@ impl Mix {
             6 => return RETRYING,
             _ => return Self::at_random(random),
         };
-        // A replicated log gets no extra duplicates, because its run needs its steps for changes of leader.
+        // Only a program without commands gets extra duplicates. For a replicated log, the run's limited steps are
+        // better spent on changes of leader.
         if !has_log && random.percent(25) {
             mix.duplicate = 30;
         }

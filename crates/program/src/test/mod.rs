@@ -41,8 +41,8 @@ use shrink::Shrinker;
 pub use trial::Trial;
 pub use workload::value_of_rank;
 
-/// After a liveness violation, the test runs at most this many more steps to look for a safety violation, which
-/// outranks it.
+/// After a liveness violation, the test runs at most this many more steps to look for a safety violation, which would
+/// be reported instead.
 const STEPS_FOR_SAFETY: u64 = 40_000;
 
 /// A test in progress. It does nothing until [`Test::advance`] is called.
@@ -53,9 +53,9 @@ pub struct Test {
     /// The property name that the report shows if no property is violated.
     property: &'static str,
     activity: Activity,
-    /// The steps of the runs so far, with slow ones counting as several.
+    /// The number of steps in the runs so far, where a step that executes much JavaScript counts as several.
     cost: u64,
-    /// The violation to report, while and after it is shrunk.
+    /// The violation to report, inside the `Shrinker` that shortens it. It stays here once shrinking has ended.
     shrinker: Option<Shrinker>,
     is_stopped: bool,
 }
@@ -107,7 +107,7 @@ impl Test {
         self.limits = limits;
     }
 
-    /// Takes about this many steps, and returns whether the test has ended.
+    /// Continues the test for about `steps` steps, and returns whether it has ended.
     ///
     /// # Errors
     /// Fails if a handler exceeds its limit on time or memory, or breaks the rules in `docs/programs.md`.
@@ -141,8 +141,9 @@ impl Test {
             && self.found().is_none_or(Property::is_liveness)
     }
 
-    /// Computes the run with this number. Another thread's `Test` may pass it to [`Test::record`]. Once the recording
-    /// test has found a violation, `tests_liveness` can be false, which skips the run's fault-free part.
+    /// Computes the run with this number. The result may be passed to [`Test::record`] of a `Test` on another thread.
+    /// Once that recording test has found a violation, `tests_liveness` can be false, which skips the run's fault-free
+    /// part.
     ///
     /// # Errors
     /// Fails like [`Test::advance`].
@@ -151,10 +152,11 @@ impl Test {
         Trial::run(&self.program, &self.limits, number, tests_liveness)
     }
 
-    /// Records the next run.
+    /// Records the result of a run. Runs must be recorded in the order of their numbers.
     #[doc(hidden)]
     pub fn record(&mut self, Trial { faults, calm }: Trial) {
-        // Ignore the fault-free part after a violation, so that the result is the same whether or not it was skipped.
+        // Once a violation is known, ignore the fault-free part, so that the result is the same whether or not `trial`
+        // skipped that part.
         let calm = self.found().is_none().then_some(calm);
         for part in [faults].into_iter().chain(calm) {
             self.activity.add(part.activity);
@@ -183,7 +185,7 @@ impl Test {
         self.is_stopped = true;
     }
 
-    /// Replays the shortest violation so far in the simulator. Fails if it does not recur there.
+    /// Replays the shortest violation so far in the simulator. Fails if the simulator does not reproduce it.
     pub(crate) fn counterexample(&self) -> Result<Option<Counterexample>, ProgramError> {
         let Some(Shrinker { best, .. }) = &self.shrinker else {
             return Ok(None);

@@ -1,13 +1,13 @@
 //! The *nemesis*, or fault injector: it chooses the steps and faults of a random run of a user's program.
 //!
 //! Independent random faults rarely line up as a consensus bug needs them to. So the nemesis lets one process, the
-//! *focus*, work with a bare majority, and holds all other messages back. After a notable step ([`Signal`]), the focus
+//! *focus*, talk to a bare majority, and holds all other messages back. After a notable step ([`Signal`]), the focus
 //! may get a command and then be isolated with its messages in flight, and another process takes over. Held messages
 //! and duplicates arrive just after their recipient has moved on. The run's [`Mix`] has the chance of each such choice.
 //!
 //! The nemesis does not depend on a program's names. It sees only kinds of message, roles, and calls of `learn`,
-//! `commit` and `reply`. A message is an index into the world's messages, and its `route` is its sender, its receiver
-//! and its handler.
+//! `commit` and `reply`. A message is an index into the list of all messages of the run, and its `route` is its sender,
+//! its receiver and its handler.
 
 use paxos_sim::base::{ProcessId, Roles};
 
@@ -18,13 +18,13 @@ use super::workload::Workload;
 use super::world::{Action, World};
 use crate::error::ProgramError;
 
-/// How many held messages may still arrive once no process can start anything.
+/// How many held messages may still arrive once no process has a timer to fire or a proposal to make.
 const LAST_DELIVERIES: u32 = 6;
 /// How many timers or commands in a row a process may ignore and still keep the focus.
 const MAX_IGNORED: u32 = 3;
 /// The chance that an isolated process may also be the next to take over, in percent.
 const SAME_FOCUS_CHANCE: u8 = 15;
-/// A run ends once it has cost this much work, in units of an ordinary step.
+/// A run ends once it has executed as much JavaScript as this many ordinary steps.
 const MAX_COST: u64 = 20_000;
 
 enum Choice {
@@ -49,7 +49,7 @@ pub struct Nemesis<'a> {
     urgent: Vec<Choice>,
     /// The number of deliveries until the focus is isolated, if that is planned.
     countdown: Option<usize>,
-    /// The latest process that a message has reached during that countdown.
+    /// The latest process that has received a message during `countdown`, and so has the newest information.
     informed: Option<ProcessId>,
     /// How many timers or commands in a row have sent nothing.
     ignored: u32,
@@ -61,7 +61,8 @@ pub struct Nemesis<'a> {
     last_deliveries: u32,
 }
 
-/// Runs with faults until a property is violated or the run reaches its length, which is at most `longest`.
+/// Extends a run with faults until a property is violated or the run reaches the length that its mix gives it, which is
+/// at most `longest` steps.
 pub fn disturb(
     world: &mut World,
     limits: &Limits,
@@ -154,8 +155,8 @@ impl Nemesis<'_> {
             }
             return Some(Choice::Deliver(message));
         }
-        // Nothing is in flight, so the focus may move. A focus that has just ignored a timer or a command gets another
-        // one first.
+        // No message is queued, so another process may take over. But a focus that has just ignored a timer or a
+        // command first gets another one.
         let is_due =
             !(1..=MAX_IGNORED).contains(&self.ignored) && self.random.percent(self.mix.take_over);
         let is_attempt_over =
@@ -202,8 +203,8 @@ impl Nemesis<'_> {
         (!held.is_empty()).then(|| Choice::Deliver(self.random.pick(&held)))
     }
 
-    /// Moves the focus to a process that can start something, and draws a new partition. With `is_isolation`, the old
-    /// focus is cut off: it is rarely picked again, and a process may crash.
+    /// Moves the focus to a process that has a timer or may propose, and draws a new partition. With `is_isolation`,
+    /// the old focus is cut off: it is rarely picked again, and a process may crash.
     fn move_focus(&mut self, world: &World, is_isolation: bool) {
         let isolated = Some(self.focus).filter(|_| is_isolation);
         let left_out = isolated.filter(|_| !self.random.percent(SAME_FOCUS_CHANCE));
@@ -220,8 +221,8 @@ impl Nemesis<'_> {
             // No process can start another attempt, so let the last one finish.
             return;
         }
-        // The queued messages are now held back, except those to pure learners, which affect no other process and can
-        // reveal a violation.
+        // The queued messages are now held back. Those to processes that are only learners are still delivered, because
+        // they affect no other process and can reveal a violation.
         let mut to_learners = std::mem::take(&mut self.queue);
         to_learners.retain(|it| is_only_learner(world, world.messages[*it].name.route.1));
         if self.random.percent(self.mix.release) {
@@ -248,8 +249,9 @@ impl Nemesis<'_> {
         self.urgent.push(Choice::Take(Action::Restart(process)));
     }
 
-    /// Draws a partition. With the mix's chance `bare`, the focus's side has only the learners and a majority of the
-    /// acceptors and of the other proposers, if possible without `shunned`. Otherwise it has every process.
+    /// Draws a partition. With the chance `Mix::bare`, the focus's side has only the learners, a majority of the
+    /// acceptors and a majority of the proposers that are not acceptors, if possible without `shunned`. Otherwise that
+    /// side has every process.
     fn draw_side(&mut self, world: &World, shunned: Option<ProcessId>) {
         let program = world.program;
         self.side = vec![true; program.processes.len()];
@@ -295,7 +297,8 @@ impl Nemesis<'_> {
         self.side[usize::from(from.0)] && crosses && !self.random.percent(self.mix.hold)
     }
 
-    /// Classifies the latest step. `sent` is the index of the first message that it sent.
+    /// Classifies the latest step, or returns `None` if it is not notable. `sent` is the index of the first message
+    /// that the step sent.
     fn signal(&mut self, world: &World, sent: usize) -> Option<Signal> {
         let action = &world.steps.last()?.1;
         let asker = match action {
@@ -316,7 +319,8 @@ impl Nemesis<'_> {
             }
             Action::Propose(..) => Some(Signal::Start),
             Action::Deliver(_) if action.process() != self.focus => None,
-            // Without commands, entering another phase (sending `Accept`) is the counterpart of acting on a command.
+            // In a program without client commands, entering another phase (such as sending `Accept`) counts as acting
+            // on a command.
             Action::Deliver(_) if !world.program.traits.takes_requests => {
                 is_new.then_some(Signal::Command)
             }
@@ -350,7 +354,7 @@ impl Nemesis<'_> {
         }
         if let Some(index) = signal.map(|it| it as usize) {
             if self.random.percent(self.mix.redraw[index]) {
-                // Another acceptor takes the place of one that has taken part so far.
+                // Draw the partition again, and leave out one acceptor that has been on the focus's side so far.
                 let mut members = world.program.having(|it| it.acceptor);
                 members.retain(|id| *id != self.focus && self.side[usize::from(id.0)]);
                 let shunned = members.get(self.random.below(members.len())).copied();
@@ -389,15 +393,16 @@ impl Nemesis<'_> {
         }
     }
 
-    /// Picks an earlier message to a process, to deliver late. Rare kinds are as likely as frequent ones. `sent` is the
-    /// index of the first message that the latest step sent.
+    /// Picks an earlier message to a process, to deliver late. Rare kinds of message are as likely to be picked as
+    /// frequent ones. `sent` is the index of the first message that the latest step sent.
     fn stale_message(&mut self, world: &World, process: ProcessId, sent: usize) -> Option<usize> {
         let messages = &world.messages[..sent];
         let mut old = Vec::from_iter(
             (0..sent)
                 .filter(|it| messages[*it].name.route.1 == process && !self.queue.contains(it)),
         );
-        // A reply to an earlier message of the kind that the process has just sent is easily mistaken for a new one.
+        // If the process has just sent a request, prefer old replies to requests of that kind. A program easily
+        // mistakes them for replies to the new request.
         let asked = world.messages.get(sent).map(|it| it.name.route.2);
         let is_reply = |message: &usize| {
             let cause = &world.steps[messages[*message].name.origin as usize].1;
@@ -413,7 +418,8 @@ impl Nemesis<'_> {
         let mut kinds = Vec::from_iter(old.iter().map(|it| messages[*it].name.route.2));
         kinds.sort_unstable();
         kinds.dedup();
-        // A message that has been overtaken by one of its own kind is the likeliest to expose a bug.
+        // Often choose the kind of message that has just been delivered: a message that a newer one of its kind has
+        // overtaken is the likeliest to expose a bug.
         if let Some((_, Action::Deliver(name))) = world.steps.last()
             && kinds.contains(&name.route.2)
             && self.random.percent(50)

@@ -8,7 +8,7 @@ pub struct Random(Pcg32);
 impl Random {
     /// Creates a generator. Different streams of one seed are independent.
     pub fn new(seed: u64, stream: u64) -> Self {
-        // Neighboring streams of one state are correlated, so the state depends on the stream too.
+        // Neighboring streams with the same initial state are correlated, so mix the stream into that state too.
         Self(Pcg32::new(
             Pcg32::new(seed, 0).next_u64() ^ stream.wrapping_mul(0x9e37_79b9_7f4a_7c15),
             stream,

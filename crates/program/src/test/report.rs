@@ -17,7 +17,7 @@ use crate::words::count;
 pub struct TestReport {
     /// `passed`, `violated`, or `inconclusive` if the runs are vacuous or were interrupted.
     pub verdict: &'static str,
-    /// The violated property, or else the one that was asked for.
+    /// The violated property, or else the property that the options selected.
     pub property: &'static str,
     /// The properties that the runs have tested.
     pub properties: Vec<Property>,
@@ -33,7 +33,7 @@ pub struct TestReport {
     pub seconds: f64,
     /// The counterexample.
     pub trace: Vec<TraceStep>,
-    /// For `progress`, the first steps of the retries that fail.
+    /// For a violation of progress, the first steps of the retries that fail to get a value learned.
     pub retries: Vec<TraceStep>,
     /// What goes wrong at the end of the counterexample, as a sentence.
     pub cause: Option<String>,

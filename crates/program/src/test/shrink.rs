@@ -14,7 +14,8 @@ use crate::program::Program;
 
 /// The budget of steps for all replays during shrinking.
 const BUDGET: u64 = 60_000;
-/// A run longer than this is cut only by removing aligned ranges of steps whose length is a power of two.
+/// In a run longer than this, the only cuts that are tried remove aligned ranges of steps whose length is a power of
+/// two.
 const MAX_LENGTH_FOR_FINE_CUTS: usize = 80;
 
 /// A set of steps to remove from a run.
@@ -29,7 +30,7 @@ enum Cut {
 
 pub struct Shrinker {
     pub best: Finding,
-    /// A stack of the cuts that this pass has yet to try.
+    /// A stack of the cuts that are left in the current *pass*, which is one round of trying all cuts.
     cuts: Vec<Cut>,
     /// The run's length at the start of this pass.
     length: usize,
@@ -79,8 +80,8 @@ impl Shrinker {
         Ok(false)
     }
 
-    /// Renames the proposed values to `x`, `y` and so on, unless the violation needs the original ones. A reader would
-    /// mistake a value such as `"9"` for a ballot.
+    /// Renames the proposed values to `x`, `y` and so on, because a reader would mistake a value such as `"9"` for a
+    /// ballot. The original values stay if the violation needs them.
     fn try_usual_values(&mut self, program: &Program) {
         if program.traits.takes_requests {
             return;

@@ -64,7 +64,8 @@ impl Trial {
         }
         let mut world = World::start(program, seed, limits.agreement)?;
         let mut workload = Workload::draw(&world, limits, &mut random);
-        // A run tests a liveness property if its number has this remainder, so no run tests both.
+        // Each entry has a property, a divisor and a remainder: a run tests the property if its number leaves that
+        // remainder. The remainders differ, so no run tests both.
         let turns = [
             (Property::Termination, TERMINATION_EVERY, 0),
             (Property::Progress, PROGRESS_EVERY, 1),
@@ -105,7 +106,7 @@ impl Trial {
     }
 
     /// Tests the steady state, without faults. Any server may be the leader, so it is enough that one of them answers
-    /// within the limit.
+    /// commands quickly.
     fn steady(program: &Program, limits: &Limits, seed: u64) -> Result<Self, ProgramError> {
         let (mut faults, mut calm) = (Part::default(), Part::default());
         faults.activity.runs = 1;
@@ -118,7 +119,7 @@ impl Trial {
                 recoveries: 0,
                 ..part.activity
             });
-            // A finding with a calm means that this server is slow. Any other violates safety.
+            // A finding with a calm means that this server is slow. A finding without one is a safety violation.
             match part.finding {
                 Some(slow) if slow.calm.is_some() => calm.finding = calm.finding.or(Some(slow)),
                 finding => faults.finding = finding,
@@ -171,7 +172,8 @@ fn draw_calm(
     workload: &mut Workload,
     random: &mut Random,
 ) -> Calm {
-    // For progress, a minority of the acceptors is down, usually the largest. For termination, at most one learner is.
+    // A test of progress takes down a minority of the acceptors, usually as large as possible. A test of termination
+    // takes down at most one learner.
     let mut down = program.having(|roles| {
         if property == Property::Progress {
             roles.acceptor

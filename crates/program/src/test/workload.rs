@@ -1,4 +1,4 @@
-//! The proposals or the clients' commands of one random run of a program.
+//! Draws the proposals or client commands for one random run of a user's JavaScript program.
 
 use std::sync::Arc;
 
@@ -9,8 +9,8 @@ use super::random::Random;
 use super::world::World;
 use crate::file::VALUES;
 
-/// Alternative sets of proposed values. In JavaScript, strings that look like numbers sort differently, and come first
-/// as object keys.
+/// Alternative sets of proposed values. The first can provoke bugs: strings that look like numbers have a different
+/// order as text than as numbers, and JavaScript lists them first among an object's keys.
 const OTHER_VALUES: [[&str; 4]; 2] = [
     ["10", "9", "0", "200"],
     ["Hello", "World", "pizza", "a cup of tea"],
@@ -18,8 +18,8 @@ const OTHER_VALUES: [[&str; 4]; 2] = [
 
 /// The operations of a run that mixes all kinds of write.
 const MIXED: &[&str] = &["add", "add", "add", "add", "set", "cas"];
-/// Each run picks one of these lists. Some have few kinds of write, because a program may support no other, or have a
-/// bug that the others hide.
+/// Each run draws its writes from one of these lists. Some lists have only one or two kinds of write, because a program
+/// may support only those kinds, or have a bug that other kinds of write would hide.
 const WRITES: [&[&str]; 5] = [MIXED, MIXED, &["add"], &["set"], &["set", "cas"]];
 
 pub struct Workload {
@@ -63,7 +63,7 @@ impl Workload {
                 .map(value)
                 .collect(),
             commands: Vec::new(),
-            // A program without `propose` or `request` gets nothing.
+            // `has_entry` is false for a program without `propose` or `request`, which gets no proposal or command.
             left: u32::from(traits.has_entry)
                 * (least + random.below((most - least + 1) as usize) as u32),
             resends: !limits.distinct_commands,
@@ -76,12 +76,14 @@ impl Workload {
         self.left == 0
     }
 
-    /// Returns the value that a process proposes, or a new command.
+    /// Returns the process's own value, which is the same on every call, or a new command if the program takes
+    /// commands.
     pub fn fresh(&mut self, process: ProcessId, random: &mut Random) -> Arc<str> {
         if let Some(value) = self.values.get(usize::from(process.0)) {
             return value.clone();
         }
-        // Distinct numbers make a lost or repeated command show in later results.
+        // Distinct numbers make a lost or repeated write show in later results. A read has no operand, so it gets the
+        // number as a `#n` suffix, which keeps it from counting as a retry of an earlier read.
         let number = self.commands.len() + 1;
         let command = match random.pick(self.writes) {
             _ if random.percent(self.reads) => format!("get x #{number}"),
@@ -92,8 +94,8 @@ impl Workload {
         self.commands[number - 1].clone()
     }
 
-    /// Returns the next proposal or command, if the bound allows one. `retry` is the chance of repeating a recent
-    /// command, in percent.
+    /// Returns the next proposal or command, or `None` if no more are allowed. If commands may be resent, a recent one
+    /// is repeated with the chance `retry`, in percent, and always once the allowed new commands are used up.
     pub fn next(&mut self, process: ProcessId, retry: u8, random: &mut Random) -> Option<Arc<str>> {
         if self.resends && !self.commands.is_empty() && (random.percent(retry) || self.left == 0) {
             let reach = random.pick(&[1, 2, 4]);
@@ -105,7 +107,8 @@ impl Workload {
     }
 }
 
-/// Returns a distinct value for the proposer with this index.
+/// Returns the value of the proposer with index `rank`. Once `pool` is used up, a numeric suffix keeps the values
+/// distinct.
 pub fn value_of_rank(pool: &[&str; 4], rank: usize) -> Arc<str> {
     match rank / pool.len() {
         0 => pool[rank].into(),

@@ -1,8 +1,8 @@
 //! The state of one random run of a program: its processes, which run in the JavaScript engine, every message that they
 //! have sent, and the safety monitor.
 //!
-//! It follows the simulator's rules for manual delivery, in which a script picks each step, so a run replays there step
-//! for step.
+//! A run follows the simulator's rules for manual delivery, in which a script picks each step, so the simulator can
+//! replay it step for step.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -20,10 +20,11 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::entry_args;
 
-/// Identifies a message by the step that sent it, so that the name stays valid when shrinking removes other steps.
+/// Identifies a message by the step that sent it, so that the name stays valid when other steps are removed to shorten
+/// a counterexample.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Name {
-    /// The label of the step that sent the message.
+    /// The label (a number that is unique in the run) of the step that sent the message.
     pub origin: u32,
     pub route: Route,
     /// The number of earlier messages that the same step sent on this route.
@@ -87,7 +88,7 @@ pub struct World<'a> {
     pub activity: Activity,
     /// Whether the latest step was the first to learn a value, to commit a slot or to answer a command.
     pub has_decided: bool,
-    /// The steps so far, with slow ones counting as several.
+    /// The number of steps so far, where a step that executes much JavaScript counts as several.
     pub cost: u64,
 }
 
@@ -104,7 +105,7 @@ impl<'a> World<'a> {
             if effects.failure.is_some() {
                 return Err(program.start_error(id, effects.failure));
             }
-            // All starts together count as one step, plus any work beyond an ordinary step.
+            // All starts together count as one step, plus whatever each costs beyond an ordinary step.
             cost += effects.cost - 1;
             processes.push(Process {
                 due: effects.due,
@@ -168,8 +169,9 @@ impl<'a> World<'a> {
         self.deliver_as(self.label(), message)
     }
 
-    /// Takes a step under this label, as when replaying another run, or skips it if it is not possible. If its message
-    /// has not been sent, the latest undelivered one on the same route is delivered instead.
+    /// Takes a step under this label, as when replaying another run, or skips the step if it is not possible. If the
+    /// step delivers a message that has not been sent, the latest undelivered message on the same route is delivered
+    /// instead.
     pub fn repeat(&mut self, label: u32, action: Action) -> Result<(), ProgramError> {
         let (program, id) = (self.program, action.process());
         let process = &mut self.processes[usize::from(id.0)];
@@ -265,7 +267,7 @@ impl<'a> World<'a> {
         (activity.learned, activity.commits) =
             (activity.learned + learned, activity.commits + commits);
         activity.replies += replies;
-        // A key that is not a slot number, such as “leader of term 1”, decides no command.
+        // Committing a key that is not a slot number, such as “leader of term 1”, does not count as a decision.
         let has_slot = effects
             .commits
             .iter()

@@ -1,5 +1,6 @@
-//! Random runs find the one-line bugs that `tests/programs/bugs.json` plants in sample programs, and shrink what they
-//! find. The last tests check what a report says about retries, duplicates and values.
+//! Tests that the crate's random testing finds the one-line bugs that `tests/programs/bugs.json` plants in sample
+//! JavaScript programs, and shrinks each to a short counterexample. The last tests check what a report says about
+//! retries, duplicates and values.
 
 use serde::Deserialize;
 use serde_json::json;
@@ -18,8 +19,8 @@ struct Bug {
     missed: bool,
 }
 
-/// Asserts that a test finds each bug of this sample file, with a counterexample of at most 40 steps. Setting
-/// `PAXOS_SEEDS` tries more seeds.
+/// Asserts that random testing finds each bug of this sample file, except those marked `missed`, with a counterexample
+/// of at most 40 steps. Setting `PAXOS_SEEDS` tries five seeds instead of one.
 fn find_bugs_of(file: &str) {
     let bugs: Vec<Bug> =
         serde_json::from_str(include_str!("../../../../tests/programs/bugs.json")).unwrap();
@@ -45,6 +46,7 @@ fn find_bugs_of(file: &str) {
                 bug.name,
                 report.trace.len()
             );
+            // Only a violation of progress ends with retries that fail.
             assert_eq!(
                 report.retries.is_empty(),
                 bug.violates != "progress",

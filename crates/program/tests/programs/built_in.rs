@@ -1,5 +1,5 @@
-//! Each broken rule of single-decree Paxos, written as an edit of the JavaScript example, gets the same verdict as the
-//! built-in protocol gets from its own model checker.
+//! Breaks each rule of single-decree Paxos by editing the JavaScript example, and tests that the check of that program
+//! gives the same verdict as the model checker gives the built-in protocol with that rule broken.
 
 use paxos_checker::checker::Limits;
 use paxos_scenario::question::Query;
@@ -10,8 +10,8 @@ use super::{check, edited};
 
 const ADOPT: &str = "if (vote && (!highest || vote.n > highest.n)) highest = vote;";
 const LEARN: &str = "if (votes.get(n).size > acceptors.length / 2) learn(value);";
-/// The example keeps nothing across a crash. These edits and the next two each move one variable to `disk`, so a rule
-/// about lost state applies the edits for whatever it does not lose.
+/// The example keeps nothing across a crash. This list of edits and the next two each move one variable to `disk`. To
+/// model a rule that loses some state in a crash, `program` applies the lists for the variables that are not lost.
 const ROUND_ON_DISK: [(&str, &str); 3] = [
     ("let round = 0;", "disk.r ??= 0;"),
     ("round += 1", "disk.r += 1"),
@@ -70,7 +70,8 @@ fn program(rule: &str) -> (Vec<(&'static str, &'static str)>, u32) {
             "promised = n;\n    send(sender, \"Promise\", n, accepted)",
             "send(sender, \"Promise\", n, accepted && { n: promised, value: accepted.value });\n    promised = n",
         )],
-        // With quorums of two, the reported votes either agree or tie, and the first one wins a tie.
+        // With quorums of two, the reported votes either agree or tie, and the first one wins a tie. So keeping the
+        // first vote is the same as keeping the most frequent.
         "most-votes" => &[(ADOPT, "highest ??= vote;")],
         "one-vote-learns" => &[(LEARN, "learn(value);")],
         "first-vote-only" => &[("n >= promised", "n >= promised && !accepted")],
@@ -82,7 +83,8 @@ fn program(rule: &str) -> (Vec<(&'static str, &'static str)>, u32) {
 fn built_in_verdict(rule: &str, ballots: u32) -> &'static str {
     let mut query = Query::default();
     (query.broken, query.ballots) = (vec![rule.into()], Some(ballots));
-    // A program's agreement is about what is learned, and this rule lets two values be learned while one is chosen.
+    // A program's agreement is about learned values, and the built-in checker's is about chosen ones. This rule lets
+    // two values be learned while only one is chosen, so check the built-in property that notices that.
     query.property = (rule == "one-vote-learns").then(|| "learned-implies-chosen".into());
     let mut check = query.start(None, Limits::default(), 1).unwrap();
     while !check.advance(100_000) {}

@@ -1,4 +1,5 @@
-//! Runs the cases in `tests/programs`, which the JavaScript module's tests share.
+//! Runs the cases in the JSON files of `tests/programs`: programs with their expected verdicts or errors. The
+//! JavaScript module's tests use the same cases.
 
 use serde::Deserialize;
 use serde_json::{Value, json};

@@ -1,5 +1,5 @@
-//! Tests the editor's examples, each of which is a file in `examples/programs`. A file ends with a `/* playground … */`
-//! comment, whose JSON has the example's settings.
+//! Tests the example programs that the web page's code editor offers, each of which is a file in `examples/programs`. A
+//! file ends with a `/* playground … */` comment, whose JSON has the example's settings.
 
 use std::fs;
 
@@ -65,7 +65,8 @@ fn is_long_run() -> bool {
     std::env::var_os("PAXOS_SEEDS").is_some()
 }
 
-/// Drops the checks with three proposals, which take seconds each, unless this is a long run.
+/// Drops the checks with three proposals, which take seconds each, unless `PAXOS_SEEDS` is set to ask for a long test
+/// run.
 pub fn quick(checks: &[Value]) -> Vec<Value> {
     checks
         .iter()

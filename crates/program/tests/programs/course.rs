@@ -1,5 +1,6 @@
-//! Tests the exercises of the editor's Paxos course, each of which is a file in `examples/programs/course`. The file
-//! has the solution, and the `checks` that an answer must pass: exhaustive ones, and random ones, marked `test`.
+//! Tests the exercises of the Paxos course in the web page's code editor, each of which is a file in
+//! `examples/programs/course`. The file has the solution, and the `checks` that an answer must pass: exhaustive ones,
+//! and random ones, marked `test`.
 
 use std::fs;
 
@@ -67,15 +68,15 @@ fn checks_of(exercise: &Entry) -> &[Value] {
     exercise.fields["checks"].as_array().unwrap()
 }
 
-/// Returns a list with only the exercise's last random test.
+/// Returns a list whose only item is the exercise's last random test.
 fn last_test(id: &str) -> Vec<Value> {
     let exercise = exercise(id);
     let last = checks_of(&exercise).iter().rfind(|it| it["test"] == true);
     vec![last.unwrap().clone()]
 }
 
-/// Returns an exercise's checks. Unless `PAXOS_SEEDS` asks for a long run, it skips exhaustive checks of three
-/// proposals and shortens the tests.
+/// Returns an exercise's checks. Unless `PAXOS_SEEDS` asks for a long run, exhaustive checks of three proposals are
+/// left out, and random tests are shortened.
 fn quick(exercise: &Entry) -> Vec<Value> {
     let mut checks = checks_of(exercise).to_vec();
     if !is_long_run() {
@@ -102,7 +103,8 @@ fn report(source: &str, bounds: &Value) -> Value {
     let is_small = bounds["proposals"] != 3;
     bounds["steps"] = json!(if is_small { 12_000 } else { 60_000 });
     bounds["shortest"] = json!(is_small);
-    // An incomplete check passes on its random runs alone only if the exhaustive search cannot handle the program.
+    // The exhaustive search cannot handle `await` or timers. Only for such a program does an incomplete check pass on
+    // its random runs alone.
     let is_live = source.contains("await") || source.contains("setTimeout");
     let mut report = json!(check(source, &bounds).unwrap());
     if is_live && report["verdict"] == "incomplete" && report["tests"]["passed"] == true {
@@ -129,8 +131,8 @@ fn violated(source: &str, checks: &[Value]) -> Option<&'static str> {
     Some(names.find(|it| report["property"] == *it).unwrap())
 }
 
-/// Takes cases of an exercise, a text in its solution, a replacement and a property. Asserts that each edited solution
-/// violates that property.
+/// Asserts that each edited solution violates a property. A case lists the exercise, a text in its solution, the
+/// replacement for that text, and the property.
 fn assert_rejected(cases: &[(&str, &str, &str, &str)]) {
     for (id, old, new, property) in cases {
         assert!(solution(id).contains(old), "{id}: {old}");
@@ -164,7 +166,8 @@ fn each_solution_passes() {
     }
 }
 
-/// The sample answers use classes and `call`, and their proposers count the votes. Only the long runs try all of them.
+/// The sample answers differ from the solutions: they use classes and `call`, and their proposers count the votes. Only
+/// three of them are tried unless `PAXOS_SEEDS` is set.
 #[test]
 fn answers_in_another_style_pass_until_the_next_exercise() {
     let folder = concat!(
@@ -286,7 +289,8 @@ fn the_random_runs_reject_answers_that_small_bounds_let_pass() {
             "{new}"
         );
     }
-    // Counting only changes of sender makes A, B, A look like three promises, which are a majority of five.
+    // This edit counts a promise whenever its sender differs from the previous one. Promises from A, B and A again then
+    // look like three, which is a majority of five.
     let only_the_latest = solution("duplicates")
         .replace("promises.add(sender)", "promises.add(promises.last === sender ? promises.size - 1 : promises.size); promises.last = sender");
     let five = checks_of(&exercise("duplicates"))

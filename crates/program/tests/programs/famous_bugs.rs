@@ -1,4 +1,5 @@
-//! Tests the well-known consensus bugs that the editor offers, each of which is a file in `examples/programs/bugs`.
+//! Tests the well-known consensus bugs that the web page's code editor can plant in its examples. Each is a file in
+//! `examples/programs/bugs`.
 
 use std::fs;
 
@@ -63,7 +64,8 @@ fn the_scenario_of_each_bug_ends_in_its_violation() {
             "{}: {end:?}",
             bug.title
         );
-        // In manual delivery, the time is the number of actions, so the violation is at the script's last entry.
+        // The script uses manual delivery, where the time is the number of actions so far. The violation must occur at
+        // its last entry.
         let first = &end.violations[0];
         assert_eq!(
             (first.invariant.name(), first.at),

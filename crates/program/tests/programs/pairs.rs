@@ -1,5 +1,5 @@
-//! Tests the editor's comparison of Multi-Paxos and Raft, `examples/programs/pairs/paxos-and-raft.json`, which runs
-//! both examples on one scenario. Each run must do what its notes say.
+//! Tests the web page's comparison of Multi-Paxos and Raft, `examples/programs/pairs/paxos-and-raft.json`, which runs
+//! both example programs on one scenario. Each run must do what its *notes* (the captions shown at given times) say.
 
 use serde_json::{Value, json};
 

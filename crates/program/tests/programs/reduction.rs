@@ -12,7 +12,8 @@ use serde_json::json;
 
 use super::{PAXOS, check};
 
-/// Replacements that plant bugs in Paxos. Each may apply wherever its text occurs.
+/// Replacements that plant bugs in the Paxos example. Each is applied at one randomly chosen place where its text
+/// occurs.
 const MUTATIONS: [(&str, &str); 18] = [
     (
         "n, accepted);\n  }",

@@ -1,4 +1,4 @@
-//! Tests programs in the simulator, in scenario files and in exports.
+//! Tests users' programs in the simulator, in scenario files, and in exported files such as SVG images.
 
 use serde_json::{Value, json};
 
