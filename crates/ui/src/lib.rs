@@ -1,8 +1,9 @@
-//! The Paxos Playground page: `state` holds its logic, and `app` draws it with Yew.
+//! The Paxos Playground web page: `state` holds its logic, and `app` draws it with Yew.
 //!
 //! This source is compiled twice: as `paxos-ui` for the built-in protocols, and as `paxos-ui-programs`, with the
-//! feature `programs`, for users' JavaScript. The private modules below fill in the protocol parameter of the
-//! simulator's generic types, so that the rest of the crate can write `Run` for `Run<Active>`.
+//! feature `programs`, for consensus algorithms that users write in JavaScript. The private modules below fill in the
+//! protocol parameter of the simulator's generic types, so that the rest of the crate can write `Run` for
+//! `Run<Active>`.
 //!
 //! `state` also compiles natively, so that tests can drive it without a browser.
 

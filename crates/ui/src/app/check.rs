@@ -1,7 +1,8 @@
 //! The model checker's panel, which checks every schedule of the shown cluster.
 //!
-//! The search runs in a worker, so that the page stays responsive. Stopping it terminates the worker at once. An
-//! `Outline` summarizes the model of a scenario. An `Extension` (leases or membership changes) has its own fixed model.
+//! The search runs in a worker, so that the page stays responsive. Stopping the search terminates the worker at once.
+//! An `Outline` summarizes the model that the checker builds from a scenario. A scenario with an `Extension` (leases or
+//! membership changes) is checked on a fixed model instead.
 
 mod about;
 mod choices;
@@ -67,7 +68,8 @@ pub fn Check(props: &CheckProps) -> Html {
                 ballots: Some(more),
                 ..(*bounds).clone()
             };
-            // The state has the new bounds only after the next rendering, so pass them to the search directly.
+            // The `bounds` handle returns the new value only after the next rendering, so pass that value to the search
+            // directly.
             bounds.set(wider.clone());
             begin.emit(wider);
         })
@@ -76,7 +78,8 @@ pub fn Check(props: &CheckProps) -> Html {
     let scenario = page.as_played();
     let (outline, extension) = (outline(&scenario), Extension::of_scenario(&scenario));
     let state = match &*search {
-        // A failure is shown below as an alert, and would otherwise be announced twice.
+        // Show nothing for a failure. It is shown below as an alert, and screen readers would otherwise announce it
+        // twice.
         Status::Idle | Status::Failed(_) => Html::default(),
         Status::Running(statistics) => progress(statistics),
         Status::Ended(outcome) => result(outcome, page, &play(dispatch, &props.onclose), &wider),
@@ -114,8 +117,8 @@ pub fn Check(props: &CheckProps) -> Html {
     }
 }
 
-/// Returns a callback that opens a counterexample and scrolls its caption into view. If the panel is below the cluster,
-/// as on a phone, it also closes the panel and hides the tools.
+/// Returns a callback that opens a counterexample and scrolls its caption into view. If this panel is below the
+/// cluster, as on a phone, the callback also closes the panel and hides the tools.
 fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
     let (dispatch, onclose) = (dispatch.clone(), onclose.clone());
     Callback::from(move |open| {
@@ -144,7 +147,7 @@ fn use_verdict_in_view(search: &Status) -> NodeRef {
             && !matches!(name.as_str(), "idle" | "running")
         {
             verdict.scroll_into_view_with_bool(false);
-            // If the result is taller than the panel, its first line matters most.
+            // If the result is taller than the panel, show its first line, which matters most.
             if let Some(first) = verdict.first_element_child() {
                 reveal(&first);
             }

@@ -1,4 +1,5 @@
-//! Turns protocol data into markup: the color classes of ballots and messages, phrases, and the state of processes.
+//! Turns protocol data into markup: the color classes of ballots and messages, text with colored names and ballots (a
+//! `Phrase`), and the state of processes.
 
 use yew::prelude::*;
 
@@ -36,7 +37,7 @@ impl<'a> Look<'a> {
         }
     }
 
-    /// Includes all values recorded in the run, even those proposed after the displayed moment.
+    /// Lets the look name every value that is recorded in the run, even those proposed after the displayed moment.
     pub fn knowing(self, run: &'a Run) -> Self {
         Self {
             names: self.names.knowing(run.values()),

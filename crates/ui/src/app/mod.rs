@@ -1,8 +1,8 @@
-//! The page's Yew components, which draw a session and turn gestures into actions.
+//! The page's Yew components, which draw the user's session (the open simulation runs) and turn gestures into actions.
 //!
 //! Data flows one way: a gesture becomes an `Action`, the reducer in `state` applies it, and the components draw the
-//! resulting `Page`. `painter` moves messages by setting attributes directly on their nodes in each frame, so that
-//! components render only when an event occurs.
+//! resulting `Page`. In each animation frame, `painter` moves the drawn messages by setting attributes directly on
+//! their DOM nodes, so that components render only when a simulation event occurs.
 //!
 //! This module compiles only for browsers. Layout that needs no browser is in [`view`](crate::view), where it is tested
 //! natively.
@@ -11,20 +11,23 @@
 //! that can be long keep their DOM nodes (`keyed`) and skip unchanged drawings (`drawing`). When an action removes the
 //! focused element, `focus` says where the focus goes, and `focus_recovery` covers all other cases.
 //!
-//! The model checker and the trace validator run in a worker, `www/checker.js`, which loads the JavaScript module.
-//! Rarely used dialogs (`www/export.js`, `www/author.js`) are plain JavaScript and load on demand. `www/rescue.js`
-//! needs no WebAssembly, so it can report a crash. `autosave` writes the session a second after each change.
+//! The model checker and the trace validator run in a worker, `www/checker.js`, which loads them from the project's
+//! JavaScript module. Rarely used dialogs (`www/export.js`, `www/author.js`) are plain JavaScript and load on demand.
+//! `www/rescue.js` needs no WebAssembly, so it can report a crash. `autosave` writes the session a second after each
+//! change.
 //!
-//! The page is built twice: for the built-in protocols, and with the feature `programs` for users' JavaScript.
-//! `specific` is an alias of `built_in` or `program`, which have the same items for these two builds.
+//! The page is built twice: for the built-in protocols, and with the feature `programs` for users' JavaScript. The
+//! modules `built_in` and `program` define the same items, each for one build, and `specific` is an alias of the one in
+//! use.
 //!
 //! An embed (`embed`) is this page inside a frame of another site. It takes commands only from the window and origin
 //! that first greets it.
 //!
-//! For tests, the root element has `data-ready`, `data-time`, `data-playing`, `data-pose` (the messages are at rest),
-//! `data-chosen`, `data-learned`, `data-violation`, `data-beat` (the lesson's step), `data-asks` (a quiz question is
-//! open) and `data-presents`. A process has `data-process`, `data-roles` and `data-state`, a drawn message has
-//! `data-flight`, and a listed one has `data-message`, `data-from` and `data-to`.
+//! For tests, the root element has `data-ready`, `data-time`, `data-playing`, `data-pose` (the drawn messages have
+//! stopped moving), `data-chosen`, `data-learned`, `data-violation`, `data-beat` (the lesson's step), `data-asks` (a
+//! quiz question is open) and `data-presents` (presentation mode). A process has `data-process`, `data-roles` and
+//! `data-state`. A message in the picture has `data-flight`, and a message in a list has `data-message`, `data-from`
+//! and `data-to`.
 
 mod browser;
 #[cfg(not(feature = "programs"))]

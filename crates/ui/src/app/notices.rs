@@ -1,4 +1,4 @@
-//! Draws the notices, and the live region for screen readers.
+//! Draws the *notices*, which are short dismissible messages to the user, and the live region for screen readers.
 
 use yew::prelude::*;
 
@@ -11,8 +11,8 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::edit_notes;
 
-/// Draws the notices. They cover the legend but never the cluster, whose picture shrinks if they need more than one
-/// line.
+/// Draws the notices. They may cover the legend, but not the picture of the cluster, which shrinks if they need more
+/// than one line.
 pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
     let notice = |notice: &Notice| {
         let (send, id) = (dispatch.clone(), notice.id);
@@ -21,7 +21,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
             send.dispatch(Action::Notice(NoticeAction::Dismiss(id)));
         });
         let role = notice.is_error.then_some("alert");
-        // A notice with a button stays until the user has decided.
+        // An error, or a notice with a button, does not fade: it stays until the user deals with it.
         let fades = !notice.is_error && notice.offers == Offer::Nothing;
         html! {
             <div key={id} class={classes!("notice", notice.is_error.then_some("wrong"), fades.then_some("fades"))} {role}>

@@ -55,7 +55,7 @@ pub enum Action {
     Dialog(DialogAction),
     /// Shows or dismisses a notice.
     Notice(NoticeAction),
-    /// Comes from the code editor or its workers.
+    /// An input from the editor for users' JavaScript programs, or from the workers that run them.
     #[cfg(feature = "programs")]
     Code(super::program::CodeAction),
 }
@@ -164,16 +164,16 @@ pub enum DeliveryAction {
     Manual,
     /// Switches back to timed delivery, in a run that starts from the beginning.
     Timed,
-    /// Plays on, delivering all messages except the given ones. `None` lifts the restriction and pauses.
+    /// Continues playback, delivering all messages except the given ones. `None` lifts the restriction and pauses.
     HoldOnly(Option<HeldBack>),
 }
 
 /// An action on Compare, which shows two runs side by side.
 #[derive(Clone, Debug)]
 pub enum CompareAction {
-    /// Compares the run with and without this rule.
+    /// Compares the run with and without breaking this rule of Paxos.
     Rule(AnyMutation),
-    /// Compares the run with and without the rule that changes it most.
+    /// Like `Rule`, with the rule that changes the run most.
     AnyRule,
     /// Compares two branches of the session, the first on the left.
     Branches([BranchRef; 2]),
@@ -192,7 +192,8 @@ pub enum CompareAction {
 pub enum OpenAction {
     /// A built-in scenario.
     BuiltIn(&'static str),
-    /// The sandbox: with the shown cluster if that has no notes, or else with a new one.
+    /// The sandbox, where the user builds a cluster. It keeps the shown cluster if that run has no notes, and otherwise
+    /// starts a new one.
     Sandbox,
     /// The sandbox with the starting cluster of a protocol.
     Starter(ProtocolName),
@@ -210,7 +211,7 @@ pub enum OpenAction {
     Loop(Rc<Scenario>, (Millis, Millis)),
     /// A scenario from the host page of an embed. It replaces the shown run.
     Sent(Rc<Scenario>, Option<Box<Narration>>),
-    /// An error in place of the stage, because the embed has no valid scenario to show.
+    /// An error message to show in place of the stage, because the embed has no valid scenario.
     Nothing(String),
     /// Files or text from the user, which still have to be read.
     Import(UserInput),
@@ -266,7 +267,7 @@ pub enum LessonAction {
 pub enum NarrateAction {
     /// Opens or closes the editor.
     Edit(bool),
-    /// Adds a note on the latest event, and selects it.
+    /// Adds a note on the latest event, and selects the note.
     Add,
     /// Selects a note and shows its moment.
     Select(usize),
@@ -302,8 +303,8 @@ pub enum ChallengeAction {
 /// An action that changes what is displayed, but not the session.
 #[derive(Clone, Debug)]
 pub enum ViewAction {
-    /// Opens the card of an item, or with `None` closes the card. With the partition tool, adds a process to one side
-    /// or removes it again.
+    /// Opens the card of an item, or with `None` closes the card. While the partition tool is active, it instead adds a
+    /// process to one side of the partition, or removes it again.
     Select(Option<StageItem>),
     /// Selects the pointer tool.
     SetTool(Tool),
@@ -368,7 +369,8 @@ impl Action {
 
     /// Returns whether the note that the user went to stays shown.
     pub(super) fn keeps_shown_note(&self) -> bool {
-        // `keeps_notices` covers the clock's actions, which must keep the note: one of them may have just reached it.
+        // `keeps_notices` includes the clock's actions. They must keep the note, because such an action may have just
+        // reached it.
         self.keeps_notices()
             || matches!(
                 self,
@@ -384,7 +386,7 @@ impl Action {
             )
     }
 
-    /// Returns whether the action creates something that the user would not want to lose.
+    /// Returns whether the action creates something that the user would not want to lose, such as a command or a note.
     pub(super) fn is_work(&self) -> bool {
         matches!(
             self,
@@ -412,8 +414,8 @@ impl Action {
         )
     }
 
-    /// Returns whether the action continues building the cluster, so that an offer to replay earlier commands stays
-    /// open.
+    /// Returns whether the action continues building the cluster. The notice that offers to replay the user's earlier
+    /// commands in the new cluster then stays open.
     pub(super) fn continues_building(&self) -> bool {
         matches!(
             self,

@@ -10,7 +10,7 @@ use crate::view::log_status::stranded;
 
 use super::{Action, ClusterAction, Page, TimeAction};
 
-/// The most buttons that are offered at once.
+/// The maximum number of buttons that are offered at once.
 const MAX_BUTTONS: usize = 3;
 
 /// Advice for the status line.
@@ -76,13 +76,13 @@ impl Page {
         };
         // Whether a lesson's notes still describe this run.
         let notes_apply = self.follows_notes() && self.shows_notes() && !run.is_changed();
-        // A lesson explains its own stalls. An embed without controls and the front page's cluster get no advice
-        // either.
+        // Give no advice in a lesson, whose notes explain its stalls, in an embed without controls, or on the front
+        // page.
         if notes_apply && !self.is_sandbox() || self.embed == Some(Controls::None) || self.is_demo()
         {
             return advice;
         }
-        // `offer` skips this unless there is something to heal.
+        // `offer` skips this button unless a network link is cut.
         advice.offer(cluster, "Heal".into(), Command::Heal { link: None });
         let names = Names::new(setup, cluster);
         let restarts = |advice: &mut Advice| self.offer_restarts(cluster, &names, advice);
@@ -90,7 +90,7 @@ impl Page {
         if notes_apply || self.challenge.is_some() {
             return advice;
         }
-        // The simulator cannot see why a program is stuck.
+        // The simulator cannot see why a user's program is stuck, so give only generic advice.
         if crate::PROGRAMS {
             if self.is_at_rest() && !self.prepared().is_empty() {
                 advice.why = "Press Play to propose.".into();
@@ -103,7 +103,7 @@ impl Page {
         if cluster.chosen().is_some() || setup.workload.is_some() {
             // A replicated log never finishes, so keep offering to repair the cluster.
             if self.profile().input.is_sequence {
-                // A stranded server is running but has never been a member.
+                // A stranded server is running but has never been a member, so offer to add it.
                 if let Some(id) = cluster.built_in().and_then(stranded) {
                     let add = Command::change_server(Some(id), None);
                     advice.offer(cluster, format!("Add {}", names.name(id)), add);
@@ -121,7 +121,8 @@ impl Page {
             .processes()
             .filter(|&(id, its)| !its.up && !cluster.is_retired(id))
         {
-            // A server that has lost its disk must not vote again under its old name.
+            // A server that has lost its disk must not vote again under its old name, so offer to replace it instead of
+            // restarting it.
             if its.has_lost_state() && cluster.membership().is_some() {
                 if self.is_sandbox()
                     && advice.moves.len() < MAX_BUTTONS
@@ -191,7 +192,7 @@ impl Page {
             [id] => return format!("Press Play to propose “{}”.", shorten(self.draft(id), 24)),
             _ => return "Press Play to propose the values together.".into(),
         }
-        // In manual delivery (`is_in_hand`), held messages are normal.
+        // Blame held messages, except in manual delivery (`is_in_hand`), where every message is held.
         if cluster.held().next().is_some() && !cluster.is_in_hand() {
             advice.offer(
                 cluster,
@@ -220,7 +221,8 @@ impl Page {
             cluster.check(&Command::Propose { process, value }).is_ok()
         };
         if let Some(process) = cluster.processes().map(|(id, _)| id).find(can_propose) {
-            // Tag the value if necessary, so that a server does not take it for a retry.
+            // Append a tag to the value if necessary, so that a server does not take it for a retry of the earlier
+            // command.
             let value = cluster.asked_anew(process, value);
             let label = format!("Have {} propose again", names.name(process));
             advice.offer(cluster, label, Command::Propose { process, value });

@@ -42,12 +42,12 @@ impl Page {
         if now == before || now.run != before.run {
             return;
         }
-        // Rewinding produces no events, and the note that it leads to is read out anyway.
+        // Announce nothing while rewinding, which produces no events. The note that it leads to is read out anyway.
         if by_clock && self.time.latest_mode.get() == Mode::Rewinding {
             return;
         }
-        // When the user's Next has played up to a note, announce all events since the previous note. When the lesson
-        // advances by itself, the notes are enough.
+        // If the user has pressed Next and playback has reached the next note, announce the events since the previous
+        // note. When the lesson advances by itself, the notes are enough.
         let arrived = by_clock && self.time.mode.is_still() && self.notes.shown.is_some();
         let events_at_previous_note = self
             .notes
@@ -109,8 +109,8 @@ impl Page {
     }
 }
 
-/// Returns whether a fact is announced even during playback. `is_live` says that clients keep sending commands, which
-/// makes choosing and learning routine.
+/// Returns whether an event of this kind is announced even during playback. `is_live` says that clients keep sending
+/// commands, which makes choosing and learning routine.
 fn matters(fact: &Fact, is_live: bool) -> bool {
     match fact {
         Fact::Step { step, .. } => {

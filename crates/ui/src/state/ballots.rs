@@ -26,7 +26,8 @@ impl Page {
             && requested.map_or_else(|| self.needs_ballots(), |(_, is_shown)| is_shown)
     }
 
-    /// Returns whether the table is shown by default: the acceptors fit, and the run has an event that needs the table.
+    /// Returns whether the table is shown by default: all acceptors fit in it, and the run has an event that needs the
+    /// table, such as the start of a second ballot.
     fn needs_ballots(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();

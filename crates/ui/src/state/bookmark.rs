@@ -12,7 +12,7 @@ pub(super) struct Bookmark {
     pub(super) scenario: Arc<Scenario>,
     /// The index of the note that the user saw last.
     pub(super) step: usize,
-    /// Whether the user has reached the last step, which suggests an experiment.
+    /// Whether the user has reached the last note, which suggests an experiment.
     pub(super) has_ended: bool,
 }
 

@@ -35,8 +35,8 @@ impl Page {
         false
     }
 
-    /// Returns when a comparison pauses next for a caption: never, because only comparisons of two programs have
-    /// captions.
+    /// Returns the time at which a comparison next pauses for a caption. That is always `None`, because only
+    /// comparisons of two programs have captions.
     pub(super) fn next_caption(&self, _: &Comparison, _: Millis) -> Option<Millis> {
         None
     }
@@ -62,7 +62,7 @@ impl Page {
         crate::view::title::title(&self.session.borrow())
     }
 
-    /// Returns the shown run's narration. A lesson's notes are part of its scenario instead.
+    /// Returns the shown run's narration. This excludes a lesson's notes, which are part of its scenario.
     pub fn own_narration(&self) -> Option<Narration> {
         self.narration()
     }
@@ -119,17 +119,17 @@ impl Page {
         let unplayed = || Scenario::clone(run.scenario());
         let mut shown = played.map_or_else(unplayed, |played| Scenario {
             until: run.scenario().until.max(run.end().time),
-            // The original expectations need not hold after the user's commands.
+            // Drop the original expectations, which need not hold after the user's commands.
             expect: Default::default(),
             ..played.scenario().clone()
         });
-        // Remove the processes that would join late, but that no command starts.
+        // Remove the processes that were meant to join during the run, but that no command starts.
         shown.settle_unscripted(&|_| false);
         shown
     }
 
     /// Prepares the run that an embed has just opened: narrates it if needed, and makes sure that restarting it repeats
-    /// the author's commands. Outside an embed, this only clears `authored`.
+    /// the author's commands. Outside an embed, this only clears `authored`, the saved copy of the author's run.
     pub(super) fn narrate_embed(&mut self) {
         let scenario = self.scenario();
         let is_live = scenario.setup.workload.is_some() && scenario.commands().next().is_none();
@@ -140,7 +140,7 @@ impl Page {
                 self.narrate_itself();
             }
             let session = self.session.borrow();
-            // Remember a run with commands of its author, for Restart to return to.
+            // If the run includes its author's commands, keep a copy for Restart to return to.
             let is_restorable = self.embed.is_some_and(|it| it != Controls::Full);
             self.authored =
                 (is_restorable && session.run().is_touched()).then(|| session.run().clone().into());
@@ -159,7 +159,8 @@ impl Page {
         self.go_to_start();
     }
 
-    /// Switches to a protocol: to the run that the user left there, or else to its starting cluster.
+    /// Switches to a protocol's sandbox: to the run that the user last had in that sandbox, or else to its starting
+    /// cluster.
     pub(super) fn switch_protocol(&mut self, protocol: ProtocolName) {
         let profile = profile(protocol);
         if self.try_return_to_sandbox(profile.sandbox) {

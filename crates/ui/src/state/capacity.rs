@@ -9,7 +9,8 @@ use super::Page;
 use super::message_limit::{MAX_IN_FLIGHT, exceeds_message_limit};
 
 impl Page {
-    /// Returns whether the session is too large to record another step. If so, also shows a notice.
+    /// Returns whether the session is too large to record another step, or the run has too many messages in flight. If
+    /// so, also shows a notice.
     pub(super) fn is_full(&mut self) -> bool {
         let full = {
             let session = self.session.borrow();
@@ -41,6 +42,6 @@ pub(super) fn room(session: &Session) -> u64 {
 /// Returns whether the run is at its recorded end and may not grow: it has used up `room`, or has too many messages in
 /// flight.
 pub(super) fn is_full(run: &Run, room: u64) -> bool {
-    // In the past, the next step is already recorded and costs nothing.
+    // Before the recorded end, the next step is already recorded and costs nothing, so the run is not full.
     run.cursor().steps == run.end().steps && (run.work() >= room || exceeds_message_limit(run))
 }

@@ -1,4 +1,5 @@
-//! Chaos: while the run plays at its end, the page injects random faults as if the user had.
+//! Chaos mode: whenever playback runs past the recorded end of a run, the page injects random faults as if the user had
+//! given those commands.
 
 use crate::history::Run;
 use crate::simulation::Millis;
@@ -40,7 +41,8 @@ impl Page {
         let is_live = self.has_chaos(run)
             && self.time.mode == Mode::Playing
             && run.cursor().steps == run.end().steps
-            // The next step of a user's program may still be with the worker, and no time passes until it is back.
+            // A worker may still be computing the next step of a user's program. No time passes until it answers, so no
+            // fault is due.
             && !run.is_waiting();
         let at = is_live.then(|| run.cluster().next_fault_at())?;
         run.next_due().is_none_or(|due| at < due).then_some(at)
@@ -53,7 +55,8 @@ impl Page {
 
     /// Turns chaos on or off. If it cannot be turned on, shows a notice that says why.
     pub(super) fn set_chaos(&mut self, on: bool) {
-        // An example program may open in manual delivery without the user having chosen that, so leave that mode.
+        // Chaos needs timed delivery. An example program may open in manual delivery without the user having chosen
+        // that, so switch modes instead of refusing.
         if on && crate::PROGRAMS {
             self.reduce_delivery(super::DeliveryAction::Timed);
         }
@@ -81,7 +84,7 @@ impl Page {
         self.reduce_notice(NoticeAction::Explain(why));
     }
 
-    /// Turns chaos off if it has found a violation.
+    /// Turns chaos off if the run now violates an invariant.
     pub(super) fn stop_chaos_at_violation(&mut self) {
         let found = {
             let session = self.session.borrow();

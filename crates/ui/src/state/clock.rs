@@ -11,8 +11,8 @@ use super::{Action, LessonAction, Mode, Page, SideBySide, TimeAction};
 const STEP_TIME: f64 = 320.0;
 /// The time between events when nothing is animated, at speed 1, in real milliseconds.
 const JUMP_INTERVAL: f64 = 900.0;
-/// With many messages in flight, the events of this many real milliseconds are shown together. One rendering per event
-/// would mean one in nearly every frame.
+/// With many messages in flight, the events of this many real milliseconds are shown together. Otherwise nearly every
+/// frame would have an event, and so a rendering.
 const BATCH: f64 = 150.0;
 
 const DUE: Action = Action::Time(TimeAction::Due);
@@ -81,7 +81,8 @@ impl Page {
                 let session = self.session.borrow();
                 let run = session.run();
                 if let Some(due) = self.next_due(run).filter(|_| !self.is_manual()) {
-                    // A one-click experiment has too many events to show each one, so advance at least at its pace.
+                    // A one-click experiment (such as “Crash the leader”) has too many events to show each one, so
+                    // advance at least at the experiment's pace.
                     let leap = self
                         .sandbox
                         .experiment_ahead(run)
@@ -106,7 +107,8 @@ impl Page {
             (Mode::Rewinding, _) => {
                 let instant = shown + passed * self.time.pace.get();
                 self.time.instant.set(instant.max(0.0));
-                // Update the run whenever the displayed time passes an event, and at the note.
+                // Update the run whenever the displayed time goes back past an event, and when it reaches the note that
+                // is the target.
                 (instant <= now.max(note)).then_some(DUE)
             }
             (Mode::Stepping, None) => Some(FINISH_STEP),

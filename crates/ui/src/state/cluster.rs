@@ -21,7 +21,8 @@ pub(super) fn crash(process: ProcessId) -> Command {
 impl Page {
     pub(super) fn reduce_cluster(&mut self, action: ClusterAction) {
         match action {
-            // The list of next actions offers typed values as plain commands, so clear the input field afterward.
+            // In manual delivery, the list of next actions proposes a typed value as a plain command, so clear the
+            // input field afterward.
             ClusterAction::Do(command @ Command::Propose { .. }) if self.is_manual() => {
                 self.do_command(command);
                 self.drop_proposed_drafts();
@@ -31,7 +32,7 @@ impl Page {
             ClusterAction::Move(id, place) => {
                 self.rearrange("move", &|run| run.move_process(id, place))
             }
-            // The small executable for embeds supports only the actions above.
+            // The small build for embeds, which has no tools, supports only the actions above.
             _ if !has_tools() => {}
             ClusterAction::Add(roles, place) => self.add(roles, place),
             ClusterAction::ProposeDraft(id) => self.propose_draft(id),
@@ -108,7 +109,7 @@ impl Page {
             self.pause();
         }
         // Start playback only if the command woke an idle cluster, so that a user who is single-stepping is not
-        // interrupted. In manual delivery no message is in flight, so the first condition does not hold there.
+        // interrupted. In manual delivery all messages are held rather than in flight, so playback does not start.
         if !had_messages_in_flight && self.has_messages_in_flight()
             || was_at_rest && !is_manual && !self.is_at_rest()
         {

@@ -121,7 +121,8 @@ impl Page {
         }
     }
 
-    /// Compares the shown run with a branch or run that differs from it, or else with and without a rule.
+    /// Compares the shown run with a branch or run that differs from it. If none does, compares it with and without a
+    /// rule of Paxos.
     fn compare_automatically(&mut self) {
         let differing = {
             let session = self.session.borrow();
@@ -234,7 +235,7 @@ impl Page {
         let plays = self.time.mode == Mode::Playing;
         // The side whose next event comes first.
         let next_side = usize::from(due(1) < due(0));
-        // Playing again from the end rewinds both sides at once.
+        // A side is ahead of the displayed time when playback starts over from the end. Then update both sides at once.
         let is_ahead = before
             .pages
             .iter()
@@ -256,7 +257,8 @@ impl Page {
                     slowest = slowest.min(pace(run));
                 }
             }
-            // While one side lags behind, highlighting differences would show false ones.
+            // Highlight differences only while both sides are at the displayed time. If one lags behind, they would be
+            // false.
             let are_in_step = (!plays || next > instant) && !self.compares_programs();
             let differs: Option<[Rc<[About]>; 2]> =
                 are_in_step.then(|| Self::differing(runs).map(Rc::from));
@@ -283,7 +285,7 @@ impl Page {
             pace: if slowest.is_finite() { slowest } else { 1.0 },
             from: before.from,
         }));
-        // An embed reports its own run and time to the host page, so keep them in step.
+        // An embed reports its own run and time to the host page, so move both to the comparison's time.
         if self.embed.is_some() {
             self.time.instant.set(instant);
             self.session.borrow_mut().run_mut().seek(now);
@@ -378,7 +380,7 @@ impl Page {
         self.switch_run(super::history::OPEN, |session| {
             match session.show(chosen.run.id()) {
                 true => {
-                    // The branch may have been deleted since the comparison began.
+                    // If the branch has been deleted since the comparison began, stay on the run's current branch.
                     let _ = session.run_mut().switch(chosen.run.branch().id());
                 }
                 false => session.add(chosen.run.clone()),

@@ -11,8 +11,8 @@ use crate::scenario::built_in;
 use super::{Page, shown_branch};
 
 impl Page {
-    /// Compares the run with and without the rule that changes it most. If no rule changes it, compares a lesson
-    /// instead.
+    /// Compares the run with and without the rule that changes it most. If no rule changes the run, compares the
+    /// protocol's example lesson instead.
     pub(super) fn compare_any_rule(&mut self) {
         let compare = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
         let compared = compare(self.session.borrow().run());
@@ -70,8 +70,8 @@ impl Page {
         }
     }
 
-    /// Replaces an embed's run with its fully played copy from the comparison. The embed reports that run's events to
-    /// the host page, so they must be recorded to the end.
+    /// Replaces an embed's run with the comparison's copy, which has been simulated to its end. The embed reports that
+    /// run's events to the host page, so they must all be recorded.
     fn adopt_played_run(&mut self, comparison: &Comparison) {
         let mut session = self.session.borrow_mut();
         let shown = session.run().id();

@@ -62,7 +62,7 @@ impl CoursePosition {
         self.next().map(|next| COURSE[next].question)
     }
 
-    /// Returns the label of the button that leads on.
+    /// Returns the label of the button that leads to the next lesson, or to the list of scenarios.
     pub fn next_label(self) -> String {
         match self.next() {
             Some(next) => format!("Lesson {} of {} →", next + 1, COURSE.len()),
@@ -84,7 +84,7 @@ impl CoursePosition {
     }
 
     /// Returns the closing text for presentation mode: what the lesson showed, and what comes next. It replaces the
-    /// last note, which suggests an experiment to a single reader.
+    /// lesson's last caption, which suggests an experiment that an audience cannot try.
     pub fn closing(self) -> Option<String> {
         let seen = self.seen()?;
         Some(match self.question() {

@@ -47,13 +47,14 @@ impl Page {
         self.screen == Screen::Front && self.embed.is_some()
     }
 
-    /// Crashes or restarts a process. A crash during playback, before a value is chosen, disturbs the current run. Any
-    /// other click starts the scenario over.
+    /// Handles a click on a process, which crashes or restarts it. A crash during playback, before a value is chosen,
+    /// happens within the current run. Any other click starts the scenario over, with the new set of crashed processes.
     pub(super) fn toggle_process(&mut self, process: ProcessId) {
         let mut crashed: Vec<ProcessId> = {
             let session = self.session.borrow();
             let cluster = session.run().cluster();
-            // A late click can name a process of the previous run. Recorded, it would make the saved session unreadable.
+            // Ignore a late click that names a process of the previous run. Recording it would make the saved session
+            // unreadable.
             if cluster.process(process).is_none() {
                 return;
             }

@@ -1,5 +1,5 @@
-//! Tells which of two executables is running: the whole playground, or the small one that other sites embed, which has
-//! no tools.
+//! Tells which of two executables is running: the whole playground, or the small one that other sites embed, which
+//! lacks *tools* such as the sandbox and the panels.
 //!
 //! Only the playground's entry point sets the flag. In the small executable it is therefore a constant, and link-time
 //! optimization removes everything behind [`has_tools`]. The checks on download size fail if that stops working.

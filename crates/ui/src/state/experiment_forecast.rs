@@ -16,7 +16,8 @@ type Describe = dyn Fn(&Run) -> Option<String>;
 
 /// The expected course of an experiment whose commands have been applied.
 pub(super) struct Plan {
-    /// What was done and what to watch. It must stay true until the result.
+    /// The caption that says what was done and what to watch for. It is shown until the result, so it must stay true
+    /// that long.
     pub(super) intro: String,
     pub(super) result: Box<Describe>,
     /// The clause to show if the result never comes. It completes “After 500 ms, …”.
@@ -36,7 +37,7 @@ pub(super) struct ExperimentForecast {
 }
 
 impl ExperimentForecast {
-    /// Plays a copy of the run to the plan's result.
+    /// Forecasts an experiment by simulating a copy of the run up to the plan's result.
     pub(super) fn new(run: &Run, plan: Plan) -> Self {
         let (mut ahead, start) = (run.clone(), run.cursor());
         let patience = run
@@ -65,8 +66,8 @@ impl ExperimentForecast {
         }
     }
 
-    /// Returns whether the forecast applies: this is the same run with as many commands, at or after the experiment's
-    /// start.
+    /// Returns whether the forecast applies: this is the same run, with no command added or undone, and it is at or
+    /// after the experiment's start.
     fn applies_to(&self, run: &Run) -> bool {
         (self.run, self.commands) == (run.id(), run.commands_done())
             && self.start.steps <= run.cursor().steps
@@ -80,8 +81,8 @@ impl ExperimentForecast {
             .then_some(if is_over { &self.result } else { &self.intro })
     }
 
-    /// Returns the step at which to pause, while it lies ahead, and the slowest pace that gets there in `DURATION`. The
-    /// pace is in virtual milliseconds per real millisecond.
+    /// Returns the step at which to pause, and the pace that reaches it in `DURATION`, in virtual milliseconds per real
+    /// millisecond. Returns `None` once that step is reached.
     pub(super) fn ahead(&self, run: &Run) -> Option<(u64, f64)> {
         let pace = self.end.time.since(self.start.time).0 as f64 / DURATION;
         (self.applies_to(run) && run.cursor().steps < self.end.steps)

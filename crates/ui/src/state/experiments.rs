@@ -20,11 +20,11 @@ use super::experiment_forecast::{ExperimentForecast, Plan};
 use super::new_run::Change;
 use super::{Experiment, Mode, NoticeAction, Page};
 
-/// The most steps that an experiment waits for the cluster to get ready.
+/// The maximum number of steps that an experiment waits for the cluster to get ready.
 const MAX_WAIT_STEPS: usize = 3_000;
-/// The duration of the lease that the stale read switches on, in heartbeat intervals.
+/// The duration of the lease that the stale-read experiment switches on, in heartbeat intervals.
 const LEASE_HEARTBEATS: u32 = 4;
-/// The speed of the old leader's clock, in percent.
+/// The speed of the old leader's clock in the stale-read experiment, in percent.
 const SLOW_CLOCK: u8 = 5;
 
 /// The plan of an experiment, or the reason that it is not possible.
@@ -81,7 +81,8 @@ fn has_just_executed(run: &Run, server: ProcessId, slot: u32) -> bool {
     })
 }
 
-/// Plays a copy of the run until `attempt` succeeds on it with an unrivaled leader. Failed attempts leave no trace.
+/// Advances the run until there is a sole leader and `attempt` succeeds. Each attempt works on a copy, so if none
+/// succeeds, the run is unchanged.
 fn when_ready<T>(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<T>) -> Option<T> {
     let mut waiting = run.clone();
     for _ in 0..MAX_WAIT_STEPS {
@@ -101,7 +102,7 @@ fn when_ready<T>(run: &mut Run, attempt: fn(&mut Run, ProcessId) -> Option<T>) -
 fn repair(run: &mut Run) {
     let cluster = run.cluster();
     let stopped = cluster.processes();
-    // Running servers pass this filter too. `check` drops their restarts below.
+    // This filter also keeps servers that are running. `check` drops their restarts below.
     let stopped = stopped.filter(|(id, its)| !its.has_lost_state() && !cluster.is_retired(*id));
     let restarts = stopped.map(|(process, _)| Command::Restart { process });
     let repairs = [
@@ -182,7 +183,7 @@ fn send_accepts(run: &mut Run, leader: ProcessId, command: &str) -> Option<(u32,
     ))
 }
 
-/// Has the leader fill two slots, drops its Accepts for the first, and crashes it.
+/// Has the leader start two slots, drops its Accepts for the first slot, and crashes the leader.
 fn leave_gap(run: &mut Run, leader: ProcessId) -> Option<Plan> {
     let (old, ballot) = (name(run, leader), ballot_of(run, leader));
     let (gap, lost) = send_accepts(run, leader, "set y 1")?;
@@ -311,7 +312,7 @@ impl Page {
     }
 
     /// Repairs what earlier experiments broke, so that a quorum remains, and carries out `attempt` once there is a sole
-    /// leader. If that never succeeds, changes nothing and returns the error `otherwise`.
+    /// leader. If that never succeeds, changes nothing and returns `otherwise` as the error.
     fn attempt<T>(
         &mut self,
         attempt: fn(&mut Run, ProcessId) -> Option<T>,
@@ -356,7 +357,7 @@ impl Page {
         })
     }
 
-    /// Sets up the stale read. Leases are fixed within a run, so this starts a new one.
+    /// Sets up the stale-read experiment. The lease settings cannot change within a run, so this starts a new run.
     fn stage_stale_read(&mut self) -> Outcome {
         let mut scenario = self.own_cluster_scenario();
         let heartbeat = scenario.setup.heartbeat.ok_or(NO_LEADER)?.0 as u32;

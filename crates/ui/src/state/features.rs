@@ -21,7 +21,7 @@ use super::forecast::ForecastCache;
 use super::undo_step::UndoStep;
 use super::{Mode, Notice, StageItem, Tab, Tool, TraceState, UserInput};
 
-/// Values that are typed but not proposed yet, by process name.
+/// *Drafts*: values that are typed but not proposed yet, by process name.
 pub(super) type Drafts = Vec<(Arc<str>, String)>;
 
 /// The state of playback.
@@ -32,7 +32,8 @@ pub struct Time {
     pub instant: Rc<Cell<f64>>,
     /// The playback mode.
     pub mode: Mode,
-    /// The mode after the latest action. The clock reads this, because a frame may come before the page is rendered.
+    /// The mode after the latest action, in a shared cell. The clock reads this, because an animation frame may come
+    /// before the new page state is rendered.
     pub latest_mode: Rc<Cell<Mode>>,
     /// The playback speed; 1 is normal.
     pub speed: f64,
@@ -72,7 +73,8 @@ impl Time {
 pub struct StageState {
     /// The item whose card is open.
     pub selected: Option<StageItem>,
-    /// The process whose knowledge the stage shows, and its run. `None` shows everything.
+    /// The process whose knowledge the stage shows, with the run for which the user chose that. `None` shows
+    /// everything.
     pub(super) seen_as: Option<(RunId, ProcessId)>,
     /// The messages that playback holds back in manual delivery.
     pub(super) held_back: Option<HeldBack>,
@@ -111,14 +113,14 @@ pub struct SandboxState {
     pub(super) experiment: Option<Rc<ExperimentForecast>>,
     /// The run into which random faults are being injected.
     pub(super) chaos: Option<RunId>,
-    /// The run that was last left with the protocol switch, and the label of its sandbox.
+    /// The run that the user last left by switching to another protocol, and the label of that run's sandbox.
     #[cfg(not(feature = "programs"))]
     pub(super) left_by_switch: Option<(RunId, &'static str)>,
 }
 
 impl SandboxState {
-    /// Returns the step at which the running experiment pauses, and the slowest [pace](Time::pace) that gets there in
-    /// time.
+    /// Returns the step at which the running experiment pauses, and the minimum [pace](Time::pace) for getting there in
+    /// a few seconds.
     pub(super) fn experiment_ahead(&self, run: &Run) -> Option<(u64, f64)> {
         self.experiment.as_ref()?.ahead(run)
     }
@@ -145,7 +147,7 @@ pub struct Notes {
     pub(super) reading: u32,
 }
 
-/// The runs that the model checker has opened.
+/// The runs that the model checker has opened to show its counterexamples.
 #[derive(Clone, Default)]
 pub struct Checks {
     /// The run that shows a livelock, with the start and end of its last cycle.
@@ -168,7 +170,7 @@ pub struct EditHistory {
     pub(super) started_together: Vec<(RunId, Range<u64>)>,
     /// Whether the user has changed or written anything on this page, as opposed to only watching.
     pub has_work: bool,
-    /// The number of runs that came from the saved session, in addition to those that the URL names.
+    /// The number of runs that were loaded from the saved session, alongside the runs that the URL names.
     #[cfg(not(feature = "programs"))]
     pub(super) included_runs: usize,
 }

@@ -15,15 +15,15 @@ use crate::view::description::{Described as _, Moment};
 use crate::view::frame::Frame;
 use crate::view::table::Tone;
 
-/// The forecast plays at most this many steps ahead.
+/// The forecast simulates at most this many steps ahead.
 const MAX_STEPS_AHEAD: usize = 5_000;
-/// A run with more events is not scanned for marks: only the user's own faults get one.
+/// A run with more events than this is not scanned for marks. Only its notes and the user's own faults get one.
 const MAX_SCANNED_EVENTS: usize = 20_000;
-/// The most marks of one kind. More could not be told apart, so only the last ones are shown.
+/// The maximum number of marks of one kind. A reader could not tell more apart, so only the last ones are shown.
 const MAX_MARKS: usize = 40;
 
-/// A run that never terminates is shown for this many milliseconds after its last key moment, or for four timeouts if
-/// that is longer.
+/// The scrubber of a run that never terminates ends this many milliseconds after its last mark or command, or four
+/// retry timeouts after it if that is longer.
 const STALL: u64 = 2_000;
 
 /// What a mark on the scrubber stands for.
@@ -54,8 +54,8 @@ pub struct Forecast {
     pub violation: Option<String>,
 }
 
-/// The cache key of a `Forecast`: the run, the branch, and the last command with its index. Manual delivery
-/// (`is_in_hand`) is not played ahead, so there the key also has the number of recorded steps.
+/// The cache key of a `Forecast`: the run, the branch, and the last command with its index. In manual delivery
+/// (`is_in_hand`), where the future is up to the user, the key also has the number of recorded steps.
 type Key = (
     RunId,
     BranchId,
@@ -92,13 +92,13 @@ impl ForecastCache {
 }
 
 impl Forecast {
-    /// Plays a copy of the shown branch to its end.
+    /// Computes the forecast by simulating a copy of the shown branch to its end.
     fn of(run: &Run) -> Self {
         let mut ahead = run.clone();
         let scenario = run.scenario();
-        // With clients that keep sending commands and no script, there is no end to play to.
+        // With clients that keep sending commands and no script, the run has no end to simulate to.
         let is_endless = scenario.setup.workload.is_some() && scenario.script.is_empty();
-        // Users' programs are played ahead even in manual delivery, because their scripts often use it.
+        // Manual delivery is not simulated ahead, except for users' programs, whose scripts often use it.
         if !is_endless && (crate::PROGRAMS || !run.cluster().is_in_hand()) {
             ahead.seek_to(run.end());
             for _ in 0..MAX_STEPS_AHEAD {

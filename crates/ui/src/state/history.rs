@@ -18,7 +18,7 @@ use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 use super::undo_step::{Renaming, Replaced, SavedState, UndoStep, pop_last_possible};
 use super::{HistoryAction, Page};
 
-/// The undo label of a switch to another run. A switch with this label also switches to that run's drafts.
+/// The undo label for opening another run. A switch of runs with this label also switches to the new run's drafts.
 pub(super) const OPEN: &str = "open another run";
 
 impl Page {
@@ -61,8 +61,8 @@ impl Page {
         }
     }
 
-    /// Calls `select` to show another run of the session, and returns whether it did. Undo returns to the run that is
-    /// left, and `what` is its label.
+    /// Calls `select` to show another run of the session, and returns whether it did. The switch becomes an undo step
+    /// with the label `what`, which returns to the previous run.
     pub(super) fn switch_run(
         &mut self,
         what: &str,
@@ -114,7 +114,8 @@ impl Page {
         )
     }
 
-    /// Returns the run's last command, even if the user has rewound past it, unless the cluster was edited after it.
+    /// Returns the command that Undo would take back: the run's last command, even if the user has rewound past it.
+    /// Returns `None` if an edit came after that command, because the edit is undone first.
     fn command_to_undo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
         let run = session.run();
         let edit = top(&self.history.undo_stack, session).filter(|step| step.shown == run.id());
@@ -123,7 +124,8 @@ impl Page {
             .then_some(last)
     }
 
-    /// Returns the run's last undone command, unless an edit was undone after it.
+    /// Returns the command that Redo would bring back: the run's last undone command. Returns `None` if an edit was
+    /// undone after it, because that edit is redone first.
     fn command_to_redo<'s>(&self, session: &'s Session) -> Option<&'s Command> {
         let run = session.run();
         let edit = top(&self.history.redo_stack, session).filter(|step| step.shown == run.id());
@@ -138,8 +140,8 @@ impl Page {
         self.history.redo_stack.clear();
     }
 
-    /// Makes the switch away from the run `left` the next thing to undo, if that run is still in the session. Otherwise
-    /// Undo would change that run out of sight.
+    /// Records the switch away from the run `left` as the next thing to undo, if that run is still in the session.
+    /// Without this step, Undo would go on to change `left` while it is not shown.
     pub(super) fn record_switch(&mut self, what: &str, left: RunId) {
         let is_saved = {
             let session = self.session.borrow();
@@ -154,7 +156,8 @@ impl Page {
     /// they are given in the past.
     pub(super) fn run_to_command(&mut self) -> RefMut<'_, Run> {
         let run = RefMut::map(self.session.borrow_mut(), Session::run_mut);
-        // Order the earlier edits before the new commands.
+        // Each edit records how many commands preceded it. Cap that at the commands done so far, so that the new
+        // commands count as later than all edits.
         for step in self
             .history
             .undo_stack
@@ -267,8 +270,8 @@ impl Page {
                 }
                 SavedState::Run(current)
             }
-            // Something has happened in the replacing run since, so it stays in the session (`true`), and the old run
-            // is added.
+            // The run that replaced the old one has made progress since. Keep it in the session (`true`), and add the
+            // old run beside it.
             SavedState::Replaced(old) if !self.session.borrow().run().is_fresh() => {
                 self.put_run(old.scenario, true).ok()?;
                 self.set_narration(narration);

@@ -1,4 +1,5 @@
-//! Plays a lesson or narration: decides which note is shown, and moves playback from one note to another.
+//! Drives the playback of a lesson or narration: decides which note is shown, and moves playback from one note to
+//! another.
 //!
 //! A *note* is a text attached to a moment of a run. A *lesson* is a built-in scenario with notes. A *narration* is a
 //! set of notes that was added to a run, by a user or automatically. Notes are identified by their index in
@@ -31,13 +32,13 @@ impl Page {
     pub fn shows_notes(&self) -> bool {
         let session = self.session.borrow();
         let run = session.run();
-        // A narration without written notes only describes the key events. In the sandbox, the event list already does
-        // that.
+        // A narration without written notes only describes the key events. Hide it in the sandbox, where the event list
+        // already does that.
         let is_automatic = run.narration().is_some_and(|it| it.notes.is_empty());
         !run.beats().is_empty() && (!is_automatic || self.follows_notes())
     }
 
-    /// Returns the index of the note to display. There is none while playback moves, or in Compare.
+    /// Returns the index of the note to display. There is none while playback moves, or while two runs are compared.
     pub fn shown_note(&self, run: &Run) -> Option<usize> {
         let moves = matches!(self.time.mode, Mode::Playing | Mode::Rewinding);
         let alone = self.screen != Screen::Compare;
@@ -59,7 +60,7 @@ impl Page {
     /// Returns the automatic description of the latest events, once the run has moved on from the latest note.
     pub fn commentary(&self, run: &Run) -> Option<String> {
         let passed = self.latest_note(run).map_or(0, |note| note + 1);
-        // Until time passes, a run shows its first note, title or summary.
+        // Until time has passed, the run shows its first note, title or summary instead.
         let has_begun = run.cursor().time > run.stops().start.unwrap_or_default().time;
         commentary(run, run.stops(), passed)
             .filter(|_| has_begun && self.time.mode != Mode::Rewinding)
@@ -100,7 +101,8 @@ impl Page {
             .shown_note(run)
             .filter(|_| (self.follows_notes() || self.notes.is_editing) && !run.is_changed());
         let timed_note = index.and_then(|index| run.beats().get(index));
-        // The note editor can show any moment, but a note points at its subject only at its own moment.
+        // The note editor can show any moment of the run, but a note highlights its subject only at the note's own
+        // moment.
         let is_current = || self.follows_notes() && self.commentary(run).is_none();
         let timed_note =
             timed_note.filter(|timed_note| timed_note.steps == run.cursor().steps || is_current());
@@ -131,7 +133,8 @@ impl Page {
 
     /// Moves between notes. `stop` is the note that playback was heading for.
     pub(super) fn reduce_lesson(&mut self, action: LessonAction, stop: Option<usize>) {
-        // Pressing again during the animation skips it.
+        // Pressing Next or Back during the animation toward a note acts relative to that note, and skips the rest of
+        // the animation.
         let heading_for = stop.filter(|_| !self.time.mode.is_still());
         match action {
             LessonAction::Begin => {
@@ -245,8 +248,8 @@ impl Page {
                 .map(|timed_note| timed_note.time.0)
         };
         let distance = time.map_or(0.0, |time| self.time.instant.get() - time as f64);
-        // Several notes may belong to one instant, with no time between them to rewind through. A mere rounding error
-        // would give a pace too small to move the clock.
+        // Jump if the note is less than a millisecond back. Several notes may belong to one instant, and a distance
+        // that is only a rounding error would give a pace too small to move the clock.
         if distance < 1.0 || (self.time.reduced_motion)() {
             return self.go_to_note(note);
         }
@@ -307,8 +310,8 @@ impl Page {
                 && run
                     .narration()
                     .is_some_and(|it| !it.notes_only && it.end.is_none());
-            // Playback continues if another note follows, or if the commentary has a finite rest to describe: pending
-            // events, or for a user's program in manual delivery, further actions before any violation.
+            // Playback continues if another note follows, or if the commentary has more to describe and will come to an
+            // end: pending events, or for a user's program in manual delivery, further actions before any violation.
             let continues = note + 1 < timed_notes.len()
                 || is_narrated && run.next_due().is_some() && self.forecast().terminates
                 || is_narrated

@@ -17,7 +17,7 @@ use super::{DeliveryAction, Mode, Page};
 
 /// A run with more steps than this cannot switch to manual delivery, because switching replays all of them.
 const MAX_STEPS: u64 = 20_000;
-/// The interval between the user's proposals when they are repeated in timed delivery, in milliseconds.
+/// When the run switches to timed delivery, the user's proposals are repeated at this interval, in milliseconds.
 const PROPOSAL_INTERVAL: u64 = 350;
 
 /// Returns whether the run's script has commands on single messages, such as deliveries.
@@ -54,8 +54,9 @@ impl Page {
         script_names_messages(session.run()) && session.run().cluster().planned().next().is_some()
     }
 
-    /// Returns whether the possible next actions are listed. Beside a program's code there is no room for them during a
-    /// script, or in a counterexample that still fails and that the user has not changed.
+    /// Returns whether the possible next actions are listed. In the build for programs, the code takes up room, so they
+    /// are not listed while a script is running, or in a counterexample that still fails and that the user has not
+    /// changed.
     pub fn lists_next_actions(&self) -> bool {
         #[cfg(feature = "programs")]
         if self.shows_counterexample() && !self.is_fixed() {
@@ -142,15 +143,15 @@ impl Page {
             let proposals = done
                 .chain(wanted)
                 .filter(|command| matches!(command, Command::Propose { .. }));
-            // With a workload, the clients send their commands again by themselves.
+            // With a workload, the clients send their commands again by themselves, so leave those out.
             let proposals = proposals.filter(|_| scenario.setup.workload.is_none());
             scenario.script = (0..)
                 .map(|place| Millis(place * PROPOSAL_INTERVAL))
                 .zip(proposals.cloned())
                 .collect();
             scenario.asked.clear();
-            // Resolving which late processes take part may renumber processes, so it comes after the proposals that
-            // name them.
+            // `settle` removes the processes that were meant to join later but never do. That may renumber the rest, so
+            // it must come after the script that names them is in place.
             scenario.settle(&|name| self.takes_part(name));
         }
         scenario.setup.network = Network::default();
@@ -174,10 +175,11 @@ impl Page {
         is_at_rest(session.run(), self.stage.held_back) && !self.has_chaos(session.run())
     }
 
-    /// Performs the next action for the user in manual delivery. Returns `false` if playback should stop.
+    /// In manual delivery, performs the next action on the user's behalf during playback. Returns `false` if playback
+    /// should stop.
     pub(super) fn act(&mut self) -> bool {
         let acted = !self.is_at_rest() && !self.is_full() && {
-            // Pick a new action only if no recorded or scripted step is left to play.
+            // Pick a new action only if no recorded or scripted step is left.
             if self.is_idle() {
                 let next = next_act(self.session.borrow().run().cluster(), self.stage.held_back);
                 next.map(|command| self.run_to_command().apply(command))

@@ -18,16 +18,18 @@ use crate::view::seats::waiting;
 use super::new_run::Change;
 use super::{Mode, NoticeAction, Offer, Page, StageItem, Tool};
 
-/// The most commands that a notice lists as impossible to replay.
+/// The maximum number of commands that a notice lists as impossible to replay.
 const MAX_LISTED: usize = 3;
 
 impl Page {
     /// Returns the current cluster as a scenario without a script, to start the user's own run from.
     pub(super) fn own_cluster_scenario(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario());
-        // Default places depend on the set of processes, so they would shift with the next change.
+        // Store the current places explicitly. Default places depend on the set of processes, so they would shift with
+        // the next change.
         scenario.places = self.places();
-        // A lesson turns retries off to stay short. The user's own cluster should not get stuck.
+        // A lesson turns retries off to stay short. Turn them on again, so that the user's own cluster does not get
+        // stuck.
         let is_lesson = !scenario.notes.is_empty() && built_in(&scenario.id).is_some();
         let retry = &mut scenario.setup.retry.backoff;
         if is_lesson && *retry == Backoff::None {
@@ -46,10 +48,11 @@ impl Page {
                 scenario.remove(id);
             }
         }
-        // Of the processes that join late, keep only those that take part, and have them there from the start.
+        // Of the processes that were to join during the run, keep only those that really do, and include them from the
+        // start.
         scenario.settle(&|name| self.takes_part(name));
-        // A replacement server waits beside the server that it replaces. In the new run it is an ordinary member, and
-        // needs a regular place.
+        // A replacement server is drawn beside the server that it replaces. In the new run it is an ordinary member, so
+        // rearrange the processes to give it a regular place.
         let needs_seat = !waiting(session.run().scenario(), session.run().cluster()).is_empty();
         if needs_seat || was_tidy && scenario.places.len() < count {
             scenario.places = tidy(&scenario.setup.processes);
@@ -57,8 +60,8 @@ impl Page {
         scenario
     }
 
-    /// Returns whether a process is on the stage, or joins later on the shown branch. Rewinding does not change the
-    /// cluster.
+    /// Returns whether a process is on the stage, or joins later on the shown branch. Later joins count, so that the
+    /// answer does not depend on how far the user has rewound.
     pub(super) fn takes_part(&self, name: &str) -> bool {
         let session = self.session.borrow();
         let run = session.run();
@@ -87,14 +90,14 @@ impl Page {
         let offered = offers.rev().find(is_replay);
         let is_saved = self.begin(scenario, Some(Change::of_processes(why, because)));
         match offered {
-            // Nothing has happened since the last offer, so repeat it.
+            // The previous run was discarded, because nothing had happened in it. Repeat the offer that it had.
             Some(offer) if !is_saved => {
                 let text = "You can replay your actions from the previous run here.";
                 self.notify(text.into(), false);
                 self.offer(offer);
             }
             _ if is_saved && has_commands => self.offer(Offer::Replay(old)),
-            // If the old run stays in the session, its script is not lost.
+            // The old run is discarded, and its script with it, so tell the user.
             _ if !is_saved && loses_script => {
                 let text = "This is your own cluster now, so the rest of the script was removed. Undo brings it back.";
                 self.notify(text.into(), false);
@@ -150,7 +153,8 @@ impl Page {
     /// Has a new process join the current run if that is possible, and otherwise starts a new run with it.
     fn add_at(&mut self, roles: Roles, place: Place) {
         let fresh = self.session.borrow().run().is_fresh();
-        // Clients know every proposer from the start, so a proposer that joined would change their past requests.
+        // Clients know every proposer from the start, so a proposer that joined would change their past requests. That
+        // needs a new run.
         let has_clients = self
             .scenario()
             .setup
@@ -173,8 +177,8 @@ impl Page {
         self.begin_edited_cluster(scenario, format!("{name} joins."), because);
     }
 
-    /// Returns whether adding or removing a server is a command in the run. Before the run starts, it edits the
-    /// cluster.
+    /// Returns whether adding or removing a server is a membership change through the replicated log. Before the run
+    /// starts, it only edits the scenario.
     pub fn changes_through_log(&self) -> bool {
         let session = self.session.borrow();
         session.run().cluster().membership().is_some() && !session.run().is_fresh()
@@ -321,7 +325,7 @@ impl Page {
             }
             report + "."
         };
-        // The replay has proposed the values that were carried over.
+        // The replay has proposed the values that were carried over into the input fields, so clear those fields.
         self.drop_proposed_drafts();
         self.pause();
         self.notify(report, false);

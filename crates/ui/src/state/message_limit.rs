@@ -2,8 +2,8 @@
 
 use crate::history::Run;
 
-/// The most messages in flight or held. Each step of a program copies them, in case the step has to be retried after
-/// the worker has computed it.
+/// The maximum number of messages in flight or held. It is limited because each step of a program copies them, in case
+/// the step has to be retried once a worker has computed its result.
 pub(super) const MAX_IN_FLIGHT: usize = 1_000;
 
 /// Returns whether a program has too many messages in flight.

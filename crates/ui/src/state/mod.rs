@@ -3,10 +3,13 @@
 //! A component draws a [`Page`] and dispatches an [`Action`]; each group of actions has its own reducer. Nothing here
 //! needs a browser, so `tests/page` drives it natively.
 //!
-//! `features` groups the fields of a `Page`. Every change increments `Page::revision`, which is all that components
-//! compare. Playback pauses behind a dialog, so a shared link holds the moment that the user saw. In a lesson, playback
-//! stops at each note (`lesson`), and in quiz mode before each question (`quiz`). Compare (`compare`) makes a `Page`
-//! for each side, and allows only actions that do not change a cluster. What differs between the two builds is in
+//! The module `features` defines the structs that group the fields of a `Page`. Every change increments
+//! `Page::revision`, which is all that components compare. Playback pauses while a dialog is open, so a shared link
+//! holds the moment that the user saw. In a lesson, playback stops at each note (`lesson`), and in quiz mode before
+//! each question (`quiz`). The screen that compares two runs (`compare`) makes a `Page` for each side, and allows only
+//! actions that do not change a cluster.
+//!
+//! The page is built twice: for the built-in protocols, and for users' JavaScript programs. What differs is in
 //! `built_in` and `program`, which implement the same methods.
 //!
 //! # Terms

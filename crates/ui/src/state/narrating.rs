@@ -103,7 +103,7 @@ impl Page {
         here: EventNote,
     ) -> Option<String> {
         let notes = &mut narration.notes;
-        // The note at this moment that a lesson or a counterexample came with, before the user's first edit.
+        // Before the user's first edit, the note that a lesson or a counterexample already has at this moment, if any.
         let inherited = notes.iter().position(|note| note.event == here.event);
         let inherited = inherited.filter(|_| !self.is_narrated());
         let what = match action {

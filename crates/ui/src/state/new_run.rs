@@ -2,9 +2,10 @@
 //!
 //! A *run* is a scenario plus the user's commands. A run is *fresh* until its first step, and *touched* once the user
 //! has given a command. The *session* holds all runs, of which one is shown. A scenario's `script` and `asked` hold its
-//! planned commands. To `settle` a scenario is to decide which of its late processes take part from the start, and to
-//! remove the others. A *narration* is a set of notes that was added to a run, by a user or automatically. An *embed*
-//! is this page inside a frame of another site, the *host page*.
+//! planned commands. A *late* process is one that joins during the run. To `settle` a scenario is to decide which of
+//! its late processes take part from the start, and to remove the rest. A *note* is a caption for one moment of a run,
+//! and a *narration* is a set of notes that was added to a run, by a user or automatically. An *embed* is this page
+//! inside a frame of another site, the *host page*.
 
 use std::sync::Arc;
 
@@ -21,7 +22,7 @@ use super::{Mode, Page, Timing};
 
 /// The description of a change that needs a new run.
 pub(super) struct Change {
-    /// What changed, as a sentence.
+    /// A sentence that says what changed.
     pub(super) why: String,
     /// Why the change cannot be made within the current run.
     pub(super) because: &'static str,
@@ -64,7 +65,7 @@ impl Page {
         // Of the user's commands, keep only those that matter to a check.
         scenario
             .keep_entries(&mut |_, command| matters_to_check(command) || !given.contains(command));
-        // Typed values count even before Play proposes them.
+        // Include the values that are typed but not proposed yet, as proposals at the end of the script.
         let session = self.session.borrow();
         let now = session.run().cluster().now();
         let end = scenario.script.last().map_or(now, |(at, _)| now.max(*at));
@@ -74,8 +75,8 @@ impl Page {
         scenario
     }
 
-    /// Starts a run of this scenario. The old run stays in the session if the user has given a command in it, or after
-    /// a `change` if anything has happened in it. Returns whether the old run stays.
+    /// Starts a run of this scenario, and returns whether the old run stays in the session. It stays if the user has
+    /// given a command in it, or if the new run comes from a `change` and anything has happened in the old one.
     pub(super) fn begin(&mut self, scenario: Scenario, change: Option<Change>) -> bool {
         let keep = change.is_some() && !self.session.borrow().run().is_fresh();
         self.begin_keeping_if(scenario, change, keep)
@@ -90,7 +91,8 @@ impl Page {
     ) -> bool {
         if let Some(change) = &change {
             scenario.forget_story();
-            // A counterexample of a user's program is recognized by its id, and the changed run is no longer one.
+            // A counterexample of a user's program is recognized by its id. The changed run is no longer a
+            // counterexample, so clear the id.
             if crate::PROGRAMS {
                 scenario.id.clear();
             }
@@ -99,7 +101,7 @@ impl Page {
         let why = change.as_ref().map(|change| change.why.clone());
         let old = self.session.borrow().number();
         let left = self.session.borrow().run().id();
-        // Notes that the user has not written may be untrue of another run, so they stay with the old one.
+        // Notes that the user has not written may be untrue of the new run, so they stay with the old run.
         let own_notes = self.own_narration();
         let leaves_notes = change.is_some() && own_notes != self.narration();
         let is_saved = self.begin_run(scenario, why, keep || leaves_notes);
@@ -113,7 +115,7 @@ impl Page {
             change.filter(|_| is_saved && self.embed.is_none())
         {
             let new = self.session.borrow().runs().len();
-            // Screen readers announce the notice, so the live region would repeat it.
+            // Screen readers announce the notice, so clear the live region, which would repeat it.
             self.feedback.live_region = "".into();
             self.notify(
                 format!("{why} {because}, so this is run {new}. Run {old} is saved."),
@@ -126,9 +128,10 @@ impl Page {
     /// Starts a run. `edit` is the label for Undo, if the run comes from an edit of the old one. Returns whether the
     /// old run stays in the session.
     fn begin_run(&mut self, scenario: Scenario, edit: Option<String>, keep: bool) -> bool {
-        // An embed has no list of runs, so only Undo can return to one.
+        // An embed has no list of runs, so keep the old run only if Undo can return to it.
         let reachable = self.embed.is_none() || edit.is_some();
-        // Notes follow their events through a change of the cluster, and stay behind when something else is opened.
+        // The notes carry over to the new run if it comes from an edit. If something else is opened, they stay with the
+        // old run.
         let narration = self.narration();
         let leaves_notes = narration.is_some() && edit.is_none();
         let keep = reachable && (keep || leaves_notes || self.session.borrow().run().is_touched());
@@ -239,11 +242,11 @@ impl Page {
         let mut scenario = self.repeated();
         scenario.set_extensions(extensions);
         let setup = &mut scenario.setup;
-        // A `window` turns membership changes on, which use majorities.
+        // A `window` turns membership changes on. Those use majorities, so drop any custom quorums.
         if extensions.window.is_some() {
             (setup.phase1, setup.phase2, setup.uneven) = (None, None, Uneven::default());
         }
-        // Leases need heartbeats. By default, there are four per timeout.
+        // Leases need heartbeats. If there are none, add four per timeout.
         if extensions.lease.is_some() {
             setup
                 .heartbeat
@@ -258,8 +261,8 @@ impl Page {
         let was_live = setup.workload.is_some();
         (setup.heartbeat, setup.retry.timeout, setup.workload) =
             (timing.heartbeat, timing.timeout, timing.workload);
-        // While clients keep sending commands, playback ignores the scenario's end. Extend that end, so that playback
-        // does not stop there once they pause.
+        // While clients keep sending commands, playback ignores the scenario's end. When they stop, extend that end, so
+        // that playback does not halt at it.
         if was_live && timing.workload.is_none() {
             scenario.until = scenario.until.max(Millis(60_000));
         }
@@ -297,7 +300,8 @@ impl Page {
             *self.session.borrow_mut().run_mut() = (**authored).clone();
             return self.go_to_start();
         }
-        // The notes refer to this exact run, so rewind it instead. An embed has the author's commands in its scenario.
+        // A narration's notes refer to this exact run, so rewind it instead of starting a new one. An embed can start a
+        // new one, because its scenario includes the author's commands.
         let narration = self.narration();
         let is_narrated_run = self.teaching.presents || narration != Some(Default::default());
         if narration.is_some() && is_narrated_run && self.embed.is_none() {
@@ -332,13 +336,14 @@ impl Page {
         }
     }
 
-    /// Handles a `Cancel` before anything has happened, by removing entries from the script. Returns whether it did so.
+    /// If `command` is a `Cancel` and nothing has happened yet, removes the canceled entries from the script. Returns
+    /// whether it did so.
     pub(super) fn try_remove_from_script(&mut self, command: &Command) -> bool {
         let &Command::Cancel { entry } = command else {
             return false;
         };
         let fresh = self.session.borrow().run().is_fresh();
-        // An embed keeps its author's script, so there the cancellation is an ordinary command.
+        // An embed keeps its author's script, so in an embed the cancellation is an ordinary command.
         if !fresh || self.embed.is_some() {
             return false;
         }
@@ -359,8 +364,8 @@ impl Page {
         true
     }
 
-    /// Handles a `Propose` before anything has happened, by replacing that process's scripted proposal. Returns whether
-    /// it did so.
+    /// If `command` is a `Propose` and nothing has happened yet, replaces that process's scripted proposal with it.
+    /// Returns whether it did so.
     pub(super) fn try_replace_scripted_proposal(&mut self, command: &Command) -> bool {
         let Command::Propose { process, value } = command else {
             return false;

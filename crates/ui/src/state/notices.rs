@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::history::RunId;
 
-/// The most notices that are shown at once. Older ones are dropped.
+/// The maximum number of notices that are shown at once. Older ones are dropped.
 pub(super) const MAX_NOTICES: usize = 3;
 
 /// A message to the user, with an optional button.
@@ -33,6 +33,6 @@ pub enum Offer {
     OpenOther,
     /// Replays the user's commands from this run.
     Replay(RunId),
-    /// Opens the notes that the user wrote on this run, for editing.
+    /// Opens the editor for the captions that the user wrote on this run.
     Notes(RunId),
 }

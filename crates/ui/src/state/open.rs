@@ -1,9 +1,10 @@
 //! Opens what a URL, a share link, a file or the saved session contains, in the build for the built-in protocols.
 //!
-//! A *run* is a scenario plus the user's commands. The *session* holds all runs, of which one is shown. A *link* here
-//! is always a share link: a run encoded in a URL's fragment. `Wanted` holds the settings that the page's URL requests.
-//! A `Goal` is a challenge. An *embed* is this page inside a frame of another site, the *host page*. `has_tools` is
-//! false in the small executable for embeds, which lacks the sandbox and the panels.
+//! A *run* is a scenario plus the user's commands. The *session* holds all runs, of which one is shown. A *note* is a
+//! caption for one moment of a run. A *link* here is always a share link: a run encoded in a URL's fragment. `Wanted`
+//! holds the settings that the page's URL requests. A `Goal` is a challenge. An *embed* is this page inside a frame of
+//! another site, the *host page*. `has_tools` is false in the small executable for embeds, which lacks the sandbox and
+//! the panels.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -46,7 +47,7 @@ impl Page {
             page.reduce_challenge(ChallengeAction::Start(Some(challenge)));
             page.screen = Screen::Build;
         }
-        // The page is in a frame, although its URL does not ask for an embed.
+        // The page is in a frame, although its URL does not ask for an embed. It has no storage then, so tell the user.
         if wanted.framed {
             let text = "The playground saves and restores nothing inside another page. Open it in its own tab to use your session.";
             page.notify(text.into(), false);
@@ -177,7 +178,8 @@ impl Page {
         }
     }
 
-    /// Adds the saved session's runs to those that the URL names, so that saving this page's work does not lose them.
+    /// Adds the saved session's runs to those that the URL names, so that they are not lost when this page saves its
+    /// session.
     pub fn include_saved(&mut self, mut saved: Session) {
         self.history.included_runs = saved.runs().len();
         let lesson = self.scenario().id.clone();
@@ -226,13 +228,13 @@ impl Page {
                 }
             }
             OpenAction::Starter(protocol) => self.switch_protocol(protocol),
-            // A cluster without notes stays as it is.
+            // A cluster without notes is already fit for the sandbox, so keep it.
             OpenAction::Sandbox if !self.shows_notes() => {}
             OpenAction::Sandbox => self.open_sandbox(false),
             OpenAction::Blank => self.open_sandbox(true),
             OpenAction::Next(id) => {
                 self.reduce_open(OpenAction::BuiltIn(id));
-                // In presentation mode, the speaker starts the lesson.
+                // In presentation mode, wait for the speaker to start the lesson.
                 if !self.teaching.presents {
                     self.reduce_lesson(LessonAction::Begin, None);
                 }
@@ -305,7 +307,7 @@ impl Page {
         (session.run().id() == counterexample && session.get(checked).is_some()).then_some(checked)
     }
 
-    /// Returns whether the shown run is the user's own work, which must stay in the session.
+    /// Returns whether the user has created or changed the shown run, which must then stay in the session.
     pub fn is_own(&self) -> bool {
         Self::is_own_run(self.session.borrow().run())
     }
@@ -317,9 +319,9 @@ impl Page {
         differs_from_built_in || run.narration().is_some() || run.is_touched()
     }
 
-    /// Adds the run of a link to the session and shows it. It replaces a run that differs only in the shown moment or
-    /// branch, so that opening a link twice adds it once. If the link is invalid, shows a notice, changes nothing else
-    /// and returns `false`.
+    /// Adds the run of a link to the session and shows it. If the session has a run that differs only in the shown
+    /// moment or branch, that run is replaced, so that opening a link twice adds it once. If the link is invalid, shows
+    /// a notice, changes nothing else and returns `false`.
     pub(super) fn open_link(&mut self, link: &str) -> bool {
         // Two links in one URL are compared side by side.
         if let Some((one, other)) = link.split_once(BETWEEN)
@@ -348,7 +350,7 @@ impl Page {
                 None if is_saved => session.add(run.clone()),
                 None => {}
             }
-            // Overwrite an existing run too, because the link may show another moment of it.
+            // Overwrite the run even if the session already had it, because the link may show another moment.
             *session.run_mut() = run;
             true
         });
@@ -458,7 +460,8 @@ impl Page {
             }
             // Only a session has a `runs` field, so report the session's error.
             Err(error) if text.contains("\"runs\"") => Err(error.to_string()),
-            // Text that is not JSON at all may be meant as a trace.
+            // Text that is not JSON at all may be meant as a trace of the user's own implementation, so point to that
+            // format.
             Err(_) if !text.contains('{') => Err(format!(
                 "{scenario}. For the format of a trace, see Check your implementation in the ⋯ menu"
             )),

@@ -73,7 +73,7 @@ pub struct Page {
     pub imports: Imports,
     /// Notices and screen reader announcements.
     pub feedback: Feedback,
-    /// The program and its checks.
+    /// The user's JavaScript program and its checks.
     #[cfg(feature = "programs")]
     pub editor: super::program::Editor,
 }
@@ -85,8 +85,8 @@ pub struct Comparing {
     pub(super) shown: Option<Rc<SideBySide>>,
     /// On the page of one side: the items that differ from the other side.
     pub(super) differing: Option<Rc<[About]>>,
-    /// The rule that an embed's URL asks to compare runs with and without. It applies to each scenario that the embed
-    /// is sent.
+    /// The rule of Paxos that an embed's URL names for comparison. Each scenario that the host page sends is compared
+    /// with and without breaking that rule.
     #[cfg(not(feature = "programs"))]
     pub(super) asked_rule: Option<crate::protocol::AnyMutation>,
 }
@@ -110,7 +110,7 @@ pub struct SideBySide {
 }
 
 /// The part of a `Page` that describes playback. Components that need nothing else take this, so that they do not
-/// render when only the view changes.
+/// render again when only the selection, the panels or the zoom change.
 #[derive(Clone)]
 pub struct Playback {
     /// All runs, one of which is shown.
@@ -204,7 +204,8 @@ impl Page {
                     .next_fault(run)
                     .filter(|_| run.cluster().count_under_way() == 0);
                 let wait = fault.map_or(0, |at| at.since(run.cluster().now()).0);
-                // A one-click experiment must reach its result in time.
+                // A one-click experiment, such as crashing the leader, sets a minimum pace, so that it reaches its
+                // result in a few seconds.
                 let least = self
                     .sandbox
                     .experiment_ahead(run)
@@ -220,8 +221,8 @@ impl Page {
             .set(next.map_or(f64::INFINITY, |at| at.0 as f64));
     }
 
-    /// Returns the playback mode for the clock. Playback pauses behind a dialog, so that the user shares, saves or
-    /// embeds the moment that was on screen.
+    /// Returns the playback mode for the clock. Playback pauses while a dialog is open, so that the user shares, saves
+    /// or embeds the moment that was on screen.
     pub fn clock_mode(&self) -> Mode {
         match self.dialog {
             Some(_) => Mode::Paused,

@@ -1,6 +1,7 @@
 //! Maps keys to actions in presentation mode and during quiz questions.
 //!
-//! Presentation mode shows a lesson to an audience, one note at a time. A key is the `key` of a DOM keyboard event.
+//! Presentation mode shows a lesson to an audience, one note (caption) at a time. A key is the `key` of a DOM keyboard
+//! event.
 
 use crate::history::Run;
 use crate::scenario::COURSE;
@@ -47,7 +48,8 @@ impl Page {
                 }
             }
             "PageUp" | "ArrowLeft" | "ArrowUp" | "p" => Some(Action::Lesson(LessonAction::Back)),
-            // A late or repeated answer must not open the lesson with that number.
+            // Digits also open lessons. While a question is shown, treat them only as answers, so that a late or
+            // repeated answer opens no lesson.
             _ if self.teaching.asked.is_some() => self.quiz_key(run, key),
             _ => {
                 let number: usize = key.parse().ok()?;

@@ -1,4 +1,4 @@
-//! Presentation mode, which shows an audience only the cluster and the notes that explain its run.
+//! Presentation mode, which shows an audience only the cluster and the notes (captions) that explain its run.
 //!
 //! A lesson has its own notes. Any other run is given a *narration*, which describes its key events automatically.
 
@@ -10,7 +10,8 @@ use super::{Page, Screen};
 impl Page {
     /// Enters or leaves presentation mode.
     pub(super) fn present(&mut self, presents: bool) {
-        // After a key has ended the presentation, the browser also reports that full screen was left.
+        // Ignore a repeated request: after a key has ended the presentation, the browser also reports that full screen
+        // was left.
         if self.teaching.presents == presents {
             return;
         }
@@ -52,7 +53,7 @@ impl Page {
             let room = room(&session);
             let run = session.run_mut();
             let was = run.cursor();
-            // Go back to before the choice, and then forward to the step that makes it.
+            // Step back until no value is chosen, and then forward to the step that chooses one.
             while Self::is_decided(run) && run.step_back() {}
             let until = run.scenario().until;
             while !Self::is_decided(run)

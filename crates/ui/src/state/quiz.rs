@@ -1,7 +1,8 @@
 //! Quiz mode: playback pauses before a key event to ask what happens next, and again after it to show the answer.
 //!
-//! A `Prediction` is a quiz question. A *note* is a text attached to a moment of a run. `Run::beats` lists the notes
-//! with their moments, and `Run::beat` is the index of the last one reached. The run's `Story` holds those notes.
+//! A `Prediction` is a quiz question. It is *decided* by the event that reveals its answer. A *note* is a text attached
+//! to a moment of a run. `Run::beats` lists the notes with their moments, and `Run::beat` is the index of the last one
+//! reached. The run's `Story` holds those notes.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -30,7 +31,7 @@ impl Page {
     }
 
     /// Returns whether the shown run has quiz questions but no notes. Only such a run needs a notice when a change ends
-    /// its quiz: otherwise the note area explains that.
+    /// its quiz, because in a run with notes the caption explains that.
     pub(super) fn has_open_quiz(&self) -> bool {
         let session = self.session.borrow();
         !self.shows_notes() && !self.questions(session.run(), None).is_empty()
@@ -63,8 +64,8 @@ impl Page {
         let found = self.teaching.found.as_ref();
         let found =
             found.filter(|(of, _)| self.teaching.is_quiz_on() && Arc::ptr_eq(of, run.story()));
-        // A lesson's questions were computed for the unchanged run, so they do not apply after a change. A narration's
-        // questions include the user's commands.
+        // A lesson's questions were computed for the unchanged run, so they do not apply after a change. For a
+        // narration (notes that were added to a run), they were computed with the user's commands, and do apply.
         let all =
             found.filter(|_| run.narration().is_some() || !run.is_changed() && !run.is_touched());
         let all: &[Prediction] = all.map_or(&[], |(_, all)| all);
@@ -219,7 +220,8 @@ impl Page {
                 }
                 is_answer
             }
-            // The clock may send `FinishReading` twice for one note, before it learns of the question that follows.
+            // Ignore a stale `FinishReading`. The clock may send it twice for one note, before it learns of the
+            // question that follows.
             Action::Lesson(LessonAction::FinishReading) if self.time.mode != Mode::Reading => true,
             Action::Lesson(LessonAction::Next | LessonAction::FinishReading)
             | Action::Time(TimeAction::Play) => {
@@ -227,7 +229,7 @@ impl Page {
                     self.notes.auto_advances = true;
                 }
                 match phase {
-                    // A user who gives no answer, or has only a presentation remote, still sees the outcome.
+                    // Continuing without an answer, as a presentation remote must, still shows the outcome.
                     QuestionPhase::Open => self.answer(None),
                     QuestionPhase::Awaited if self.time.mode == Mode::Playing => {
                         self.notes.next_stop = asked.next_note;
@@ -243,8 +245,9 @@ impl Page {
                 self.teaching.asked = None;
                 self.notes.auto_advances = false;
                 let read = self.session.borrow().run().beat();
-                // Return to the last note, which the question had replaced. If that is the upcoming note, which may
-                // belong to this moment too, leave the action to the lesson's reducer.
+                // Return to the last note that was reached, which the question had replaced. If that is the note that
+                // playback was heading for, which may share the question's moment, leave the action to the lesson's
+                // reducer.
                 let back = read.filter(|_| read != next_note);
                 back.map(|note| self.rewind_to_note(note)).is_some()
             }

@@ -35,8 +35,8 @@ impl Page {
     pub(super) fn apply(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut page = Page::clone(&self);
         page.revision += 1;
-        // A view action while paused does not change the session. Neither does an unread file, which may be a program
-        // for the code editor.
+        // Count the action as an edit unless it cannot change the session: a view action while paused, or queuing a
+        // file that is not read yet (it may be a program for the code editor).
         let is_passive = matches!(
             action,
             Action::View(_) | Action::Open(OpenAction::Import(_))
@@ -79,8 +79,8 @@ impl Page {
                 false,
             );
         }
-        // The event list replaces notes that an edit has made obsolete, so that the stage keeps its size. Beside a
-        // program's code, the list would halve the stage.
+        // If an edit has made the notes obsolete, open the side panel with the event list in their place, so that the
+        // stage keeps its size. Not in the build for programs, where the panel beside the code would halve the stage.
         page.panels.details |= had_notes && !page.shows_notes() && !crate::PROGRAMS;
         // The action may have removed the process or message of the open card.
         page.close_stale_card(subject);
@@ -105,7 +105,8 @@ impl Page {
         if !action.keeps_shown_note() {
             self.notes.shown = None;
         }
-        // A user who takes control of playback, or goes elsewhere, does not expect playback to resume.
+        // Cancel a pending resume of playback for any other action: a user who takes control of playback, or goes
+        // elsewhere, does not expect it.
         self.time.resumes &= matches!(
             action,
             Action::View(_)

@@ -39,7 +39,8 @@ impl Action {
 impl Page {
     /// Sets the bookmark to the shown step of the shown lesson. Leaves it alone during an experiment.
     pub(super) fn update_bookmark(&mut self) {
-        // A narration's notes take the place of the lesson's, so no lesson is shown.
+        // A narration (notes that were added to the run) takes the place of the lesson's notes, so there is no lesson
+        // to bookmark.
         if self.is_narrated() {
             self.notes.bookmark = None;
             return;
@@ -63,8 +64,8 @@ impl Page {
         });
     }
 
-    /// Handles a switch to another run. If that run has nothing to do with the bookmark, bookmarks its own lesson, if
-    /// any. Also counts a navigation in `visits`.
+    /// Handles a switch to another run. If the new run has nothing to do with the bookmarked lesson, bookmarks the new
+    /// run's own lesson, if any. A navigation also increments `visits`.
     pub(super) fn on_departure(&mut self, departure: Departure) {
         let shown = self.scenario();
         let has_left = match departure {
@@ -81,8 +82,8 @@ impl Page {
     /// Replaces the bookmark with one for the shown run's lesson, if it has one.
     pub(super) fn reset_bookmark(&mut self) {
         let shown = self.scenario();
-        // Editing a lesson's cluster drops its notes, which may be untrue, but keeps its id. So the original can be
-        // found even for an edited run from a share link or a saved session.
+        // Editing a lesson's cluster drops its notes, which may now be untrue, but keeps its id. So the original lesson
+        // can be found even for an edited run from a share link or a saved session.
         let lesson =
             built_in(&shown.id).filter(|its| shown.notes.is_empty() && !its.notes.is_empty());
         self.notes.bookmark = lesson.map(|lesson| Bookmark {
@@ -119,7 +120,8 @@ impl Page {
         Some(&self.notes.bookmark.as_ref()?.scenario)
     }
 
-    /// Shows the original lesson at the step that the user left, or at its end once they have seen that. Undo returns to the experiment.
+    /// Shows the original lesson at the step that the user left, or at its last step if they have already seen that.
+    /// Undo returns to the experiment.
     pub(super) fn resume_lesson(&mut self) {
         let Some(Bookmark {
             scenario,

@@ -52,8 +52,8 @@ impl Page {
     /// Returns the layout of a stage of this size.
     pub fn layout(&self, size: Frame) -> Layout {
         let session = self.session.borrow();
-        // The sandbox normally shows the whole area in which processes can be placed. On a short portrait stage, its
-        // margins would leave no room for messages.
+        // The sandbox normally shows the whole area in which processes can be placed. On a short portrait stage the
+        // empty margins would leave no room for messages, so show only the processes' area.
         let is_cramped = size.upright()
             && size.height < CRAMPED_HEIGHT
             && !self.scenario().setup.processes.is_empty();
@@ -105,7 +105,7 @@ impl Page {
         }
     }
 
-    /// Sets the drafts of the run that Undo would return to.
+    /// Sets the drafts that are restored if Undo returns to the previous run.
     pub fn set_left_drafts(&mut self, drafts: Drafts) {
         if let Some(step) = self.history.undo_stack.last() {
             self.sandbox.left_drafts.push((step.target.run(), drafts));
@@ -167,7 +167,7 @@ impl Page {
     /// Returns the command that proposes this process's draft.
     ///
     /// # Errors
-    /// Returns a sentence that says why the draft cannot be proposed.
+    /// Returns a message for the user that says why the draft cannot be proposed.
     pub fn proposal(&self, process: ProcessId) -> Result<Command, String> {
         let session = self.session.borrow();
         let (setup, cluster) = (&session.run().scenario().setup, session.run().cluster());
@@ -269,7 +269,8 @@ impl Page {
             };
             let before = self.edit_count();
             self.do_command(command);
-            // A full session refuses the command, and the text must not be lost then.
+            // Clear the field only if the command was accepted. A session that has reached its size limit refuses it,
+            // and the text must not be lost then.
             let (run, steps) = self.edit_count();
             if (run, steps) != before {
                 self.set_draft(id, String::new());
@@ -279,7 +280,7 @@ impl Page {
             }
         }
         self.history.started_together.extend(group);
-        // The next note was written for a run without these proposals.
+        // The lesson's next caption was written for a run without these proposals, so stop heading for it.
         if self.session.borrow().run().is_changed() {
             self.notes.next_stop = None;
         }

@@ -12,8 +12,8 @@ impl Page {
     /// Returns the screen to show after this action.
     pub(super) fn screen_for(&self, action: &Action) -> Screen {
         match action {
-            // Built-in scenarios open as lessons. The running Multi-Paxos cluster (`LIVE`) and the user's own work open
-            // in the sandbox.
+            // Built-in scenarios open as lessons. The running Multi-Paxos cluster (`LIVE`), and anything that the user
+            // builds or imports, open in the sandbox.
             Action::Open(OpenAction::BuiltIn(LIVE)) => Screen::Build,
             Action::Open(OpenAction::BuiltIn(_) | OpenAction::Next(_)) => Screen::Lesson,
             Action::Open(OpenAction::Trace(TraceAction::Close)) => self.screen,
@@ -40,7 +40,7 @@ impl Page {
         // Stop showing only what one process knows, because the control that turns that off is on the screen that was
         // left.
         self.stage.seen_as = None;
-        // The front page hides the run, so playback would go unseen.
+        // The front page hides the run, so pause it.
         if self.screen == Screen::Front {
             self.time.mode = Mode::Paused;
         }
@@ -50,7 +50,7 @@ impl Page {
     fn return_to(&mut self, entry: &HistoryEntry) {
         self.dialog = None;
         self.screen = match entry.screen {
-            // A comparison does not survive a reload.
+            // A comparison does not survive a reload, so show the sandbox instead.
             Screen::Compare if self.comparing.shown.is_none() => Screen::Build,
             screen => screen,
         };
@@ -63,7 +63,7 @@ impl Page {
             && self.scenario().id != entry.scenario
             && let Some(scenario) = built_in(&entry.scenario)
         {
-            // The run is gone, but the library still has its scenario.
+            // The run is gone, but its scenario is built in, so open that again.
             let is_own = self.is_own();
             self.challenge = None;
             self.stage.selected = None;

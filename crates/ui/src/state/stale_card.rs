@@ -8,7 +8,7 @@ use crate::view::description::Described as _;
 
 use super::{Page, StageItem};
 
-/// Identifies the selected message before an action.
+/// The identity of the selected message, recorded before an action.
 pub(super) struct Subject {
     id: MessageId,
     branch: LineId,

@@ -1,7 +1,7 @@
 //! The state and actions of quiz mode and presentation mode.
 //!
-//! Quiz mode pauses before each key event to ask what happens next. Presentation mode shows a run and its notes to an
-//! audience.
+//! Quiz mode pauses before each key event to ask what happens next. Presentation mode shows a run and its notes
+//! (captions) to an audience.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -27,7 +27,7 @@ pub enum TeachAction {
 /// The state of quiz mode and presentation mode. None of it is saved or shared in a link.
 #[derive(Clone, Default)]
 pub struct Teaching {
-    /// Whether quiz mode is on, if the user or the URL has chosen.
+    /// Whether quiz mode is on, or `None` if neither the user nor the URL has chosen.
     pub quiz_choice: Option<bool>,
     /// Whether presentation mode is on.
     pub presents: bool,

@@ -12,7 +12,8 @@ use super::chaos::{inject, violation};
 use super::quiz::has_reached;
 use super::{Mode, Page, TimeAction};
 
-/// Playback pauses after each multiple of this many events, because every event stays in memory for seeking.
+/// Playback pauses whenever the run's events reach a multiple of this number, to warn the user that every event stays
+/// in memory for seeking.
 const EVENTS_PER_PAUSE: usize = 200_000;
 
 /// Returns the number of recorded events, in whole multiples of `EVENTS_PER_PAUSE`.
@@ -72,7 +73,7 @@ impl Page {
                 self.act();
                 self.time.mode = Mode::Paused;
             }
-            // A second step skips the rest of the first one's animation.
+            // Pressing Step during a step's animation finishes that step at once, and starts the next.
             TimeAction::Step if self.time.mode == Mode::Stepping => {
                 self.finish_step();
                 // `finish_step` has paused playback, but the second step still has to be animated.
@@ -165,7 +166,7 @@ impl Page {
                 self.time.mode = Mode::Paused;
             }
         }
-        // A run ends at its last event: no time passes where nothing is left to happen.
+        // Advance to the displayed time only if an event is still pending. Otherwise the run ends at its last event.
         if self.time.mode != Mode::Paused && self.next_due(run).is_some_and(|due| due > time) {
             run.run_until(time);
             if arrived(run) {
@@ -174,7 +175,8 @@ impl Page {
         }
         if self.time.mode == Mode::Paused {
             let (arrived, is_at_question) = (arrived(run), is_at_question(run));
-            // The calls below borrow the session themselves. Each reports one possible reason for the pause.
+            // Release the session, because the calls below borrow it themselves. Each reports one possible reason for
+            // the pause.
             drop(session);
             self.notify_if_long(before);
             self.is_full();
@@ -202,7 +204,7 @@ impl Page {
             .notes
             .next_stop
             .and_then(|index| run.beats().get(index));
-        // After a command of the user, a lesson's note never comes.
+        // Ignore the note if the user's command has made it obsolete, because it will never be reached.
         let timed_note = timed_note.filter(|_| !run.is_changed());
         timed_note.map_or(time, |timed_note| time.min(timed_note.time))
     }
@@ -239,7 +241,8 @@ impl Page {
             return;
         }
         if self.is_idle() || self.is_at_end() {
-            // A livelock loops back to the start of its cycle, which repeats except for higher ballots.
+            // The run of a livelock loops back to the start of its cycle, which would repeat the same way with higher
+            // ballots.
             if let Some((begin, _)) = self.shown_cycle() {
                 self.seek_with(|run| run.seek(begin));
                 self.time.mode = Mode::Playing;
@@ -248,7 +251,7 @@ impl Page {
         }
         if self.is_idle() {
             match self.notes.next_stop.take() {
-                // No event is pending, so time would never reach the note.
+                // No event is pending, so time would never reach the note. Jump there.
                 Some(note) => self.go_to_note(note),
                 None => self.pause(),
             }
@@ -290,7 +293,7 @@ impl Page {
             let mut session = self.session.borrow_mut();
             let run = session.run_mut();
             run.step();
-            // A user who steps past the end needs no notice about it.
+            // A user who steps past the scenario's end needs no notice that it has ended.
             self.time.past_end |= run.cursor().time > run.scenario().until;
         }
         self.pause();

@@ -38,7 +38,7 @@ pub struct Validation {
     pub place: Option<String>,
     /// The result in one sentence.
     pub says: String,
-    /// The line of the pseudocode that was violated.
+    /// The id of the line of Paxos's pseudocode that the trace violates.
     pub rule: Option<String>,
     /// The likely cause, in a sentence.
     pub cause: Option<String>,

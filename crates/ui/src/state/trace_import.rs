@@ -26,7 +26,8 @@ impl Page {
                     self.show_trace(scenario.clone());
                     self.session.borrow().run().id()
                 });
-                // If the replay has a note on the offending line, screen readers already read that.
+                // Announce the verdict, unless the replay has a caption on the offending line, which screen readers
+                // already read.
                 if !self.shows_notes() || run.is_none() {
                     self.feedback.live_region =
                         format!("{}: {}.", validation.name, validation.says).into();
@@ -41,7 +42,7 @@ impl Page {
         }
     }
 
-    /// Plays a trace's scenario to its end, and then seeks to the line that violates Paxos, if there is one.
+    /// Simulates a trace's scenario to its end, and then seeks to the event that violates Paxos, if there is one.
     fn show_trace(&mut self, scenario: Scenario) {
         let until = scenario.until;
         self.challenge = None;

@@ -34,7 +34,7 @@ pub(super) enum SavedState {
     Renamed(RunId, Renaming),
     /// The processes of this run had other positions on screen.
     Placed(RunId, Vec<Place>),
-    /// This run had other notes.
+    /// This run had other notes (captions).
     Narrated(RunId, Box<Option<Narration>>),
 }
 

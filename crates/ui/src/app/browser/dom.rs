@@ -43,14 +43,15 @@ pub fn window_size() -> (f64, f64) {
 /// Returns whether the user prefers reduced motion.
 pub fn prefers_reduced_motion() -> bool {
     thread_local! {
-        // Every rendering asks several times, and parsing the query costs more than reading its result.
+        // Cache the query: each rendering needs it several times, and parsing it costs more than reading its result.
         static QUERY: Option<web_sys::MediaQueryList> =
             web_sys::window().and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok()?);
     }
     QUERY.with(|query| query.as_ref().is_some_and(web_sys::MediaQueryList::matches))
 }
 
-/// Sets lengths in an element's style, in pixels. The content security policy forbids `style` in the markup.
+/// Sets lengths in an element's style, in pixels. This goes through the DOM, because the content security policy
+/// forbids a `style` attribute in the markup.
 pub fn set_lengths(node: &HtmlElement, lengths: &[(&str, f64)]) {
     for (name, length) in lengths {
         let _ = node
@@ -126,7 +127,8 @@ pub fn on_typed(handler: impl Fn(String) + 'static) -> Callback<InputEvent> {
 
 /// Lowercases text with the browser's Unicode tables, so that Rust's stay out of the download.
 pub fn lowercase(text: &str) -> String {
-    // Most text has nothing but ASCII and typographic punctuation, and need not cross into JavaScript.
+    // Handle the common case in Rust: text with only ASCII and typographic punctuation needs no tables, and no call
+    // into JavaScript.
     match text
         .chars()
         .all(|c| c.is_ascii() || matches!(c, '\u{2000}'..='\u{206f}'))

@@ -26,7 +26,7 @@ pub fn focus_stage() {
 pub fn focus_next_button() {
     let focus = || match find::<HtmlElement>(".walk .next") {
         Some(next) => {
-            // On a phone the button may be below the stage, which should stay in view.
+            // On a phone the button may be below the stage. Do not scroll to it, so that the stage stays in view.
             let stay = FocusOptions::new();
             stay.set_prevent_scroll(true);
             let _ = next.focus_with_options(&stay);
@@ -36,7 +36,8 @@ pub fn focus_next_button() {
     Timeout::new(0, focus).forget();
 }
 
-/// Focuses the first element that matches the selector, once the next rendering has put it there.
+/// Focuses the first element that matches the selector after the next rendering, which may be what creates that
+/// element.
 pub fn focus_soon(selector: impl Into<String>) {
     let selector = selector.into();
     after_rendering(Box::new(move || {
@@ -51,8 +52,8 @@ thread_local! {
     static PENDING: Cell<Option<Box<dyn FnOnce()>>> = const { Cell::new(None) };
 }
 
-/// Moves the focus once the action that is being dispatched is on screen. A timer could fire earlier, because Yew
-/// yields in the middle of a slow rendering.
+/// Queues a callback that moves the focus, to run once the result of the current action is on screen. A timer would not
+/// do: it could fire earlier, because Yew yields in the middle of a slow rendering.
 pub fn after_rendering(focus: Box<dyn FnOnce()>) {
     PENDING.set(Some(focus));
 }
@@ -64,7 +65,7 @@ pub fn rendered() {
     }
 }
 
-/// Focuses the first action in the popover that is opening for the selected item.
+/// Focuses the first button or field in the popover that is about to open for the selected process or message.
 pub fn enter_card() {
     focus_soon(".popover .actions :is(button, input)");
 }

@@ -20,7 +20,8 @@ const PLAY: &str = ":scope > main :is(.scrubber, .controls) > .primary";
 #[derive(Default)]
 struct Trail {
     levels: RefCell<Vec<(Element, Option<Element>)>>,
-    /// Whether the last input was a key. A click on the background removes the focus on purpose.
+    /// Whether the last input was a key. Only then is the focus restored, because a click on the background removes it
+    /// on purpose.
     by_keys: Cell<bool>,
 }
 
@@ -35,7 +36,8 @@ impl Trail {
         self.levels.replace(levels.collect());
     }
 
-    /// Returns the focus to the element that had it, or else to the nearest one that still exists.
+    /// Returns the focus to the element that had it. If that element is gone, focuses the nearest one that still
+    /// exists.
     fn restore_focus(&self) {
         // Do not take the focus back from the browser, or from a page that embeds this one.
         if !self.by_keys.get() || !is_document_focused() || has_focus() {
@@ -70,7 +72,7 @@ impl Trail {
     }
 }
 
-/// Restores the focus after each rendering, if it was lost.
+/// Restores the focus after each rendering, if the user is using the keyboard and the focus was lost.
 #[hook]
 pub fn use_focus_recovery() {
     let trail = use_memo((), |()| Trail::default());

@@ -1,4 +1,5 @@
-//! Wrappers that compare shared values by pointer, for props whose content is large or changes in place.
+//! Wrappers that make Yew compare a prop by pointer instead of by content. That avoids comparing large values, and
+//! keeps a change inside a shared value from causing a rendering.
 
 use std::rc::Rc;
 use std::sync::Arc;

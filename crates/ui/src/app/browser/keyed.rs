@@ -1,7 +1,7 @@
 //! A keyed list of DOM nodes that is updated without Yew.
 //!
-//! A busy cluster has a thousand messages in flight and changes a few of them at a time. Their nodes are created and
-//! removed one by one, and the others are not touched.
+//! A busy cluster has a thousand messages in flight, of which only a few change at a time. Only the nodes of those few
+//! are created or removed, and the rest are not touched.
 
 use std::cell::{Cell, OnceCell, RefCell};
 
@@ -27,19 +27,19 @@ impl<S> Default for Keyed<S> {
 pub struct Child {
     /// The DOM element.
     pub node: Element,
-    /// Its translation, which is set with numbers to avoid allocating a string per frame.
+    /// The element's translation, which is set with numbers to avoid allocating a string per frame.
     slide: OnceCell<Option<SvgTransform>>,
     /// The position that was set last.
     pub last: Cell<Option<Point>>,
-    /// The time and point from which the message flies, or `None` if it flies from its sender.
+    /// The time and point at which the drawn message starts its flight, or `None` if it starts at its sender.
     pub from: Cell<Option<(f64, Point)>>,
-    /// Whether it shows its label.
+    /// Whether the message shows its label.
     pub labelled: CachedAttribute,
-    /// Whether another message's label hides it.
+    /// Whether the message is hidden behind another message's label.
     pub behind: CachedAttribute,
-    /// Whether Tab reaches it.
+    /// Whether the Tab key reaches the element.
     pub focusable: CachedAttribute,
-    /// Whether it is dimmed.
+    /// Whether the element is dimmed.
     pub dim: CachedAttribute,
 }
 
@@ -86,7 +86,8 @@ impl<S: PartialEq + Clone> Keyed<S> {
             return;
         };
         let mut shown = self.shown.borrow_mut();
-        // If the parent element was replaced, it has none of the old nodes.
+        // If the parent element was replaced, the old nodes are not its children, so forget them and create all nodes
+        // again.
         let stray = shown.first().is_some_and(|(_, _, child)| {
             let own: Option<&Node> = Some(parent);
             child.node.parent_node().as_ref() != own
@@ -135,7 +136,7 @@ impl<S: PartialEq + Clone> Keyed<S> {
         *shown = next;
     }
 
-    /// Removes all nodes, because the next list's keys are unrelated to them.
+    /// Removes all nodes. Call this when the keys of the next list are unrelated to the current ones.
     pub fn forget(&self) {
         for (_, _, gone) in self.shown.take() {
             gone.node.remove();

@@ -1,4 +1,5 @@
-//! Thin wrappers around the DOM and other browser APIs.
+//! Thin wrappers around the DOM and other browser APIs (keyboard focus, element sizes, storage, the mouse wheel and
+//! workers), and helpers that spare Yew needless rendering.
 
 pub mod dom;
 pub mod focus;

@@ -21,7 +21,7 @@ pub fn use_size(node: &NodeRef) -> Frame {
                     return;
                 };
                 let area = element.get_bounding_client_rect();
-                // A hidden element has no size. Keep the last one for when it is shown again.
+                // A hidden element measures zero. Keep its last size for when it is shown again.
                 if area.width() > 0.0 && area.height() > 0.0 {
                     set.set(Frame::new(area.width(), area.height()));
                 }

@@ -4,13 +4,13 @@ use web_sys::Storage;
 
 use super::dom::is_framed;
 
-/// Returns the local storage, if the browser allows it. A page in another site's frame gets none, so it neither shows
-/// the user's saved data nor saves anything.
+/// Returns the local storage, if the browser allows it. A page inside a frame gets none, so an embed on another site
+/// neither shows the user's saved data nor saves anything.
 pub fn storage() -> Option<Storage> {
     if is_framed() {
         return None;
     }
-    // If the user has blocked storage, merely accessing it throws.
+    // If the user has blocked storage, merely accessing it throws. Treat that as having no storage.
     web_sys::window()?.local_storage().ok().flatten()
 }
 

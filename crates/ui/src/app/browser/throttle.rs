@@ -1,4 +1,4 @@
-//! Throttles updates for components that need not render at every event.
+//! Throttles updates for components that need not render at every simulation event.
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
@@ -6,10 +6,11 @@ use yew::prelude::*;
 use crate::app::state::{Mode, Playback};
 
 /// The minimum interval between updates during playback, in milliseconds. A busy cluster has an event in every frame,
-/// and nobody reads that fast.
+/// which is too fast to read.
 const INTERVAL: f64 = 250.0;
 
-/// Returns the latest `Playback`, or during playback one that is up to `INTERVAL` milliseconds old.
+/// Returns the latest `Playback` state while paused. During playback, returns a copy that is up to `INTERVAL`
+/// milliseconds old.
 #[hook]
 pub fn use_throttled(latest: &Playback) -> Playback {
     let shown = use_mut_ref(|| (latest.clone(), f64::NEG_INFINITY));

@@ -9,7 +9,7 @@ use crate::view::geometry::within;
 
 /// Returns the zoom factor for a wheel movement in pixels.
 pub fn factor(turned: f64) -> f64 {
-    // One notch of some wheels is hundreds of pixels, which would zoom too far at once.
+    // Limit the factor, because one notch of some wheels is hundreds of pixels, which would zoom too far at once.
     within(1.0 + turned * 0.004, 0.5, 2.0)
 }
 
@@ -17,7 +17,7 @@ pub fn factor(turned: f64) -> f64 {
 #[hook]
 pub fn use_wheel(node: &NodeRef, used: impl Fn(&WheelEvent) -> bool + 'static) {
     let latest = use_mut_ref(|| None::<Box<dyn Fn(&WheelEvent) -> bool>>);
-    // Each rendering brings a new handler, but the listener stays the same.
+    // Each rendering brings a new handler. Store it where the one listener, which is added only once, will find it.
     latest.replace(Some(Box::new(used)));
     let node = node.clone();
     use_effect_with((), move |()| {

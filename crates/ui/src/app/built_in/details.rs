@@ -1,4 +1,5 @@
-//! The state of a process for its popover, and the buttons of notices about recovered sessions.
+//! Two small pieces of markup for the built-in protocols: the state of a process in its popover, and the button of a
+//! notice about a saved session that could not be restored.
 
 use yew::prelude::*;
 
@@ -24,7 +25,7 @@ pub fn condition(setup: &Setup, cluster: &Cluster, id: ProcessId, process: &Proc
     html! { <ul>{ for lines.iter().map(|line| html! { <li>{ look.phrase(line) }</li> }) }</ul> }
 }
 
-/// Draws the button of a notice about a session that could not be read or was replaced.
+/// Draws the button of a notice about a saved session that could not be read, or that another tab has replaced.
 pub fn recovery_offer(notice: &Notice, dispatch: &Dispatch) -> Html {
     match notice.offers {
         Offer::SaveUnreadable => {

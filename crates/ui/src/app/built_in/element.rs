@@ -19,7 +19,7 @@ use crate::app::browser::dom::{get, object};
 use crate::app::embed::element_event;
 use crate::app::state::{Action, ClusterAction, OpenAction, Page, TimeAction};
 
-/// Serializes a record or a state as the JavaScript module does.
+/// Serializes a simulation event or a cluster state to a JavaScript value, as the JavaScript module does.
 fn to_js(value: &impl Serialize) -> JsValue {
     let plain = Serializer::json_compatible();
     // A crafted share link can have a time beyond the safe integers of a JavaScript number, so fall back to `BigInt`.
@@ -40,7 +40,7 @@ fn or_null(text: Option<&str>) -> JsValue {
     text.map_or(JsValue::NULL, JsValue::from)
 }
 
-/// Appends the element's events for the run's events from the index `from` on.
+/// Appends to `into` the events that the element fires for the run's events, starting at index `from`.
 pub fn report_events(run: &Run, from: usize, into: &Array) {
     let events = run.events();
     events
@@ -49,8 +49,9 @@ pub fn report_events(run: &Run, from: usize, into: &Array) {
         .for_each(|it| report_event(run, it, into));
 }
 
-/// Adds the element's events for one event of the run. Each has the JavaScript module's record, plus the deprecated
-/// fields `time` and `kind`, and `process` even where the record has none.
+/// Appends the events that the element fires for one event of the run. Each has the fields of the JavaScript module's
+/// `Record`, and the deprecated field `time`. The general event, named `event`, also has the deprecated `kind`, and has
+/// a `process` even where the record has none.
 fn report_event(run: &Run, event: &Event, into: &Array) {
     let record = Record::of(&run.scenario().setup, run.cluster(), event);
     // Each of the element's events gets its own copy of the record.
@@ -108,7 +109,7 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let now = Millis(page.time.instant.get() as u64);
     let events = run.events();
-    // The events are only needed to find when a value was chosen, so skip them if none is.
+    // The run's events are only needed to find when a value was chosen, so skip them if no value is chosen.
     let seen = if cluster.chosen().is_some() {
         events.len()
     } else {
@@ -150,7 +151,7 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
     with(shown, &more)
 }
 
-/// Returns the action for the element's `load`.
+/// Returns the action for the element's method `load`.
 pub fn load(_: &Page, text: &str) -> Result<Action, String> {
     let (scenario, narration) = read(text)?;
     Ok(Action::Open(OpenAction::Sent(
@@ -159,18 +160,18 @@ pub fn load(_: &Page, text: &str) -> Result<Action, String> {
     )))
 }
 
-/// Returns the action for the element's `seek`.
+/// Returns the action for the element's method `seek`.
 pub fn seek(time: Option<f64>) -> Result<Action, String> {
     let time = time.ok_or("seek: the time must be a number of milliseconds, 0 or more.")?;
     Ok(Action::Time(TimeAction::RunTo(Millis(time as u64))))
 }
 
-/// Returns the action for the element's `step` or `stepBack`.
+/// Returns the action for the element's method `step` or `stepBack`.
 pub fn step(_: &Page, action: TimeAction) -> Action {
     Action::Time(action)
 }
 
-/// Returns the action for the element's `do`.
+/// Returns the action for the element's method `do`, which gives the cluster a command.
 pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> {
     let command = page
         .scenario()

@@ -1,4 +1,5 @@
-//! The parts of the page that are specific to the built-in protocols. `program` has the same items for users' programs.
+//! The parts of the page that are specific to the built-in protocols. In the build for users' JavaScript programs, the
+//! module `program` defines items with the same names instead.
 
 mod absent;
 mod details;

@@ -1,5 +1,5 @@
 //! Turns runs of the built-in protocols into files and share links. A *share link* is a run encoded in a URL's
-//! fragment. A run's *narration* is the notes that were added to it.
+//! fragment. A run's *narration* is the captions that an author has added to it.
 
 use std::sync::Arc;
 
@@ -12,8 +12,8 @@ use crate::app::state::{Dispatch, Page};
 use crate::history::{Run, Session};
 use crate::scenario::{Narration, Scenario, built_in};
 
-/// Draws nothing. The build for programs offers to open a counterexample here, but the model checker's panel opens its
-/// own.
+/// Draws nothing. In the build for users' programs, this offers to open a counterexample before sharing. Here that is
+/// not needed, because the model checker's panel opens counterexamples itself.
 pub fn sharing_hint(_: &Page, _: &Dispatch) -> Html {
     Html::default()
 }
@@ -55,8 +55,8 @@ pub fn playground_url(page: &Page) -> String {
     }
 }
 
-/// Returns the name and text of a file that reopens this run. It is a scenario file if that can hold the run, and
-/// otherwise a session with only this run.
+/// Returns the name and text of a file that reopens this run. It is a scenario file if that format can hold the run,
+/// and otherwise a session file with only this run.
 pub fn file_of_run(name: &str, scenario: Option<Scenario>, run: Run) -> (String, String) {
     let text = scenario.map(|scenario| to_json(&scenario, &run));
     // Test the file, so that the user is never given one that does not open.
@@ -77,7 +77,8 @@ pub fn to_json(scenario: &Scenario, run: &Run) -> String {
     )
 }
 
-/// Answers a request from `www/author.js` or `www/export.js` by filling in the event's `detail`.
+/// Answers a request from the embed dialog (`www/author.js`) or the export dialog (`www/export.js`), by filling in the
+/// event's `detail`.
 ///
 /// Both get the title. The export dialog asks for `session`, and also gets the protocol. The embed dialog gets a
 /// built-in scenario's id, or else a link, or else the scenario as JSON.
@@ -112,7 +113,7 @@ fn link(scenario: &Scenario, narration: Option<Narration>) -> Option<String> {
     run.set_narration(narration);
     let link = run.to_link();
     let opened = Scenario {
-        // A link rounds the processes' positions to tenths, so ignore them.
+        // A link rounds the processes' positions to tenths, so leave the positions out of the comparison.
         places: scenario.places.clone(),
         ..(**Run::from_link(&link).ok()?.scenario()).clone()
     };

@@ -1,8 +1,8 @@
 //! Startup for the built-in protocols: opens the first run, saves the session, and follows changes of the URL.
 //!
-//! `Wanted` holds the settings that the page's URL requests. Its `keeps` says that the page restores and saves the
-//! session, which is all of the user's runs. A *link* is a run encoded in the URL's fragment. An *embed* is this page
-//! inside a frame of another site, the *host page*.
+//! `Wanted` holds the settings that the page's URL requests. Its field `keeps` says that the page restores and saves
+//! the *session*, which is all of the user's runs. A *link* is a run encoded in the URL's fragment. An *embed* is this
+//! page inside a frame of another site, the *host page*.
 
 use std::rc::Rc;
 
@@ -24,7 +24,8 @@ use crate::app::trace_check::trace_dialog;
 use crate::history::{Run, Session};
 use crate::view::address::{self, Wanted};
 
-/// Like [`run`](super::super::run), but only for an embed without `controls="full"` or a comparison. It links far less code.
+/// Like [`run`](super::super::run), but only for an embed without `controls="full"` or a comparison. An executable that
+/// calls only this function is much smaller.
 pub fn run_embed() {
     start::<Figure>();
 }
@@ -70,7 +71,7 @@ fn use_links(page: &UseReducerHandle<Page>) {
     use_effect_with((), move |()| {
         on_window("hashchange", move |_| {
             if let Some(link) = fragment() {
-                // Only the whole playground can compare the runs of two links, and a reload switches to it.
+                // This executable cannot compare the runs of two links. Reload, which loads the executable that can.
                 if !has_tools() && link.contains(address::BETWEEN) {
                     return drop(web_sys::window().map(|window| window.location().reload()));
                 }
@@ -80,8 +81,8 @@ fn use_links(page: &UseReducerHandle<Page>) {
     });
 }
 
-/// Returns the saved session with the run that this tab showed before a link was opened (`previous`), so that Undo
-/// returns to that run.
+/// Adds to the saved session the run that this tab showed before a link was opened (`previous`), and selects that run,
+/// so that Undo returns to it.
 fn with_last_seen(
     saved: Option<Result<Session, String>>,
     previous: Session,
@@ -103,8 +104,8 @@ fn with_last_seen(
 /// Creates the page that the URL asks for. After a reload, restores the tab's session and screen.
 pub fn open(wanted: &Wanted) -> Page {
     let entry = current_entry();
-    // The session that this tab showed last. A page that saves its session ignores it and reopens the one that any tab
-    // saved last, unless the URL has a link.
+    // The session that this tab showed last. A page that saves its session ignores this, and reopens the session that
+    // any tab saved last, unless the URL has a link.
     let previous = tab_session::take().filter(|_| !wanted.keeps || wanted.link.is_some());
     let mut page = match previous {
         Some(session) if tab_session::is_reload() => {
@@ -119,7 +120,8 @@ pub fn open(wanted: &Wanted) -> Page {
             };
             let mut page = Page::open(wanted, saved, prefers_reduced_motion);
             page.set_left_drafts(drafts.unwrap_or_default());
-            // A URL that names something takes precedence over the history entry.
+            // Return to the screen of the browser's history entry, unless the URL's parameters request something else,
+            // in which case `keeps` is false.
             if let Some(entry) = entry.filter(|_| wanted.keeps) {
                 page.restore_history_entry(&entry);
             }
@@ -134,7 +136,7 @@ pub fn open(wanted: &Wanted) -> Page {
     };
     restore_panels(&mut page);
     tab_session::restore_drafts(&mut page);
-    // The script in `index.html` has chosen the front page before the WebAssembly loaded.
+    // If the script in `index.html` has opened the front page before the WebAssembly loaded, stay on it.
     if is_open() {
         page.screen = Screen::Front;
     }

@@ -48,12 +48,13 @@ pub(super) struct Outcome {
     stuck: Vec<String>,
     /// The cluster that was checked.
     pub(super) setup: Setup,
-    /// The number of the checked scenario's commands that can invalidate a result.
+    /// How many of the checked scenario's commands can invalidate a result (see the function `hazards`). If the user
+    /// adds another, the result is out of date.
     pub(super) hazards: usize,
     ballots: f64,
     /// The number of slots, if the protocol has a replicated log.
     slots: Option<f64>,
-    /// The number of ballots that a broken rule needs to cause a violation, if the check had fewer.
+    /// The number of ballots that a broken rule needs to cause a violation, if the check tried fewer than that.
     more_ballots: Option<f64>,
     /// The bounds and the model, in words.
     scope: String,
@@ -61,7 +62,7 @@ pub(super) struct Outcome {
     broken: Vec<String>,
     /// For a livelock, the number of steps in its cycle.
     cycle: Option<f64>,
-    /// The start and end of that cycle in the counterexample.
+    /// The times at which that cycle starts and ends in the counterexample.
     cycle_times: Option<(Millis, Millis)>,
 }
 
@@ -141,7 +142,7 @@ impl Outcome {
         }
     }
 
-    /// Returns the verdict for the `data-check` attribute. A vacuous result does not count as `holds`.
+    /// Returns the verdict for the `data-check` attribute. A pass that proves nothing is `vacuous`, not `holds`.
     pub(super) fn name(&self) -> String {
         match self.vacuous {
             Some(_) => "vacuous".into(),
@@ -165,7 +166,8 @@ impl Outcome {
         let invariants = session.run().cluster().invariants();
         let mut violated =
             invariants.filter_map(|(invariant, failure)| failure.map(|_| invariant.name()));
-        // The checks of `agreement` and `all` claim safety as a whole. Any other check claims only its own invariant.
+        // A pass of `agreement` or `all` claims safety as a whole, so any violation contradicts it. A pass of another
+        // property is contradicted only by a violation of that property.
         let name =
             violated.find(|name| ["agreement", "all", name].contains(&self.property.as_str()))?;
         Some(format!(
@@ -259,8 +261,8 @@ pub(super) fn result(
     play: &Callback<OpenAction>,
     wider: &Callback<u32>,
 ) -> Html {
-    // The result is outdated unless the shown cluster is like the checked one or the counterexample's. Names and delays
-    // do not matter to a check.
+    // The result is outdated unless the shown cluster is equivalent to the checked cluster or to the counterexample's.
+    // Names and delays may differ, because they do not matter to a check.
     let found = outcome.counterexample.as_ref().map(|found| &found.setup);
     let shown = page.as_played().setup;
     let mut known = [Some(&outcome.setup), found].into_iter().flatten();
@@ -328,7 +330,7 @@ fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
                 "max-memory" => "Out of memory",
                 _ => "Too many states",
             };
-            // The search did not finish its deepest level, so only the levels before are covered.
+            // The search did not finish its deepest level, so claim only the levels before that one.
             let steps = (statistics.depth - 1.0).max(0.0);
             html! {
                 <>

@@ -47,20 +47,21 @@ pub(super) struct Running {
     _watch: Interval,
 }
 
-/// The interval of the watchdog that detects a dead worker, in milliseconds. A live one reports progress much more
+/// The interval of the watchdog that detects a dead worker, in milliseconds. A working one reports progress much more
 /// often.
 const WATCHDOG_INTERVAL: u32 = 5_000;
 
-/// The user's choices in the panel.
+/// The bounds, property and question that the user has chosen in the model checker's panel.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct Bounds {
     /// The number of ballots. `None` means one per proposal, up to `most_ballots`.
     pub(super) ballots: Option<u32>,
     /// The number of slots of a replicated log. `None` means 2.
     pub(super) slots: Option<u32>,
-    /// The property to check. If empty, the one that the scenario expects to fail, or else agreement.
+    /// The property to check. If empty, it is the property that the scenario expects to be violated, or else agreement.
     pub(super) property: String,
-    /// The symmetry reduction. If empty, states that differ only in names count as one.
+    /// The kind of symmetry reduction: `none`, or empty for the default, in which states that differ only in names
+    /// count as one.
     pub(super) symmetry: String,
     /// The number of values that any ballot may propose. `None` means the values of the scenario's proposals.
     pub(super) values: Option<u32>,
@@ -95,7 +96,8 @@ pub(super) fn start(
         let (report, silent) = (report.clone(), silent.clone());
         Interval::new(WATCHDOG_INTERVAL, move || {
             silent.set(silent.get().map(|times| times + 1));
-            // Wait for several ticks, so that the worker has time to wake up after the page was suspended.
+            // Give up only after three silent ticks, so that the worker has time to wake up after the page was
+            // suspended.
             if silent.get() == Some(3) {
                 let why = "The model checker stopped responding; the browser may have ended it. Check again to start over.";
                 report.emit(Status::Failed(why.into()));
@@ -154,7 +156,8 @@ fn request(scenario: &Scenario, bounds: &Bounds) -> JsValue {
         "" => JsValue::UNDEFINED,
         name => name.into(),
     };
-    // The panel stays open when another scenario is opened, whose protocol may not have this property.
+    // The panel stays open when another scenario is opened. If the new protocol lacks the chosen property, use the
+    // default.
     let has = properties(protocol)
         .iter()
         .any(|(name, _)| *name == bounds.property);

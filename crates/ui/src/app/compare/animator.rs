@@ -18,7 +18,7 @@ pub struct Animator {
     pub painters: [Rc<Painter>; 2],
     /// The slider's handle.
     pub handle: NodeRef,
-    /// The part of the track that has passed.
+    /// The line that marks the elapsed part of the slider's track.
     pub passed: NodeRef,
     /// The mapping between times and x coordinates.
     pub rails: RefCell<Option<Rails>>,

@@ -1,5 +1,5 @@
-//! The header of the Compare screen, which shows two runs side by side. A *pair* is two example programs that play the
-//! same script side by side.
+//! The header of the Compare screen, which shows two runs side by side. A *pair* is two example programs that run the
+//! same script side by side. A *branch* is one of the alternative histories of a run.
 
 use yew::prelude::*;
 
@@ -51,7 +51,7 @@ fn lower(label: &str) -> String {
     first.unwrap_or_default() + letters.as_str()
 }
 
-/// Draws the dropdown that compares another rule, or the left run with another branch.
+/// Draws the dropdown that changes what is compared: another rule, or another branch for the right side.
 fn choose_other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatch) -> Html {
     let dispatch = dispatch.clone();
     if let Some(rule) = side_by_side.comparison.any_rule {

@@ -1,8 +1,8 @@
 //! The Compare screen: two runs side by side at the same time, with their differences highlighted and the rest dimmed.
 //!
 //! Each side has a *stage*, which is the picture of its cluster. The *scrubber* is the slider that seeks in time. The
-//! *rails* are the space-time diagram of both runs below it. A *pair* is two example programs that play the same script
-//! side by side. An *embed* is this page inside a frame of another site, the *host page*.
+//! *rails* are the space-time diagram of both runs, below the scrubber. A *pair* is two example programs that run the
+//! same script side by side. An *embed* is this page inside a frame of another site, the *host page*.
 
 mod animator;
 mod header;
@@ -52,7 +52,7 @@ pub fn Compare(props: &CompareProps) -> Html {
         let animator = animator.clone();
         Rc::new(move |instant| animator.animate(instant))
     });
-    // Show the scrubber without the diagram in a small embed, and for two programs, whose runs have no common past.
+    // Show the scrubber without the diagram in a small embed, and for a pair, whose runs have no events in common.
     let alone =
         embed.is_some_and(|controls| controls != Controls::Full) || pair_title(page).is_some();
     let rails = scrubber::rails(&side_by_side.comparison, size);
@@ -123,8 +123,8 @@ fn screen_class(embed: Option<Controls>) -> &'static str {
 fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> Vec<Html> {
     let (side_by_side, dispatch) = (&props.side_by_side.0, &props.dispatch);
     let standings = side_by_side.standings();
-    // Two versions of a program's code share one branch, and a pair is not the user's own, so neither offers “Keep this
-    // one”.
+    // “Keep this one” chooses between branches of the user's run. Do not offer it for two versions of a program's code,
+    // which share one branch, or for a pair, which is not the user's run.
     let [left, right] = side_by_side
         .comparison
         .sides

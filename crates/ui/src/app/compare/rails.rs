@@ -25,13 +25,13 @@ use crate::view::time_scale::TimeScale;
 const READABLE: f64 = 13.0;
 /// The lane height, in pixels, below which the names do not fit in a single column.
 const NAMED: f64 = 10.0;
-/// The width of a column of short names.
+/// The width of a column of short names, in pixels.
 const COLUMN: f64 = 30.0;
-/// The most characters of a name.
+/// The maximum length of a lane's name, in characters.
 const MAX_NAME_CHARS: usize = 8;
-/// The most messages that are drawn: more could not be told apart.
+/// The maximum number of messages that are drawn. A reader could not tell more apart.
 const MAX_MESSAGES: usize = 3_000;
-/// The most marks that are drawn.
+/// The maximum number of marks that are drawn.
 const MAX_MARKS: usize = 150;
 
 /// Draws the diagram. It does not depend on the displayed time.
@@ -72,7 +72,8 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
         y: trunk.y(parting.process.map_or(0.0, lane)),
     };
     let label = "runs diverge";
-    // If the trunk is too short, the label has no room before the fork. 13 is the label's font size.
+    // If the trunk is too short for the label to end at the fork, start the label at the trunk's left edge. 13 is its
+    // font size.
     let (class, x) = match trunk.right - trunk.left > width(label, 13.0) {
         true => ("before", at.x + 4.0),
         false => ("after", trunk.left),
@@ -87,7 +88,7 @@ fn fork(comparison: &Comparison, rails: &Rails) -> Html {
     }
 }
 
-/// Draws one run's share of the diagram: the trunk, or its own future.
+/// Draws the parts of the diagram that come from one run: the trunk, or that run's future.
 struct Part<'a> {
     comparison: &'a Comparison,
     rails: &'a Rails,
@@ -102,7 +103,8 @@ impl Part<'_> {
         &self.comparison.sides[self.side]
     }
 
-    /// Returns the lane of a process in the trunk, which has the processes of the left run.
+    /// Returns the lane that a process has in the trunk, if any. The trunk has the left run's processes, which are
+    /// matched by name.
     fn known(&self, id: ProcessId) -> Option<f64> {
         let name = &self.its().run.scenario().setup.spec(id).name;
         let left = &self.comparison.sides[0].run.scenario().setup;
@@ -164,7 +166,7 @@ impl Part<'_> {
         }
     }
 
-    /// Draws the messages, with the labels and marks of these events.
+    /// Draws the messages in `strokes`, and the labels and marks of the events whose indices are in `events`.
     fn draw(&self, strokes: &[&Stroke], scale: &TimeScale, events: Range<usize>) -> Element {
         let run = &self.its().run;
         let (setup, recorded) = (&run.scenario().setup, run.recorded());
@@ -184,7 +186,8 @@ impl Part<'_> {
                 right: scale.right + 0.5,
                 ..*scale
             },
-            // Only messages that are sent during these events: one that comes from the trunk is not on this scale.
+            // Pass only the messages that are sent during these events. A message that starts in the trunk is outside
+            // this time scale.
             &mut strokes
                 .iter()
                 .copied()

@@ -20,7 +20,7 @@ use super::animator::Animator;
 const TRACK: f64 = 28.0;
 /// The height above the diagram's first lane.
 const TOP: f64 = 56.0;
-/// The left margin, for the Play button and the names below it.
+/// The left margin, for the Play button and the process names below it.
 const LEFT: f64 = 76.0;
 
 /// Returns the layout of the diagram in an area of this size.

@@ -51,7 +51,7 @@ fn is_at_start(run: &Run) -> bool {
     run.cursor().steps == 0 && run.events().is_empty()
 }
 
-/// Returns why there is nothing to play, if that is so.
+/// Returns the reason for disabling Play and Step, if no event is left in the run.
 fn why_over(run: &Run) -> Option<&'static str> {
     is_at_rest(run, None).then_some("nothing is left to happen")
 }
@@ -100,7 +100,8 @@ fn sign(
 /// Draws the button that plays, pauses or replays.
 fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let start = is_at_start(run);
-    // A run may have nothing to play at its start, if its author left the first move to the reader.
+    // A run may have no events at its start, if its author left the first action to the reader. Then disable Play
+    // instead of offering Replay.
     let why_disabled = why_over(run).filter(|_| start);
     let send = |action, off| press(dispatch, Action::Time(action), off);
     let (word, onclick, d) = match page.time.mode {
@@ -132,7 +133,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the countdown of the note's reading time, around the Next button.
+/// Draws a ring around the Next button that counts down the time for reading the current note.
 fn reading_ring(page: &Page, run: &Run) -> Option<Html> {
     let time = page.reading_time()?;
     // The key restarts the countdown for each note.
@@ -149,7 +150,8 @@ fn progress(at: Option<usize>, count: usize) -> Html {
     html! { <span class="count" aria-label={name} role="img">{ format!("{number} / {count}") }</span> }
 }
 
-/// Draws the link that opens this page's run in the playground, or without a page the playground itself.
+/// Draws the link that opens the shown run in the full playground. If `page` is `None`, the link opens the playground
+/// without a run.
 pub(super) fn open(page: Option<&Page>) -> Html {
     open_in_playground(&page.map_or("./".into(), playground_url))
 }

@@ -9,7 +9,7 @@ use crate::app::widgets::dialog::{dialog, hidden_dialog, loading_placeholder};
 /// The name of the DOM event that requests the shown scenario.
 pub(super) const REQUEST_EVENT: &str = "paxos:author";
 
-/// Draws the Embed dialog, with its own button if `has_button`. Share opens it too.
+/// Draws the Embed dialog, with its own button if `has_button`. The Share dialog can open it too.
 pub fn author(page: &Page, dispatch: &Dispatch, has_button: bool) -> Html {
     let content = || html! { <Author /> };
     match has_button {

@@ -13,7 +13,7 @@ pub fn show_title(title: &str) {
     }
 }
 
-/// Loads the print style sheet. It is added late, so that it does not delay the first rendering.
+/// Loads the print style sheet. A script adds it, rather than the HTML, so that it does not delay the first rendering.
 pub fn load_print_styles() {
     let document = web_sys::window().and_then(|window| window.document());
     let link = document
@@ -35,7 +35,7 @@ pub fn load_print_styles() {
 /// Scales the pictures of the cluster and of the timeline to the paper's width if `prints` is set, and otherwise undoes
 /// that.
 pub fn fit_to_paper(prints: bool) {
-    // In presentation mode the cluster's picture is already scaled.
+    // Skip the cluster's picture in presentation mode, where it is already scaled.
     for picture in [":root:not([data-presents]) svg.stage", ".diagram"] {
         let Some(picture) = find::<Element>(picture) else {
             continue;

@@ -89,7 +89,8 @@ fn embed_classes(kind: Controls) -> &'static str {
     }
 }
 
-/// Returns whether the notes still apply to the shown run. A lesson's do not once the reader has changed the run.
+/// Returns whether the notes (the captions of a lesson or of an author) still apply to the shown run. A lesson's notes
+/// stop applying once the reader has changed the run.
 fn notes_apply(page: &Page) -> bool {
     let session = page.session.borrow();
     let run = session.run();
@@ -104,8 +105,8 @@ fn notes_apply(page: &Page) -> bool {
     has_notes && !run.is_touched() && !run.is_changed()
 }
 
-/// Draws the lesson's caption, or else the status line. With full controls, the caption comes with the lesson's
-/// buttons.
+/// Draws the current caption, and the status line if the notes no longer apply. With full controls, the caption comes
+/// with the lesson's buttons.
 fn caption_section(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     let session = page.session.borrow();
     let notes_apply = notes_apply(page) || page.teaching.asked.is_some();
@@ -119,14 +120,15 @@ fn caption_section(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
 
 /// Draws the answers to a quiz question. In quiz mode their space is always reserved, so that the layout never jumps.
 fn quiz_answers(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
-    // With full controls, the lesson's panel has the answers.
+    // With full controls, `lesson_card` draws the answers instead.
     if full || !page.teaching.is_quiz_on() {
         return Html::default();
     }
     html! { <div class="guessing">{ answers(page, dispatch) }</div> }
 }
 
-/// Draws the violation below a lesson's caption. Its space is reserved from the start, so that the layout never jumps.
+/// Draws the line below a lesson's caption that reports a safety violation. If the run is going to have one, its space
+/// is reserved from the start, so that the layout never jumps.
 fn violation_line(page: &Page) -> Html {
     let (now, last) = (
         violation(page.session.borrow().run()),

@@ -1,7 +1,8 @@
-//! The page as an embed in another site's page: the stage, a caption and a few controls.
+//! The page as an *embed* inside another site's page, the *host page*: the picture of the cluster, a caption and a few
+//! controls.
 //!
 //! `www/embed.js` is the custom element in the host page, and `post` exchanges messages with it. `dialog` gives authors
-//! the HTML to paste.
+//! the HTML to paste into their site.
 
 mod bar;
 mod dialog;

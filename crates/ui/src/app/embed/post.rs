@@ -58,7 +58,7 @@ fn error(message: &str) -> JsValue {
 /// The connection to the host page.
 struct Host {
     window: Option<Window>,
-    /// The host page's origin, once it has greeted.
+    /// The host page's origin, once the host page has sent its greeting.
     origin: RefCell<Option<String>>,
     /// The page as of the last rendering.
     page: RefCell<Page>,
@@ -69,13 +69,13 @@ struct Host {
     pending_replies: RefCell<Vec<(JsValue, bool)>>,
     /// Whether the `ready` event, or the error in its place, was sent.
     introduced: Cell<bool>,
-    /// The number of events that were reported, and their run.
+    /// The number of simulation events that have been reported to the host page, and the run that they belong to.
     reported: Cell<(usize, Option<RunId>)>,
     /// Whether the embed is out of view.
     hidden: Cell<bool>,
     /// Whether playback resumes as soon as the embed is visible.
     resumes: Cell<bool>,
-    /// The height that was last requested.
+    /// The frame height that was last reported to the host page.
     height: Cell<f64>,
     /// The document's current title.
     title: RefCell<String>,
@@ -109,13 +109,14 @@ pub fn HostBridge(props: &HostBridgeProps) -> Html {
         if first {
             host.listen(&wanted);
         }
-        // Reading files is asynchronous and the reducer is not, so the reducer has left them for this effect.
+        // Start reading any files that the user has given. That is asynchronous, so the reducer has left it to this
+        // effect.
         if let Some(input) = page.imports.unread.take()
             && has_tools()
         {
             open_files(input, &page, &host.dispatch);
         }
-        // In quiz mode, a scenario's title would often give away the answer.
+        // In quiz mode, use a generic title, because a scenario's title would often give away the answer.
         let title = match page.teaching.is_quiz_on() {
             true => "Paxos Playground".into(),
             false => page.title(),
@@ -190,7 +191,7 @@ impl Host {
         let _ = around.post_message(&here, "*");
     }
 
-    /// Posts a message with two fields to the host page, if it has greeted.
+    /// Posts a message with two fields to the host page. Does nothing before the host page's greeting.
     fn send(&self, field: &str, value: JsValue, more: (&str, JsValue)) {
         if let (Some(window), Some(origin)) = (&self.window, &*self.origin.borrow()) {
             let message = object([("paxos", 1.into()), (field, value), more]);
@@ -229,7 +230,8 @@ impl Host {
         let events = Array::new();
         {
             let page = self.page.borrow();
-            // Why there is nothing to show, if so. An empty text means that the scenario is still to come.
+            // The reason why there is no run to show, if there is none. An empty text means that the scenario is still
+            // to come.
             let absent = page
                 .unavailable
                 .as_deref()
@@ -254,7 +256,7 @@ impl Host {
             let (reported, reported_run) = self.reported.get();
             let this = Some(run.id());
             let seen = run.events();
-            // After a seek backward, events are reported again as they recur.
+            // After a seek backward, continue from the new position, so that events are reported again as they recur.
             let from = if reported_run == this {
                 reported.min(seen.len())
             } else {
@@ -269,7 +271,7 @@ impl Host {
         // Send replies after the events that they caused.
         let stepping = self.page.borrow().time.mode == Mode::Stepping;
         let all = self.pending_replies.take();
-        // A step is answered only after its animation has ended.
+        // A `step` command is answered only after its animation has ended.
         let (wait, done): (Vec<_>, Vec<_>) =
             all.into_iter().partition(|&(_, step)| step && stepping);
         self.pending_replies.replace(wait);
@@ -304,7 +306,7 @@ impl Host {
     fn on_message(&self, event: &MessageEvent) {
         let data = event.data();
         let from = event.source().map(JsValue::from);
-        // Any page with a reference to this window can post to it.
+        // Any page with a reference to this window can post to it, so accept only our own messages from the parent.
         if from != self.window.as_ref().map(JsValue::from) || number(&data, "paxos") != Some(1.0) {
             return;
         }
@@ -323,7 +325,7 @@ impl Host {
                 // From now on the host page sizes the frame as the embed requests.
                 let _ = root().map(|root| root.set_attribute("data-sized", ""));
                 self.set_visible(&data);
-                // Announce nothing, just to trigger the rendering that sends the first report.
+                // Dispatch an empty announcement, only to trigger the rendering that sends the first report.
                 return self
                     .dispatch
                     .dispatch(Action::Notice(NoticeAction::Announce(String::new())));
@@ -338,8 +340,8 @@ impl Host {
         self.execute_commands();
     }
 
-    /// Executes the queued commands. A command on a user's program may wait for the worker, so there each command waits
-    /// until the previous one is answered.
+    /// Executes the queued commands. In the build for programs, a command may have to wait for the worker, so each
+    /// command starts only once the previous one is answered.
     fn execute_commands(&self) {
         while !(crate::PROGRAMS
             && (self.page.borrow().is_stalled() || !self.pending_replies.borrow().is_empty()))
@@ -364,7 +366,7 @@ impl Host {
             Err(why) => {
                 if verb == "load" {
                     self.send_events(&Array::of1(&error(&why)));
-                    // The embed was waiting for this scenario, so show the error instead.
+                    // If the embed was waiting for this scenario, show the error in its place.
                     if self.page.borrow().unavailable.is_some() {
                         self.introduced.set(true);
                         self.dispatch

@@ -8,8 +8,8 @@ use yew::prelude::*;
 use crate::app::browser::dom::get;
 use crate::app::state::{Action, Dispatch, OpenAction, ReadError, UserInput};
 
-/// Queues files or text for reading. Clears the options for validating a trace unless their field is visible, because
-/// they belong to an earlier trace.
+/// Queues files or text for reading. Unless the field with the trace validation options is visible, this clears those
+/// options, because they were meant for an earlier trace.
 pub fn take(input: UserInput, dispatch: &Dispatch) {
     #[cfg(not(feature = "programs"))]
     if crate::app::browser::dom::find::<Element>("dialog[open] .flags").is_none() {
@@ -77,7 +77,8 @@ pub fn use_pasting(dispatch: &Dispatch) {
                     .ok()?
             });
             let pasted = get(event, "clipboardData").dyn_into::<DataTransfer>().ok();
-            // The code editor may have replaced the target by now, so also skip a paste that was already handled.
+            // Skip a paste that was already handled, too. The code editor may have replaced the target element by now,
+            // so `field` would miss it.
             let Some(pasted) = pasted.filter(|_| field.is_none() && !event.default_prevented())
             else {
                 return;

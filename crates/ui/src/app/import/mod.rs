@@ -1,4 +1,5 @@
-//! Reading scenarios and traces that the user picks, drops or pastes.
+//! Reads the files and text that the user picks, drops or pastes: scenarios, saved sessions, JavaScript programs, and
+//! traces of the user's own Paxos implementation.
 
 pub mod file_picker;
 pub mod files;

@@ -11,7 +11,7 @@ use crate::app::state::{Action, Dispatch, OpenAction, Page, ReadError, UserInput
 use crate::conform::is_log;
 use crate::scenario::limits;
 
-/// The most files that are opened at once, not counting traces.
+/// The maximum number of files that are opened at once, not counting traces.
 const MAX_FILES: u32 = 20;
 /// The number of bytes that are read of a large file to decide whether it is a trace.
 const PREFIX_BYTES: f64 = 100_000.0;
@@ -20,7 +20,7 @@ const PREFIX_BYTES: f64 = 100_000.0;
 struct Reading {
     files: FileList,
     read: Vec<(String, Result<String, ReadError>)>,
-    /// The files among them that make up a trace.
+    /// The files so far that are traces. They are validated together, as one trace.
     trace: js_sys::Array,
     dispatch: Dispatch,
 }
@@ -98,8 +98,8 @@ impl Reading {
         {
             return;
         }
-        // Also go by the file name, because one node's trace may have no events, or only ones with unfamiliar names. A
-        // file with a `processes` field is a scenario.
+        // Also recognize a trace by its file name, because one node's trace may have no events, or only events with
+        // unfamiliar names. But a file with a `processes` field is a scenario, whatever its name.
         let is_named = [".log", ".jsonl", ".ndjson"]
             .iter()
             .any(|end| name.contains(end));

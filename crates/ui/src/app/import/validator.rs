@@ -28,10 +28,10 @@ thread_local! {
     static RUNNING: RefCell<Option<WorkerHandle>> = const { RefCell::new(None) };
     /// The trace that was validated last, to validate it again with other options.
     static LAST: RefCell<Option<Source>> = const { RefCell::new(None) };
-    /// The text typed in the dialog since the last validation. Without it, the dialog shows the last trace.
+    /// The text typed in the trace dialog since the last validation. If there is none, the dialog shows the last trace.
     pub static TYPED: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// The command-line style options that are typed in the dialog. They also apply to files that are imported while it
-    /// is open.
+    /// The options, in command-line syntax, that the user has typed in the trace dialog. They also apply to files that
+    /// are imported while that dialog is open.
     pub static FLAGS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
@@ -132,7 +132,7 @@ fn validation(name: Rc<str>, answer: &JsValue, flags: &str) -> Validation {
     }
 }
 
-/// Returns "line 6", or "a.log, line 6" if there are several files.
+/// Returns a position in the trace, such as "line 6", or "a.log, line 6" if there are several files.
 fn place(of: &JsValue) -> Option<String> {
     let file = text(of, "file").map(|file| file + ", ").unwrap_or_default();
     Some(format!(

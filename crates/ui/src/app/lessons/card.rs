@@ -1,8 +1,9 @@
 //! The lesson's card: the box with its caption, its steps, and the buttons that go back and forward.
 //!
-//! A *lesson* is a built-in scenario with notes. Each note is one *step*, and `Run::beats` lists them. An *experiment*
-//! is a lesson that the user has changed. A *narration* is a set of notes that was added to a run, by a user or
-//! automatically. An *embed* is this page inside a frame of another site, the *host page*.
+//! A *lesson* is a built-in scenario with *notes*, which are captions for moments of its run. Each note is one *step*,
+//! and `Run::beats` lists them. An *experiment* is a lesson that the user has changed. A *narration* is a set of notes
+//! that was added to a run, by a user or automatically. The *sandbox* is the screen on which the user builds and
+//! controls a cluster. An *embed* is this page inside a frame of another site.
 
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::press;
 
-/// Draws the card, if there is a lesson, an experiment with one, or a question.
+/// Draws the card, if a lesson, a narration, an experiment or a quiz question is shown.
 pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
     let session = page.session.borrow();
     let run = session.run();
@@ -36,7 +37,8 @@ pub fn lesson_card(page: &Page, dispatch: &Dispatch) -> Html {
     if !has_steps && !has_question && !page.is_experiment() {
         return Html::default();
     }
-    // The sandbox has its own playback controls, and its event list says what happens.
+    // In the sandbox, leave out the Play button and an experiment's caption: the sandbox has its own playback controls,
+    // and its event list says what happens.
     let has_caption = has_steps || has_question || !page.is_sandbox();
     let has_play = has_steps && !page.is_sandbox();
     html! {
@@ -65,7 +67,7 @@ fn back(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws a segment for each step, with one slider over all of them.
+/// Draws a progress bar with a segment for each step, and one slider over all segments.
 fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let (count, at) = (run.beats().len(), page.current_or_next_note(run));
     if count == 0 {
@@ -81,7 +83,7 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         html! { <i {class} /> }
     };
     let note = at.map(|at| &run.stops().captions[run.beats()[at].note]);
-    // In a quiz, the title of the coming step would give the answer away.
+    // While playback is on its way to a step, leave out that step's title, which in a quiz would give the answer away.
     let title = note.filter(|_| page.notes.next_stop.is_none());
     let title = title.map(|[title, _]| visible(title));
     let number = at.unwrap_or_default() + 1;
@@ -103,7 +105,7 @@ fn steps(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
 /// Draws the Play, Pause or Replay button.
 fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let send = |action: Action| press(dispatch, action, None);
-    // The last note may come after the last event, so both have to be over.
+    // The last note may come after the last event, so offer Replay only once neither an event nor a note is left.
     let over = run.next_due().is_none() && page.note_after(run).is_none();
     let over = over && page.teaching.asked.is_none();
     let (name, d, onclick) = if page.time.mode.is_playing() {
@@ -128,7 +130,7 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the button that opens the sandbox, if the experiment that the last note suggests needs it. If that note
+/// Draws the button that opens the sandbox, if the lesson's last note suggests trying something there. If that note
 /// mentions rules, the button also opens the Rules tab.
 fn open_sandbox(run: &Run, dispatch: &Dispatch) -> Option<Html> {
     let suggestion = &run.scenario().notes.last()?.text;
@@ -164,7 +166,7 @@ fn resume(dispatch: &Dispatch, class: Option<&'static str>) -> Html {
     html! { <button type="button" {class} {onclick}>{ "Back to the lesson" }</button> }
 }
 
-/// Draws the button that returns from a counterexample to the checked run.
+/// Draws the button that returns from a model checker's counterexample to the run that was checked.
 fn to_checked_run(page: &Page, dispatch: &Dispatch, class: &'static str) -> Option<Html> {
     let (checked, dispatch) = (page.checked_run()?, dispatch.clone());
     let onclick = Callback::from(move |_| {
@@ -216,7 +218,7 @@ fn main_button(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the button that opens the note editor. Its label warns of notes whose events no longer happen (`left_out`).
+/// Draws the button that opens the note editor. Its label counts the notes whose events no longer happen (`left_out`).
 fn edit_notes(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     let label = match run.story().left_out.len() {
         count @ 1.. if page.own_narration().is_some() => format!("Edit notes (⚠ {count} flagged)"),

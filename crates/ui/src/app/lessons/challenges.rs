@@ -24,7 +24,7 @@ fn standing(page: &Page, started: &StartedGoal) -> Standing {
     let session = page.session.borrow();
     let run = session.run();
     let events: Vec<&Event> = run.events().iter().collect();
-    // Commands after the displayed moment do not count.
+    // Only commands before the displayed moment count.
     let given = |&(at, _): &(crate::history::Position, &Command)| at < run.cursor();
     let commands: Vec<&Command> = run
         .commands()
@@ -46,8 +46,8 @@ fn moves(page: &Page) -> usize {
     run.commands().filter(|(at, _)| *at < run.cursor()).count()
 }
 
-/// Returns the saved record of solved challenges, each with its fewest moves, such as `overtake:5 unheard:1`. Entries
-/// from earlier versions have no number.
+/// Returns the saved record of solved challenges, each with its fewest moves (the user's commands), such as `overtake:5
+/// unheard:1`. Entries that an earlier release has saved have no number.
 fn solved_record() -> String {
     read(STORAGE_KEY).unwrap_or_default()
 }
@@ -75,7 +75,8 @@ fn Reached(props: &ReachedProps) -> Html {
     use_effect_with((props.id, props.moves), |&(id, moves)| {
         let record = solved_record();
         let before = fewest(&record, id);
-        // 0 is from a version that did not count, so any number is better.
+        // Keep an existing record unless this solution is shorter. A record of 0 was not counted, so any number
+        // replaces it.
         if before.is_some_and(|before| before != 0 && before <= moves) {
             return;
         }
@@ -135,7 +136,8 @@ pub fn challenge_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<Mouse
     }
 }
 
-/// Returns a phrase such as " in 3 moves". A proof takes no moves, and gets an empty one.
+/// Returns a phrase such as " in 3 moves". It is empty for 0 moves, as when the model checker has proved the task
+/// impossible.
 fn in_moves(moves: usize) -> String {
     match moves {
         0 => String::new(),

@@ -145,7 +145,7 @@ fn run_details(run: &Run) -> String {
         1 => format!("1 {role}"),
         count => format!("{count} {role}s"),
     }];
-    // A replicated log's first value is the no-op.
+    // In a replicated log's run, the first value is the built-in no-op, so skip it.
     let values = run.values().iter().skip(has_log.into()).take(3);
     details.extend(values.map(|value| format!("“{}”", shorten(value, 16))));
     details.extend(setup.rules().iter().map(|rule| rule.label().to_string()));
@@ -202,7 +202,7 @@ fn FilesSection(props: &LibraryProps) -> Html {
                 <OpenFiles label="Open a file" dispatch={dispatch.clone()} />
                 <button type="button" onclick={onsave}>{ "Save scenario" }</button>
                 <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit scenario" }</button>
-                // The exports are in the Share dialog.
+                // The Share dialog has the buttons that export a run.
                 <button type="button" onclick={opens(Dialog::Share)}>{ "Export this run" }</button>
                 <button type="button" onclick={opens(Dialog::Trace)}>{ "Check your implementation" }</button>
             </div>
@@ -269,7 +269,8 @@ fn Editor(props: &LibraryProps) -> Html {
     }
 }
 
-/// The list of recovered sessions in this browser, each of which can be saved as a file or deleted.
+/// The list of recovered sessions in this browser, each of which can be saved as a file or deleted. These are sessions
+/// that the page could not read, or that another tab replaced.
 #[component]
 fn RecoveredSessions() -> Html {
     let names = use_state(recovered_sessions);

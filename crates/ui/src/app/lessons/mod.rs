@@ -1,4 +1,5 @@
-//! Lessons, challenges, quiz mode and the library of scenarios.
+//! The teaching features: a lesson's captions and buttons, challenges (tasks for the user to solve), quiz questions,
+//! and the library dialog that lists the scenarios.
 
 pub mod card;
 #[cfg(not(feature = "programs"))]

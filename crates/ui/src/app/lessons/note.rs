@@ -1,7 +1,8 @@
 //! The caption of a lesson or narration. Lessons, the sandbox, presentations and embeds all use this code.
 //!
-//! A *lesson* is a built-in scenario with notes. A *narration* is a set of notes that was added to a run, by a user or
-//! automatically. A `Beat` is a note with its moment in the run, and its `note` is an index into the run's `captions`.
+//! A *note* is a caption for one moment of a run. A *lesson* is a built-in scenario with notes. A *narration* is a set
+//! of notes that was added to a run, by a user or automatically. A `Beat` is a note with its moment in the run, and its
+//! field `note` is an index into the run's `captions`.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -41,14 +42,14 @@ fn opening(run: &Run) -> Caption {
     (String::new(), visible(text))
 }
 
-/// Returns the caption of the current moment, unless there is neither a lesson nor a question. `has_commentary` allows
-/// the automatic description of events between two notes.
+/// Returns the caption of the current moment, or `None` if the run has no notes and no quiz question is open.
+/// `has_commentary` allows an automatic description of the events between two notes.
 fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     if let Some(question) = question_caption(page) {
         return Some(question);
     }
     let timed_notes = run.beats();
-    // After the user has changed the run, the notes no longer apply.
+    // After the user has changed the run, the notes no longer apply, so describe the run automatically.
     let is_changed_by_user = if timed_notes.is_empty() {
         page.is_experiment()
     } else {
@@ -70,7 +71,8 @@ fn current(page: &Page, run: &Run, has_commentary: bool) -> Option<Caption> {
     let Some(index) = page.latest_note(run) else {
         return (!timed_notes.is_empty()).then(|| opening(run));
     };
-    // The last note suggests an experiment, which an audience cannot try.
+    // The last note suggests an experiment. The audience of a presentation cannot try that, so show a closing text
+    // instead.
     let is_closing = index + 1 == timed_notes.len() && page.teaching.presents;
     let closing = CoursePosition::of(run).and_then(CoursePosition::closing);
     if let Some(text) = closing.filter(|_| is_closing) {
@@ -95,7 +97,8 @@ pub fn note_aloud(page: &Page) -> Html {
     }
 }
 
-/// Draws the caption. Hidden copies of the longest ones reserve its space, so that nothing moves between steps.
+/// Draws the caption. Hidden copies of the longest captions reserve its space, so that the layout does not move between
+/// steps.
 pub fn caption(page: &Page, run: &Run) -> Html {
     let Some(shown) = current(page, run, true) else {
         return Html::default();

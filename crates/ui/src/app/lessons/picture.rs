@@ -25,7 +25,7 @@ const HEIGHT: f64 = 84.0;
 const EDGE: f64 = 16.0;
 /// The number of slots shown of a replicated log.
 const SLOTS: usize = 4;
-/// The most events that are played, for a run that never ends.
+/// The maximum number of events to simulate, in case a run never ends.
 const MAX_EVENTS: u64 = 3_000;
 
 /// Draws the processes, the acceptors' promises and votes, and the quorums that chose a value.

@@ -1,4 +1,4 @@
-//! Draws quiz questions. A question replaces the lesson's current note, and its answers replace the list of the
+//! Draws quiz questions. A question replaces the lesson's current caption, and its answers replace the list of the
 //! lesson's steps, whose titles would reveal the correct answer.
 
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::press;
 
-/// Returns the title and text that replace the note: the question, or the explanation of its answer.
+/// Returns the title and text that replace the caption: the question, or the explanation of its answer.
 pub fn question_caption(page: &Page) -> Option<(String, String)> {
     let AskedQuestion {
         question,
@@ -31,7 +31,7 @@ pub fn question_caption(page: &Page) -> Option<(String, String)> {
     Some((visible(&title), visible(&verdict.why)))
 }
 
-/// Draws the answers with their keys, and marks the correct one once it is known.
+/// Draws the answers with their keyboard shortcuts, and marks the correct answer once it is revealed.
 pub fn answers(page: &Page, dispatch: &Dispatch) -> Option<Html> {
     let asked = page.teaching.asked.as_ref()?;
     let decided = asked.phase == QuestionPhase::Decided;
@@ -88,8 +88,8 @@ pub fn quiz_switch(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Sets attributes on the root element for an open question and for presentation mode. The style sheet then hides what
-/// would give away the answer.
+/// Sets attributes on the root element that say whether a question is open, and whether presentation mode is on. During
+/// a question, the style sheet then hides what would give away the answer.
 #[hook]
 pub fn use_teaching_attributes(page: &Page) {
     let all = [

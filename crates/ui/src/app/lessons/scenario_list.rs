@@ -10,7 +10,7 @@ use crate::app::session::progress::Progress;
 
 /// The estimated reading time per word, in seconds.
 const PER_WORD: f64 = 0.25;
-/// The minimum reading time per note, in seconds.
+/// The minimum reading time per note (one caption of a lesson), in seconds.
 const PER_NOTE: f64 = 2.5;
 /// The estimated playback time between two notes, in seconds.
 const PER_STRETCH: f64 = 1.5;
@@ -67,7 +67,7 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
     let find = |id: &str| props.found.iter().find(|(_, scenario)| scenario.id == id);
     let lessons = COURSE.iter().filter_map(|lesson| find(lesson.id));
     let is_other = |scenario: &Scenario| COURSE.iter().all(|lesson| lesson.id != scenario.id);
-    // Each group is a run of `count` consecutive entries of `BUILT_IN`.
+    // Each group consists of `count` consecutive entries of `BUILT_IN`.
     let mut first = 0;
     let groups = GROUPS.iter().map(|&(title, count)| {
         let these = first..first + count;
@@ -86,7 +86,8 @@ pub fn ScenarioList(props: &ScenarioListProps) -> Html {
     }
 }
 
-/// Draws a lesson's question, or its answer once the user has seen it. Other scenarios show their summary.
+/// Draws the question that a lesson answers, or the answer once the user has seen the lesson. Other scenarios show
+/// their summary.
 fn about(lesson: Option<&'static Lesson>, scenario: &Scenario, seen: bool) -> Html {
     match lesson {
         Some(lesson) if seen => html! { lesson.seen },
@@ -113,7 +114,7 @@ struct PictureProps {
     scenario: Scenario,
 }
 
-/// A scenario's thumbnail. It is memoized, because drawing it plays the scenario.
+/// A scenario's thumbnail. It is memoized, because drawing it simulates the whole scenario.
 #[component]
 fn Picture(props: &PictureProps) -> Html {
     (*use_memo((), |()| picture(&props.scenario))).clone()

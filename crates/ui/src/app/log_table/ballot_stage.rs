@@ -18,10 +18,10 @@ use crate::view::lecture::magnification;
 
 /// The stage width in pixels below which the ballot table goes under the canvas.
 const BALLOTS_BESIDE: f64 = 640.0;
-/// The minimum width of the ballot table beside the canvas, its share of the stage, and its maximum width, as in
-/// `log.css`.
+/// The minimum width of the ballot table beside the canvas, its fraction of the stage's width, and its maximum width,
+/// as in `log.css`.
 const BALLOTS: (f64, f64, f64) = (266.0, 0.27, 420.0);
-/// The part of the table's width that the names and the margins take.
+/// The part of the table's width that the acceptors' names and the margins take, in pixels.
 const NAMES: f64 = 32.0;
 
 /// The stage with its ballot table. The canvas stays mounted while the table comes and goes, so that it keeps the focus
@@ -77,8 +77,8 @@ pub fn BallotStage(props: &StageProps) -> Html {
     let drawn = use_memo(inputs, |(table, ..)| {
         html! { if let Some(table) = table { { ballots(run, table, is_active, dispatch, &onpoint) } } }
     });
-    // The table has every vote, which no single process knows, so it is masked while the stage shows only one process's
-    // knowledge.
+    // The table shows every vote, which no single process can know. So it is masked while the user views the cluster as
+    // one process, the `viewer`.
     let viewer = page
         .seen_as(run)
         .map(|id| run.scenario().setup.spec(id).shown());
@@ -103,7 +103,8 @@ pub fn BallotStage(props: &StageProps) -> Html {
     }
 }
 
-/// Highlights `message` until it changes. Does so again after each step, which may replace the message's node.
+/// Highlights `message` in the picture until it changes. The highlight is renewed after each simulation step, which may
+/// replace the message's DOM node.
 #[hook]
 fn use_highlight(painter: &Rc<Painter>, message: Option<MessageId>, steps: u64) {
     let painter = painter.clone();

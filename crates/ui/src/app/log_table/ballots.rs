@@ -30,7 +30,7 @@ pub(super) struct Ballots {
 }
 
 impl Ballots {
-    /// Returns the table at the run's cursor, with as many columns as fit this width.
+    /// Returns the table at the run's current position, with as many columns as fit this width.
     pub(super) fn at(&mut self, run: &Run, width: f64) -> Option<Table> {
         let ((starts_over, events), setup) = (self.reader.read(run), &run.scenario().setup);
         if starts_over {
@@ -44,7 +44,8 @@ impl Ballots {
     }
 }
 
-/// Returns the reply that an acceptor sent after this event. If there are several, prefers the one to the proposer.
+/// Returns the reply that an acceptor sent after the event with this index. If it sent several, prefers the reply to
+/// the ballot's proposer.
 pub(super) fn reply(run: &Run, event: usize) -> Option<Envelope> {
     let later = run.events().range(event..usize::MAX);
     let step = later
@@ -138,7 +139,8 @@ struct AcceptorRowProps {
     tab_stop: Option<Option<usize>>,
 }
 
-/// An acceptor's row. It is a component because a promise or a vote changes only one row, and Yew skips the others.
+/// An acceptor's row. It is a component because a promise or a vote changes only one row, so Yew can skip the other
+/// rows.
 #[component]
 fn AcceptorRow(props: &AcceptorRowProps) -> Html {
     let cell = |(it, &(key, class, ref ballot)): (
@@ -157,7 +159,7 @@ fn AcceptorRow(props: &AcceptorRowProps) -> Html {
     )
 }
 
-/// Draws a ballot's heading with its value. The proposer's own value is struck out if it had to adopt another.
+/// Draws a ballot's heading with its value. If the proposer had to adopt that value, its own value is shown struck out.
 fn head(look: &Look, column: &Column) -> Html {
     html! {
         <th scope="col" class={tone(column)}>

@@ -13,9 +13,9 @@ use crate::simulation::Millis;
 use crate::view::ledger::{Ledger, Operation, window_of};
 use crate::view::letters::width;
 
-/// The most operations that are described in words, per client or per conflict.
+/// The maximum number of operations that are described in words, per client or per conflict.
 const MAX_DESCRIBED: usize = 4;
-/// The most operations that are drawn.
+/// The maximum number of operations that are drawn.
 const MAX_DRAWN: usize = 300;
 /// The width of the clients' names, in pixels.
 const NAMES: f64 = 64.0;
@@ -89,8 +89,8 @@ pub(super) fn timeline(run: &Run, ledger: &Ledger, room: f64) -> Html {
     }
 }
 
-/// Draws the operation with this index as a labeled bar. `is_latest` says that it is its client's latest, `window` is
-/// the shown time range, and `room` the width in pixels.
+/// Draws the operation with this index as a labeled bar. `is_latest` says that this is the client's latest operation,
+/// `window` is the shown time range, and `room` is the width in pixels.
 fn operation_bar(
     run: &Run,
     ledger: &Ledger,
@@ -116,7 +116,8 @@ fn operation_bar(
     };
     let whole = describe(run, operation);
     let fits = |text: &String| width(text, 12.0) + 2.0 <= (end - start) * (room - NAMES);
-    // A read returns the previous number again, so its short label says “get”, lest it look like a repeated command.
+    // A read often returns the same number as the operation before it. Its short label therefore says “get”, so that it
+    // does not look like a repeated command.
     let is_read = whole.starts_with("get ");
     let brief = format!(
         "{}{}",
@@ -127,8 +128,8 @@ fn operation_bar(
     let label = [whole.clone(), brief.clone(), outcome(operation)]
         .into_iter()
         .find(fits);
-    // A server answers a local read at once, so its bar is too short for a label. Put the latest one's label beside the
-    // bar, on the side that has room.
+    // A server answers a local read at once, so the bar is too short for a label. For the server's latest operation,
+    // put the label beside the bar, on the side that has room.
     let is_beside = label.is_none() && is_latest && !cluster.roles(operation.client).client;
     let (x, anchor, dx) = match is_beside {
         true if start > 0.3 => (start, "end", "-4"),
@@ -146,8 +147,8 @@ fn operation_bar(
     }
 }
 
-/// Says whether a single server could have given the same replies. `trouble` has whether safety is violated, and a
-/// description of the conflict.
+/// Draws the line that says whether the replies are linearizable, which means that a single server could have given
+/// them. `trouble` has whether safety is violated, and a description of any conflicting commands in the log.
 pub(super) fn verdict(run: &Run, ledger: &Ledger, trouble: (bool, Option<String>)) -> Html {
     let mut conflict = ledger
         .conflict

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-/// The parts of a table, after the column of names.
+/// The parts of a table. `draw` adds a first column, for the acceptors' names.
 #[derive(Default)]
 pub(super) struct Grid {
     /// The `col` elements.
@@ -55,7 +55,7 @@ pub(super) struct Room {
 impl Room {
     /// Returns whether this many rows leave no height for a second line in each.
     pub(super) fn is_tight(self, rows: usize) -> bool {
-        // The height of a row with two lines, and of everything but the rows.
+        // In pixels, the height of a row with two lines, and the height of everything but the rows.
         const ROW: f64 = 42.0;
         const REST: f64 = 110.0;
         rows as f64 * ROW + REST > self.height
@@ -70,7 +70,7 @@ pub(super) struct EntryProps {
     pub(super) sign: (&'static str, &'static str),
     pub(super) title: Option<String>,
     pub(super) words: String,
-    /// Text after `words` that only screen readers get.
+    /// Text after `words` that is hidden, except from screen readers.
     #[prop_or_default]
     pub(super) number: String,
     pub(super) ballot: String,

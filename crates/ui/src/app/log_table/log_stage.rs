@@ -14,7 +14,8 @@ use crate::app::state::{Dispatch, Page};
 
 /// The stage width in pixels below which the log goes under the canvas.
 const SIDE_BY_SIDE: f64 = 560.0;
-/// The share of the width that the log has beside the canvas, and of the height below it.
+/// The log's fraction of the stage: of its width if the log is beside the canvas, and of its height if the log is
+/// below.
 const SHARE: f64 = 0.46;
 
 /// Draws a page's stage, with the table that its protocol has: the replicated log (`has_panel`), the ballot table, or

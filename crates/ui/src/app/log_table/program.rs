@@ -1,5 +1,6 @@
 //! The newest slots of the replicated log of a user's JavaScript program, as a table with a column per slot and a row
-//! per server. The program reports its log through its `status()` function. `table` has the same items for Multi-Paxos.
+//! per server. The program reports its log through its `status()` function. The module `table` defines the same items
+//! for the built-in Multi-Paxos.
 
 use std::rc::Rc;
 
@@ -31,7 +32,8 @@ pub(super) fn ledger(reader: &Reader) -> &Ledger {
     &reader.ledger
 }
 
-/// Returns whether a property is violated, and no description of it, because the status line already names a conflict.
+/// Returns whether a property is violated. The second value would describe the conflict. It is always `None`, because
+/// the status line already does that.
 pub(super) fn trouble(run: &Run) -> (bool, Option<String>) {
     (Page::violation(run).is_some(), None)
 }

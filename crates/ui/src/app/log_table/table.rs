@@ -123,7 +123,7 @@ pub(super) fn table(
 }
 
 /// Returns the classes that mark a server's row as removed, as leading with a quorum, or as dimmed because the lesson's
-/// current note is `about` others.
+/// current caption is `about` other processes.
 fn row_classes(cluster: &Cluster, row: &Row, is_removed: bool, about: &[About]) -> Classes {
     classes!(
         is_removed.then_some("removed"),
@@ -218,7 +218,8 @@ fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Loo
             .any(|chip| !chip.kind.is_answer())
             .then_some("awaited"),
     );
-    // Say where a lagging server is, because a row without entries would look as if it had lost its log.
+    // Say which slot a lagging server has reached, because a row without entries would look as if the server had lost
+    // its log.
     let lags = |executed: &u32| {
         place == 0
             && (1..column.slot).contains(executed)

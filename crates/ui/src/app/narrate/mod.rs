@@ -1,5 +1,5 @@
-//! The editor for a run's narration: the notes that a user attaches to its events, its title, and where it starts and
-//! ends. The run's `stops` have the moments of all these.
+//! The editor for a run's narration: the notes (captions) that a user attaches to the run's events, a title, and the
+//! events at which playback starts and ends. `Run::stops` has the moments of all these events.
 
 mod note;
 

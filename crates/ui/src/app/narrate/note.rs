@@ -12,7 +12,7 @@ use crate::history::Run;
 use crate::scenario::{EventNote, Subject};
 use crate::simulation::{Names, shorten};
 
-/// The most messages in flight that a note can choose to point at.
+/// The maximum number of messages in flight that are offered as the subject of a note.
 const MAX_MESSAGES: usize = 50;
 
 pub(super) fn narrate(dispatch: &Dispatch, action: NarrateAction) -> Callback<MouseEvent> {

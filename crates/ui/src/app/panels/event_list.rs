@@ -1,4 +1,4 @@
-//! The event list, which says in sentences what happened and why.
+//! The event list: one row per simulation event, with a sentence that says what happened and why.
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
@@ -25,7 +25,7 @@ const MIN_ROW_HEIGHT: i32 = 36;
 const EXTRA_ROWS: usize = 4;
 /// The number of future rows that are shown.
 const FUTURE_ROWS: usize = 40;
-/// The list keeps following the current row while that is at most this many pixels below the visible part.
+/// The list scrolls automatically as long as the current row is less than this many pixels below the visible part.
 const FOLLOW: i32 = 80;
 
 /// The props of [`EventList`].
@@ -49,7 +49,7 @@ fn Drawn(props: &EventListProps) -> Html {
     let run = session.run();
     // Future events have rows too, and may name values that are not proposed yet.
     let look = Look::new(&run.scenario().setup, run.cluster()).knowing(run);
-    // The run for which the user has asked to see all rows.
+    // The run for which the user has clicked “Show more events”. That run's list is not truncated.
     let whole = use_state(|| None::<RunId>);
     let all = *whole == Some(run.id());
     let word = use_state(String::new);
@@ -165,7 +165,8 @@ fn filter(word: &UseStateHandle<String>) -> Html {
 /// Returns how many past rows to render in a list of this height.
 fn rows_back(mode: Mode, height: i32) -> usize {
     match mode {
-        // Every row is rendered again for every event, and nobody reads far back during playback.
+        // Render only the visible rows during playback: each event renders all rows again, and the user cannot read far
+        // back then anyway.
         Mode::Playing => (height / MIN_ROW_HEIGHT).unsigned_abs() as usize + EXTRA_ROWS,
         _ => PAST_ROWS,
     }
@@ -204,17 +205,18 @@ struct Rows<'a> {
     dispatch: &'a Dispatch,
     /// The number of events up to the current moment.
     seen: usize,
-    /// The index of the latest such event that has a row.
+    /// The index of the latest event, up to the current moment, that has a row.
     last: Option<usize>,
-    /// The index of the first event of each fold that the user has opened.
+    /// The index of the first event of each *fold* that the user has opened. A fold is a collapsed group of rows about
+    /// messages that had no effect.
     unfolded: UseStateHandle<Vec<usize>>,
-    /// Whether rows are folded, which they are not while a filter is set.
+    /// Whether rows may be folded. They are not while a filter is set.
     folds: bool,
 }
 
 impl Rows<'_> {
-    /// Draws the rows, folding consecutive messages that had no effect unless they include the current row. The result
-    /// is one flat keyed list, because during playback the rows move up with each event.
+    /// Draws the rows. Consecutive rows about messages that had no effect are folded, unless the current row is among
+    /// them. The result is one flat keyed list, so that Yew can reuse the rows as they move up during playback.
     fn draw(&self, rows: &[Entry]) -> Html {
         let idle = |row: &Entry| self.folds && changed_nothing(&row.1.fact);
         let is_over = |rows: &[Entry]| rows.iter().all(|&(index, _)| Some(index) != self.last);

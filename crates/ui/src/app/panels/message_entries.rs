@@ -10,9 +10,10 @@ use crate::app::browser::keyed::Keyed;
 /// The list's entries, keyed by message id.
 #[derive(Default)]
 pub struct Entries {
-    /// The nodes. One is recreated when its signature changes: whether the message is held, and when it arrives.
+    /// The nodes. A node is recreated when its signature changes, which consists of whether the message is held, and
+    /// when it arrives.
     pub nodes: Keyed<(bool, u64)>,
-    /// The branch of the run and the scenario that the nodes belong to. On another branch, the same id may mean another
-    /// message.
+    /// The branch (one alternative history of the run) and the scenario that the nodes belong to. On another branch,
+    /// the same id may mean another message, so the nodes are then discarded.
     pub of: RefCell<Option<(LineId, ByScenario)>>,
 }

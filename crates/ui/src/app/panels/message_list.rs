@@ -106,7 +106,7 @@ fn describe(look: &Look, envelope: &Envelope) -> Phrase {
     ])
 }
 
-/// Draws a message's actions behind a button, because the list may be long.
+/// Draws the button that reveals a message's actions. They are hidden at first, because the list may be long.
 fn more(
     page: &Page,
     dispatch: &Dispatch,

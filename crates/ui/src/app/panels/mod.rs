@@ -1,4 +1,5 @@
-//! The side panels: events, messages, state, rules and settings.
+//! The side panels beside the picture of the cluster: the list of events, the messages in flight, each process's state,
+//! the switches that break rules of Paxos, and the cluster's settings.
 
 pub mod event_list;
 pub mod message_entries;

@@ -49,7 +49,7 @@ fn sliders(cluster: &Cluster, dispatch: &Dispatch) -> Html {
         duplicate: chance(percent),
         ..NetworkChange::default()
     });
-    // Moving one bound past the other pushes that one along.
+    // Moving one bound of the delay past the other moves both.
     let least = set(|least, (_, longest)| delay(least, longest.max(least)));
     let most = set(|most, (shortest, _)| delay(shortest.min(most), most));
     html! {
@@ -110,7 +110,7 @@ fn Slider(props: &SliderProps) -> Html {
         })
     };
     let value = shown.unwrap_or(props.value);
-    // A script may have set more than the slider offers.
+    // A scenario's script may have set a value above the slider's maximum, so extend the slider to it.
     let most = props.most.max(value);
     html! {
         <label class="slider">

@@ -12,14 +12,14 @@ use crate::app::browser::storage::{read, write};
 use crate::app::state::Page;
 use crate::app::widgets::menu::opener;
 
-/// The storage key for what is open in the sandbox, saved as words such as `Events Diagram Check`.
+/// The storage key for which panels are open on the sandbox screen, saved as words such as `Events Diagram Check`.
 const SAVED: &str = "paxos-panels";
 
 fn was_open(word: &str) -> bool {
     read(SAVED).is_some_and(|words| words.split(' ').any(|saved| saved == word))
 }
 
-/// Opens the details and the diagram if the user left them open.
+/// Opens the panel with the tabs, and the space-time diagram, if the user left them open.
 #[cfg(not(feature = "programs"))]
 pub fn restore_panels(page: &mut Page) {
     if let Some(&(tab, _)) = TABS.iter().find(|(_, name)| was_open(name)) {
@@ -31,13 +31,13 @@ pub fn restore_panels(page: &mut Page) {
 /// A panel beside the picture of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Panel {
-    /// The details: events, rules, messages and state.
+    /// The panel with the tabs Events, Rules, Messages and State.
     Details,
     /// The model checker.
     Check,
-    /// The model checker too, but it starts checking as soon as it opens.
+    /// The model checker, in a mode that starts checking as soon as the panel opens.
     Proof,
-    /// Quorums, the network and timers.
+    /// The settings for quorums, the network and timers.
     Settings,
 }
 
@@ -59,7 +59,8 @@ pub struct OpenPanel {
     opener: std::rc::Rc<std::cell::RefCell<Option<HtmlElement>>>,
 }
 
-/// Restores the model checker's panel, and remembers every change to what is open in the sandbox.
+/// Returns the panel state, in which the model checker is open if the user left it open. In the sandbox, this hook also
+/// saves which panels are open whenever that changes.
 #[hook]
 pub fn use_panel(page: &Page) -> OpenPanel {
     let is_own = page.is_sandbox() && page.embed.is_none();
@@ -86,7 +87,7 @@ pub fn use_panel(page: &Page) -> OpenPanel {
     let close = panel.close();
     use_effect_with(panel.is(Panel::Settings), move |is_open| {
         let settings = find(".side .settings").filter(|_| *is_open);
-        // On a phone, the settings open below the lesson's caption.
+        // On a phone, the settings open below the lesson's caption, so scroll to them.
         settings.as_ref().inspect(|it| reveal(it));
         let listener = settings.and_then(|_| on_escape(close));
         move || drop(listener)
@@ -135,7 +136,8 @@ impl OpenPanel {
         })
     }
 
-    /// Returns a callback that closes the settings to make room for a tab. The model checker stays open.
+    /// Returns a callback that closes the settings, to make room for the panel with the tabs. It leaves the model
+    /// checker open.
     pub fn make_room(&self) -> Callback<()> {
         let panel = self.panel.clone();
         Callback::from(move |()| {
@@ -150,7 +152,7 @@ impl OpenPanel {
         let (panel, opener) = (self.panel.setter(), self.opener.clone());
         Callback::from(move |()| {
             panel.set(None);
-            // The button may be gone if the screen has changed.
+            // The button may be gone if the screen has changed. Then focus the picture of the cluster.
             match opener.take().filter(|opener| opener.is_connected()) {
                 Some(opener) => {
                     let _ = opener.focus();

@@ -1,4 +1,4 @@
-//! The State tab: the state of every process, with what the last step changed, and the run's statistics.
+//! The State tab: the state of every process, with the changes of the latest step marked, and the run's statistics.
 
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ pub fn process_states(page: &Page) -> Html {
         });
         let texts: Vec<String> = lines.iter().map(Phrase::to_string).collect();
         let line = |(line, text): (&Phrase, &String)| {
-            // Compare the texts, because a change that reads the same is not worth marking.
+            // Compare the texts rather than the values, because a change that reads the same is not worth marking.
             let new = before.is_some() && !old.contains(text);
             html! {
                 <li class={new.then_some("new")}>

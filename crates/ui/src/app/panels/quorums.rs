@@ -1,6 +1,7 @@
 //! The quorum settings: sizes, weights or sets, and whether the quorums intersect.
 //!
-//! An `Uneven` holds the weights and the explicit sets. A *shape* is a predefined arrangement of sets, such as a grid.
+//! An `Uneven` holds the acceptors' weights and the explicit quorum sets. A *shape* is a predefined arrangement of
+//! sets, such as a grid.
 
 use web_sys::SubmitEvent;
 use yew::prelude::*;

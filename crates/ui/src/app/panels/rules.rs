@@ -1,7 +1,8 @@
-//! The Rules tab: switches that break rules, grouped by role, and collapsible sections for the pseudocode and the
-//! invariants.
+//! The Rules tab: switches that break rules of Paxos, grouped by role, and collapsible sections for the pseudocode and
+//! the invariants.
 //!
-//! An `AnyMutation` is one such switch: it breaks a rule, or replaces it with a safe variant.
+//! An `AnyMutation` is one such switch: it breaks a rule, or replaces it with a safe variant. `has_rule` says that the
+//! switch is on.
 
 use yew::prelude::*;
 
@@ -32,13 +33,13 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
     let (parts, now) = (parts(setup), running(run));
     let validation = page.validation().filter(|its| its.scenario.is_some());
-    // If the user has imported a trace of their own implementation: the place where it violates this line of the
-    // pseudocode.
+    // If an imported trace of the user's own implementation violates this line of the pseudocode, returns the position
+    // in the trace.
     let wrong = |line: &Line| {
         let validation = validation.filter(|its| its.rule.as_deref() == Some(line.id))?;
         validation.place.as_deref()
     };
-    // A lesson's last note suggests an experiment. Highlight the rules that it names.
+    // A lesson's last caption suggests an experiment. Highlight the rules that this caption names.
     let suggestion = page.lesson().and_then(|lesson| lesson.notes.last());
     let possible = setup.possible_rules();
     let group = |(name, lines): &(&'static str, Vec<Line>)| {
@@ -167,8 +168,8 @@ fn running(run: &Run) -> Vec<(&'static str, String)> {
         .flat_map(|(process, lines)| {
             let spec = setup.spec(process);
             let name = shorten_name(&spec.name, 12);
-            // A crash of any process names the acceptor's lines about storage, whose ids start with `A`. Keep those
-            // only for acceptors.
+            // For a crash of any process, `ran` returns the acceptor's lines about storage, whose ids start with `A`.
+            // Keep those only for acceptors.
             let its = |line: &&&str| spec.roles.acceptor || !line.starts_with('A');
             let its = lines.iter().filter(its).copied();
             its.map(move |line| (line, name.clone()))
@@ -176,7 +177,8 @@ fn running(run: &Run) -> Vec<(&'static str, String)> {
         .collect()
 }
 
-/// Draws a line of the pseudocode. `now` has the lines that just ran, and `wrong` is where a trace violates this one.
+/// Draws a line of the pseudocode. `now` has the lines that just ran. `wrong` is the position at which an imported
+/// trace violates this line, if it does.
 fn code(setup: &Setup, now: &[(&'static str, String)], line: &Line, wrong: Option<&str>) -> Html {
     let mut rules = setup.rules();
     rules.retain(|rule| rule.line() == line.id);

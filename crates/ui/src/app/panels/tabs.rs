@@ -1,4 +1,4 @@
-//! The tabs of the details panel.
+//! The tabs of the side panel named Details: Events, Rules, Messages and State.
 
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -80,7 +80,8 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
                     Tab::Messages => html! { <>{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</> },
                 } }
             </div>
-            // The Messages tab has its own list. On the others, screen readers get a hidden one.
+            // The Messages tab has a visible list of the messages in flight. On the other tabs, screen readers get a
+            // hidden one.
             if page.panels.tab != Tab::Messages {
                 { spoken_messages(page) }
             }
@@ -88,7 +89,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
     }
 }
 
-/// Scrolls to the tabs once they are drawn. On a phone, a lesson's caption can fill the pane above them.
+/// Scrolls to the tabs once they are drawn, because on a phone a lesson's caption can push them out of view.
 pub fn reveal_tabs() {
     gloo_timers::callback::Timeout::new(0, || {
         for part in ["#tab-panel", ".side .tabs"].into_iter().filter_map(find) {

@@ -1,9 +1,10 @@
 //! The clock, which advances the displayed time during playback.
 //!
-//! There is one loop of animation frames, which runs only while the page plays or steps. Each frame advances the time,
-//! and the `Painter` sets the messages' positions directly in the DOM; Yew renders only when an event occurs. With
-//! reduced motion there are no frames: a timer executes one event after another, and messages stand still in between.
-//! While playback waits for the user to read a lesson's note, there is only a timer.
+//! There is one loop of animation frames, which runs only during playback or a single step. Each frame advances the
+//! time, and the `Painter` sets the messages' positions directly in the DOM; Yew renders only when a simulation event
+//! occurs. If the user prefers reduced motion, there are no frames: a timer executes one event after another, and
+//! messages stand still in between. While playback waits for the user to read a lesson's caption, there is also only a
+//! timer.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -15,12 +16,12 @@ use yew::{hook, use_effect_with, use_mut_ref};
 use super::painter::Painter;
 use crate::app::state::{Clock, Dispatch, Page};
 
-/// The most real time that one frame can count for, in milliseconds, so that playback does not jump after the page was
-/// hidden.
+/// The maximum real time that one frame can count for, in milliseconds, so that playback does not jump after the page
+/// was hidden.
 const LONGEST_FRAME: f64 = 100.0;
 
-/// Runs the clock that the page asks for. `animate` draws an instant between two events, and the painter may hold
-/// playback while the pointer is on a message.
+/// Runs the kind of clock that `Page::clock` asks for. `animate` draws an instant between two events. The painter may
+/// pause playback while the pointer is on a message.
 #[hook]
 pub fn use_clock(
     page: Option<&Page>,
@@ -29,7 +30,8 @@ pub fn use_clock(
     animate: Rc<dyn Fn(f64)>,
 ) {
     let dispatch = dispatch.clone();
-    // The shown note is part of the key, so that the timer restarts and each note gets its whole reading time.
+    // The shown caption is part of the effect's key, so that the timer restarts and each caption gets its whole reading
+    // time.
     let wanted = page.map_or((Clock::Stopped, None), |page| {
         (page.clock(), page.notes.shown)
     });
@@ -37,7 +39,8 @@ pub fn use_clock(
     rendered.replace(page.map(|page| (Rc::new(page.clone()), wanted)));
     let tick = move |frame: Option<f64>| {
         let page = rendered.borrow().clone();
-        // This clock is replaced only after an action, its rendering and its effects. Ignore any stale tick in between.
+        // After an action, this clock keeps running until the rendering and its effects replace it. Ignore any tick in
+        // between.
         let page = page
             .filter(|(page, now)| *now == wanted && page.time.latest_mode.get() == page.time.mode);
         let Some((page, _)) = page else {

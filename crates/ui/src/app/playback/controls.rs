@@ -51,7 +51,7 @@ pub fn controls(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
             <output class="time" ref={painter.readout.clone()} aria-label="Virtual time" aria-live="off"></output>
             if page.embed.is_none() && page.is_sandbox() { { add_note(page, dispatch) } }
             { undo_and_redo(page, dispatch) }
-            // Only an embedded page has the speed here. The full page has it in its menu.
+            // Only an embedded page has the speed dropdown here. The full page has it in its menu.
             if page.embed.is_some() { { speed(page, dispatch) } }
         </div>
     }
@@ -75,7 +75,8 @@ pub fn undo_and_redo(page: &Page, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the button that adds a note on the latest event. The note's text gets selected, so that typing replaces it.
+/// Draws the button that adds a note (a caption) to the latest event. The note's text gets selected, so that typing
+/// replaces it.
 fn add_note(page: &Page, dispatch: &Dispatch) -> Html {
     // A new cluster has nothing to caption yet, which the `waiting` class tells the style sheet.
     let is_new = page.session.borrow().run().is_fresh() && !page.shows_notes();
@@ -107,7 +108,8 @@ pub fn speed(page: &Page, dispatch: &Dispatch) -> Html {
             }
         })
     };
-    // The URL, or a page that embeds this one, may have set a speed that is not in the list.
+    // The URL, or a page that embeds this one, may have set a speed that is not in the list. Add it, so that the
+    // dropdown can show it.
     let mut speeds = SPEEDS.to_vec();
     if !speeds.contains(&page.time.speed) {
         let at = speeds.partition_point(|&speed| speed < page.time.speed);

@@ -23,9 +23,10 @@ use crate::app::browser::keyed::svg_element;
 pub struct MarkerBatch {
     /// Each message, with its indexes into `paths` and `outlines`.
     markers: Vec<(Flight<Style>, usize, usize)>,
-    /// Each path's kind and color class, its element, and whether it has data.
+    /// For each path: the message kind and hue (color index) that it draws, its element, and whether it currently draws
+    /// anything.
     paths: Vec<((&'static str, usize), Option<Element>, bool)>,
-    /// Path data by kind and heading, of which there are a few hundred at most.
+    /// The cached SVG path data of a marker, by shape and direction. There are a few hundred combinations at most.
     outlines: Vec<((Outline, Heading), String)>,
     /// The virtual time at which the markers were last drawn.
     instant: f64,
@@ -38,12 +39,13 @@ pub struct MarkerBatch {
 impl MarkerBatch {
     /// Replaces the messages. `layer` is the SVG group that holds the paths.
     pub fn set(&mut self, layer: &Element, flights: Vec<Flight<Style>>) {
-        // If the group was recreated, it has none of the old paths.
+        // If the group was recreated, the old paths are not in it, so create them again.
         if layer.first_child().is_none() {
             self.paths.clear();
         }
         self.is_busy = true;
-        // Draw at once when markers replace nodes or the reverse, so that both change in the same frame.
+        // When these markers replace the messages' own nodes, or the reverse, force the next `draw`, so that both
+        // change in the same frame.
         if self.markers.is_empty() || flights.is_empty() {
             self.age = u8::MAX;
         }
@@ -66,7 +68,7 @@ impl MarkerBatch {
     }
 
     /// Draws the markers at this instant, but only in every second frame, because the browser rasterizes the whole
-    /// layer each time. If that frame also has a Yew rendering, drawing waits for one more.
+    /// layer each time. If that frame also has a Yew rendering, drawing waits for one more frame.
     pub fn draw(&mut self, instant: f64) {
         if self.age <= u8::from(std::mem::take(&mut self.is_busy)) {
             self.age += 1;

@@ -1,4 +1,5 @@
-//! Playback in the browser: the clock, its controls, and the animation of messages.
+//! Playback of a simulation run in the browser: the clock that advances it, the buttons and slider that control it, and
+//! the animation of its messages.
 
 pub mod clock;
 pub mod controls;

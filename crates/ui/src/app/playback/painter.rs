@@ -30,12 +30,12 @@ use crate::view::traffic::{Label, choose};
 pub struct Flight {
     /// The message and its path.
     pub trajectory: flights::Flight<Style>,
-    /// The content of its node, which is recreated when this changes. With many messages, only one of each broadcast
-    /// has a label.
+    /// The content of the message's node, which is recreated when this changes. With many messages, only one of each
+    /// broadcast has a label.
     pub appearance: Appearance,
-    /// Its accessible name and its description, while it can be focused.
+    /// The message's accessible name and description, if it can be focused.
     pub says: Option<[String; 2]>,
-    /// Whether it is dimmed, because the lesson's current note or a comparison highlights something else.
+    /// Whether the message is dimmed, because the lesson's current caption or a comparison highlights something else.
     pub dim: bool,
 }
 
@@ -56,7 +56,7 @@ impl Flight {
 /// match `style.css`.
 const GLIDE: u32 = 260;
 
-/// How long playback waits for a pointer that has stopped on a message, in milliseconds.
+/// How long playback pauses when the pointer stops on a message, in milliseconds.
 const CAUGHT: f64 = 1_500.0;
 
 /// The rest of the stage, as far as the painter needs it.
@@ -83,13 +83,14 @@ pub struct Painter {
     pub timers: NodeRef,
     /// The table of the replicated log, if there is one.
     pub table: NodeRef,
-    /// The slot that the pointer is on, through a message or a column of that table.
+    /// The replicated log's slot that is highlighted, because the pointer is on one of its messages or on its column in
+    /// that table.
     lit_slot: Cell<Option<u32>>,
-    /// The slider in the transport bar.
+    /// The time slider among the playback controls.
     pub scrubber: NodeRef,
     /// The rest of the stage.
     pub surroundings: RefCell<Surroundings>,
-    /// How much longer playback waits for the pointer, in milliseconds.
+    /// How much longer playback pauses for the pointer, in milliseconds.
     caught: Cell<f64>,
     /// The element that displays the time.
     pub readout: NodeRef,
@@ -109,11 +110,11 @@ pub struct Painter {
     pub marker_batch: RefCell<MarkerBatch>,
     /// The messages in `layer`, in the order of its children.
     pub flights: RefCell<Vec<Flight>>,
-    /// During a single step, the time of that step's event. Only messages that arrive by then move.
+    /// During a single step, the time of that step's event. Only the messages that arrive by that time are moved.
     pub until: Cell<Option<f64>>,
     /// Called with the message that the user points at on the stage, to highlight it in the diagram.
     pub onpoint: RefCell<Callback<Option<MessageId>>>,
-    /// Called with the same message, to preview the effect of its arrival.
+    /// Called with the message that the user points at, to preview the effect of its arrival.
     pub onpreview: RefCell<Callback<Option<MessageId>>>,
     /// Whether the messages are at their resting places. `None` before the first frame.
     posed: Cell<Option<bool>>,
@@ -145,7 +146,8 @@ impl Painter {
     fn label(&self, flights: &[Flight], still: bool) {
         let is_loud = |flight: &Flight| !flight.appearance.style.is_quiet;
         let is_candidate = |index: usize, flight: &Flight| {
-            // A later message on the same path is drawn on top, and would cover this one's label.
+            // A later message on the same path is drawn on top and would cover this message's label, so then this one
+            // shows none.
             let covers = |later: &Flight| {
                 later.trajectory.travels_with(&flight.trajectory) && is_loud(later)
             };
@@ -172,7 +174,8 @@ impl Painter {
                         w: trajectory.half.0,
                         h: trajectory.half.1,
                     },
-                    // While paused, the layout has already decided how many labels of a broadcast have room.
+                    // The copies of a broadcast share a `group`, and only one of them shows its label. While paused,
+                    // each label gets its own group, because the layout has already decided which of them have room.
                     group: if still { index } else { trajectory.group() },
                     shown: still || child.labelled.get(),
                 }),
@@ -185,7 +188,8 @@ impl Painter {
             let label = placed(index, child).and_then(|_| labels.next());
             let label = label.filter(|label| label.shown);
             child.labelled.set(&child.node, label.is_some());
-            // A moving marker passes behind a label, although its node comes later.
+            // A moving marker should pass behind a label. If its node comes later in the DOM it would be drawn on top,
+            // so hide it while the two overlap.
             let marker = child.last.get().filter(|_| !still && label.is_none());
             let marker = marker.map(|at| Area {
                 at,
@@ -204,7 +208,8 @@ impl Painter {
         self.caught.set(if on { CAUGHT } else { 0.0 });
     }
 
-    /// Returns how much of a frame's real time counts for playback.
+    /// Returns how much of a frame's real time counts for playback: all of it, or none while playback pauses for the
+    /// pointer.
     pub fn allowed(&self, passed: f64) -> f64 {
         let caught = self.caught.replace((self.caught.get() - passed).max(0.0));
         if caught > 0.0 { 0.0 } else { passed }
@@ -238,7 +243,7 @@ impl Painter {
             else {
                 return;
             };
-            // No note is shown during playback, but a comparison of two runs also dims messages.
+            // Captions dim nothing during playback, but a comparison of two runs does, so apply `dim` here too.
             child.dim.set(&child.node, *dim);
             if trajectory.envelope.held {
                 rest(child, trajectory, instant);
@@ -285,7 +290,7 @@ impl Painter {
         let mut nodes = std::iter::successors(first, Element::next_element_sibling);
         let surroundings = self.surroundings.borrow();
         for (ring, node) in surroundings.rings.iter().zip(&mut nodes) {
-            // A ring changes in every frame, so reading it first would only add work.
+            // Set the attribute without comparing it first, because a ring changes in every frame.
             let _ = node.set_attribute("stroke-dasharray", &ring.dashes(instant, 0.01));
         }
         for (due, node) in surroundings.retries.iter().zip(nodes) {

@@ -25,7 +25,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         let dispatch = dispatch.clone();
         on_typed(move |time| {
             if let Ok(time) = time.parse().map(Millis) {
-                // Beyond the recorded part, the run has to be simulated first.
+                // A time beyond the recorded events cannot be sought: the run has to be simulated up to it.
                 let action = if time > played {
                     TimeAction::RunTo
                 } else {
@@ -36,14 +36,14 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
         })
     };
     let onkeydown = step_keys(dispatch);
-    // An embedded page shows only the part that its author has not trimmed off.
+    // In an embedded page, the slider starts where the run's author has trimmed it.
     let start = run.stops().start.filter(|_| page.embed.is_some());
     let start = start.map_or(0, |start| start.time.0).min(end.0 - 1);
     let x = |at: Millis| {
         let share = (at.0 as f64 - start as f64) / (end.0 - start) as f64;
         format!("{}%", px(100.0 * share))
     };
-    // In a quiz, marks ahead would give the answer away.
+    // In a quiz, hide the marks of future moments, which would give the answer away.
     let marks = forecast
         .marks
         .iter()
@@ -80,7 +80,8 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     }
 }
 
-/// Draws the button that returns from the shown branch to the one that it forked from.
+/// Draws the button that returns from the shown branch (a history that began when the user acted in the past) to the
+/// branch that it forked from.
 fn parent_button(run: &Run, parent: &Branch, dispatch: &Dispatch) -> Html {
     let branch = run.branch();
     let onclick = press(

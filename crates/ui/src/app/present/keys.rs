@@ -20,7 +20,7 @@ pub fn use_presentation_keys(page: &UseReducerHandle<Page>) {
     let latest = use_mut_ref(|| Page::clone(page));
     latest.replace(Page::clone(page));
     use_effect_with((), move |()| {
-        // Request full screen only once, because a user who has left it did not want it.
+        // Request full screen only once, so that a user who has left it is not put back.
         let filled = Cell::new(false);
         let handler = move |event: &KeyboardEvent| {
             let page = latest.borrow();
@@ -35,7 +35,7 @@ pub fn use_presentation_keys(page: &UseReducerHandle<Page>) {
             if key.len() > 1 && key.starts_with('F') && key != "F5" {
                 return;
             }
-            // These keys move the focus or press the focused button.
+            // Leave these keys to the browser, because they move the focus or press the focused button.
             if key == "Tab" || key == "Shift" || on_button && matches!(&*key, " " | "Enter") {
                 return;
             }

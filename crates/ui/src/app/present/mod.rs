@@ -34,7 +34,7 @@ pub fn presentation(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
                 { banner(page) }
                 { stage.clone() }
             </div>
-            // At this magnification the window is narrow, so the caption is below the stage.
+            // Magnification leaves little width, so the caption is below the stage instead of beside it.
             <div class="bottom">
                 { lesson_card(page, dispatch) }
                 <div class="run">

@@ -43,7 +43,8 @@ pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
     {
         let dispatch = dispatch.clone();
         use_effect_with((), move |()| {
-            // In full screen the browser handles Escape itself, so the page gets no key event.
+            // In full screen the browser handles Escape itself and sends no key event, so listen for the change
+            // instead.
             on_window("fullscreenchange", move |_| {
                 if !is_full_screen() {
                     dispatch.dispatch(Action::Teach(TeachAction::Present(false)));
@@ -67,7 +68,7 @@ pub fn use_full_screen(presents: bool, dispatch: &Dispatch) {
             }
             false => {}
         }
-        // The focused control has disappeared with the rest of the previous layout.
+        // The focused control has disappeared with the previous layout, so focus the Next button.
         focus_next_button();
     });
 }

@@ -1,4 +1,5 @@
-//! The timeline strip of presentation mode: the phases of each ballot, the moment of choice, and the current time.
+//! The timeline strip of presentation mode: the phases of each ballot, the moment at which a value is chosen, and the
+//! current time.
 
 use yew::prelude::*;
 
@@ -55,7 +56,7 @@ pub fn Strip(props: &StripProps) -> Html {
     let run = session.run();
     let look = Look::new(&run.scenario().setup, run.cluster());
     let now = playback.instant.get();
-    // The time of the lesson's last note. A run's `beats` are its notes.
+    // The time of the lesson's last note (caption). A run's `beats` are its notes.
     let last_note = run
         .beats()
         .last()
@@ -63,7 +64,7 @@ pub fn Strip(props: &StripProps) -> Html {
     // Extend a little past the last note, so that the current time is never at the edge.
     let end = last_note.max(now) * 1.04;
     let mut past = past.borrow_mut();
-    // Both are in fractions of the strip's width.
+    // The phases and the moment of choice, with positions as fractions of the strip's width.
     let (phases, chosen) = strip(past.update(run), now, end);
     let (wide, high) = (size.width, size.height);
     let letters = high * LETTERS;

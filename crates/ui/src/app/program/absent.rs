@@ -1,4 +1,4 @@
-//! The parts of the page that are empty in the build for users' JavaScript programs.
+//! Empty stand-ins for the parts of the page that the build for users' JavaScript programs does not have.
 //!
 //! The verdict below the code takes the place of the invariants' badge and of the model checker's panel, and programs
 //! have no challenges, traces, experiments or saved sessions.

@@ -1,7 +1,9 @@
-//! The panel above the code: an example's summary, a bug's switch, or an exercise's task with its hints and solution.
+//! The panel above the code: an example's summary, the switch that toggles a bug, or an exercise's task with its hints
+//! and solution.
 //!
-//! An `Entry` is an item of the catalog of programs that come with the page. A *pair* is two example programs that play
-//! the same script side by side. A famous *bug* is an entry with a `reference`.
+//! An `Entry` is an item of the catalog of programs that come with the page. A *pair* is two example programs that run
+//! the same script side by side. A *bug* is an entry that plants a well-known consensus bug in an example, and has a
+//! `reference` to where it was published.
 
 use std::rc::Rc;
 
@@ -46,7 +48,7 @@ pub fn brief(page: &Page, dispatch: &Dispatch) -> Html {
     html! { <section class="brief" aria-label="About this program" tabindex="0">{ content }</section> }
 }
 
-/// Draws an example's summary, with a link to its pair or else to the course.
+/// Draws an example's summary, with a link to the pair that includes it, or else to the course of exercises.
 fn example(entry: &Entry, catalog: &Rc<Catalog>, dispatch: &Dispatch) -> Html {
     let pair = catalog
         .pairs
@@ -93,7 +95,8 @@ struct ExerciseProps {
     id: String,
     catalog: ByAddress<Catalog>,
     solution: Html,
-    /// Whether the exercise starts from the previous one's solution, because the user has not passed that one.
+    /// Whether the exercise starts from the previous exercise's solution, because the user has not passed that
+    /// exercise.
     is_borrowed: bool,
 }
 

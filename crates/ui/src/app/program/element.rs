@@ -41,7 +41,8 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
     }))
 }
 
-/// Appends the element's events for the run's events from the index `from` on. They are named after a script's actions.
+/// Appends to `into` the events that the element fires for the run's events, starting at index `from`. Each is named
+/// after the matching command of a scenario's script, such as `deliver` or `crash`.
 pub fn report_events(run: &Run, from: usize, into: &Array) {
     thread_local! {
         /// The number of violations that were already reported.
@@ -116,7 +117,7 @@ fn dedent(text: &str) -> String {
         .collect()
 }
 
-/// Returns the action for the element's `load`, which takes an example's id, code, or a scenario file.
+/// Returns the action for the element's method `load`, which takes an example's id, code, or a scenario file.
 pub fn load(page: &Page, text: &str) -> Result<Action, String> {
     let catalog = &page.editor.catalog;
     let document = match catalog
@@ -136,13 +137,13 @@ pub fn load(page: &Page, text: &str) -> Result<Action, String> {
     Ok(Action::Code(CodeAction::Open(document.into(), false)))
 }
 
-/// Returns the action for the element's `seek`.
+/// Returns the action for the element's method `seek`.
 pub fn seek(steps: Option<f64>) -> Result<Action, String> {
     let steps = steps.ok_or("seek: the step must be a number that is not negative")?;
     Ok(Action::Code(CodeAction::Seek(steps as u64)))
 }
 
-/// Returns the action for the element's `step` or `stepBack`.
+/// Returns the action for the element's method `step` or `stepBack`.
 pub fn step(page: &Page, action: TimeAction) -> Action {
     let steps = page.session.borrow().run().cursor().steps;
     Action::Code(CodeAction::Seek(
@@ -154,7 +155,7 @@ pub fn step(page: &Page, action: TimeAction) -> Action {
     ))
 }
 
-/// Returns the action for the element's `do`.
+/// Returns the action for the element's method `do`, which gives the cluster a command.
 pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> {
     if !page.editor.has_run {
         return Err("do: the code has an error".into());

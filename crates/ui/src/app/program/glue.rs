@@ -12,13 +12,14 @@ use crate::state::{Action, Page};
 
 #[wasm_bindgen(js_namespace = paxosCode)]
 extern "C" {
-    /// Returns the examples and the course, as JSON.
+    /// Returns the catalog of example programs and exercises, as JSON.
     pub fn catalog() -> String;
     /// Returns the name, signature and description of everything that a program can use, as JSON.
     pub fn contract() -> String;
-    /// Sends requests for steps of the program to the worker, and calls `done` with its reply.
+    /// Sends requests for steps of the program to the worker that runs it, and calls `done` with the reply. `is_first`
+    /// asks for a fresh JavaScript engine.
     fn step(is_first: bool, requests: Vec<String>, done: JsValue);
-    /// Starts a check, given as JSON, in the other worker.
+    /// Starts a check, given as JSON, in the worker that searches for violations.
     fn search(job: &str, on_progress: JsValue, done: JsValue);
     #[wasm_bindgen(js_name = stopSearch)]
     fn stop_search();
@@ -75,8 +76,8 @@ fn on_result(action: impl FnOnce(Result<String, Problem>) -> CodeAction + 'stati
     })
 }
 
-/// Asks the worker for the steps that the page is waiting for. This cannot be an effect, because an action that waits
-/// leaves the page unchanged and causes no rendering.
+/// Asks the worker for the program's steps that the page is waiting for. This cannot be a Yew effect, because an action
+/// that has to wait for a step leaves the page unchanged and causes no rendering.
 pub fn send_batch(page: &Page) {
     if let Some(batch) = page.take_batch() {
         let done = on_result(|reply| CodeAction::Answered(reply.map_err(|it| it.message)));
@@ -84,7 +85,7 @@ pub fn send_batch(page: &Page) {
     }
 }
 
-/// Starts and stops the search worker to match the running check.
+/// Starts and stops the search worker, so that it runs whichever check the page's state says is running.
 #[hook]
 pub fn use_workers(page: &Page, dispatch: &UseReducerDispatcher<Page>) {
     use_memo((), |()| DISPATCH.set(Some(dispatch.clone())));

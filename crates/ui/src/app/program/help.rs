@@ -33,7 +33,7 @@ const ABSENT: [(&str, &str); 5] = [
     ),
 ];
 
-/// Draws the reference of what a program can use.
+/// Draws the reference of the functions and variables that a program can use.
 pub fn explanation(_: ProtocolName) -> Html {
     let names: Vec<[String; 3]> = serde_json::from_str(&glue::contract()).unwrap_or_default();
     let name = |[name, signature, meaning]: [String; 3]| html! { <><dt><code>{ name }{ signature }</code></dt><dd>{ meaning }</dd></> };

@@ -1,5 +1,5 @@
-//! The dialog with the examples, the course and the user's own JavaScript programs. A *document* is a program with its
-//! runs.
+//! The library dialog of the code editor, which lists the examples, the course of exercises and the user's own
+//! JavaScript programs. A *document* is a program with its runs.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -100,7 +100,7 @@ fn confirm(question: &str) -> bool {
         .unwrap_or_default()
 }
 
-/// Draws the actions on the open document.
+/// Draws the buttons for the open document: rename, delete, download, start over and switch between its runs.
 fn current(page: &Page, dispatch: &Dispatch) -> Html {
     let (document, session) = (page.editor.document.clone(), page.session.borrow());
     let closing = |label: &'static str, action: Action| {
@@ -189,7 +189,8 @@ struct TitleProps {
     onchange: Callback<Event>,
 }
 
-// A check's progress renders the page again, which must not reset what is being typed.
+// Compare only the title. A check's progress renders the page again with a new callback, which must not reset what the
+// user is typing.
 impl PartialEq for TitleProps {
     fn eq(&self, other: &Self) -> bool {
         self.title == other.title

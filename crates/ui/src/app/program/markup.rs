@@ -1,4 +1,4 @@
-//! Helpers for the markup of the editor's pane.
+//! Helpers for the markup of the code editor's pane.
 
 use yew::prelude::*;
 

@@ -1,5 +1,5 @@
-//! The parts of the page that are specific to users' JavaScript programs, including the editor's pane. `built_in` has
-//! the same items for the built-in protocols.
+//! The parts of the page that are specific to users' JavaScript programs, including the code editor's pane. In the
+//! build for the built-in protocols, the module `built_in` defines items with the same names instead.
 
 mod absent;
 mod brief;

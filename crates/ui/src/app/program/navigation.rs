@@ -2,7 +2,8 @@
 //! imports.
 //!
 //! A *document* is a user's JavaScript program with its runs. The `code` parameter is its id, or `link` for a document
-//! that is encoded in the URL's fragment, or `file` for one that the main page has handed over.
+//! that is encoded in the URL's fragment, or `file` for one that the *main page* (the build for the built-in protocols)
+//! has handed over.
 
 use std::rc::Rc;
 
@@ -32,12 +33,13 @@ pub fn open(wanted: &Wanted) -> Page {
     Page::open(wanted, catalog, prefers_reduced_motion)
 }
 
-/// Returns the browser's history, except in a frame, which must not change the history of the page around it.
+/// Returns the browser's history, or `None` in a frame, which must not change the history of the page around it.
 fn history() -> Option<History> {
     web_sys::window().filter(|_| !is_framed())?.history().ok()
 }
 
-/// Makes the URL name a document, in a new entry of the history or in the current one.
+/// Makes the URL name a document, in a new entry of the browser's history if `is_new`, and otherwise in the current
+/// one.
 pub fn set_url(id: &str, is_new: bool) {
     let preserved = parameters()
         .into_iter()
@@ -53,7 +55,8 @@ pub fn set_url(id: &str, is_new: bool) {
     history().map(|it| write(&it, &JsValue::NULL, "", Some(&url)));
 }
 
-/// Lets a reload and the Back button return to a document that is not saved.
+/// Stores a document that is not saved in the browser's current history entry, so that a reload and the Back button
+/// return to it.
 pub fn remember(document: &Document) {
     let state = object([
         ("id", (&document.id).into()),
@@ -155,8 +158,8 @@ pub fn use_navigation(page: &Page, dispatch: &Dispatch, wanted: &Rc<Wanted>) {
         wanted.clone(),
     );
     use_effect_with(page.editor.document.id.clone(), |id| {
-        // Remember the open program, for the main page's “Your code” link. Skip a share link, whose code is in its URL
-        // and not under its id.
+        // Remember the open program, for the main page's “Your code” link. Skip a program from a share link, because
+        // its id alone cannot reopen it.
         let tab = tab_storage().filter(|_| !is_framed() && !["", "link"].contains(&&**id));
         tab.map(|it| it.set_item(LAST_PROGRAM, id));
     });

@@ -1,4 +1,4 @@
-//! The extras for comparing a *pair*, which is two example programs that play the same script side by side: captions,
+//! The extras for comparing a *pair*, which is two example programs that run the same script side by side: captions,
 //! buttons that inject faults into both, and their code.
 //!
 //! The editor's `departure` is the time from which the user has changed the pair's script.
@@ -61,7 +61,7 @@ pub fn pair_tools(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -
     );
     let captions = sides.each_ref().map(|it| page.captions_of(&it.name));
     let chapter = |(index, caption): (usize, &Caption)| {
-        // Seek to the later of the two sides' captions, so that both have reached it.
+        // Each side has its own time for this caption. Seek to the later one, so that both sides have reached it.
         let at = captions
             .iter()
             .filter_map(|it| Some(it.get(index)?.at))
@@ -124,7 +124,7 @@ struct ListingsProps {
     sources: [Rc<str>; 2],
 }
 
-/// Both programs, section by section. The lines that they share are faint.
+/// The code of both programs, section by section. The lines that they share are faint.
 #[component]
 fn Listings(props: &ListingsProps) -> Html {
     let section = |lines: &[Vec<&str>; 2]| {

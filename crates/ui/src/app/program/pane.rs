@@ -18,8 +18,8 @@ use crate::app::state::{Action, Dispatch, HistoryAction, Page, ViewAction};
 /// The pause in typing after which the code runs, in milliseconds.
 const PAUSE: u32 = 400;
 
-/// Draws the code and its verdict. A narrow window shows either the code or the cluster. `unsaved` is the alert about
-/// storage.
+/// Draws the code and the verdict of its check. A narrow window shows either the code or the cluster. `unsaved` is the
+/// alert about documents that could not be saved.
 pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     let is_shown = page.editor.is_shown;
     let tab = |name: &'static str, shows: bool| {
@@ -53,8 +53,8 @@ pub fn pane(page: &Page, dispatch: &Dispatch, unsaved: Html) -> Html {
     }
 }
 
-/// The mount point of the code editor. The editor outlives this component, so it keeps its history during a comparison
-/// or a presentation.
+/// The mount point of the code editor. The editor outlives this component, so it keeps its undo history during a
+/// comparison or a presentation.
 #[component]
 fn Listing() -> Html {
     let node = use_node_ref();
@@ -93,7 +93,8 @@ fn listen(dispatch: &Dispatch) {
     );
 }
 
-/// Closes the details when the diagram opens, and the reverse, in a window that has room for only one of them.
+/// In a window that has room for only one of them, closes the side panel with the tabs when the space-time diagram
+/// opens, and the reverse.
 #[hook]
 pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
     let (open, dispatch) = (
@@ -103,19 +104,20 @@ pub fn use_one_panel(page: &Page, dispatch: &Dispatch) {
     let had_details = use_mut_ref(|| false);
     use_effect_with(open, move |&[details, diagram]| {
         let (width, height) = window_size();
-        // Close the one that was open first.
+        // Close whichever of the two was open first.
         let close = match had_details.replace(details) {
             true => ViewAction::ShowDetails(false),
             false => ViewAction::ShowDiagram(false),
         };
-        // `code.css` has these widths too.
+        // These widths must match `code.css`.
         if details && diagram && (861.0..1600.0).contains(&width) && height < 900.0 {
             dispatch.dispatch(Action::View(close));
         }
     });
 }
 
-/// Subscribes to the code editor's events, and sends it the document, requests and highlights.
+/// Subscribes to the code editor's events, and sends it the open program's code, commands such as Undo, and the lines
+/// to highlight.
 #[hook]
 pub fn use_editor(page: &Page, dispatch: &Dispatch) {
     let state = &page.editor;
@@ -149,7 +151,8 @@ pub fn use_editor(page: &Page, dispatch: &Dispatch) {
         move || drop(timer)
     });
 
-    // While the user types, the editor itself moves the highlights along with their lines.
+    // Update the highlights only after the user has stopped typing. Until then, the editor itself moves them along with
+    // their lines.
     let versions = (
         state.opened,
         is_typing,

@@ -2,8 +2,8 @@
 //! JavaScript program with its runs.
 //!
 //! Code is saved at once, and the runs are saved a second after they change. An example or a shared program
-//! (`Kind::Shared`) stays in the tab's history until the user writes something, and then becomes their own program. A
-//! tab that the user has not touched saves nothing.
+//! (`Kind::Shared`) is only stored in the tab's history until the user edits its code or writes a caption, and then
+//! becomes the user's own program. A tab that the user has not touched saves nothing.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -26,9 +26,10 @@ const DELAY: u32 = 1_000;
 struct Saver {
     /// The page as of the last rendering.
     page: Option<Page>,
-    /// The value of `Page::user_actions` when the document was opened.
+    /// The page's count of user actions when the document was opened. Any other count means that the user has acted
+    /// since.
     earlier_actions: u32,
-    /// The saved document as this tab has last read or written it.
+    /// The saved document's JSON, as this tab has last read or written it.
     known: Option<String>,
     /// The id and title under which the document was just saved, which the page may not have yet.
     new_id: Option<(String, String)>,
@@ -36,8 +37,8 @@ struct Saver {
     timer: Option<Timeout>,
 }
 
-/// Returns the id under which to save a reader's edits of the program that an embedded page opened with. It is derived
-/// from the program, because the frame's URL cannot name the copy.
+/// In an embedded page, returns the id under which to save a reader's edits of the author's program. The id is derived
+/// from that program, because the frame's URL cannot be changed to name the copy.
 fn copy_id(page: &Page) -> Option<String> {
     let origin = &page.editor.origin;
     let is_authors = is_framed() && page.editor.opened == 1 && origin.kind == Kind::Shared;
@@ -123,8 +124,8 @@ impl Saver {
         }
     }
 
-    /// Saves the last changes of a document that is no longer open, unless it has been deleted, or saved by another
-    /// tab.
+    /// Saves the last changes of a document that has just been closed, unless it has been deleted, or another tab has
+    /// saved it.
     fn save_left(&self, left: &Document) {
         let seen = self.page.as_ref().map(|it| &it.editor.document);
         let is_changed = seen.is_some_and(|it| {
@@ -145,7 +146,8 @@ impl Saver {
         if is_hidden {
             return self.save_runs();
         }
-        // If both tabs have written at once, this one's write may be lost. Saving again makes a copy.
+        // If both tabs have written at once, this tab's write may have been lost. While the user is typing here, save
+        // again instead of loading, which makes a copy if the code differs.
         if self.page.as_ref().is_some_and(|it| it.editor.is_typing) {
             return self.save();
         }
@@ -196,13 +198,14 @@ type SaverCall = Callback<fn(&mut Saver) -> Vec<Action>>;
 fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &SaverCall) {
     let before = saver.borrow().page.clone();
     let Some(before) = before.filter(|it| it.editor.opened == page.editor.opened) else {
-        // The previous document may have unsaved changes. Its URL is gone, and so is its session.
+        // Another document has been opened. The previous one may have unsaved changes, and the page no longer has its
+        // URL or its runs, so save the copy in `left`.
         if let Some(left) = &page.editor.left {
             saver.borrow().save_left(left);
         }
         let (known, earlier_actions) = (storage::read(&page.editor.document.id), page.user_actions);
-        // On a slow machine, the first edit can come before this function sees the document. Then save it instead of
-        // restoring.
+        // On a slow machine, the first edit can come before this function sees the new document. In that case save the
+        // edit, instead of restoring earlier ones over it.
         let is_written = page.editor.is_written;
         saver.replace(Saver {
             page: Some(page),
@@ -219,7 +222,7 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &SaverCall) {
     let [old, new] = [&before, &page].map(|it| &it.editor.document);
     // Save at once if the code or its settings have changed.
     let is_urgent = (&old.source, &old.title, old.has_crash) != (&new.source, &new.title, new.has_crash)
-        // Also if an answer has passed, because the next exercise starts from it.
+        // Also save at once if an exercise's answer has passed, because the next exercise starts from that answer.
         || new.kind == Kind::Exercise && old.passed != new.passed;
     let is_first_note = page.editor.is_written && !before.editor.is_written;
     let is_touched = page.editor.is_written || page.user_actions != saver.borrow().earlier_actions;
@@ -235,9 +238,10 @@ fn follow(saver: &Rc<RefCell<Saver>>, page: Page, run: &SaverCall) {
 }
 
 /// Adds the window's listeners that load another tab's changes, save before the page goes away, and warn of unsaved
-/// work.
+/// changes.
 fn listen(run: &SaverCall) {
-    // A page in the back/forward cache gets no storage events, and a phone may kill a hidden page without warning.
+    // `storage` alone is not enough: a page in the back/forward cache gets no such events, and a phone may kill a
+    // hidden page without warning.
     for name in ["storage", "pageshow", "visibilitychange"] {
         let run = run.clone();
         on_window(name, move |_| run.emit(Saver::refresh));
@@ -252,7 +256,7 @@ fn listen(run: &SaverCall) {
         let warn = |event: &Event| {
             if !storage::unsaved().is_empty() {
                 event.prevent_default();
-                // Older versions of Chrome ask only if this is set.
+                // Older versions of Chrome ask the user to confirm leaving only if this is set.
                 let _ = js_sys::Reflect::set(event, &"returnValue".into(), &"unsaved".into());
             }
         };

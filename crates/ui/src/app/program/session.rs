@@ -1,4 +1,4 @@
-//! The hook that connects the page to everything that users' JavaScript programs need.
+//! The hook that sets up the page for users' JavaScript programs.
 
 use std::rc::Rc;
 

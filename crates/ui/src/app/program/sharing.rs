@@ -1,7 +1,7 @@
 //! Share links and exported files of a user's JavaScript program with its run.
 //!
-//! A *pair* is two example programs that play the same script side by side. The *core module* is the project's
-//! JavaScript library, which exports the runs of the built-in protocols.
+//! A *pair* is two example programs that run the same script side by side. The *core module* is the project's
+//! JavaScript library, which writes such files for the runs of the built-in protocols.
 
 use std::cell::RefCell;
 
@@ -37,8 +37,8 @@ pub fn share_link(page: &Page, run: Run) -> Result<String, (String, String, Stri
         })
 }
 
-/// Draws a note on what the link will lack. If the run does not show a violation that the check has found, offers the
-/// counterexample.
+/// Draws a hint about what the share link will lack. If the check has found a violation that the shown run does not
+/// have, offers to share the counterexample instead.
 pub fn sharing_hint(page: &Page, dispatch: &Dispatch) -> Html {
     html! {
         if page.shown_pair().is_some() {
@@ -100,13 +100,14 @@ impl Film {
     }
 }
 
-/// Exports a page's run in place of the core module, which has no programs.
+/// Writes the page's run as files for the export dialog. It stands in for the core module, which cannot run users'
+/// programs.
 #[wasm_bindgen]
 pub struct Exporter(Page);
 
 #[wasm_bindgen]
 impl Exporter {
-    /// Returns the files of a format.
+    /// Returns the run as files in this format. `playground` is the URL that an HTML figure links to.
     pub fn files(&self, format: &str, playground: Option<String>) -> Result<Vec<JsValue>, JsError> {
         let file = self
             .0

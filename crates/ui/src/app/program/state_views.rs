@@ -13,11 +13,11 @@ use crate::simulation::{Cluster, Process, Setup};
 use crate::view::acts::just_done;
 use crate::view::table::Tone;
 
-/// The most characters of a value that are shown without expanding it.
+/// The maximum number of characters of a value that are shown without expanding it.
 const MAX_INLINE_CHARS: usize = 32;
 
-/// Draws a banner if the shown run is not from the code in the editor. A presentation has no status line, so there it
-/// also names a violation.
+/// Draws a banner if the shown run is not from the code in the editor. Presentation mode has no status line, so in that
+/// mode the banner also reports a violation.
 pub fn banner(page: &Page) -> Html {
     let outcome = page
         .teaching
@@ -62,7 +62,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         let onclick = on_code(dispatch, CodeAction::Request(Request::Reveal(line)));
         html! { <button type="button" class="where runs" {onclick}>{ format!("Line {line}") }</button> }
     });
-    // The list of next actions and a run's notes already describe the last step.
+    // Omit the description of the last step if the list of next actions, or a caption of the run, already gives one.
     let has_caption = page.is_sandbox() && page.lists_next_actions() || page.shows_notes();
     html! {
         <>

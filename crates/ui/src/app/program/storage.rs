@@ -1,5 +1,5 @@
-//! The user's JavaScript programs that the browser has saved. A page in another site's frame saves them only for its
-//! tab.
+//! Saves the user's JavaScript programs in the browser's storage, and reads them back. A page in another site's frame
+//! saves them only for its tab.
 //!
 //! A *document* is a program with its runs.
 
@@ -46,7 +46,7 @@ pub fn saved(id: &str) -> Option<Document> {
     Document::parse(id, &read(id)?)
 }
 
-/// Returns the document with this id. An example is always the original.
+/// Returns the document with this id, from the catalog of examples or from storage. An example always opens unedited.
 pub fn find(catalog: &Catalog, id: &str, is_embedded: bool) -> Option<Document> {
     catalog.open(id, saved, is_embedded)
 }
@@ -118,7 +118,7 @@ fn save_pending() {
                 .as_ref()
                 .is_none_or(|it| it.set_item(&format!("{PREFIX}{id}"), json).is_err())
         });
-        // An older copy must not return after a reload.
+        // Remove the old list first, so that it cannot return after a reload if the new one is empty or is refused too.
         tab.as_ref().map(|it| it.remove_item(UNSAVED));
         let json = serde_json::json!(Vec::from_iter(all.iter())).to_string();
         tab.filter(|_| !all.is_empty())

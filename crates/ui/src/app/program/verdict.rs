@@ -21,7 +21,8 @@ pub fn verdict(page: &Page, dispatch: &Dispatch) -> Html {
     let is_own = editor.document.kind != Kind::Shared;
     let is_violated = page.is_current() && page.forecast().violation.is_some();
     let compares = is_violated && page.embed.is_none() && editor.before_edit.is_some();
-    // A replicated log or a program with timers gets only random runs, which include crashes if it uses `disk`.
+    // A replicated log or a program with timers gets only random runs. Those already include crashes if the program
+    // uses `disk`, so do not offer “Add a crash” then.
     let program = page.program();
     let has_crashes_anyway =
         (program.takes_requests() || program.uses_timers()) && program.uses_disk();
@@ -40,7 +41,7 @@ struct PanelProps {
     catalog: ByAddress<Catalog>,
     /// Whether the shown run has a violation to compare with the code that last passed.
     compares: bool,
-    /// Whether the code is the user's. Someone else's answer does not pass an exercise for them.
+    /// Whether the code is the user's own. An answer that someone else has shared does not mark the exercise as passed.
     is_own: bool,
     /// Whether the checks include a crash, or `None` if the user cannot choose that.
     has_crash: Option<bool>,

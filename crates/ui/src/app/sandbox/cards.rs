@@ -55,7 +55,7 @@ pub fn amnesia_actions(
         (Amnesia::VOTE, "the vote"),
     ];
     let has_ballots = setup.protocol.has_ballots();
-    // A protocol without ballots has no promise to forget.
+    // A protocol without ballots has no promise to forget, so offer only the vote.
     kinds
         .into_iter()
         .filter(|(amnesia, _)| has_ballots || *amnesia == Amnesia::VOTE)
@@ -146,7 +146,8 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
     let look = Look::new(setup, cluster);
     let mut all = cluster.under_way();
     let Some(envelope) = all.find(|envelope| envelope.id == id) else {
-        // The card stays open when the message arrives, or when the user steps back to before it was sent.
+        // The card stays open when the message arrives, or when the user steps back to before it was sent. Tell the two
+        // cases apart by why the message cannot be dropped.
         let message = Selector::Id(id);
         let says = match cluster.check(&Command::Drop { message }) {
             Err(Refusal::NoSuchMessage) => "This message has not been sent yet.",

@@ -19,7 +19,7 @@ use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::{button, command_button, press};
 use crate::view::barriers::talk;
 
-/// The most network links that are listed.
+/// The maximum number of network links that are listed.
 const MAX_PEERS: usize = 24;
 
 /// Draws the card. An embedded page with minimal controls omits everything that edits the cluster.
@@ -36,7 +36,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let remove = Action::Cluster(ClusterAction::Remove(id));
     let can_edit = has_tools() && (page.embed.is_none() || page.is_sandbox());
     let is_server = spec.roles.acceptor && page.changes_through_log();
-    // A program's servers have every role.
+    // If a program runs on servers, each has every role, so the roles cannot be edited.
     let has_fixed_roles = PROGRAMS && !page.profile().offers(Roles::ACCEPTOR);
     let peers = peers(setup, cluster, id);
     html! {
@@ -45,7 +45,7 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 <h2 id="inspector-title">{ shorten(&spec.name, NAME_LIMIT) }</h2>
                 <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
             </header>
-            // A client's replies are shown in its timeline instead.
+            // A client has no state to list here. Its replies are shown in its timeline instead.
             if !spec.roles.client { { condition(setup, cluster, id, process) } }
             // A proposer or a client gets a form to propose a value or send a command.
             if spec.roles.can_be_asked() && page.takes_proposals() && (page.is_sandbox() || PROGRAMS || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }

@@ -1,5 +1,5 @@
-//! The sandbox's controls on and around the picture of the cluster, including the *cards*: the popovers of a selected
-//! process, message or network link.
+//! The controls of the *sandbox*, the screen on which the user builds and drives a cluster. They are on and around the
+//! picture of the cluster, and include the *cards*: the popovers of a selected process, message or network link.
 
 pub mod cards;
 #[cfg(not(feature = "programs"))]

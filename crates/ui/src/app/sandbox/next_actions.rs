@@ -25,7 +25,7 @@ use crate::app::widgets::buttons::button;
 
 type NextAction = Act<<Active as Protocol>::Message>;
 
-/// The most actions that are listed. The stage and the Messages tab have all of them.
+/// The maximum number of actions that are listed. The stage and the Messages tab offer all of them.
 const MAX_LISTED: usize = 60;
 
 /// The hint that is shown before anything has happened.
@@ -36,7 +36,7 @@ const HINT: &str = "Click an action here or on the stage. Flick a message off it
 pub struct NextActionsProps {
     pub page: Page,
     pub dispatch: Dispatch,
-    /// Highlights the previewed message on the stage, and reports which one the user points at there.
+    /// Highlights the previewed message on the stage, and reports which message the user points at on the stage.
     pub painter: ByAddress<Painter>,
 }
 
@@ -111,8 +111,8 @@ pub fn NextActions(props: &NextActionsProps) -> Html {
     }
 }
 
-/// Draws the button of the action at this index. `on` and `off` start and end its preview. Pressing it with the
-/// keyboard records the index in `place`, where the focus returns.
+/// Draws the button of the action at this index. `on` and `off` start and end its preview. Pressing the button with the
+/// keyboard records the index in `place`, so that the focus returns to that position.
 fn action_button(
     (index, act): (usize, &NextAction),
     look: &Look,
@@ -127,7 +127,7 @@ fn action_button(
             dispatch.dispatch(Action::Cluster(ClusterAction::Do(command.clone())));
         }
     };
-    // Its argument says whether the keyboard was used: a click with `detail` 0 comes from a key.
+    // `done` takes whether the keyboard was used. A click event with `detail` 0 comes from a key.
     let done = does(act.command.clone());
     let drops = act.envelope.as_ref().map(|envelope| {
         does(Command::Drop {
@@ -165,11 +165,13 @@ fn action_button(
     }
 }
 
-/// Returns the heading and text below the strip: the effect of the action that is pointed at, or else of the last one.
+/// Returns the heading and text below the strip: the effect of the action that the user points at, or else of the
+/// action that was performed last.
 fn preview(page: &Page, run: &Run, pointed: Option<&Command>) -> (&'static str, String) {
     match pointed.filter(|its| run.cluster().check(its).is_ok()) {
         Some(command) => match page.without_waiting(|| foreseen(run, command)) {
-            // `true` means that the effect is known. For a user's program, the worker may not have computed it.
+            // `true` means that the effect is known. For a user's JavaScript program, it is unknown until a worker has
+            // computed that step.
             (says, true) => ("If you pick this: ", says),
             _ => ("", "Pick it to see what your code does.".into()),
         },
@@ -178,7 +180,8 @@ fn preview(page: &Page, run: &Run, pointed: Option<&Command>) -> (&'static str, 
     }
 }
 
-/// Returns the click handler that performs a random action. If there is none, it shows the reason `off`.
+/// Returns the click handler that performs a random action. If no action is possible, the handler shows the reason
+/// `off`.
 fn pick_at_random(
     all: &Rc<Vec<NextAction>>,
     off: Option<&'static str>,

@@ -1,4 +1,4 @@
-//! The bar of the partition tool: a hint, and the processes picked for one side.
+//! The bar of the tool that partitions the network: a hint, and buttons that pick the processes for one side.
 
 use yew::prelude::*;
 

@@ -18,7 +18,7 @@ use crate::app::browser::dom::{closest, find, set_lengths, window_size};
 use crate::app::browser::focus::{after_rendering, focus_stage};
 use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 
-/// The gap between the card and its subject, and between the card and the edge of the window.
+/// The gap between the card and the selected item, and between the card and the edge of the window, in pixels.
 const GAP: f64 = 10.0;
 
 /// Draws the card, if something is selected. `anchor` is the selection's area on the stage.
@@ -61,7 +61,8 @@ fn Popover(props: &PopoverProps) -> Html {
             position();
         });
     }
-    // An action closes the card. For a keyboard user, the focus then returns to the card's subject.
+    // Runs after a key or a click that may close the card. If the card closes, the focus goes to the stage or, for a
+    // keyboard user, back to the selected item.
     let resize = position.clone();
     let after = Rc::new(move |by_keys: bool| {
         let subject = find::<Element>(".stage .selected[tabindex]").filter(|_| by_keys);
@@ -109,8 +110,8 @@ fn Popover(props: &PopoverProps) -> Html {
     html! { <div ref={node} class="popover" {onkeydown} {onclick}>{ props.card.clone() }</div> }
 }
 
-/// Puts the card beside its subject, or below or above it in a narrow window. An `Area` is a center with half a width
-/// and half a height.
+/// Puts the card beside the selected item, or below or above it in a narrow window. An `Area` is a center with half a
+/// width and half a height.
 fn place(card: &HtmlElement, anchor: Option<Area>) -> Option<()> {
     let on_screen = |element: &Element| {
         let rect = element.get_bounding_client_rect();

@@ -11,13 +11,13 @@ use crate::app::browser::dom::{on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 
-/// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this is their
-/// only one.
+/// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this form is
+/// their only way to propose.
 pub fn propose_form(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let input = page.profile().input;
     let obstacle = page.proposal(id).err();
     let onsubmit = match obstacle {
-        // The form already shows why the value cannot be proposed.
+        // Ignore the submission, because the form already shows why the value cannot be proposed.
         Some(_) => Callback::from(|event: SubmitEvent| event.prevent_default()),
         None => submit(dispatch, id, !input.is_sequence),
     };
@@ -42,7 +42,7 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
     let dispatch = dispatch.clone();
     Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
-        // This uncovers the proposer, and closes a phone's keyboard.
+        // Moving the focus out of the field uncovers the proposer's own value display, and closes a phone's keyboard.
         if is_done {
             focus_stage();
         }
@@ -55,11 +55,12 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
 pub struct ValueFieldProps {
     /// The proposer.
     pub id: ProcessId,
-    /// Its name, which the stage's gestures look up.
+    /// The proposer's full name, for the `data-owner` attribute by which the stage's gestures find this field.
     pub owner: AttrValue,
-    /// Its name as displayed.
+    /// The proposer's name as displayed.
     pub name: AttrValue,
-    /// The area of the proposer's value that the field covers, measured from the lower left corner of the stage.
+    /// The area in which the stage draws the proposer's value, and which the field covers. It is measured from the
+    /// lower left corner of the stage.
     pub area: Area,
     /// The typed text.
     pub text: AttrValue,

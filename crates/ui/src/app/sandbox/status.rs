@@ -14,7 +14,7 @@ use crate::app::look::Look;
 use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
 use crate::app::widgets::buttons::button;
 
-/// The most characters of a value that the status line shows.
+/// The maximum number of characters of a value that the status line shows.
 const MAX_VALUE_CHARS: usize = 60;
 
 /// Draws the status line.
@@ -49,7 +49,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let mut conflicts = conflicts.into_iter().peekable();
     let broken = match conflicts.peek() {
         Some(_) => Some(html! { <p class="obstacle">{ for conflicts }</p> }),
-        // Other violations are shown only in the sandbox, because a lesson's notes explain them.
+        // Do not show other violations while the user follows a lesson, whose captions explain them.
         None if page.follows_notes() => None,
         None => cluster.invariants().find_map(|(invariant, failure)| {
             let at = failure?.at;
@@ -62,12 +62,12 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
             Some(html! { <p class="obstacle">{ says }</p> })
         }),
     };
-    // In a lesson, screen readers get the notes instead.
+    // In a lesson this is not a live region, because screen readers announce the lesson's captions instead.
     let role = (page.screen != Screen::Lesson).then_some("status");
     html! { <div class="status" {role}>{ line }{ for broken }{ for obstacle }{ suggestions(page, dispatch, moves) }</div> }
 }
 
-/// Says what an obstacle prevents, and why.
+/// Draws the line that says what an obstacle, such as too few acceptors being up, prevents, and why.
 fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
     let (cluster, is_log) = (run.cluster(), run.scenario().setup.protocol.has_log());
     let effect = match (cluster.chosen(), obstacle) {
@@ -168,8 +168,8 @@ pub fn changed_rules_banner(page: &Page) -> Html {
     }
 }
 
-/// Draws the status line while the page shows only what one process knows. For a single value, it says whether the
-/// process can tell that one is chosen.
+/// Draws the status line while the page shows only what one process knows. Unless the protocol has a replicated log,
+/// the line says whether that process can tell that a value is chosen.
 fn process_view_line(run: &Run, id: ProcessId, dispatch: &Dispatch) -> Html {
     let setup = &run.scenario().setup;
     if setup.protocol.has_log() {
@@ -213,7 +213,7 @@ fn conflicts(cluster: &Cluster, look: &Look) -> Vec<Html> {
     let first = cluster.chosen().map(|vote| vote.value);
     let quorum = cluster.quorums().votes();
     let tallies = cluster.votes_cast().iter();
-    // The same value may be chosen again in a later ballot, which contradicts nothing.
+    // Skip the first value: choosing it again in a later ballot contradicts nothing.
     let conflicts = tallies
         .filter(|tally| quorum.is_filled_by(&tally.voted_by) && Some(tally.vote.value) != first);
     let says = |tally: &Tally| {

@@ -17,7 +17,8 @@ pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)
         });
         html! { <button type="button" {onclick}>{ label }</button> }
     };
-    // If the switch for chaos (random faults) is in the menu, nothing else shows that chaos is on.
+    // If the switch for chaos (random faults) is hidden in the menu, nothing else shows that chaos is on, so offer to
+    // stop it here.
     let stop = (page.has_chaos(page.session.borrow().run()) && !page.has_chaos_switch_in_view())
         .then(|| {
             (

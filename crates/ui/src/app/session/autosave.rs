@@ -20,8 +20,8 @@ fn has_failed() -> bool {
     root().is_some_and(|root| root.has_attribute("data-failed"))
 }
 
-/// Saves the session whenever it changes. If the URL names what to show, the session is saved only for a reload of this
-/// tab until the user changes something.
+/// Saves the session whenever it changes. If the URL names what to show, the session is at first saved only for a
+/// reload of this tab, and goes to local storage once the user changes something.
 #[hook]
 pub fn use_autosave(page: &UseReducerHandle<Page>, wanted: &Rc<Wanted>) {
     // `keeps` is set if the URL names nothing to open, so that the page shows the saved session.

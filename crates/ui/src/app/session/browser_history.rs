@@ -59,7 +59,7 @@ pub fn current_entry() -> Option<HistoryEntry> {
 }
 
 /// Returns a corrected URL if the current one names a challenge, in its `goal` parameter, that is no longer active.
-/// Otherwise the user could copy and submit the wrong one.
+/// Otherwise a user who copies the URL would pass on the wrong challenge.
 fn corrected_url(entry: &HistoryEntry) -> Option<String> {
     let location = web_sys::window()?.location();
     let search = location.search().ok()?;
@@ -76,13 +76,13 @@ fn corrected_url(entry: &HistoryEntry) -> Option<String> {
 #[derive(Default)]
 struct HistoryTracker {
     entry: Option<HistoryEntry>,
-    /// Whether the user has just navigated to this entry, so that no new one must be pushed.
+    /// Whether the user has just reached this entry with Back or Forward, in which case no new entry is pushed.
     arrived: bool,
 }
 
 impl HistoryTracker {
-    /// Writes the page's position to the history. Another screen or scenario gets a new entry, but another run of the
-    /// same one does not.
+    /// Writes the page's current screen and run to the history. A change of screen or scenario pushes a new entry, but
+    /// another run of the same scenario replaces the current entry.
     fn note(&mut self, history: &History, entry: &HistoryEntry) {
         let before = self.entry.replace(entry.clone());
         let arrived = std::mem::take(&mut self.arrived);

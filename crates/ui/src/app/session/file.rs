@@ -4,7 +4,7 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
-/// The delay before a download's URL is revoked, in milliseconds. Not every browser reads it at once.
+/// The delay before a download's URL is revoked, in milliseconds. Some browsers do not read the URL immediately.
 const LATER: u32 = 10_000;
 
 /// Creates an object URL for a file with this text. The caller must revoke it.

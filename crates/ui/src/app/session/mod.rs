@@ -1,4 +1,6 @@
-//! Saving, opening and sharing runs.
+//! Keeps the user's *session*, which is all of their runs: saves and restores it, ties it to the browser's history, and
+//! shares a run as a link or a file. Also stores which lessons the user has seen, and whether keyboard shortcuts are
+//! on.
 
 #[cfg(not(feature = "programs"))]
 pub mod autosave;

@@ -1,4 +1,4 @@
-//! Records which built-in scenarios the user has watched to their last note.
+//! Records which built-in scenarios the user has watched to their last note (caption).
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ use crate::scenario::{BUILT_IN, COURSE};
 use crate::app::browser::storage::{read, write};
 use crate::app::state::Page;
 
-/// The storage key of their ids.
+/// The storage key of the watched scenarios' ids.
 const SEEN: &str = "paxos-seen";
 
 /// The ids of the scenarios that were watched in this browser, separated by spaces.

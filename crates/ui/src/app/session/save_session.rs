@@ -8,7 +8,7 @@ use crate::app::browser::dom::{on_window, root, text};
 use crate::app::state::{Action, Dispatch, NoticeAction, Page};
 
 thread_local! {
-    /// Whether the saved session is this tab's.
+    /// Whether the session in local storage was saved by this tab.
     static OURS: Cell<bool> = const { Cell::new(false) };
     /// Whether the user has been warned that saving fails.
     static WARNED: Cell<bool> = const { Cell::new(false) };

@@ -1,5 +1,5 @@
 //! The Share dialog: a link to the shown run, or a file if the link would be too long. `www/export.js` is loaded on
-//! demand and adds the export formats.
+//! demand, and adds buttons for other formats, such as images.
 
 use std::rc::Rc;
 
@@ -49,7 +49,8 @@ impl Shared {
             if run.next_due().is_some_and(|due| due > instant) {
                 run.run_until(instant);
             }
-            // A link has no text fields, so values that are only typed go into it as proposals.
+            // A link cannot hold the contents of text fields, so include values that are typed but not yet proposed as
+            // proposals.
             for command in page.prepared().into_iter().flat_map(|id| page.proposal(id)) {
                 run.apply(command);
             }
@@ -72,8 +73,8 @@ fn here() -> String {
     String::from(href.split(['?', '#']).next().unwrap_or_default())
 }
 
-/// Copies a text to the clipboard, and reports success to `then`. It fails if there is no clipboard, as in a frame or
-/// without HTTPS.
+/// Copies a text to the clipboard, and tells `then` whether that worked. It fails if there is no clipboard, as in a
+/// frame or without HTTPS.
 fn copy(text: &str, then: Callback<bool>) {
     let clipboard = web_sys::window()
         .map(|window: Window| window.navigator())
@@ -100,7 +101,7 @@ pub struct ShareProps {
     pub dispatch: Dispatch,
 }
 
-/// The content of the dialog: the link or file, and the exports.
+/// The content of the dialog: the link or file, and the other formats in which the run can be exported.
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
     // Capture the moment at which the dialog opened.
@@ -124,8 +125,8 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     {
         let (shared, again) = (shared.clone(), again.clone());
-        // Do not copy the link for a run with the user's notes: its author probably wants to export it as a figure, and
-        // may have that HTML on the clipboard.
+        // Do not copy the link automatically if the user has written captions for the run. Such a user probably wants
+        // to export the run as a figure, and may have that HTML on the clipboard.
         let wants_link = !props.page.is_narrated();
         use_effect_with((), move |()| {
             // Copy at once, because browsers allow that only just after a click.
@@ -148,7 +149,7 @@ pub fn Share(props: &ShareProps) -> Html {
     html! {
         <>
             { moment }
-            // The export formats hold only one run.
+            // A comparison of two runs cannot be exported, because the formats hold only one run.
             if !compares {
                 <section class="destinations" aria-label="Figure">
                     <@{"paxos-destinations"} />

@@ -1,9 +1,10 @@
 //! Stores the session, which is all of the user's runs, in the browser's local storage, so that it survives a reload.
 //!
-//! Nothing is overwritten. A session that cannot be read, or that another tab has saved in the meantime, is moved to
-//! another key. The library lists those as recovered sessions.
+//! A stored session that cannot be read, or that another tab has saved in the meantime, is not overwritten but moved to
+//! another key. The library dialog lists those as recovered sessions.
 //!
-//! A saved session may have at most `KEPT` bytes, and its `work`, the cost of replaying it, at most `KEPT_EVENTS`.
+//! A saved session may have at most `KEPT` bytes. Its `work`, which is the cost of replaying it in simulation events,
+//! may be at most `KEPT_EVENTS`.
 
 use std::cell::RefCell;
 
@@ -28,8 +29,8 @@ thread_local! {
     static DISPLACED: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Merges the runs of the replaced sessions into the saved one. A session that cannot be read, or does not fit, stays
-/// where it is.
+/// Merges into the saved session the runs of the sessions that another tab's save has replaced. A session that cannot
+/// be read, or does not fit, stays under its own key.
 fn merge_other_tabs() {
     let merged = |name: &str| {
         let restore = |name: &str| Session::restore(&read(name)?).ok();
@@ -41,7 +42,7 @@ fn merge_other_tabs() {
             }
         }
         session.show(shown);
-        // Leave half of the limit for new work.
+        // Merge only if half of the limit remains for what the user does next.
         (session.work() < KEPT_EVENTS / 2).then(|| session.save())
     };
     for name in sessions_of_other_tabs() {
@@ -51,8 +52,8 @@ fn merge_other_tabs() {
     }
 }
 
-/// Loads the saved session, if there is one. An unreadable one is quarantined, and the error says what is wrong with it
-/// and where it is now.
+/// Loads the saved session, if there is one. An unreadable session is moved to a `QUARANTINE` key, and the error says
+/// what is wrong with it and where it is now.
 pub fn load_session() -> Option<Result<Session, String>> {
     merge_other_tabs();
     let text = read(SESSION)?;
@@ -69,8 +70,8 @@ pub fn load_session() -> Option<Result<Session, String>> {
     }))
 }
 
-/// Loads the saved session for a page that shows something else. One that is unreadable, or would leave that page too
-/// little room, stays where it is until the page's first save moves it aside.
+/// Loads the saved session for a page whose URL names something else to show. A session that is unreadable, or uses
+/// half of the limit or more, is not loaded, and the page's first save moves it to another key.
 pub fn load_in_background() -> Option<Session> {
     merge_other_tabs();
     let text = read(SESSION)?;
@@ -100,7 +101,7 @@ fn quarantine(text: &str) -> bool {
 
 /// Moves the saved session to this key. If it does not fit, leaves it in place and returns `false`.
 fn move_session_to(name: &str, text: &str) -> bool {
-    // Delete it first, because a large session does not fit twice.
+    // Delete the original first, because a large session does not fit in storage twice.
     delete(SESSION);
     let moved = write(name, text);
     if !moved {
@@ -157,7 +158,7 @@ pub fn save_session(text: String) -> Saved {
     if stuck || text.len() > KEPT {
         return Saved::No;
     }
-    // A session that this page has neither saved nor loaded is another tab's.
+    // A stored session that this page has neither saved nor loaded is another tab's, so move it aside first.
     let other = read(SESSION).filter(|now| !is_last(now));
     if let Some(other) = &other {
         DISPLACED.set(free_name(OTHER, other));
@@ -168,7 +169,8 @@ pub fn save_session(text: String) -> Saved {
     if !write(SESSION, &text) {
         return Saved::No;
     }
-    // Another tab may have moved this page's previous session aside. The new one supersedes that copy.
+    // Another tab may have moved this page's previous session aside. The new session supersedes that copy, so delete
+    // it.
     for name in sessions_of_other_tabs() {
         if read(&name).is_some_and(|aside| is_last(&aside)) {
             delete(&name);

@@ -12,7 +12,7 @@ use crate::app::state::Page;
 
 /// The storage key of the tab's session.
 const KEY: &str = "paxos-tab-session";
-/// The storage key of the fingerprint of what this tab last saved in local storage.
+/// The storage key of a hash of the session that this tab last saved in local storage.
 const OWN: &str = "paxos-tab-saved";
 /// The storage key of the values that are typed but not proposed.
 const DRAFTS: &str = "paxos-tab-drafts";
@@ -23,7 +23,7 @@ fn storage() -> Option<Storage> {
     tab_storage().filter(|_| !is_framed())
 }
 
-/// Saves the session for this tab, unless the URL's scenario or link would show the same.
+/// Saves the session for this tab, unless opening the URL's scenario or link again would show the same.
 pub fn save(page: &Page, scenario: &str, has_link: bool) {
     let Some(storage) = storage().filter(|_| page.embed.is_none()) else {
         return;
@@ -37,7 +37,8 @@ pub fn save(page: &Page, scenario: &str, has_link: bool) {
     }
 }
 
-/// Returns the session of this tab's previous page. It is removed first, so that it cannot crash the page on every load.
+/// Returns the session that this tab saved before the current page loaded. It is removed from storage first, so that a
+/// bad session cannot crash the page on every load.
 pub fn take() -> Option<Session> {
     let storage = storage()?;
     let saved = storage.get_item(KEY).ok()??;

@@ -1,4 +1,4 @@
-//! The running cluster on the front page.
+//! The small simulation on the front page, which replaces the still picture of a cluster once the user clicks it.
 
 use std::rc::Rc;
 
@@ -16,7 +16,8 @@ use crate::app::state::Page;
 use crate::scenario::first;
 
 /// Returns the names of the processes that the user has clicked in the still picture of `index.html`, and unchecks
-/// them. If one of them has the keyboard focus, moves it to the same process in the running cluster.
+/// their checkboxes. If a process in that picture has the keyboard focus, moves the focus to the same process in the
+/// running cluster.
 fn take_clicked() -> Vec<String> {
     if let Some(name) =
         find::<Element>(".idle :focus-visible").and_then(|it| it.get_attribute("value"))

@@ -1,5 +1,8 @@
 //! The front page. Its markup is in `index.html`, so that it is painted before the WebAssembly loads. This file shows
-//! and hides it, and handles its buttons, which have a `data-door` attribute.
+//! and hides it, and handles its buttons, each of which has a `data-door` attribute that names it.
+//!
+//! The front page also has a still picture of a cluster. Clicking a process in that picture (the door `crash`) replaces
+//! the picture with a running cluster.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -65,7 +68,7 @@ pub fn show_front(seen: bool) {
     }
 }
 
-/// Updates the hint on which lesson Play opens, from the user's progress.
+/// Updates the text in the Play button that says which lesson it opens: the first one that the user has not seen.
 fn show_progress() {
     let next = Progress::read().next();
     let next = COURSE.iter().position(|lesson| Some(lesson.id) == next);
@@ -78,8 +81,8 @@ fn show_progress() {
     }
 }
 
-/// Shows the front page if `seen`, and handles its buttons. Returns the running cluster that replaces its still picture
-/// once the user has clicked a process there.
+/// Shows the front page if `seen` is set, hides it otherwise, and handles its buttons. Returns the markup of the
+/// running cluster, once the user has clicked a process in the still picture.
 #[hook]
 pub fn use_front(seen: bool, dispatch: &Dispatch) -> Html {
     let is_touched = use_state_eq(|| false);

@@ -1,4 +1,7 @@
-//! The page's header: the sandbox's toolbar, or a smaller header during a lesson.
+//! The page's header: the toolbar of the sandbox (the screen on which the user builds a cluster), or a smaller header
+//! during a lesson.
+//!
+//! `PROGRAMS` is true in the build that runs users' JavaScript programs in place of the built-in protocols.
 
 use yew::prelude::*;
 
@@ -27,8 +30,10 @@ struct HeaderProps {
     panel: OpenPanel,
     theme: Option<&'static str>,
     svg: NodeRef,
-    /// Everything that can change the header. Only this is compared, so that its many buttons do not render again for
-    /// each event during playback.
+    /// The only prop that is compared, so that the header's many buttons do not render again for each event during
+    /// playback. It has the page's revision (`None` during playback), its count of user actions, the open panel, and
+    /// whether the ballot table, manual delivery and chaos are on. During playback, any other change shows only once
+    /// the user acts.
     inputs: (Option<u32>, u32, Option<Panel>, [bool; 3]),
 }
 
@@ -48,7 +53,7 @@ pub fn header(
 ) -> Html {
     let is_playing = page.time.mode.is_playing() && page.dialog.is_none();
     let has_chaos = page.has_chaos(page.session.borrow().run());
-    // During playback, leave out the revision, which changes with every event.
+    // The revision counts the changes of the page's state. Leave it out during playback, when every event changes it.
     let inputs = (
         (!is_playing).then_some(page.revision),
         page.user_actions,
@@ -87,7 +92,7 @@ fn Header(props: &HeaderProps) -> Html {
         return super::lesson_header::header(page, dispatch, views, theme);
     }
     let tab = |name: &'static str, tab: Tab| tab_button(props, name, tab);
-    // These are in both the toolbar and the menu, and the style sheet shows the copy that has room.
+    // These buttons are in both the toolbar and the menu, and the style sheet shows whichever copy has room.
     let panels = html! {
         <div class="panels">
             { tab("Rules", Tab::Rules) }
@@ -144,7 +149,7 @@ fn view_button(dispatch: &Dispatch, name: &'static str, open: bool, action: View
     html! { <button type="button" aria-expanded={open.to_string()} onclick={press(dispatch, Action::View(action), None)}>{ name }</button> }
 }
 
-/// Draws the button that opens a tab of the details, or closes the details if that tab is open.
+/// Draws the button that opens a tab of the Details side panel, or closes that panel if the tab is already open.
 fn tab_button(props: &HeaderProps, name: &'static str, tab: Tab) -> Html {
     let (page, dispatch, panel) = (&props.page, &props.dispatch, &props.panel);
     match page.panels.details && page.panels.tab == tab && !panel.is(Panel::Settings) {

@@ -1,4 +1,4 @@
-//! The Help dialog, which explains the picture and the keyboard shortcuts.
+//! The Help dialog, which explains the picture of the cluster and the keyboard shortcuts.
 
 use yew::prelude::*;
 

@@ -84,7 +84,8 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     // Alt combinations belong to the browser and the system, and keys in a field or a dialog belong to that element.
     if event.alt_key()
         || inside("input:not([type=checkbox], .position, .steps *), textarea, dialog, .cm-editor")
-        // A closed dropdown has no use for Escape, and an open one does not pass it on.
+        // Ignore keys in a dropdown too, except Escape: a closed dropdown has no use for it, and an open one does not
+        // pass it on.
         || inside("select") && event.key() != "Escape"
     {
         return;
@@ -94,7 +95,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
         return;
     }
     let page = latest.borrow();
-    // An embedded page without controls obeys only the page around it. That page sends the same actions as keys do, so
+    // An embed without controls obeys only its host page. The host's commands become the same actions as keys do, so
     // the reducer cannot tell them apart, and keys must be ignored here.
     if page.embed == Some(Controls::None) {
         return;
@@ -112,7 +113,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     if is_for_control(event, &key) || (event.repeat() && !matches!(key.as_str(), "." | ",")) {
         return;
     }
-    // On the front page, the effect of the other keys would be hidden.
+    // The front page covers the playground, so ignore all keys except `?` for Help, and Space, which presses Play.
     #[cfg(not(feature = "programs"))]
     if page.screen == Screen::Front && key != "?" {
         if key == " " {
@@ -136,7 +137,8 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
             focus_soon(NEW_VALUE_FIELD)
         }
         "o" | "a" | "l" if page.is_sandbox() => focus_soon(".processes > :last-child"),
-        // The Heal button goes away, and Space should play next.
+        // The focused Heal button is about to disappear. Focus the picture of the cluster, so that Space then starts
+        // playback.
         "m" if inside(".status") => focus_stage(),
         _ => {}
     }
@@ -156,7 +158,7 @@ fn is_for_control(event: &KeyboardEvent, key: &str) -> bool {
     }
 }
 
-/// Returns whether the lesson is at its last note, and no event is pending.
+/// Returns whether the lesson is at its last note (caption), and no event is pending.
 fn is_over(page: &Page, run: &Run) -> bool {
     !run.is_changed() && page.note_after(run).is_none() && run.next_due().is_none()
 }
@@ -201,7 +203,7 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         )),
         "n" => Action::Lesson(LessonAction::Next),
         "p" => Action::Lesson(LessonAction::Back),
-        // A presentation has its own keys.
+        // The arrows do not move between notes in the sandbox, and presentation mode handles them itself.
         "ArrowLeft" | "ArrowRight" if page.is_sandbox() || page.teaching.presents => return None,
         "ArrowRight" if page.shows_notes() => Action::Lesson(LessonAction::Next),
         "ArrowLeft" if page.shows_notes() => Action::Lesson(LessonAction::Back),
@@ -222,7 +224,8 @@ fn action_for_key(page: &Page, key: &str) -> Option<Action> {
         "-" | "−" => zoom(page, 1.0 / ZOOM_STEP),
         // The zoom is clamped, so a tiny factor shows everything.
         "0" => zoom(page, 0.01),
-        // A late or repeated answer to a quiz question must not open a panel.
+        // These keys also answer quiz questions. While a question is shown, a late or repeated answer must not open a
+        // panel.
         "1" | "2" | "3" | "4" if page.teaching.asked.is_some() => return None,
         "1" => Action::View(ViewAction::ShowTab(Tab::Events)),
         "2" => Action::View(ViewAction::ShowTab(Tab::Rules)),

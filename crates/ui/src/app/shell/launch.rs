@@ -35,7 +35,7 @@ pub fn start<Root: BaseComponent<Properties = AppProps>>() {
     let props = AppProps {
         wanted: Rc::new(wanted),
     };
-    // Render in a separate task, because starting the WebAssembly has already taken a long one.
+    // Render in a separate task, so that the browser can handle input after the long task of starting the WebAssembly.
     let draw = || drop(yew::Renderer::<Root>::with_root_and_props(place, props).render());
     Timeout::new(0, draw).forget();
 }
@@ -52,7 +52,7 @@ fn wanted() -> Wanted {
     }
 }
 
-/// Reports panics to `rescue.js`, which still works after one. To test that, a page with `?crash-test` in its URL
+/// Reports panics to `rescue.js`, which still works after a panic. To test that, a page with `?crash-test` in its URL
 /// panics when the window gets the event `paxos:crash-test`.
 fn report_panics() {
     yew::set_custom_panic_hook(Box::new(|info| {
@@ -76,7 +76,8 @@ pub struct AppProps {
     pub wanted: Rc<Wanted>,
 }
 
-/// Markup that only one of the two builds has: that for the built-in protocols, or that for users' programs.
+/// Extra markup that depends on the build of the page: the one for the built-in protocols, or the one for users'
+/// programs.
 #[derive(Default)]
 pub struct Extras {
     /// Goes before the picture of the cluster, except in a presentation.
@@ -90,7 +91,7 @@ pub struct Extras {
 pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
     let painter = use_memo((), |()| Painter::default());
     let dispatch = page.dispatcher();
-    // A comparison of two runs has its own clock.
+    // Stop this clock during a comparison of two runs, which has its own.
     use_clock(
         page.side_by_side().is_none().then_some(&**page),
         &dispatch,
@@ -109,7 +110,7 @@ pub fn use_playback(page: &UseReducerHandle<Page>) -> ByAddress<Painter> {
 }
 
 /// Mirrors the page's state in attributes of the root element, for tests and embedding pages. `data-beat` is the index
-/// of the lesson's shown note.
+/// of the lesson's shown caption.
 #[hook]
 fn use_root_attributes(page: &Page) {
     let [chosen, learned] = page.decided();
@@ -135,7 +136,7 @@ fn use_root_attributes(page: &Page) {
                 "data-playing",
                 Some(if *playing { "true" } else { "false" }),
             );
-            // Set this last, because tests wait for it and then read the others.
+            // Set this last, because tests wait for it and then read the other attributes.
             set("data-ready", is_loaded.then_some("true"));
         },
     );

@@ -41,7 +41,7 @@ pub fn header(page: &Page, dispatch: &Dispatch, views: Html, theme: Option<&'sta
             { lessons_button(page, dispatch) }
             { leave.clone() }
             <Menu label="More" sign="⋯" class="popup">
-                // Repeated here for phones, which have no room for it in the header.
+                // This button is repeated in the menu for phones, which have no room for it in the header.
                 { leave }
                 { views }
                 { any_rule(dispatch) }

@@ -1,4 +1,7 @@
-//! The root component and what surrounds every screen.
+//! The root component, and what surrounds every screen: the header, Help, the theme switch and the keyboard shortcuts.
+//!
+//! The feature `programs` selects the build for users' JavaScript programs, which has no front page, lessons or help on
+//! the built-in protocols.
 
 #[cfg(not(feature = "programs"))]
 mod demo;

@@ -1,7 +1,8 @@
 //! The root component of the full playground, and the layout of its screens.
 //!
 //! The *stage* is the picture of the cluster. A *card* here is a box in the column beside it, for a lesson, a challenge
-//! or a trace. An *embed* is this page inside a frame of another site, the *host page*.
+//! or the validation of an imported trace. A *note* is a caption for one moment of a run. An *embed* is this page
+//! inside a frame of another site, the *host page*.
 
 use yew::prelude::*;
 
@@ -121,7 +122,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
         panel.is(Panel::Details)
     };
     let is_editing = builds && page.notes.is_editing;
-    // The user's own notes get a card even if none is shown, to warn when their events no longer happen.
+    // A run with the user's own notes gets a card even if no note is shown, to warn when their events no longer happen.
     let has_card = page.challenge.is_some()
         || is_editing
         || page.shows_notes()
@@ -137,7 +138,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
     }
     let shows_notes = match page.is_narrated() {
         true => has_card,
-        // The card with a trace's validation result already has the text of its note.
+        // A validated trace gets no second card for its notes, because the card with the result already has their text.
         false => page
             .validation()
             .is_none_or(|trace| trace.scenario.is_none()),

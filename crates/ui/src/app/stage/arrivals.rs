@@ -32,7 +32,7 @@ pub fn fly(painter: &Painter, arrived: &[MessageId]) {
         let Some(copy) = copy.and_then(|copy| copy.dyn_into::<SvgGraphicsElement>().ok()) else {
             return;
         };
-        // The copy must not be mistaken for a message in flight.
+        // Remove these attributes, so that the copy is not mistaken for a message in flight.
         let _ = copy.remove_attribute("data-flight");
         let _ = copy.remove_attribute("tabindex");
         let _ = layer.append_child(&copy);

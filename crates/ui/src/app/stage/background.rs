@@ -41,7 +41,7 @@ struct Gesture {
     /// Where the first pointer went down.
     origin: Option<Point>,
     moved: bool,
-    /// The message or link that it went down on.
+    /// The message or link on which the first pointer went down.
     item: Option<StageItem>,
     /// The partition line being drawn.
     line: Option<(Point, Point)>,
@@ -134,7 +134,7 @@ struct Stage {
 
 impl Stage {
     fn down(&self, event: &PointerEvent) {
-        // A process has its own gestures, in `drag`.
+        // Leave a press on a process to the module `drag`.
         if event.button() != 0 || closest(event, "[data-process]").is_some() {
             return;
         }
@@ -240,7 +240,7 @@ impl Stage {
             let at = on_stage(&self.svg, event);
             length(at.x - from.x, at.y - from.y)
         });
-        // A long press has already opened the card.
+        // Whether a long press has already opened the card, in which case releasing does nothing.
         let pressed = ended.flicked.is_some() && ended.long.is_none() && !ended.moved;
         match (ended.line, ended.moved) {
             _ if pressed => {}
@@ -274,7 +274,7 @@ impl Stage {
                 let card = Action::View(ViewAction::Select(ended.item));
                 self.dispatch.dispatch(card);
             }
-            // A pan or pinch is already complete.
+            // A pan or pinch has already been applied while the pointer moved.
             _ => {}
         }
         self.render.force_update();
@@ -296,7 +296,7 @@ impl Stage {
         Some(nearest.unwrap_or(hit))
     }
 
-    /// Returns the message or link under the pointer. A message lies on its link, and wins over it.
+    /// Returns the message or link under the pointer. If it is over both, the message wins.
     fn item(&self, event: &MouseEvent) -> Option<StageItem> {
         let flight = self.flight(event).and_then(|flight| message(&flight));
         // With many messages, most have no node of their own: they are drawn together in the `swarm` layer.
@@ -315,7 +315,7 @@ impl Stage {
     /// Opens the card of the item under a right click.
     fn menu(&self, event: &MouseEvent) {
         let process = || Some(StageItem::Process(self.positions.target_of(event)?.0));
-        // In a field with text, the browser's menu is needed for copying.
+        // In a focused field with text, leave the browser's menu alone, because the user needs it for copying.
         let is_editing = closest(event, "input:focus:not(:placeholder-shown)").is_some();
         if let Some(item) = self.item(event).or_else(process).filter(|_| !is_editing) {
             event.prevent_default();
@@ -335,7 +335,7 @@ impl Stage {
 }
 
 impl Gesture {
-    /// Cancels the flick, returning the message to its position, and the long press.
+    /// Cancels the long press and the flick, and returns the flicked message to its original position.
     fn put_back(&mut self) {
         if let Some((slide, home)) = self.flicked.take() {
             let _ = slide.set_translate(home.x as f32, home.y as f32);

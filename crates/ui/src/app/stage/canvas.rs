@@ -1,5 +1,5 @@
-//! The part of the stage, which is the picture of the cluster, that works for any protocol. It draws the layers of a
-//! `Scene`, and passes the scene's messages to the `Painter`, which moves them in each frame without Yew.
+//! The part of the stage, which is the picture of the cluster, that is the same for every protocol. It draws the layers
+//! of a `Scene`, and passes the scene's messages to the `Painter`, which moves them in each frame without Yew.
 
 use std::rc::Rc;
 

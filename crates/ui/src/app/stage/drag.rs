@@ -87,8 +87,9 @@ pub(super) fn use_drag(svg: &NodeRef, frame: Frame, dispatch: &Dispatch) -> Drag
     }
 }
 
-/// Keeps a finger that drags a process from scrolling the page. The style sheet says so too, but Chromium ignores that
-/// for SVG elements that have moved. In an embedded page (`.figure`), a finger scrolls the page around it instead.
+/// Keeps a finger that drags a process from scrolling the page. The style sheet forbids that scrolling too, but
+/// Chromium ignores the rule for SVG elements that have moved. An embed (`.figure`) is exempt, so that a finger on it
+/// scrolls the host page.
 #[hook]
 fn use_scroll_lock(svg: &NodeRef, drag: &Rc<RefCell<Option<Drag>>>) {
     let (svg, drag) = (svg.clone(), drag.clone());
@@ -123,7 +124,7 @@ impl Dragging {
             let shared = shared.clone();
             Callback::from(move |event: PointerEvent| what(&shared.0, &shared.1, &event))
         };
-        // Screen readers and voice control send a click without pointer events.
+        // Also handle clicks, because screen readers and voice control send a click without pointer events.
         let click = {
             let shared = shared.clone();
             Callback::from(move |event: MouseEvent| {
@@ -150,7 +151,7 @@ impl Dragging {
         let Some((id, place, group)) = hit else {
             return;
         };
-        // In a field that is being edited, dragging selects text.
+        // In a field that is being edited, dragging selects text, so do not drag the process.
         if group.matches("input:focus").unwrap_or_default() {
             return;
         }
@@ -178,7 +179,7 @@ impl Dragging {
 
     fn pointer_move(&self, positions: &Positions, event: &PointerEvent) {
         let mut drag = self.drag.borrow_mut();
-        // If the process's node was removed, the `pointerup` event was lost with it.
+        // End a drag whose `pointerup` event was lost, as happens if the process's node is removed.
         let is_over =
             |drag: &mut Drag| drag.is_by(event) && (event.buttons() == 0 || !positions.has(drag));
         if drag.take_if(is_over).is_some() {
@@ -268,7 +269,8 @@ impl Positions {
         (frame.kept_inside(frame.point(place), shape), shape)
     }
 
-    /// Returns the place where a dropped figure lands, clear of the others. `moved` is its process, unless it is new.
+    /// Returns the place where a dropped figure lands, clear of all other figures. `moved` is the figure's process, or
+    /// `None` for a new process.
     pub fn landing(&self, frame: Frame, figure: (Point, Shape), moved: Option<ProcessId>) -> Place {
         let others = self
             .figures(frame)

@@ -24,8 +24,9 @@ use crate::view::style::Style;
 
 use super::background::message;
 
-/// The most messages that are drawn and listed; those that arrive next are preferred. With more nodes the page barely
-/// moves. The limit is lower for users' programs, which can flood the network by mistake and would stall the editor.
+/// The maximum number of messages that are drawn and listed; those that arrive next are preferred. More DOM nodes would
+/// make the page too slow. The limit is lower for users' programs, which can flood the network by mistake and would
+/// stall the editor.
 pub const MAX_DRAWN_MESSAGES: usize = if crate::PROGRAMS { 200 } else { 2_000 };
 
 /// Adds the page's selection, dimming and accessible names to the messages of a scene, which are sorted by id.
@@ -43,7 +44,8 @@ pub fn on_page(
         && !page.teaching.presents
         && page.embed != Some(Controls::None);
     let is_manual = moment.cluster.is_in_hand();
-    // The full messages, also sorted by id, so that one pass finds them all. Skip them if they are not needed.
+    // The cluster's own records of the messages, also sorted by id, so that one pass finds them all. Skip them if they
+    // are not needed.
     let mut envelopes = moment
         .cluster
         .by_number(if is_offered || is_manual {
@@ -57,7 +59,8 @@ pub fn on_page(
         let envelope = envelopes.find(|its| its.id == id);
         let mut appearance = Appearance::of(&trajectory, trajectory.labelled || !crowded);
         appearance.is_selected = page.stage.selected == Some(StageItem::Message(id));
-        // In manual delivery every message waits, so mark as held only those that playback holds back.
+        // In manual delivery every message waits for the user, so mark as held only those that the user has chosen to
+        // hold back while the rest arrive.
         if is_manual {
             appearance.is_held = envelope
                 .zip(page.held_back())
@@ -127,14 +130,15 @@ pub fn draw(painter: &Painter, flights: &[Flight]) {
     }
 }
 
-/// Returns the handler for the pointer entering (`on`) or leaving a message. Playback waits a moment so that the user
-/// can click it, and the space-time diagram highlights it.
+/// Returns the handler for the pointer entering (`on`) or leaving a message. Playback pauses for a moment so that the
+/// user can click the message, and the space-time diagram highlights it.
 pub fn point(painter: &Rc<Painter>, on: bool) -> Callback<PointerEvent> {
     let painter = painter.clone();
     Callback::from(move |event: PointerEvent| {
         let flight = closest(&event, "[data-flight]").filter(|_| on);
         let id = flight.and_then(|it| it.get_attribute("data-flight")?.parse().ok());
-        // A press moves the pointer's capture to the stage, which is not the pointer leaving.
+        // Pressing a button moves the pointer's capture to the stage, which fires a leave event. Keep playback paused
+        // in that case.
         if on || event.buttons() == 0 {
             painter.catch(on);
         }
@@ -173,7 +177,7 @@ fn node(
         .ok()?;
     node.last_element_child()?
         .set_text_content(Some(&trajectory.label.to_string()));
-    // Turn each part after the touch target in the direction of flight.
+    // The node's first child is its touch target. Rotate each later part to the direction of flight.
     let mut part = node.first_element_child()?;
     for heading in appearance.headings(trajectory.way) {
         part = part.next_element_sibling()?;
@@ -188,7 +192,7 @@ fn node(
 fn template(document: &Document, appearance: &Appearance) -> Option<Element> {
     let whole = appearance
         .group()
-        // The painter needs a translation to change.
+        // The painter moves the node by changing this translation, so it must exist.
         .set("transform", "translate(0)")
         .set("role", "button")
         // Add a touch target, because the marker is too small for a finger.

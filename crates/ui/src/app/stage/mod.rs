@@ -2,8 +2,8 @@
 //!
 //! `view::scene` lays out the picture, and this component adds the page's controls and gestures. The *painter* moves
 //! the messages' DOM nodes in each frame, without Yew. A *card* is the popover of the selected process, message or
-//! network link. A `Place` is a position on the *plane*, independent of the stage's size, and a `Frame` maps places to
-//! pixels. `is_in_hand` means manual delivery.
+//! network link. A `Place` is a position on the *plane*, a coordinate system that is independent of the stage's size,
+//! and a `Frame` maps places to pixels. `is_in_hand` means manual delivery, in which the user delivers each message.
 
 mod arrivals;
 mod background;
@@ -66,7 +66,7 @@ pub struct StageProps {
     pub recalled: Option<Envelope>,
 }
 
-/// The stage, with its value fields and the card of the selection.
+/// The stage, with the fields for values to propose, and the card of the selected item.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps {
@@ -104,7 +104,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let mut scene = stage
         .borrow_mut()
         .scene(&moment, placement, focus(page, page.spotlight(run)));
-    // Each overlay avoids the areas that are already `written` on, and then adds its own.
+    // `written` lists the areas that already have text. Each overlay avoids them, and then adds its own areas.
     let retries = overlays::timers(page, cluster, frame, figures, &scene.written);
     scene.written.extend(retries.iter().map(|(area, _)| area));
     let plans = plans::plans(page, run, frame, figures, &scene.written);
@@ -283,7 +283,8 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
         } else {
             NUDGE
         };
-        // Move in pixels, because on an upright stage the plane is rotated, and the process should follow the arrow.
+        // Compute the move in pixels, so that the process follows the arrow even on a portrait stage, where the plane
+        // is rotated.
         let shifted = |dx: f64, dy: f64| {
             let Point { x, y } = frame.point(place);
             let there = Point {
@@ -309,7 +310,8 @@ fn keys(dispatch: &Dispatch, frame: Frame, positions: Positions) -> Callback<Key
                     return;
                 };
                 if matches!(action, Action::Cluster(ClusterAction::Remove(_))) {
-                    // The focused node disappears, and the next Tab would start at the top of the page.
+                    // The focused node is about to disappear. Focus the stage, or the next Tab would start at the top
+                    // of the page.
                     focus_stage();
                 }
                 action

@@ -83,14 +83,14 @@ pub(super) fn timers(
         let due = process.retries_at()?;
         let (at, shape) = figures[usize::from(id.0)];
         let (w, h) = TIMER;
-        // Use the side that has neither outgoing messages nor a caption.
+        // Put the timer above or below the process, whichever has neither outgoing messages nor a caption.
         let side = if frame.upright() || frame.cards().is_none() {
             -1.0
         } else {
             1.0
         };
         let y = at.y + side * (shape.half_height() + h + 4.0);
-        // A quorum's label may be there already. Then the timer goes beyond it, if the stage has room.
+        // A quorum's label may already be in that place. Then the timer moves further out, if the stage has room.
         let places = [y, y + side * 24.0].map(|y| Area {
             at: Point { y, ..at },
             w,

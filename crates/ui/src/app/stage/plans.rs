@@ -14,7 +14,7 @@ use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, px, within};
 
-/// The gap between a process and its label.
+/// The gap between a process and its label, in pixels.
 const ABOVE: f64 = 20.0;
 /// The approximate width of a character.
 const CHARACTER: f64 = 6.2;
@@ -23,7 +23,7 @@ const HALF: f64 = 13.0;
 /// The padding at either end of a label.
 const ENDS: f64 = 10.0;
 
-/// Returns the action that cancels an entry of the script, or with `None` all of it.
+/// Returns the action that cancels the script's entry with this index, or all entries if it is `None`.
 fn cancel_action(entry: Option<u32>) -> Action {
     Action::Cluster(ClusterAction::Do(Command::Cancel { entry }))
 }
@@ -41,7 +41,7 @@ pub struct Plan {
 }
 
 /// Returns a label for each process's next command, if it fits without covering a process or an area in `written`. The
-/// Messages tab lists all commands. A lesson has no labels, because its notes say what comes.
+/// Messages tab lists all commands. A lesson has no labels, because its captions say what comes next.
 pub fn plans(
     page: &Page,
     run: &Run,
@@ -58,11 +58,13 @@ pub fn plans(
     let mut known = ProcessSet::new();
     let mut plans: Vec<Plan> = Vec::new();
     for (at, entry, command) in cluster.planned() {
-        // A command that is triggered by an event count cannot be canceled on its own, so only the list has it.
+        // A command without an `entry` is triggered by an event count. It cannot be canceled on its own, so it gets no
+        // label and appears only in the list.
         let Some(process) = command.process().filter(|_| entry.is_some()) else {
             continue;
         };
-        // Label only a process's first command, and none if a typed value is about to replace the script's.
+        // Label only a process's first command. Skip even that if the user has typed a value for the process, which is
+        // about to replace the script's value.
         if !known.insert(process) || !page.draft(process).is_empty() {
             continue;
         }
@@ -128,11 +130,11 @@ pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
         } = plan;
         let onclick = press(dispatch, action.clone(), None);
         let dispatch = dispatch.clone();
-        // An SVG group is not a real button, so keys do not click it by themselves.
+        // An SVG group is not a real button, so handle Enter and Space here.
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             event.stop_propagation();
             if matches!(event.key().as_str(), "Enter" | " ") {
-                // Space would scroll the page.
+                // Keep Space from scrolling the page.
                 event.prevent_default();
                 // The label disappears, so move the focus.
                 focus_stage();

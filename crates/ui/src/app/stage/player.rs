@@ -74,7 +74,7 @@ impl<P: Described> Shown<P> {
     fn advance(&self, passed: f64) -> bool {
         let mut run = self.run.borrow_mut();
         let Some(due) = run.next_due() else {
-            // Nothing is left to happen, so stop. That is a change if playback was running.
+            // No event is left, so stop. Report a change if playback was running, so that the buttons are redrawn.
             return self.is_playing.replace(false);
         };
         let instant = self.instant.get() + passed * pace_until(&run, &|| Some(due));
@@ -87,7 +87,7 @@ impl<P: Described> Shown<P> {
         instant >= due.0 as f64
     }
 
-    /// Changes the run at the instant on screen, and pauses.
+    /// Pauses, and applies `change` to the run at the instant on screen.
     fn change(&self, change: &dyn Fn(&mut Run<P>)) {
         let mut run = self.run.borrow_mut();
         if self.is_playing.replace(false) {
@@ -220,7 +220,7 @@ fn controls<P: Described + 'static>(shown: &Rc<Shown<P>>, render: &UseForceUpdat
     };
     let toggle = |shown: &Shown<P>| {
         let was_playing = shown.is_playing.get();
-        // Play at the end starts over.
+        // Pressing Play at the end of the run starts it over.
         shown.change(&|run| {
             if !was_playing && run.next_due().is_none() {
                 run.seek_to(Position::default());

@@ -14,7 +14,7 @@ use crate::view::title::of_branch as name;
 
 /// The height of a branch in the tree, in pixels.
 pub const ROW: f64 = 6.0;
-/// The most branches that the tree draws. The others still have buttons.
+/// The maximum number of branches that the tree draws. Further branches still get buttons.
 pub const MAX_DRAWN: usize = 6;
 
 /// Returns the number of rows that the tree needs.
@@ -110,7 +110,8 @@ pub fn runs(session: &Session, dispatch: &Dispatch) -> Html {
     html! { <Choice label="Run" value={shown} {options} {onchoose} /> }
 }
 
-/// Draws the button that compares this run with a branch or run that differs from it, or else with and without a rule.
+/// Draws the Compare button. It compares this run with another branch or run if there is one, and otherwise acts like
+/// `any_rule`.
 pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
     if session.runs().len() == 1 && session.run().branches().len() == 1 {
         return any_rule(dispatch);
@@ -122,7 +123,8 @@ pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
     )
 }
 
-/// Draws the button that compares the run with and without a rule.
+/// Draws the button that compares the run with and without a rule of Paxos. For a user's program, it compares the
+/// current code with the code that last passed its check.
 pub fn any_rule(dispatch: &Dispatch) -> Html {
     let name = match crate::PROGRAMS {
         true => "Compare: the same run with the code that last passed",

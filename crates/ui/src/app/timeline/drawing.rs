@@ -16,7 +16,7 @@ use crate::view::element::Element;
 use crate::view::geometry::px;
 use crate::view::time_scale::TimeScale;
 
-/// The most chunks with messages still in flight that are drawn. They cannot be cached.
+/// The maximum number of unsettled chunks that are drawn. They have messages still in flight, so they cannot be cached.
 const MAX_UNSETTLED_CHUNKS: usize = 50;
 
 /// A cache for the diagram's message lines, which are drawn in chunks. A chunk is *settled* once it can no longer
@@ -70,8 +70,8 @@ pub fn ticks(scale: &TimeScale, bottom: f64) -> Html {
         .collect()
 }
 
-/// Highlights the message under the pointer (`lit`). With `why`, also highlights the messages that led to it, or
-/// without one, to the last event.
+/// Highlights the message under the pointer (`lit`). With `why`, also highlights the messages that led to it or, if no
+/// message is under the pointer, the messages that led to the last event.
 pub fn highlighted(run: &Run, diagram: &Diagram, lit: Option<&Stroke>, why: bool) -> Html {
     let led = why.then(|| match lit {
         Some(stroke) => past(diagram.strokes(), stroke.from, stroke.sent),
@@ -88,7 +88,7 @@ pub fn highlighted(run: &Run, diagram: &Diagram, lit: Option<&Stroke>, why: bool
     }
 }
 
-/// Returns the messages in the causal past of the last event at a process.
+/// Returns the messages in the causal past of the latest event that happened at any process.
 fn led_to_last<'a>(run: &Run, diagram: &'a Diagram) -> Vec<&'a Stroke> {
     let events = run.events();
     // Not every event belongs to a process.
@@ -112,7 +112,7 @@ fn process_of(event: &Event) -> Option<ProcessId> {
 
 /// Returns the line of the message with this id, if it is in the diagram.
 pub fn find(diagram: &Diagram, id: MessageId) -> Option<&Stroke> {
-    // Search from the end, because it is usually one of the latest.
+    // Search from the end, because the message is usually one of the latest.
     diagram
         .strokes()
         .iter()

@@ -29,9 +29,10 @@ const SLACK: f64 = 4.0;
 #[derive(Clone, Copy)]
 pub(super) struct Press {
     from: Point,
-    /// Whether it has moved since it went down.
+    /// Whether the pointer has moved since it went down.
     moved: bool,
-    /// The message whose arrival it went down on, and the time of that arrival. Dragging delays it.
+    /// If the pointer went down on a message's arrival, that message and its arrival time. Dragging then delays the
+    /// message.
     arrival: Option<(MessageId, u64)>,
 }
 
@@ -57,7 +58,8 @@ pub(super) struct Gestures {
 }
 
 impl Gestures {
-    /// Seeks to the time at a point, or with `near` to an event close to it.
+    /// Seeks to the time at a point of the diagram. With `near`, seeks to an event close to that point instead, if
+    /// there is one.
     fn go(&self, at: Point, near: bool) {
         let found = near.then(|| {
             let lane = within(
@@ -217,7 +219,7 @@ impl Gestures {
                 _ => return,
             };
             event.prevent_default();
-            // Some of these keys are also global shortcuts.
+            // Some of these keys are also global shortcuts, which must not fire too.
             event.stop_propagation();
             dispatch.dispatch(Action::Time(action));
         })
@@ -226,7 +228,7 @@ impl Gestures {
     /// Scrolls through time on a sideways wheel movement, and zooms with Ctrl. Returns whether the event was used.
     pub(super) fn wheel(&self, event: &WheelEvent) -> bool {
         let mut window = self.window.borrow_mut();
-        // With Shift, some browsers report the movement as horizontal and others as vertical.
+        // With Shift, some browsers report the movement as horizontal and others as vertical, so add both.
         let sideways = match event.shift_key() {
             true => event.delta_y() + event.delta_x(),
             false => event.delta_x(),

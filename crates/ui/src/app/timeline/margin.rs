@@ -14,7 +14,7 @@ use crate::view::profile::Bound;
 use crate::view::registry::profile;
 use crate::view::time_scale::TimeScale;
 
-/// The most processes that the filter offers.
+/// The maximum number of processes that the filter offers.
 const MAX_LISTED: usize = 40;
 
 /// The number of slots of a replicated log that the filter offers.
@@ -23,8 +23,8 @@ const SLOTS: u32 = 12;
 /// The option value that shows all messages.
 pub(super) const ALL: &str = "a";
 
-/// Parses the value of a filter option: `s` and a slot, `b` and a proposer for its ballots, or `p` and a process for
-/// its messages. Falls back to all messages if that process no longer exists.
+/// Parses the value of a filter option: `s` and a slot number, `b` and a proposer's name (for its ballots), or `p` and
+/// a process's name (for its messages). Falls back to all messages if that process no longer exists.
 pub(super) fn filter(chosen: &str, setup: &Setup) -> Filter {
     let (kind, name) = chosen.split_at_checked(1).unwrap_or_default();
     if let ("s", Ok(slot)) = (kind, name.parse()) {

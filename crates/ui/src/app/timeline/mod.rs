@@ -1,5 +1,6 @@
-//! The space-time diagram below the cluster, with its time cursor and the run's branches. The *space-time diagram* has
-//! a lane for each process and a stroke for each message.
+//! The space-time diagram below the picture of the cluster, with its time cursor and the controls for the run's
+//! branches (its alternative histories). The *space-time diagram* has a horizontal lane for each process, and a line
+//! between two lanes for each message.
 
 mod branches;
 mod drawing;

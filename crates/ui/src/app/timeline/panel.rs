@@ -32,7 +32,7 @@ use super::margin::{ALL, Margin, filter};
 use super::splitter::{Splitter, use_height};
 use super::time_window::TimeWindow;
 
-/// The minimum height of a lane.
+/// The minimum height of a lane, in pixels, like the other heights here.
 const LEAST_LANE: f64 = 12.0;
 /// The height reserved for lanes. It is fixed, so that the stage does not shrink when a process is added.
 const LANES: f64 = 9.0 * LEAST_LANE;
@@ -136,7 +136,7 @@ fn toggle(open: &UseStateHandle<bool>) -> Callback<MouseEvent> {
     Callback::from(move |_| open.set(!*open))
 }
 
-/// Returns the filter option to show as selected. The chosen process may no longer exist.
+/// Returns the filter option to show as selected, which is “all messages” if the chosen process no longer exists.
 fn shown_choice(filter: Filter, chosen: &str) -> String {
     match filter {
         Filter::All => ALL.into(),
@@ -274,7 +274,7 @@ fn picture(
     let diagram = &window.diagram;
     let names = Names::new(setup, run.cluster()).knowing(run.values());
     let marks = diagram.all_marks().iter().copied();
-    // If the run replays the user's trace, also mark the line that violates Paxos.
+    // If the run replays a trace of the user's own implementation, also mark the event that violates Paxos.
     let marks = marks.chain(run.built_in().and_then(wrong_line).map(|wrong| wrong.mark));
     let strip = Strip::new(
         names,
@@ -283,7 +283,8 @@ fn picture(
         &mut marks.map(|mark| (mark, &events[mark.event].fact)),
     );
     let (labels, outcomes) = strip.labels(Labels::Distinct);
-    // Labels of past events are drawn above the veil that dims the future, because they may reach under it.
+    // A translucent veil dims the future. Labels of past events are drawn on top of it, because they may extend into
+    // the dimmed area.
     let outcomes = |is_past: bool| -> Html {
         let those = outcomes
             .iter()

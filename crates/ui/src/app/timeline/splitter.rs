@@ -20,7 +20,7 @@ pub fn use_height(section: &NodeRef, height: Option<f64>, least: f64) {
         let Some(section) = section.cast::<HtmlElement>() else {
             return;
         };
-        // The content security policy forbids `style` in the markup.
+        // Set the style through the DOM, because the content security policy forbids a `style` attribute in the markup.
         let height = height.map(|height| px(height) + "px").unwrap_or_default();
         let style = section.style();
         let _ = style.set_property("height", &height);

@@ -1,4 +1,5 @@
-//! The time range that the space-time diagram shows, and its cached drawing. A run's `beats` are its notes.
+//! The time range that the space-time diagram shows, and its cached drawing. A *note* is a caption for one moment of a
+//! run, and a run's `beats` are its notes. The *span* is the visible duration.
 
 use yew::prelude::*;
 
@@ -21,11 +22,11 @@ const SPANS: (f64, f64) = (8.0, 1e7);
 /// What decides how much time is shown.
 #[derive(Clone, Copy)]
 enum Zoom {
-    /// The run's notes.
+    /// The span covers the run's notes, or has a default.
     Automatic,
-    /// The length of the run, as it grows.
+    /// The span covers the whole run, and grows with it.
     Whole,
-    /// The user.
+    /// The user has chosen the span.
     Manual,
 }
 
@@ -90,7 +91,7 @@ impl TimeWindow {
         }
     }
 
-    /// Scrolls to the cursor when it moves. While it stands still, the user can scroll elsewhere.
+    /// Scrolls to keep the cursor in view when it moves. While the cursor stands still, the user can scroll elsewhere.
     pub(super) fn keep_in_view(&mut self, cursor: f64) {
         if cursor == self.cursor {
             return;

@@ -63,7 +63,7 @@ impl Handlers {
             return;
         }
         if let Some(target) = event.target_dyn_into::<Element>() {
-            // Capture the pointer, so that the button keeps getting its events after it has left.
+            // Capture the pointer, so that the button keeps getting its events after the pointer has left the button.
             let _ = target.set_pointer_capture(event.pointer_id());
         }
         let origin = screen(event);
@@ -100,7 +100,8 @@ impl Handlers {
     }
 
     fn add(&self, roles: Roles, place: Option<Place>) {
-        // A new proposer needs a value next. With the focus on the button, typing would trigger shortcuts.
+        // A new proposer needs a value next, so focus its field. If the focus stayed on the button, typing would
+        // trigger shortcuts.
         if roles == Roles::PROPOSER {
             focus_soon(NEW_VALUE_FIELD);
         }

@@ -1,4 +1,5 @@
-//! The sandbox's tools: adding processes, partitioning, and the view.
+//! The sandbox's tools: adding processes, partitioning the network, injecting random faults, and arranging and zooming
+//! the picture of the cluster.
 
 use yew::prelude::*;
 

@@ -1,5 +1,5 @@
 //! The progress notice and the result card of trace validation. A *trace* is a file of events from the user's own Paxos
-//! implementation. If possible it is replayed as a run, on the *stage*, the picture of the cluster.
+//! implementation. If possible, the trace is also replayed as a run on the *stage*, the picture of the cluster.
 
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -36,14 +36,16 @@ pub fn progress_notice(page: &Page, dispatch: &Dispatch) -> Html {
     };
     html! {
         <div key="reading" class="notice" data-log="reading">
-            // The worker's listener writes the line count directly. It changes too often for screen readers.
+            // The worker's listener writes the line count into the span directly. The count is hidden from screen
+            // readers, because it changes too often.
             <p>{ format!("Reading {name}… ") }<span class="lines" aria-hidden="true"></span></p>
             <button type="button" onclick={close(dispatch)}>{ "Stop" }</button>
         </div>
     }
 }
 
-/// Draws the validation result, unless the trace has a replay and another run is shown.
+/// Draws the validation result. If the trace has a replay but another run is shown, draws a button that leads back to
+/// the replay instead.
 pub fn trace_card(page: &Page, dispatch: &Dispatch) -> Html {
     let Some(validation) = page.validation() else {
         return back_to_trace(page, dispatch);
@@ -141,7 +143,7 @@ fn actions(validation: &Validation, dispatch: &Dispatch) -> Vec<Html> {
         let (play, is_wrong) = (dispatch.clone(), validation.place.is_some());
         let onclick = Callback::from(move |_: MouseEvent| {
             play.dispatch(Action::Time(TimeAction::Seek(Millis(0))));
-            // Play to the note on the violating line, or else to the end.
+            // Play up to the caption about the violating line of the trace, or else to the end.
             play.dispatch(match is_wrong {
                 true => Action::Lesson(LessonAction::Next),
                 false => Action::Time(TimeAction::PlayThrough),

@@ -38,7 +38,7 @@ pub fn button(
 ) -> Html {
     let onclick = press(dispatch, action, off);
     html! {
-        // `aria-disabled`, because a `disabled` button loses the focus and cannot explain itself when pressed.
+        // Use `aria-disabled`, because a `disabled` button loses the focus and cannot explain itself when pressed.
         <button type="button" aria-disabled={off.is_some().to_string()} title={off} aria-label={name} {onclick}>
             { label }
         </button>
@@ -55,7 +55,7 @@ pub fn press(
     Callback::from(move |_: MouseEvent| {
         dispatch.dispatch(match off {
             None => action.clone(),
-            // Show a notice, because the tooltip needs a mouse.
+            // Show the reason as a notice, because only a mouse can reveal the tooltip.
             Some(why) => Action::Notice(NoticeAction::Explain(why)),
         });
     })
@@ -66,7 +66,7 @@ pub fn shape_icon(d: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg> }
 }
 
-/// Returns a click handler that shows a run and opens its notes in the editor.
+/// Returns a click handler that shows a run, and opens the editor for its notes (captions).
 pub fn edit_notes(dispatch: &Dispatch, run: RunId) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {

@@ -78,7 +78,8 @@ pub fn hidden_dialog(
     html! { <WithButton {dialog} hidden=true {content} dispatch={dispatch.clone()} /> }
 }
 
-/// If nothing has the focus after a dialog closes, focuses its button, or else the menu that hides the button.
+/// If nothing has the focus after a dialog closes, focuses the dialog's button. If that button is hidden in a menu,
+/// focuses the menu's button instead.
 fn give_back_focus(button: &NodeRef) {
     let Some(button) = button.cast::<HtmlElement>().filter(|_| !has_focus()) else {
         return;
@@ -143,7 +144,7 @@ fn WithButton(props: &WithButtonProps) -> Html {
     let onclose = {
         let (closes, node) = (closes.clone(), node.clone());
         Callback::from(move |_: Event| {
-            // The browser queues this event, so the dialog may be open again by now.
+            // The browser queues this event, so the dialog may be open again by now. In that case leave it open.
             if !node
                 .cast::<HtmlDialogElement>()
                 .is_some_and(|shown| shown.open())
@@ -164,7 +165,8 @@ fn WithButton(props: &WithButtonProps) -> Html {
             // In browsers that support `closedby`, a click outside the dialog closes it.
             <dialog ref={node} closedby="any" class={classes!("dialog", class.clone())} aria-labelledby={heading.clone()} {onclose}>
                 if let Some(content) = &props.content {
-                    // The dialog may be inside the page's header, and must not add a second banner landmark.
+                    // The dialog may be inside the page's header, so `role="none"` keeps this from being a second
+                    // banner landmark for screen readers.
                     <header role="none">
                         <h2 id={heading}>{ dialog.title() }</h2>
                         <button type="button" class="icon" aria-label={format!("Close {name}")} onclick={closes}>{ "×" }</button>
@@ -196,7 +198,8 @@ fn use_modal(
             let _ = shown.show_modal();
         } else if was_open {
             shown.close();
-            // The browser restores the focus from when the dialog appeared. A fast Tab may have moved it by then.
+            // The browser restores the focus to the element that had it when the dialog appeared. A fast Tab may have
+            // moved it off the opener before then, so focus the opener explicitly.
             if let Some(opener) = opener.take() {
                 let _ = opener.focus();
             }

@@ -1,5 +1,5 @@
-//! Converts the SVG elements of `view` for the page: into Yew markup for static parts, and into plain DOM nodes for
-//! messages.
+//! Converts the SVG elements that the `view` crate builds into Yew markup, for the static parts of a picture, and into
+//! plain DOM nodes, for the moving messages.
 
 use std::rc::Rc;
 
@@ -54,7 +54,8 @@ struct DrawnProps {
 fn Drawn(props: &DrawnProps) -> Html {
     let mut nodes = Vec::new();
     flatten(&props.element.0, &mut nodes);
-    // Without keys, Yew matches siblings from the last one, so a new label would replace a process's focused button.
+    // Key each node by its index. Without keys, Yew matches siblings from the last one, so a new label would replace a
+    // process's focused button.
     for (index, node) in nodes.iter_mut().enumerate() {
         if let Html::VTag(tag) = node {
             Rc::make_mut(tag).key = Some(index.into());

@@ -21,8 +21,8 @@ pub struct MenuProps {
 }
 
 /// The menu. On a wide screen the style sheet shows the items instead of the menu's button. On a phone, or with the
-/// class `popup`, it shows them only while the menu is open. They are hidden and not removed, because a dialog that an
-/// item opens is inside it.
+/// class `popup`, it shows them only while the menu is open. The items are hidden rather than removed, because the
+/// dialogs that they open are rendered inside them.
 #[component]
 pub fn Menu(props: &MenuProps) -> Html {
     let open = use_state_eq(|| false);
@@ -45,7 +45,8 @@ pub fn Menu(props: &MenuProps) -> Html {
         Callback::from(move |event: FocusEvent| {
             let to = event.related_target();
             let to = to.and_then(|to| to.dyn_into::<Element>().ok());
-            // There is no target if the window lost the focus, or the user touched something that cannot take it.
+            // Close the menu unless the focus stays in it. `to` is `None` if the window lost the focus, or the user
+            // touched something that cannot take it.
             let stays = to.is_some_and(|to| to.closest(".menu").ok().flatten().is_some());
             if !stays {
                 open.set(false);
@@ -62,7 +63,8 @@ pub fn Menu(props: &MenuProps) -> Html {
             }
         })
     };
-    // Safari does not focus a clicked button, so the menu would never notice that the user has left.
+    // Focus the button explicitly. Safari does not focus a clicked button, so the menu would never get the `focusout`
+    // event that closes it.
     let onmousedown = Callback::from(|event: MouseEvent| {
         event.prevent_default();
         focus_opener(&event);
@@ -70,7 +72,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     html! {
         <div class={classes!("menu", props.class.clone(), open.then_some("open"))} {onfocusout} {onkeydown}>
             <button type="button" class="icon opener" aria-label={props.label} aria-expanded={open.to_string()} onclick={toggle} {onmousedown}>{ props.sign }</button>
-            // Pressing any item closes the menu.
+            // Pressing a button among the items closes the menu.
             <div class="items" tabindex="-1" onclick={close}>{ props.children.clone() }</div>
         </div>
     }

@@ -1,4 +1,4 @@
-//! Controls that every feature uses.
+//! Reusable pieces of markup: buttons, dropdowns, menus, dialogs and cached drawings.
 
 pub mod buttons;
 #[cfg(not(feature = "programs"))]

@@ -12,11 +12,12 @@ use crate::base::ProcessId;
 /// An action of the code editor, or a report from a worker.
 #[derive(Clone, Debug)]
 pub enum CodeAction {
-    /// Shows a document, and plays its run if the flag is `true`.
+    /// Shows a document, and starts playback of its run if the flag is `true`.
     Open(Rc<Document>, bool),
     /// The user has changed the code to this text. The `Rewind` is set if that was through Undo or Redo.
     Edited(Rc<str>, Option<Rewind>),
-    /// Reports what the code editor's own history holds, after Undo or Redo, or after a document is opened.
+    /// Reports whether the code editor's own history has anything to undo or redo. It is sent after Undo or Redo, and
+    /// after a document is opened.
     #[allow(missing_docs)]
     History { can_undo: bool, can_redo: bool },
     /// Runs and checks the current code, because the user has paused typing or asked for a check.
@@ -31,7 +32,7 @@ pub enum CodeAction {
     SetCrash(bool),
     /// Plays the counterexample of the check stage with this index.
     Play(usize),
-    /// Shows the program beside the other program of its pair, after this change to their script.
+    /// Applies this change to the script of a *pair* (see `PairAction`), and shows both programs side by side.
     Pair(PairAction),
     /// Shows or hides the code.
     Show(bool),
@@ -48,7 +49,7 @@ pub enum CodeAction {
 }
 
 impl CodeAction {
-    /// Returns whether the action must be queued with the other actions on the run.
+    /// Returns whether the action works on the run, and so must wait its turn among the other actions that do.
     pub(super) fn needs_run(&self) -> bool {
         matches!(self, Self::Run | Self::NewRun | Self::Seek(_))
     }
@@ -66,10 +67,10 @@ pub enum Request {
     Replace(Rc<str>),
 }
 
-/// A change to the script of a pair, which is two example programs that play the same script side by side.
+/// A change to the script of a pair, which is two example programs that run the same script side by side.
 #[derive(Clone, Copy, Debug)]
 pub enum PairAction {
-    /// Changes nothing: the pair plays the shown run's script, or its own script if that run does not suit it.
+    /// Changes nothing: the pair uses the shown run's script, or its own script if that run does not suit it.
     Show,
     /// Goes back to the pair's own script.
     Reset,

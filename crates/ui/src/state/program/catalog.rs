@@ -1,9 +1,9 @@
 //! The catalog of JavaScript programs that come with the page: examples, famous bugs and the course's exercises.
 //! `script/site/code.mjs` collects them from `examples/programs`.
 //!
-//! A *pair* is two example programs that play the same script side by side. A *bug* is an example with one piece of
-//! text replaced. An exercise usually starts from the *previous answer*: the code that solved the exercise before it.
-//! An entry opens as a `Document`, which is a program with its runs.
+//! A *pair* is two example programs that run the same script side by side. A *bug* is an example with one piece of text
+//! replaced. An exercise usually starts from the *previous answer*: the code that solved the exercise before it. An
+//! entry opens as a `Document`, which is a program with its runs.
 
 use std::rc::Rc;
 
@@ -35,17 +35,18 @@ pub struct Entry {
     pub id: String,
     pub title: String,
     pub summary: String,
-    /// The code that it opens with. In an exercise's file, this is the solution.
+    /// The code that the entry opens with. In an exercise's file this field holds the solution, until `Catalog::parse`
+    /// moves it.
     pub source: String,
-    /// The actions of its first run, for manual delivery, each with an optional `note`.
+    /// The actions of the entry's first run, for manual delivery, each with an optional caption in `note`.
     script: Option<Value>,
-    /// Its first run as a scenario file without a program, as an alternative to `script`.
+    /// The entry's first run as a scenario file without a program, as an alternative to `script`.
     pub(super) scenario: Option<Value>,
-    /// The number of acceptors in its cluster; 3 by default.
+    /// The number of acceptors in the entry's cluster; 3 by default.
     pub(super) acceptors: Option<usize>,
-    /// The number of crashes that its check allows. The page asks only whether this is above 0.
+    /// The number of crashes that the entry's check allows. The page only uses whether this is above 0.
     crashes: u32,
-    /// The property that its code violates.
+    /// The property that the entry's code violates, if any.
     violates: Option<String>,
     /// For a pair: its two examples. The editor opens the second one.
     pub sides: Vec<Side>,
@@ -60,11 +61,11 @@ pub struct Entry {
     /// The solution of an exercise. This and all later fields are only for exercises.
     #[serde(skip)]
     pub solution: String,
-    /// Its starting code, unless that is the previous answer.
+    /// The exercise's starting code, unless it starts from the previous answer.
     start: Option<String>,
     /// The code that is appended to the previous answer to make the starting code.
     adds: String,
-    /// The number of servers, if its processes have all roles in one.
+    /// The number of servers, if the exercise uses processes that each have every role.
     pub(super) servers: Option<usize>,
     pub hints: Vec<String>,
     /// The options of each check that an answer must pass.
@@ -148,7 +149,7 @@ impl Catalog {
         self.entries().find(|it| it.id == id)
     }
 
-    /// Returns whether any entry's run has a note with this text.
+    /// Returns whether any entry's run has a caption with this text.
     pub(super) fn has_note(&self, text: &str) -> bool {
         let has = |list: Option<&Value>, field: &str| {
             let mut items = list.and_then(Value::as_array).into_iter().flatten();
@@ -236,7 +237,8 @@ impl Entry {
     /// entry is not a bug, or if the affected text is gone.
     pub fn switched(&self, source: &str) -> Option<(bool, String)> {
         let [right, wrong] = self.reference.as_ref().map(|_| &self.broken)?;
-        // The wrong text may be a part of the right one, and then finding it proves nothing.
+        // The wrong text may be a part of the right text. Then finding it shows the bug only if the right text is
+        // absent.
         let is_on = source.contains(wrong) && !(right.contains(wrong) && source.contains(right));
         let (old, new) = if is_on {
             (wrong, right)
@@ -252,7 +254,8 @@ impl Entry {
     pub fn document(&self, is_embedded: bool) -> Document {
         let run = match self.scenario.clone() {
             Some(mut file) => {
-                // A program's scenario file has this field. It stays empty, because the document's code replaces it.
+                // A program's scenario file must have this field. It stays empty, because the document's code replaces
+                // it.
                 file["program"] = "".into();
                 json!({"file": file.to_string()})
             }

@@ -1,7 +1,8 @@
 //! Starts the checks of a user's JavaScript program, and handles the worker's reports.
 //!
 //! The checks are a list of *stages*, each an exhaustive search or a set of random runs, which run one after another.
-//! The *graded* stages decide the verdict. If that relies on random runs, more of them follow in the background.
+//! The *graded* stages decide the verdict. If the verdict relies on random runs, more such runs follow in the
+//! background.
 
 use std::rc::Rc;
 
@@ -59,7 +60,7 @@ impl Page {
     }
 
     /// Returns the options of the random runs that continue in the background. Three servers show a bug sooner than
-    /// five, so they use three if the code reads `servers.length` and thus works for any number.
+    /// five, so these runs use three if the code reads `servers.length` and thus works for any number.
     fn background_runs(&self) -> Bounds {
         let (mut options, program) = (self.random_runs(), self.program());
         options["steps"] = MANY_STEPS.into();
@@ -137,8 +138,8 @@ impl Page {
             .is_some_and(|it| it["needsSecondLearner"] == true);
         let (passes, is_violated) = (stage.passes(), stage.verdict() == Some("violated"));
         if needs_learner && stage.added_learner.is_none() {
-            // Repeat the stage with a second learner. The empty name records this attempt, in case `start` finds no
-            // free name for the learner.
+            // A lone learner may have hidden a disagreement, so repeat the stage with a second one. The empty name
+            // records this attempt, in case `start` finds no free name for the learner.
             stage.added_learner = Some(String::new());
             checks.start(index, next, true);
         } else if passes {
@@ -154,8 +155,8 @@ impl Page {
             checks.have_passed(),
             checks.running.is_none(),
         );
-        // Update the last code that passed, with which later edits are compared. Until the background runs end, keep an
-        // earlier version.
+        // Update the last code that passed, with which later edits are compared. If an earlier version has passed, keep
+        // that one until the background runs have ended.
         let passed = &self.editor.document.passed;
         let passed = match is_violated {
             true => passed.clone().filter(|it| *it != source),
@@ -166,7 +167,7 @@ impl Page {
             Rc::make_mut(&mut self.editor.document).passed = passed;
             self.editor.compare_versions();
         }
-        // A newly opened exercise begins with the run that breaks its starting code.
+        // If the user has not touched a newly opened exercise yet, show the run that breaks its starting code.
         let is_untouched =
             self.editor.document.is_new && !self.editor.is_written && self.dialog.is_none();
         if is_violated && is_untouched && self.editor.exercise().is_some() {

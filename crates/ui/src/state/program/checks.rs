@@ -15,7 +15,7 @@ const MAX_MEMORY: u32 = 512;
 
 /// The step budget of a stage's random runs.
 const STEPS: u32 = 60_000;
-/// The step budget for a stage whose bounds the last stage's runs mostly cover.
+/// The smaller step budget, for a stage whose bounds are mostly covered by the random runs of the final stage.
 const FEW_STEPS: u32 = 12_000;
 /// The step budget of the background runs, which follow if not every schedule can be searched. `paxos test` uses the
 /// same.
@@ -98,8 +98,8 @@ impl Stage {
         self.report.as_deref().filter(|it| it["tests"].is_object())
     }
 
-    /// Returns whether the stage found that a command needs more than one round trip, which the `steadyState` option
-    /// forbids. That is the only progress violation whose report has no retries.
+    /// Returns whether the stage found that a client command needs more than one round trip, which the `steadyState`
+    /// option forbids. This is recognized as the only progress violation whose report has no retries.
     pub(super) fn is_too_slow(&self) -> bool {
         let has_no_retries =
             |it: &Rc<Value>| it["property"] == "progress" && it["retries"][0].is_null();
@@ -121,7 +121,7 @@ impl Stage {
     }
 }
 
-/// Work for the worker.
+/// A check or test for the worker to run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Job {
     /// Identifies the job in its progress reports and its result.
@@ -160,7 +160,7 @@ impl Checks {
 
     /// Starts the stage with this index as the job `number`. `adds_learner` asks for a second learner.
     pub(super) fn start(&mut self, index: usize, number: u32, adds_learner: bool) {
-        // Once one search could not finish, the later and larger ones cannot either.
+        // Once one search could not finish, the later and larger ones cannot either, so use only random runs.
         let is_tested = self.stages[..index]
             .iter()
             .any(|it| it.verdict() == Some("incomplete"));
@@ -186,8 +186,8 @@ impl Checks {
                 || bounds.count("proposers") == 0
                 || proposers <= bounds.count("proposers")
         });
-        // A stage is small with fewer than three proposals. With more, finding the shortest counterexample takes too
-        // long.
+        // A stage is small if it has fewer than three proposals. Only a small one looks for the shortest
+        // counterexample, which would otherwise take too long.
         let (is_check, is_small) = (
             !bounds.is_test() && !is_tested,
             bounds.count("proposals") < 3,
@@ -220,8 +220,9 @@ impl Checks {
         self.running = Some((index, Job { number, json }));
     }
 
-    /// Returns the scenario file of a stage's counterexample. For a progress violation, a note marks where the failing
-    /// retries start. The file gets `title`, because the check's own title names a violation that an edit may fix.
+    /// Returns the scenario file of a stage's counterexample. For a progress violation, a caption marks where the
+    /// failing retries start. The file gets `title`, because the check's own title names a violation that an edit may
+    /// fix.
     pub(super) fn counterexample(&self, stage: usize, title: &str) -> Option<String> {
         let report = self.stages.get(stage)?.report.as_ref()?;
         let mut file = Some(report["counterexample"].clone()).filter(Value::is_object)?;

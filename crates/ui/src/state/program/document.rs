@@ -2,8 +2,8 @@
 //! one run, compressed.
 //!
 //! Each run is stored as the share link of an ordinary run, plus the `code` that it ran if that differs from the
-//! document's. Documents of version 1 store each run as a list of actions for manual delivery instead, and links of
-//! version 1 are scenario files. Both open as scenario files.
+//! document's. In version 1 of the format, a document stores each run as a list of actions for manual delivery, and a
+//! link is a scenario file. Both are still read, as scenario files.
 
 use std::rc::Rc;
 
@@ -53,9 +53,9 @@ const KINDS: [(Kind, &str); 3] = [
 /// A program with its runs, as the editor opens and saves it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Document {
-    /// The value of `?code=` in its URL.
+    /// The value of `?code=` in the document's URL.
     pub id: String,
-    /// Who owns it.
+    /// Who owns the document.
     pub kind: Kind,
     /// The name that the user sees.
     pub title: String,
@@ -68,15 +68,16 @@ pub struct Document {
     pub(super) answers: Option<String>,
     /// Whether the checks include a crash.
     pub has_crash: bool,
-    /// Whether it comes straight from the catalog of examples, so that the user has not seen it yet.
+    /// Whether the document comes straight from the catalog of examples, which means that the user has not seen it yet.
     pub(super) is_new: bool,
-    /// The stored runs. In the page, these are the ones that are not in the session yet.
+    /// The stored runs. Once the document is open, only those remain here that have not been loaded into the session
+    /// yet.
     pub(super) runs: Vec<Value>,
     /// The index of the run to show. Despite the name, this is not a branch.
     pub(super) branch: usize,
-    /// The values that were typed on its processes when it was saved, by process name.
+    /// The values that were typed on the processes, but not proposed, when the document was saved, by process name.
     pub(super) drafts: Vec<(String, String)>,
-    /// The order of Undo and Redo when it was saved.
+    /// The order of the code edits and run changes for Undo and Redo, when the document was saved.
     pub(super) order: Order,
 }
 
@@ -121,8 +122,8 @@ pub(super) fn processes(acceptors: Option<usize>, servers: Option<usize>) -> Val
     groups.into_iter().flat_map(group).collect()
 }
 
-/// Returns the stored run of a new document. It is in manual delivery if it has a `script`, and in a page that another
-/// site embeds, because the embed element counts its steps.
+/// Returns the stored run of a new document. The run uses manual delivery if `script` is given. It also does in a page
+/// that another site embeds, because the embed element measures time in steps.
 pub(super) fn first_run(
     acceptors: Option<usize>,
     script: Option<&Value>,
@@ -147,7 +148,7 @@ fn schedule_file(run: &Value) -> Value {
         .into_iter()
         .flatten()
         .filter_map(Value::as_object);
-    // `texts[n]` is the note at time n: first the opening note, and then one for each action.
+    // `texts[n]` is the caption at time n: first the opening caption, and then one for each action.
     let (mut script, mut texts) = (Vec::new(), vec![run["opening"].clone()]);
     for mut action in actions.cloned() {
         action.remove("noteFor");
@@ -299,7 +300,7 @@ impl Document {
         let Some((version @ ("1" | "2"), rest)) = parts else {
             return Err("it is cut off, or comes from a newer version of the playground".into());
         };
-        // Chat programs often include trailing punctuation in a link.
+        // Chat programs often include trailing punctuation in a link, so strip it.
         let rest = rest.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '>']);
         let bytes = BASE64URL_NOPAD.decode(rest.as_bytes()).ok();
         let bytes = bytes.and_then(|it| decompress_to_vec_with_limit(&it, limits::FILE).ok());

@@ -1,4 +1,4 @@
-//! The reducer for the code editor's actions, and the queries that the editor draws from.
+//! The reducer for the code editor's actions, and the methods that give the editor what it displays.
 //!
 //! A *document* is a program with its runs. The *settled* code is the code as of the last pause in typing. Runs and
 //! checks use that version. A *famous bug* is an example from the catalog with a known bug that can be toggled.
@@ -75,7 +75,7 @@ impl Page {
             .collect()
     }
 
-    /// Returns the title of the run's narration, or else that of the document.
+    /// Returns the title that the user has given the run for sharing, or else that of the document.
     pub fn shared_title(&self) -> String {
         let title = self
             .narration()
@@ -95,8 +95,8 @@ impl Page {
         };
         (document.runs, document.branch) = (Vec::from_iter(run), 0);
         (document.order, document.drafts) = Default::default();
-        // Name the catalog entry only if the reader gets controls from it: for an exercise, a famous bug or a pair of
-        // examples.
+        // Name the catalog entry only if that gives the link's reader extra controls: for an exercise, a famous bug or
+        // a pair of examples.
         let has_controls =
             |it: &&Entry| it.is_exercise() || it.reference.is_some() || self.shown_pair().is_some();
         document.answers = self
@@ -127,7 +127,7 @@ impl Page {
             .or_else(checked)
     }
 
-    /// Returns the error with which the last step ended the run, if any.
+    /// Returns the error in the code with which the last step has stopped the run, if any.
     pub fn stopped(&self) -> Option<Problem> {
         let session = self.session.borrow();
         let mut events = session
@@ -152,8 +152,8 @@ impl Page {
             marks.cause = run.sent(id).and_then(|it| it.envelope().message.line);
             return marks;
         }
-        // The steps of a replicated log follow one another too fast to read during playback, and would keep scrolling
-        // the code.
+        // Highlight nothing while a replicated log plays. Its steps follow one another too fast to read, and would keep
+        // scrolling the code.
         if self.program().takes_requests() && !self.is_manual() && self.time.mode == Mode::Playing {
             return marks;
         }
@@ -180,7 +180,7 @@ impl Page {
 
     pub(in crate::state) fn reduce_code(&mut self, action: CodeAction) {
         // A counterexample fires no timer beyond its script, so it cannot demonstrate a passing answer that uses
-        // timers. Run plays the default run instead.
+        // timers. In that case the Run button starts the code's default run instead.
         let needs_usual_run = matches!(action, CodeAction::Run)
             && self.is_manual()
             && self.program().uses_timers()
@@ -277,7 +277,7 @@ impl Page {
     /// Makes the typed code the settled code, and starts its checks.
     fn settle(&mut self) {
         let editor = &mut self.editor;
-        // A task for older code would only delay this one.
+        // Cancel the tasks for older code, which would only delay the new code's.
         if editor.settled != editor.document.source {
             drop([&editor.runner.urgent, &editor.runner.background].map(RefCell::take));
         }
@@ -292,7 +292,7 @@ impl Page {
         self.start_checks();
     }
 
-    /// Seeks to a step. If it is not recorded yet, plays on until that step, a violation or step 10,000.
+    /// Seeks to a step. If it is not recorded yet, simulates until that step, a violation or step 10,000.
     fn seek_step(&mut self, steps: u64) {
         self.seek_with(|run| {
             run.seek_to(Position {

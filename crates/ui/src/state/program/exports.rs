@@ -29,7 +29,8 @@ impl Page {
         Ok(run)
     }
 
-    /// Exports the whole shown run. If `playground` gives the playground's URL, a figure links to the program there.
+    /// Exports the whole shown run. If `playground` gives the playground's URL, an HTML figure includes a link that
+    /// opens the program in it.
     ///
     /// # Errors
     /// If the code has an error, or the format cannot hold the run.

@@ -50,13 +50,14 @@ impl Page {
         }
     }
 
-    /// Returns whether values can be proposed. A program may have only timers.
+    /// Returns whether values can be proposed. They cannot if the program defines neither `propose` nor `request`, and
+    /// only runs on timers.
     pub fn takes_proposals(&self) -> bool {
         self.program().has_entry()
     }
 
-    /// Returns the notes that the user wrote on the shown run, without those that an example or a counterexample came
-    /// with.
+    /// Returns the notes (captions) that the user wrote on the shown run, without those that an example or a
+    /// counterexample came with.
     pub fn own_narration(&self) -> Option<Narration> {
         let mut narration = self.narration()?;
         let has_notes = !narration.notes.is_empty();
@@ -100,7 +101,8 @@ impl Page {
         empty_run()
     }
 
-    /// Starts a run of the shown program. For other processes, the program has to be loaded again.
+    /// Starts a run of the shown program. If the scenario has different processes than the shown run, the program is
+    /// loaded again for them.
     pub(in crate::state) fn start_run(&self, scenario: Arc<Scenario>) -> Result<Run, String> {
         if !self.editor.has_run {
             return Err("the code has to run first".into());

@@ -2,8 +2,9 @@
 //! code.
 //!
 //! The code runs in a worker, which `Remote` stands for. A task suspends whenever it needs a step that the worker has
-//! not computed yet. `passed` is always the last version of the code that passed the checks. A *pair* is two example
-//! programs that play the same script side by side.
+//! not computed yet. To *play* a run is to simulate it. `passed` is always the last version of the code that passed the
+//! checks. A *note* is a caption for one moment of a run. A *pair* is two example programs that run the same script
+//! side by side.
 
 use std::rc::Rc;
 use std::task::Poll;
@@ -25,20 +26,23 @@ use crate::state::message_limit::exceeds_message_limit;
 /// The budget for replaying a stored run, in events.
 const MAX_WORK: u64 = 200_000;
 
-/// The most steps of a script that are played to explain it.
+/// The maximum number of steps that are played ahead to write or verify a run's notes.
 const SCRIPT: u64 = 2_000;
 
 /// The result of a task.
 pub(super) enum Loaded {
-    /// A stored run of the document, by its index, with the reason if only the code could be restored.
+    /// A stored run of the document, with its index. If the run could not be restored, this is the code's default run,
+    /// with the reason.
     Opened(usize, Result<(Run, Option<String>), ProgramError>),
-    /// The shown run, replayed with the edited code. It has another id if that code needs another cluster.
+    /// The shown run, replayed with the edited code. If that code needs another cluster, this is a new run, with
+    /// another id.
     CarriedOver(Result<Run, ProgramError>),
-    /// A counterexample or the code's default run, and whether to compare it instead of playing it.
+    /// A counterexample or the code's default run, and whether to compare it with the last code that passed instead of
+    /// starting playback.
     Scenario(Result<Run, ProgramError>, bool),
     /// The shown run twice: with the last code that passed, and with the current code.
     Compared(Result<Box<[Run; 2]>, ProgramError>),
-    /// The runs of a pair, the moment to show, and whether to play on from it.
+    /// The runs of a pair, the moment to show, and whether to start playback from that moment.
     Paired(Result<Box<[Run; 2]>, ProgramError>, Millis, bool),
 }
 
@@ -76,10 +80,11 @@ pub(super) async fn play_on(remote: Rc<Remote>, mut run: Run, steps: u64) -> Opt
     None
 }
 
-/// Plays on to the position `at` of a similar run. Returns `false` if the program floods the network before then.
+/// Plays the run to `at`, a position taken from a similar run. Returns `false` if the program has too many messages in
+/// flight before then.
 async fn reach(remote: &Remote, run: &mut Run, at: Position) -> bool {
     retry(remote, || {
-        // Allow only one more unit of work at a time, so that the message limit is checked in between. Stop once the
+        // Raise the budget by only one event at a time, so that the message limit is checked in between. Stop once the
         // cursor no longer moves.
         let mut before = None;
         while !exceeds_message_limit(run) && before.replace(run.cursor()) != Some(run.cursor()) {
@@ -116,8 +121,8 @@ fn invalid(why: impl std::fmt::Display) -> ProgramError {
     ProgramError::new("", None, why)
 }
 
-/// Opens a stored run. If it does not suit the code, returns the code's default run instead, with the reason unless the
-/// code merely needs other processes.
+/// Opens a stored run. If it does not suit the code, returns the code's default run instead. The reason is returned
+/// too, unless the code merely needs other processes.
 pub(super) async fn open(
     remote: &Remote,
     stored: Stored,
@@ -132,7 +137,7 @@ pub(super) async fn open(
     };
     let (mut run, lost) = match opened {
         Ok(run) => (run, None),
-        // An error with a line number is in the code itself.
+        // An error with a line number is in the code itself, so the default run would fail too.
         Err(why) if why.line.is_some() => return Err(why),
         Err(why) => (
             open_file(remote, "", source, None).await?,
@@ -167,7 +172,8 @@ async fn open_link(remote: &Remote, link: &str, source: &Rc<str>) -> Result<Run,
     check_supported(&whole).map_err(invalid)?;
     let program = retry(remote, || remote.load(source, Some(&whole.setup.processes))).await?;
     let start = retry(remote, || start_run(&program, link.scenario().clone())).await?;
-    // Follow each branch first, so that the worker computes its steps. Then the link plays without waiting.
+    // Replay each branch's commands first, so that the worker computes their steps. The link can then be played without
+    // waiting.
     let mut work = 0;
     for (commands, end) in branches {
         work += follow(remote, start.clone(), commands.into_iter().enumerate(), end)
@@ -247,8 +253,8 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
         remote.load(source, Some(&scenario.setup.processes))
     })
     .await?;
-    // A script delivers only the messages of its own code, so a liveness counterexample cannot tell whether changed
-    // code gets stuck. Clearing the id makes it an ordinary run.
+    // A script delivers only the messages of the code that it was made for, so a liveness counterexample cannot show
+    // whether changed code gets stuck. Clearing the scenario's id makes it an ordinary run.
     let is_obsolete = violated_by(&scenario).is_some_and(|it| it.is_liveness())
         && !hunks(old.source(), source).is_empty();
     if is_obsolete {
@@ -271,7 +277,8 @@ async fn with_code(remote: &Remote, run: &Run, source: &Rc<str>) -> Result<Run, 
                 let mut command = whole.with_message_by_ordinal(command.clone());
                 translate(&mut command, old, &new).then_some((index, (at, command)))
             });
-        // The new code may take more steps, so play to the same time instead, unless the branch has not started.
+        // The new code may take more steps, so play to the branch's end time rather than its step count, unless the
+        // branch has not started.
         let end = Position {
             steps: u64::MAX,
             ..whole.end()
@@ -330,7 +337,8 @@ pub(super) async fn carry_over(
     }
 }
 
-/// Removes an example's notes from the moment at which the edited code behaves differently, because they may be untrue.
+/// Removes those of an example's notes that come at or after the first moment at which the edited code behaves
+/// differently, because they may be untrue.
 async fn drop_outdated_notes(remote: &Remote, mut old: Run, run: &mut Run, catalog: &Catalog) {
     let has_such_notes = |it: &Narration| it.notes.iter().any(|it| catalog.has_note(&it.text));
     if !run.narration().is_some_and(has_such_notes) {

@@ -1,7 +1,8 @@
-//! The page with a user's JavaScript program as its protocol: the code, its runs and its checks.
+//! The page's state when its protocol is a user's JavaScript program: the code, its runs and its checks.
 //!
-//! The code never runs on this thread. `runner` holds back an action until a worker has computed the steps that it
-//! needs, and drives the tasks in `loading`, which open a run or carry it over to another version of the code.
+//! The code never runs on this thread. `runner` holds back an action until a worker has computed the steps that the
+//! action needs. It also drives the tasks in `loading`, which open a run or carry it over to another version of the
+//! code.
 //!
 //! After an edit, the run's commands are replayed with the new code. They name each message by its sender, receiver and
 //! kind, so they still apply. A saved program is its code and an ordinary share link for each run. A second worker runs

@@ -1,7 +1,7 @@
 //! The state of the code editor.
 //!
 //! A *document* is a program with its runs. The *catalog* has the examples, exercises and famous bugs that come with
-//! the page, and the *pairs*: two examples that play the same script side by side.
+//! the page, and the *pairs*: two examples that run the same script side by side.
 
 use std::rc::Rc;
 
@@ -29,7 +29,7 @@ pub struct Editor {
     pub left: Option<Rc<Document>>,
     /// How many documents have been opened.
     pub opened: u32,
-    /// Whether the user has changed the code or a note since the document was opened.
+    /// Whether the user has changed the code, or a caption of the run, since the document was opened.
     pub is_written: bool,
     /// Whether the code has changed since the last pause in typing.
     pub is_typing: bool,
@@ -61,12 +61,12 @@ pub struct Editor {
     pub departure: Option<u64>,
     /// The number of the latest job for the worker that runs the checks.
     pub(super) jobs: u32,
-    /// The shown run before and after a code edit that made some of its commands or notes impossible. A later edit
-    /// starts from the first of the two, and so may bring them back.
+    /// The shown run before and after a code edit that made some of its commands or captions impossible. A later edit
+    /// starts from the version before, and so may bring them back.
     pub(super) abridged: Option<Rc<[Run; 2]>>,
     /// The order of the changes to the code and to the run, for Undo.
     pub(super) order: Order,
-    /// The work that waits for the worker.
+    /// The actions and tasks that wait for the worker that runs the program.
     pub(super) runner: Rc<Runner>,
 }
 

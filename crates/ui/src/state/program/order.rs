@@ -4,7 +4,7 @@ use std::hash::{DefaultHasher, Hasher};
 
 use serde::{Deserialize, Serialize};
 
-/// The most changes that are saved with a document.
+/// The maximum number of changes that are saved with a document.
 const MAX_SAVED: usize = 200;
 
 /// Returns a hash of a text. Another build may compute a different one.
@@ -27,7 +27,7 @@ pub enum Rewind {
 pub(super) enum Change {
     /// A proposal or a fault.
     Command,
-    /// The processes, the notes, or which run is shown.
+    /// A change of the processes, of the run's captions, or of which run is shown.
     Setup,
     /// A series of edits, with the fingerprint of the code before it, or 0 if that is unknown.
     Code(u32),
@@ -47,7 +47,8 @@ pub(super) struct Order {
 }
 
 impl Order {
-    /// Records a change of the run. Code edits can still be redone after it, or else their code would be lost.
+    /// Records a change of the run. That clears the run's undone changes. Undone code edits can still be redone, or
+    /// else their code would be lost.
     pub fn push(&mut self, change: Change) {
         self.done.push(change);
         self.undone.retain(Change::is_code);
@@ -71,8 +72,8 @@ impl Order {
         }
     }
 
-    /// Synchronizes with the code editor on whether there are edits to undo or redo. The editor's history is limited,
-    /// and ends with its tab.
+    /// Synchronizes with the code editor on whether there are edits to undo or redo. The two can disagree, because the
+    /// editor's history is limited and is lost when the tab closes.
     pub fn match_editor(&mut self, can_undo: bool, can_redo: bool) {
         for (changes, has_edits) in [(&mut self.done, can_undo), (&mut self.undone, can_redo)] {
             changes.retain(|it| has_edits || !it.is_code());

@@ -1,4 +1,4 @@
-//! Pairs: two example programs side by side, playing one timed script to which the user can add faults.
+//! Pairs: two example programs side by side, running one timed script to which the user can add faults.
 
 use std::rc::Rc;
 
@@ -68,8 +68,9 @@ fn add(scenario: &mut Scenario, at: Millis, command: Command) {
     scenario.until = scenario.until.max(Millis(at.0 + AFTERMATH));
 }
 
-/// Returns the command to append to a script for this action. The script decides which way a toggle goes, because a
-/// click can come before the previous one is shown.
+/// Returns the command to append to a script for this action. Whether a toggle crashes or restarts (isolates or
+/// reconnects) is read from the script, not from the run, because a click can come before the previous one has taken
+/// effect.
 fn command_for(action: PairAction, scenario: &Scenario) -> Option<Command> {
     let mut latest = scenario.script.iter().rev().map(|it| &it.1);
     Some(match action {
@@ -184,7 +185,7 @@ impl Page {
             .min()
     }
 
-    /// Applies an action to the pair's script, and starts the task that plays the script with both programs.
+    /// Applies an action to the pair's script, and starts the task that simulates the script with both programs.
     pub(super) fn load_pair(&mut self, action: PairAction) {
         let (editor, run) = (&self.editor, self.session.borrow().run().clone());
         let Some((pair, original)) = editor.pair().and_then(|it| Some((it, original(it)?))) else {

@@ -1,4 +1,4 @@
-//! The queues of work that waits for the worker to compute the steps of a user's JavaScript program.
+//! The queues of actions and tasks that wait for a worker to compute the steps of a user's JavaScript program.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -27,9 +27,9 @@ pub(super) struct Runner {
     pub actions: RefCell<VecDeque<Action>>,
     /// A task that opens another run of the document.
     pub background: RefCell<Option<Task>>,
-    /// A task that computes the shown run's future.
+    /// A task that computes the shown run's future steps, so that the time slider can show where the run ends.
     pub forecast: RefCell<Option<Task>>,
-    /// The branch, and the position of its last command, that the latest forecast is for.
+    /// The branch of the run, and the position of its last command, for which `forecast` was last started.
     pub forecast_of: Cell<Option<(LineId, Option<Position>)>>,
     /// The requests that the page has yet to send to the worker.
     pub outgoing: Cell<Option<Batch>>,
@@ -61,7 +61,7 @@ impl Runner {
         result.map(Some)
     }
 
-    /// Cancels all work for the run that is about to be replaced.
+    /// Cancels all actions and tasks, because the shown run is about to be replaced.
     pub fn cancel(&self) {
         self.actions.take();
         self.forecast_of.take();

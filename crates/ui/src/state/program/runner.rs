@@ -1,7 +1,8 @@
 //! Drives the actions and tasks that need steps of a user's JavaScript program, which a worker computes.
 //!
 //! An action is a transaction. If it needs a step that is not known, the page is restored, the worker is asked, and the
-//! action is tried again. Longer work is a future, which is polled after each answer and so never starts over.
+//! action is tried again. A longer operation is a *task*: a future that is polled after each answer, and so never
+//! starts over.
 
 use std::rc::Rc;
 use std::task::Poll;
@@ -13,10 +14,11 @@ use super::loading::{Loaded, play_on};
 use super::queues::{Runner, Task};
 use crate::state::{Action, Page};
 
-/// How many steps of a run's future are computed in the background, for the time slider and for exports.
+/// How many steps of a run's future are computed in the background, for the time slider and for exported files.
 const FORECAST_STEPS: u64 = 400;
 
-/// If an action has played this many new steps before it stalls, a task fetches the next ones in advance.
+/// If an action has simulated this many new steps before it has to wait for the worker, a task fetches as many again in
+/// advance.
 const PREFETCH_AFTER_STEPS: u64 = 16;
 
 impl Page {
@@ -47,7 +49,7 @@ impl Page {
             }
             // Drop the clock's ticks while waiting, so that they do not pile up.
             action if action.is_by_clock() && self.is_stalled() => {}
-            // An action that changes only the view need not wait for the task.
+            // An action that changes only the view need not wait for the urgent task, so apply it now.
             action
                 if is_passive && self.time.mode.is_still() && runner.urgent.borrow().is_some() =>
             {
@@ -110,7 +112,8 @@ impl Page {
             }
             action => self.clone().reduce_now(action),
         };
-        // Drawing needs the moments of the notes, which may lie ahead.
+        // Drawing needs the moments of the run's captions, which may lie in the future. Compute them now, so that any
+        // missing step is requested.
         page.session.borrow().run().stops();
         if !runner.request_missing() {
             return Some(page.after_action(&action, before));
@@ -133,9 +136,9 @@ impl Page {
         None
     }
 
-    /// Starts computing the run's future in the background, once for each branch and last command. A run with random
-    /// faults, or a long one with timers, has no end and is skipped: its forecast would only make the worker replay the
-    /// run after each fault.
+    /// Starts the *forecast*, which computes the run's future in the background, once for each branch and last command.
+    /// A run with random faults, or a long one with timers, has no end and is skipped: its forecast would only make the
+    /// worker replay the run after each fault.
     fn start_forecast(&self, runner: &Runner) {
         let session = self.session.borrow();
         let run = session.run();

@@ -2,8 +2,8 @@
 //! results.
 //!
 //! A *document* is a program with its runs. The *settled* code is the code as of the last pause in typing.
-//! `before_edit` is the last version that passed the checks. A *pair* is two example programs that play the same script
-//! side by side.
+//! `before_edit` is the last version that passed the checks. A *note* is a caption for one moment of a run. A *pair* is
+//! two example programs that run the same script side by side.
 
 use std::rc::Rc;
 
@@ -56,7 +56,7 @@ impl Page {
             runner.urgent.replace(Some(Box::pin(task)));
             return true;
         }
-        // Open the stored run to show first, and then the others one by one in the background.
+        // Of the stored runs, first open the one to show, and then the rest one by one in the background.
         let (index, slot) = match has_run {
             false => (document.branch, &runner.urgent),
             true if document.runs.is_empty() || runner.background.borrow().is_some() => {
@@ -75,7 +75,7 @@ impl Page {
         true
     }
 
-    /// Pauses playback and starts a task for which all actions on the run wait.
+    /// Pauses playback and starts a task. All actions on the run wait until it has finished.
     pub(super) fn run_urgently(&mut self, task: Task) {
         self.editor.runner.urgent.replace(Some(task));
         self.pause();
@@ -109,7 +109,7 @@ impl Page {
         }));
     }
 
-    /// Plays the code's default run, in timed delivery.
+    /// Loads and starts the code's default run, in timed delivery.
     pub(super) fn load_usual_run(&mut self) {
         let (remote, source) = (
             self.editor.runner.remote.clone(),
@@ -206,8 +206,8 @@ impl Page {
         }
     }
 
-    /// Returns the shown run with the commands and notes that earlier code edits have left out, unless the user has
-    /// changed it since.
+    /// Returns the shown run with the commands and notes restored that earlier code edits have dropped. If the user has
+    /// changed the run since, returns it as it is.
     fn intended_run(&self) -> Run {
         let session = self.session.borrow();
         let shown = session.run();
@@ -227,7 +227,7 @@ impl Page {
     /// the old run stays in the session.
     fn on_carried_over(&mut self, run: Run) {
         let whole = self.intended_run();
-        // The same processes are still there, so a process that was selected right after typing stays selected.
+        // If the run still has the same processes, a process that was selected right after typing stays selected.
         let selected = self.stage.selected;
         let card =
             selected.filter(|it| matches!(it, StageItem::Process(_)) && run.id() == whole.id());
@@ -319,8 +319,8 @@ impl Page {
         }
     }
 
-    /// Shows a counterexample from its start. It replaces an earlier one that the user has not changed or annotated,
-    /// and inherits the user's title and notes from an unchanged one.
+    /// Shows a counterexample from its start. If the shown run is an earlier counterexample without commands of the
+    /// user, the new one inherits the user's title and notes from it, and replaces it if there are none.
     fn show_counterexample(&mut self, mut run: Run) {
         let is_unchanged = self.shows_counterexample();
         let has_own_notes = self.own_narration().is_some();

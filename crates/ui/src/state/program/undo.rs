@@ -8,7 +8,8 @@ use super::order::{Change, Order};
 use crate::state::{Action, HistoryAction, Page};
 
 impl Page {
-    /// Returns the number of undoable edits and of commands. An action that can be undone changes one of them.
+    /// Returns the number of undoable edits and the number of commands. An action that can be undone changes one of
+    /// these numbers.
     pub(super) fn undo_depth(&self) -> (usize, usize) {
         (
             self.history.undo_stack.len(),
@@ -47,7 +48,8 @@ impl Page {
     ) -> Rc<Self> {
         let after = self.undo_depth();
         let is_note = matches!(action, Action::Narrate(_)) && after != before;
-        // Playback may add commands, such as random faults or automatic deliveries. They are not changes by the user.
+        // Playback may add commands, such as random faults or automatic deliveries. They are not changes by the user,
+        // so do not record them.
         if after == before
             || matches!(action, Action::Time(_) | Action::Lesson(_)) && after.0 == before.0
         {

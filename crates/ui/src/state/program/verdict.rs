@@ -29,9 +29,9 @@ pub struct Verdict {
     pub line: Option<u32>,
     /// The stage whose counterexample can be played.
     pub counterexample: Option<usize>,
-    /// Whether that counterexample is in addition to the run that a famous bug comes with.
+    /// Whether that counterexample is only an extra, because the code is a famous bug that comes with its own run.
     pub is_aside: bool,
-    /// The id of what follows an exercise, and the label of its button.
+    /// The id of the exercise or example that follows a passed exercise, and the label of the button that opens it.
     pub next: Option<(String, String)>,
     /// For each stage that has started: its CSS class, its label, and what it has covered.
     pub stages: Vec<(&'static str, String, String)>,
@@ -45,7 +45,8 @@ fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], |it| it)
 }
 
-/// Capitalizes and punctuates a clause. A first word that may be a name in the code keeps its case.
+/// Capitalizes and punctuates a clause. The first word keeps its case unless it has only lowercase letters, because it
+/// may be a name in the code.
 pub fn sentence(clause: &str) -> String {
     let is_word = clause
         .split([' ', ',', ':'])
@@ -148,8 +149,8 @@ impl Verdict {
 
     /// Returns the verdict of the first stage that has not passed, or the overall verdict if all have.
     fn of(checks: &Checks, program: &Program, is_exercise: bool) -> Self {
-        // The stage after the `graded` ones has further random runs in the background. It counts only once it has a
-        // result.
+        // The first `graded` stages decide the verdict. A stage after them does further random runs in the background,
+        // and counts only once it has a result.
         let is_pending = |it: &Stage| it.report.is_none() && !it.progress["found"].is_string();
         let is_still_testing = checks.stages.get(checks.graded).is_some_and(is_pending);
         let stages = &checks.stages[..checks.stages.len() - usize::from(is_still_testing)];
@@ -236,7 +237,7 @@ impl Verdict {
     /// Returns the verdict for a stage that has found a violation.
     fn violation(stage: &Stage, report: &Value, program: &Program, is_exercise: bool) -> Self {
         let (property, scenario) = (text(&report["property"]), &report["counterexample"]);
-        // The process of the counterexample's first command of this kind.
+        // Returns the process that the counterexample's first command with this name applies to.
         let first = |name: &str| {
             items(&scenario["script"])
                 .iter()
@@ -424,7 +425,7 @@ impl Page {
             });
         };
         let mut verdict = self.verdict_of_checks(checks);
-        // Some exercises check a weaker safety property with these options, and leave the rest to later exercises.
+        // With these options an exercise checks a weaker safety property, and leaves the full one to later exercises.
         let is_partial = |it: &Entry| {
             it.checks
                 .iter()
