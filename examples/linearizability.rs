@@ -11,8 +11,8 @@ use paxos_playground::scenario::Scenario;
 use serde_json::json;
 
 /// Returns a scenario in which all clients write `x` at once, and one reads it afterward. With `amnesia`, server B
-/// loses its disk, and with C, which missed the writes, forms the majority that answers the read. That answer is not
-/// linearizable, which is the worst case for the search.
+/// loses its disk and server C misses the writes, and those two form the majority that answers the read. That answer is
+/// not linearizable, which is the worst case for the linearizability check.
 fn scenario(clients: usize, amnesia: bool) -> Scenario {
     let servers =
         ["A", "B", "C"].map(|id| json!({"id": id, "roles": ["proposer", "acceptor", "learner"]}));

@@ -1,4 +1,5 @@
-//! A small, independent Paxos over UDP on this machine, which writes a trace for `paxos conform`.
+//! A small, independent Paxos over UDP on this machine, which writes a trace of its steps for `paxos conform` to
+//! validate.
 //!
 //! ```sh
 //! cargo run --example paxos_over_udp > log.jsonl
@@ -6,9 +7,9 @@
 //! cargo run --example paxos_over_udp -- --bug hides-vote | cargo run -- conform -
 //! ```
 //!
-//! It uses no code from this package. Three acceptors and two proposers decide one key after another, and a third of
-//! all requests are lost. `--bug` plants one of three bugs. The proposers alternate phase by phase, so they compete for
-//! every key in the same way on every machine.
+//! It uses no code from this package. Three acceptors and two proposers choose a value for one key after another, and a
+//! third of all requests are lost. `--bug` plants one of three bugs. The proposers alternate phase by phase, so they
+//! compete for every key in the same way on every machine.
 
 use std::collections::HashMap;
 use std::io::{self, Write};
@@ -64,7 +65,7 @@ fn main() -> io::Result<()> {
     run(bug, &Mutex::new(io::stdout()))
 }
 
-/// Decides all keys, and writes the trace.
+/// Runs Paxos for all keys, and writes the trace.
 pub fn run(bug: Option<Bug>, trace: &Mutex<impl Write + Send>) -> io::Result<()> {
     writeln!(
         trace.lock().unwrap(),
@@ -84,7 +85,7 @@ pub fn run(bug: Option<Bug>, trace: &Mutex<impl Write + Send>) -> io::Result<()>
             .map(|(name, socket)| scope.spawn(move || accept(name, &socket, bug, trace)))
             .collect();
         let ended = compete(&addresses, bug, trace);
-        // Any message that is not a request stops an acceptor.
+        // Stop the acceptors, each of which returns on any message that is not a request.
         let socket = UdpSocket::bind("127.0.0.1:0")?;
         for address in &addresses {
             socket.send_to(b"end", address)?;
@@ -225,7 +226,8 @@ impl<'a> Proposer<'a> {
         Ok(votes.len() >= 2)
     }
 
-    /// Broadcasts a request. Returns the words after the ballot of each reply that is not a refusal.
+    /// Broadcasts a request, and waits for the replies. For each reply that is not a refusal, returns the words that
+    /// follow its ballot.
     fn ask(&mut self, request: &str) -> io::Result<Vec<Vec<String>>> {
         let mut awaited = 0;
         for address in self.acceptors {

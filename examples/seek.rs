@@ -65,7 +65,7 @@ fn measure(name: &str, sizes: (usize, usize, usize), events: usize) {
         let to = if turn % 2 == 0 { first } else { second };
         time(|| run.switch(to).expect("both are there"))
     });
-    // Keep only the switches to the long branch.
+    // The switches alternate between the two branches. Keep only the times of those that go to the long one.
     let switch: Vec<_> = switch.step_by(2).collect();
     print_percentiles("switch, all played", switch);
 }

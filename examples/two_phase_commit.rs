@@ -1,7 +1,8 @@
-//! Two-phase commit as an actor. The coordinator crashes at the worst moment, so the participants block until it returns.
+//! Two-phase commit, written with the `Actor` trait for custom protocols. The coordinator crashes at the worst moment,
+//! so the participants block until it returns.
 //!
 //! `cargo run --example two_phase_commit > commit.svg` writes the run as an animated SVG. Built for
-//! `wasm32-unknown-unknown`, it plays the run on the playground's stage instead.
+//! `wasm32-unknown-unknown`, the example animates the run in a web page instead.
 
 use std::error::Error;
 use std::sync::Arc;
@@ -22,7 +23,7 @@ const TIMEOUT: TimerName = TimerName("timeout");
 pub enum Message {
     /// Asks whether a participant can commit a transaction.
     Prepare(Value),
-    /// The participant can, and gives up its right to abort.
+    /// The participant can commit, and gives up its right to abort.
     Yes,
     /// Whether the transaction commits.
     Decision(bool),

@@ -3,24 +3,25 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | [`protocol`] | the protocols; start reading at [`protocol::single`] |
-//! | [`base`] | ballots, values, votes and quorums |
+//! | [`protocol`] | Paxos, Multi-Paxos and a trait for your own protocols; start reading at [`protocol::single`] |
+//! | [`base`] | the types that all protocols share: ballots, values, votes and quorums |
 //! | [`simulation`] | runs a protocol on a network that delays, loses and duplicates messages |
 //! | [`clients`] | checks a replicated log's replies for linearizability |
-//! | [`checker`] | explores every schedule within given bounds |
-//! | [`scenario`] | the file format and the built-in scenarios |
-//! | [`history`] | records a run, for seeking, branching and sharing |
-//! | [`compare`] | aligns two runs |
-//! | [`question`] | model-checks a scenario, and turns a counterexample into one |
-//! | [`conform`] | validates a trace of your own implementation |
-//! | [`export`], [`record`] | write a run for other tools, or as JSON |
-//! | [`view`] | lays out the pictures of a run |
+//! | [`checker`] | the model checker, which explores every order of messages within given bounds |
+//! | [`scenario`] | scenarios (a cluster and a script of commands): their file format, and the built-in ones |
+//! | [`history`] | records a run of a scenario, so that it can be rewound, branched and shared as a link |
+//! | [`compare`] | puts two runs on one time axis, and finds where they diverge |
+//! | [`question`] | model-checks a scenario's cluster, and turns a counterexample into a scenario |
+//! | [`conform`] | checks that the logged steps of your own implementation follow Paxos |
+//! | [`export`] | writes a run as an image, an animation or a file for another tool |
+//! | [`record`] | represents a run's events and states as JSON |
+//! | [`view`] | lays out the picture of a cluster and the space-time diagram of a run, without a browser |
 //!
 //! `ARCHITECTURE.md` describes the layers and their invariants.
 //!
 //! # Example
 //!
-//! Play the built-in scenario “Hello”:
+//! Run the built-in scenario “Hello”, and describe each event in a sentence:
 //!
 //! ```
 //! use paxos_playground::scenario::built_in;

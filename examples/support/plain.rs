@@ -89,7 +89,8 @@ impl Plain {
         }
     }
 
-    /// Returns whether some majority has promised ballot `b`, and either reports no vote or has `v` as its highest.
+    /// Returns whether some majority has promised ballot `b`, and either reports no vote or reports `v` in its highest
+    /// vote.
     fn may_propose(&self, state: u128, b: u32, v: u32) -> bool {
         let sets = 1_u32..1 << self.acceptors;
         let majority = self.acceptors / 2 + 1;

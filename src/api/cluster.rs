@@ -1,4 +1,4 @@
-//! The bindings of a simulated cluster, which JavaScript drives without a page.
+//! The JavaScript bindings of a simulated cluster, which a script drives without the web page.
 
 use std::cell::Cell;
 use std::ops::Range;
@@ -24,7 +24,7 @@ pub struct Cluster {
     scenario: Scenario,
     narration: Option<Narration>,
     world: world::Cluster,
-    /// Enforces the limits on the work since the last call of `forget`.
+    /// Enforces the limit on how much is simulated since the last call of `forget`.
     meter: Meter,
     /// The events since the last call of `forget`.
     events: Vec<Event>,
@@ -32,7 +32,8 @@ pub struct Cluster {
     forgotten: usize,
     /// The first event in which a value was chosen. `forget` does not drop it.
     chosen: Option<Event>,
-    /// The commands that were applied, with their times. Recording stops at one more than a scenario can hold.
+    /// The commands that were applied, with their times, for replaying the run. Recording stops at one more than a
+    /// scenario can hold.
     asked: Vec<Asked>,
 }
 
@@ -92,13 +93,13 @@ impl Cluster {
         let time = millis("ms", ms)?;
         self.act(|world, meter, events| {
             play_on(world, meter, events, time)?;
-            // Advance the clock, although nothing else is due.
+            // Advance the clock to `time`, although no further event is due.
             world.run_until(time, events);
             Ok(())
         })
     }
 
-    /// Plays the scenario to its end, as the command line does, and returns the events.
+    /// Runs the scenario to its end, as the command line does, and returns the events.
     pub fn run(&mut self) -> Result<JsValue, JsError> {
         let until = self.scenario.until;
         self.act(|world, meter, events| play_on(world, meter, events, until))
@@ -116,7 +117,7 @@ impl Cluster {
         self.records(read_range(from, to, self.forgotten, self.events.len())?)
     }
 
-    /// Returns a learner's vote counts per ballot, in the range `from..to` of its list.
+    /// Returns a learner's vote counts per ballot. `from..to` selects a range of that list.
     pub fn counts(&self, process: &str, from: &JsValue, to: &JsValue) -> Result<JsValue, JsError> {
         let setup = &self.scenario.setup;
         let id = setup.id_of(process);
@@ -145,7 +146,8 @@ impl Cluster {
         Ok(files.into_iter().map(|file| file.text).collect())
     }
 
-    /// Replays the run from its start, because its events may have been forgotten.
+    /// Replays the run from its start, because its events may have been forgotten. `format` names the export in an
+    /// error.
     fn played(&self, format: &'static str) -> Result<Played, JsError> {
         if self.asked.len() > limits::SCRIPT {
             return Err(ExportError::TooLong {
@@ -163,7 +165,7 @@ impl Cluster {
 
     /// Drops the events so far, to free their memory. Later events keep their indices.
     pub fn forget(&mut self) {
-        // All clusters on a page share one memory, so they share one limit.
+        // All clusters on a page share one memory and so one limit. Release this cluster's part of it.
         RETAINED_EVENTS.set(RETAINED_EVENTS.get() - self.events.len());
         self.forgotten += self.events.len();
         self.events = Vec::new();
@@ -231,8 +233,8 @@ fn play_on(
     Ok(())
 }
 
-/// Fails if the run has reached a limit on its work, or on the items that the cluster stores (`kept`). `forget` lifts
-/// only the former.
+/// Fails if the run has reached the limit on how much is simulated, or the limit on the items that the cluster stores
+/// (`kept`). `forget` resets only the first.
 fn check_limits(meter: &mut Meter, world: &world::Cluster, until: Millis) -> Result<(), JsError> {
     match meter.reached(world, until) {
         None => Ok(()),

@@ -1,5 +1,5 @@
 //! The JavaScript bindings of trace validation, which checks the logged steps of a user's own Paxos implementation.
-//! JavaScript feeds the trace in chunks. Released names call a trace a log.
+//! JavaScript feeds the trace in chunks. Names in the public API, such as `LogReader`, call a trace a log.
 
 use paxos_playground::conform::{Answer, Judging, Reader};
 use serde::Serialize;
@@ -11,7 +11,7 @@ use super::to_js;
 #[wasm_bindgen]
 pub struct LogReader(Reader);
 
-/// The result, with the trace converted to a scenario in JSON, if the simulator can play it.
+/// The result of validation, with the trace converted to a scenario in JSON if the simulator can replay it.
 #[derive(Serialize)]
 struct Validation {
     #[serde(flatten)]
@@ -32,7 +32,7 @@ impl LogReader {
             .map_err(|why| JsError::new(&format!("map {why}")))
     }
 
-    /// Sets a header field.
+    /// Sets a field of the trace's header, such as the list of acceptors.
     pub fn declare(&mut self, field: &str, text: &str) -> Result<(), JsError> {
         self.0
             .declare(field, text)
@@ -50,7 +50,7 @@ impl LogReader {
         Ok(self.0.lines())
     }
 
-    /// Returns the result. With `partial`, promises that are not in the trace are assumed.
+    /// Returns the result. With `partial`, any promise that is missing from the trace is assumed to have been made.
     pub fn finish(self, partial: bool) -> Result<JsValue, JsError> {
         let trace = self.0.finish_files()?;
         let mut answer = Answer::of(

@@ -1,4 +1,5 @@
-//! The JavaScript bindings for exports and videos of a *session*: a run with its branches, as the page saves it.
+//! The JavaScript bindings that turn a *session* into files for other tools, or into video frames. A session is the
+//! user's runs, as the web page saves them.
 
 use paxos_playground::export::{self, ExportFile, Format};
 use paxos_playground::history::Session;
@@ -16,8 +17,8 @@ struct File {
     note: Option<String>,
 }
 
-/// Exports the current branch of a session's run, as a list of `{name, mediaType, text, note}`. `session` is the text
-/// that `Session::save` writes. An HTML figure links to the run at the URL `playground`, if that is given.
+/// Exports the shown branch of a session's current run, as a list of `{name, mediaType, text, note}`. `session` is the
+/// text that `Session::save` writes. An HTML figure links to the run at the URL `playground`, if that is given.
 #[wasm_bindgen]
 pub fn export_session(
     session: &str,
@@ -25,7 +26,7 @@ pub fn export_session(
     playground: Option<String>,
 ) -> Result<JsValue, JsError> {
     let session = Session::restore(session)?;
-    // A figure or an animation also plays what the user has not played yet.
+    // A figure or an animation also includes the rest of the run, which the user has not watched yet.
     let played = match format {
         "html" | "svg-animated" => session.run().completed().played()?,
         _ => session.run().played()?,
@@ -33,7 +34,7 @@ pub fn export_session(
     files(format, &played, playground.as_deref())
 }
 
-/// Exports a played run, and converts the files for JavaScript.
+/// Exports a recorded run, and converts the files for JavaScript.
 pub fn files(format: &str, played: &Played, playground: Option<&str>) -> Result<JsValue, JsError> {
     let files = match format {
         "html" => vec![export::figure(played, playground)?],
@@ -58,8 +59,8 @@ pub struct Film {
 
 #[wasm_bindgen]
 impl Film {
-    /// Creates the animation of the current branch: up to its end with `whole`, and otherwise up to the cursor.
-    /// `session` is the text that `Session::save` writes.
+    /// Creates the animation of the session's current run: up to its end with `whole`, and otherwise up to the moment
+    /// that the user is at. `session` is the text that `Session::save` writes.
     #[wasm_bindgen(constructor)]
     pub fn new(session: &str, whole: bool) -> Result<Film, JsError> {
         let session = Session::restore(session)?;

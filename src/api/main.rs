@@ -1,4 +1,5 @@
-//! The JavaScript API: the simulator, exports and trace validation as a WebAssembly module, without the page.
+//! The JavaScript API: a WebAssembly module, without the page, that simulates runs, writes them as files for other
+//! tools, and validates traces.
 //!
 //! Users import `www/paxos_playground.js`, which wraps it. The model checker is a separate module, in `check/`.
 

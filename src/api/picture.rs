@@ -6,7 +6,7 @@ use paxos_playground::scenario::Played;
 use paxos_playground::scenario::Scenario;
 use wasm_bindgen::prelude::*;
 
-/// Plays a scenario, given as JSON, to its end, and returns its space-time diagram as SVG.
+/// Runs a scenario, given as JSON, to its end, and returns its space-time diagram as SVG.
 #[wasm_bindgen]
 pub fn picture(scenario: &str) -> Result<String, JsError> {
     let played = Played::of(Scenario::from_bytes(scenario.as_bytes())?)?;
@@ -14,7 +14,7 @@ pub fn picture(scenario: &str) -> Result<String, JsError> {
     Ok(files.into_iter().map(|file| file.text).collect())
 }
 
-/// Returns the SVG that an embed shows while it loads: the stage before the first event.
+/// Returns the SVG that an embedded playground shows while it loads: the cluster before the first event.
 #[wasm_bindgen]
 pub fn still(scenario: &str) -> Result<String, JsError> {
     let played = Played::of(Scenario::from_bytes(scenario.as_bytes())?)?;

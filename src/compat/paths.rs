@@ -1,7 +1,7 @@
 //! Old paths of items that have moved or been renamed.
 //!
-//! Most are re-exports, although rustc cannot warn about those: a deprecated type alias would restore neither
-//! constructors such as `ProcessId(0)` nor imports such as `use Rule::*`.
+//! Most are re-exports, even though rustc cannot warn that a re-export is deprecated. It could warn about a type alias,
+//! but an alias supports neither constructors such as `ProcessId(0)` nor imports such as `use Rule::*`.
 
 /// The old name of [`crate::simulation`].
 #[deprecated(note = "use `simulation`")]
@@ -20,7 +20,7 @@ pub mod protocol {
         ProposerStep, ValueSource,
     };
 
-    /// A set of mutations.
+    /// The old name of `Mutations`, a set of changes to the protocol's rules.
     #[deprecated(note = "use `protocol::Mutations`")]
     pub type Rules = crate::protocol::Mutations;
 
@@ -57,7 +57,7 @@ pub mod scenario {
         pub use crate::export::{ExportError, ExportFile, Format};
         pub use crate::scenario::Played;
 
-        /// Exports a run. Only TLA+ uses `question`.
+        /// Exports a run. `question` describes the model to check, and matters only for the TLA+ format.
         ///
         /// # Errors
         /// Fails if the format cannot represent the run.

@@ -1,11 +1,11 @@
-//! The old interface of the fault injector.
+//! `Storm`, the old interface of the fault injector that is now called `Nemesis`.
 
 use crate::nemesis::Nemesis;
 use crate::simulation::{Cluster, Command, Event, Millis, Setup};
 
 const VALUES: [&str; 4] = ["red", "green", "blue", "grey"];
 
-/// A seeded source of random commands.
+/// A seeded source of random simulator commands, such as crashes and proposals.
 #[deprecated(note = "inject faults with `Cluster::apply`")]
 #[derive(Clone, Debug)]
 pub struct Storm(Nemesis);
@@ -51,8 +51,8 @@ impl Storm {
         Nemesis::heal(cluster, events)
     }
 
-    /// Simulates `at_least` events, with the safety monitor on if `watched`. Returns the number of events and of
-    /// ballots that chose a value.
+    /// Simulates `at_least` events, checking the invariants only if `watched` is true. Returns the number of events,
+    /// and how many times a ballot chose a value.
     pub fn sail(seed: u64, at_least: u64, watched: bool) -> (u64, u64) {
         Nemesis::run(seed, at_least, watched)
     }

@@ -1,4 +1,4 @@
-//! The bindings of a model check. JavaScript advances it in slices, on one thread or across workers.
+//! The JavaScript bindings of a model check. JavaScript advances it in slices, on one thread or across workers.
 
 use js_sys::Uint8Array;
 use paxos_playground::checker::{Part, Progress};
@@ -73,15 +73,15 @@ impl Checker {
         self.check.advance(states as usize)
     }
 
-    /// Splits the search among this many workers, each a `CheckPart`, which start from the initial state. Drive them
-    /// with `lead`.
+    /// Splits the search among this many workers, each of which runs a `CheckPart` and starts from the initial state.
+    /// Drive them with `lead`.
     pub fn divide(&mut self, parts: u32) -> Result<(), JsError> {
         self.check
             .divide(parts as usize)
             .map_err(options::model_error)
     }
 
-    /// Resumes the single-threaded search from where `divide` left it.
+    /// Abandons the parallel search, and resumes the single-threaded search from where `divide` left it.
     pub fn unite(&mut self) {
         self.check.unite();
     }
@@ -142,8 +142,8 @@ impl CheckPart {
         })
     }
 
-    /// Carries out an instruction from `Checker.lead`, given the states that each worker found for this one. The first
-    /// result is the answer for `lead`, and the others go to the workers.
+    /// Carries out an instruction from `Checker.lead`, given the states that each worker found for this worker. The
+    /// first item of the result is the answer for `lead`, and the remaining items go to the workers.
     pub fn round(&mut self, order: &[u8], received: Vec<Uint8Array>) -> Vec<Uint8Array> {
         let received: Vec<Vec<u8>> = received.iter().map(Uint8Array::to_vec).collect();
         let answers = self.part.round(order, &received).into_iter();

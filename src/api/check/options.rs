@@ -74,7 +74,7 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
             "alpha" => query.alpha = Some(number(name, value)?),
             "maxStates" => limits.states = number(name, value)?.into(),
             "maxMemory" => limits.bytes = u64::from(number(name, value)?) << 20,
-            // The JavaScript wrapper handles this `AbortSignal`.
+            // Skip this `AbortSignal`, which the JavaScript wrapper handles.
             "signal" => {}
             // The wrapper starts the workers, so the number is only validated here.
             "threads" => {
@@ -85,7 +85,7 @@ pub(super) fn read(options: &JsValue) -> Result<(Query, Limits), JsError> {
                     return Err(option_error(why));
                 }
             }
-            // If a misspelled option were ignored, the check would silently cover another model.
+            // Reject unknown options. If a misspelled one were ignored, the check would silently cover another model.
             _ => return Err(option_error(format_args!("{name} is not a known option"))),
         }
     }

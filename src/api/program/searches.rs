@@ -34,8 +34,8 @@ pub fn to_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("strings and numbers are always JSON")
 }
 
-/// Returns what an engine needs: the source of the *harness*, the script that loads and steps a program, and the limits
-/// on memory and interrupts.
+/// Returns what an engine needs, as JSON: the source of the *harness*, the script that loads and steps a program, and
+/// the limits on memory and on running time (counted in interrupt polls).
 #[wasm_bindgen(js_name = engineSetup)]
 pub fn engine_setup() -> String {
     let (memory, interrupts) = (paxos_program::MEMORY, paxos_program::INTERRUPTS);

@@ -24,7 +24,7 @@ pub use request::Request;
 
 /// Checks the model that the arguments select.
 pub fn command(request: &Request) -> Result<Status, String> {
-    // A livelock check (a duel) takes no scenario, so its file is not read. The argument is rejected below.
+    // A livelock check (a duel) takes no scenario, so do not read the file. The argument is rejected below.
     let scenario = match request
         .source
         .as_deref()

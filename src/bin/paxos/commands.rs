@@ -10,7 +10,8 @@ use super::screen::{print, print_file};
 use super::status::Status;
 use super::{check, completions, conform, export, man, run, scenarios, schema, test, usage_error};
 
-/// clap's `about` is the one-line summary in the list of commands, so a command's own help opens with `before_help`.
+/// The layout of the help. It opens with `before_help` and leaves out clap's `about`, which serves as the one-line
+/// summary in the list of commands.
 const HELP_TEMPLATE: &str = "{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
 
 const NOTES: &str = "\
@@ -97,7 +98,7 @@ pub fn run(args: impl Iterator<Item = OsString>) -> Result<Status, String> {
         .try_get_matches_from(&args);
     let cli = match parsed.and_then(|matches| Cli::from_arg_matches(&matches)) {
         Ok(cli) => cli,
-        // clap returns the help and the version as errors.
+        // clap returns the help and the version as errors, so print those as normal output.
         Err(error) if !error.use_stderr() => return print(&error.to_string()),
         Err(error) => return Err(usage_error::describe(&error, definition(), args.first())),
     };

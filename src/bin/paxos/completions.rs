@@ -40,10 +40,11 @@ pub fn script(Request { shell }: Request, paxos: Command) -> String {
     let ids: Vec<_> = BUILT_IN.iter().map(|(id, _)| *id).collect();
     let is_scenario = |arg: &Arg| arg.get_id() == "scenario";
     let adjust = |arg: Arg| match shell {
-        // Bash falls back to files if no name matches.
+        // Offer the built-in ids. Bash falls back to files if none matches.
         Shell::Bash if is_scenario(&arg) => arg.value_parser(PossibleValuesParser::new(&ids)),
+        // In the zsh script, the help would appear inside `:scenario:_files`, which is searched for below.
         _ if arg.is_positional() => arg.help(None),
-        // Zsh would run what follows the colon in the placeholder as a command.
+        // Zsh would run what follows a colon in a placeholder (as in `who:n`) as a command, so replace the placeholder.
         Shell::Zsh
             if arg
                 .get_value_names()
@@ -69,7 +70,8 @@ pub fn script(Request { shell }: Request, paxos: Command) -> String {
             );
             text = text.replace(":scenario:_files", &format!(":scenario:{both}"));
         }
-        // Fish offers files by default, and clap_complete omits its positional arguments.
+        // Fish offers files by default, but clap_complete writes nothing for positional arguments in the fish script.
+        // So add the scenario ids and the shell names by hand.
         Shell::Fish => {
             let after = "complete -c paxos -n \"__fish_paxos_using_subcommand";
             for command in paxos.get_subcommands() {

@@ -14,7 +14,7 @@ use super::suggest::hint;
 
 /// The contents of a scenario argument.
 pub enum Source {
-    /// A scenario of a built-in protocol, with the author's notes if it has any.
+    /// A scenario of a built-in protocol, with its author's captions if it has any.
     Scenario(Box<(Scenario, Option<Narration>)>),
     /// A program, alone or in a scenario.
     Program(Box<ProgramFile>),
@@ -39,7 +39,7 @@ pub fn read(source: &Path) -> Result<Source, String> {
                     error_message(&format_args!("no such file or built-in scenario{hint}"))
                 });
         }
-        // An unreadable file still takes precedence over the built-in scenario.
+        // A file that exists but cannot be read is an error, even if a built-in scenario has the same id.
         Err(error) => return Err(error_message(&read_error(&error))),
     }
     let text = String::from_utf8_lossy(&bytes);

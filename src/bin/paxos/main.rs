@@ -5,7 +5,7 @@
 //! | 0 | every expectation of the scenario was met, or the property holds |
 //! | 1 | an expectation failed, or the property is violated |
 //! | 2 | invalid input, with one sentence on standard error |
-//! | 3 | inconclusive: a limit ended a check or a run early, or a check is vacuous |
+//! | 3 | inconclusive: a limit ended a check or a run early, or a check passed but could not have failed |
 
 // The package is also built for wasm, where these modules' dependencies are not available.
 #[cfg(not(target_arch = "wasm32"))]

@@ -20,7 +20,8 @@ pub struct Request {}
 
 /// Renders one page with a section for each command.
 pub fn page(paxos: &Command) -> String {
-    // The date is empty, so the same version always gives the same page. Roff needs the quotes.
+    // Leave the date empty, so that the same version always gives the same page. Roff needs the quotes for an empty
+    // argument.
     let man = Man::new(paxos.clone())
         .title("PAXOS")
         .date("\"\"")
@@ -74,7 +75,8 @@ fn section(title: &str, text: &str) -> String {
     Roff::new().control("SH", [title]).to_roff() + &prose(text)
 }
 
-/// Renders paragraphs, headings and two-column lists. clap_mangen would run a list's rows together.
+/// Renders paragraphs, headings and two-column lists. This is not left to clap_mangen, which would run a list's rows
+/// together.
 fn prose(text: &str) -> String {
     let mut roff = Roff::new();
     roff.control("PP", []);

@@ -111,7 +111,8 @@ impl ModelOptions {
             .filter_map(|(name, is_given)| is_given.then_some(name))
     }
 
-    /// Turns the options into a query. The protocol resolves the names in it.
+    /// Turns the options into a query. Names of rules and properties stay unchecked until the query's protocol is
+    /// known.
     pub fn query(&self) -> Result<Query, String> {
         let mut query = Query::default();
         (query.values, query.ballots) = (self.values, self.ballots);

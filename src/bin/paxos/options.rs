@@ -113,7 +113,7 @@ pub fn small(option: &str, text: &str) -> Result<u32, String> {
 /// Accepts an acceptor and a number from 1 to `most`, written like `example`.
 pub fn per_acceptor(most: u32, example: &'static str) -> Parser<(String, u32)> {
     Parser::new(move |option, text| {
-        // A name may contain a colon.
+        // Split at the last colon, because a name may contain one.
         let parts = text.rsplit_once(':');
         let parts = parts.and_then(|(who, number)| Some((who.to_owned(), number.parse().ok()?)));
         parts

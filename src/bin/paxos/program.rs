@@ -24,7 +24,7 @@ pub fn start(
     if let Some(seed) = seed {
         file.set_seed(seed);
     }
-    // Exit with an error if the program hangs inside a built-in function.
+    // Exit with an error if the program hangs inside a built-in JavaScript function.
     watch::guard(|_| {});
     let program = file.load(QuickJs::start());
     let events = limit.map_or(Playback::EVENTS, |limit| limit.events);

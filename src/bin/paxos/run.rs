@@ -1,4 +1,4 @@
-//! `paxos run`: plays a scenario and prints its events and a summary.
+//! `paxos run`: simulates a scenario and prints its events and a summary.
 
 use std::ops::RangeInclusive;
 use std::path::PathBuf;
@@ -156,7 +156,7 @@ fn notes() -> String {
     NOTES.to_owned() + &lines.collect::<String>()
 }
 
-/// Plays the scenario, and calls `each` with every step's events.
+/// Simulates the scenario, and calls `each` with the events of every simulation step.
 fn play(
     scenario: &Scenario,
     limit: Limit,
@@ -174,7 +174,8 @@ fn play(
     written?;
     let (cluster, reached) = end.map_err(|error| error.to_string())?;
     let mut summary = Summary::of(scenario, &cluster, reached);
-    // A run that was cut short cannot tell which notes would never have appeared. `true` says that this one was not.
+    // Only a complete run can tell which of the scenario's notes (captions) never appear. The argument `true` says that
+    // the run is complete.
     if reached.is_none() {
         let left_out = notes.end(true).left_out;
         summary.notes_left_out = left_out.iter().map(LeftOut::to_string).collect();
@@ -230,7 +231,7 @@ fn play_text(
     }
     if let Some(reached) = reached {
         screen.line(format_args!("incomplete: {reached}"))?;
-        // The expectations of a run that was cut short are undecided.
+        // Say nothing about the expectations, because a run that was cut short might still have met them.
         return Ok(End::Limit(reached));
     }
     if let Some(next) = summary.next {

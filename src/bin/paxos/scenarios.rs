@@ -41,7 +41,7 @@ pub fn command(Request { json }: Request) -> Result<Status, String> {
         if !json {
             screen.line(group)?;
         }
-        // The scenarios are sorted by group, and each group states how many it has.
+        // The scenarios are sorted by group, so the next `count` of them belong to this group.
         for scenario in scenarios.by_ref().take(count) {
             let Scenario {
                 id,

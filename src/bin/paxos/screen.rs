@@ -47,14 +47,15 @@ fn is_control_character(c: char) -> bool {
 }
 
 /// Escapes every control character in the form `\u009b`. That is also JSON's syntax, so a line of JSON keeps its
-/// meaning. Balanced bidirectional isolates are left in place, because sentences put them around names and values.
+/// meaning. Balanced bidirectional isolates are left in place, because the descriptions of events put them around names
+/// and values, to contain right-to-left text.
 pub fn escaped(line: &str) -> String {
-    // An unbalanced isolate would affect the text after this line.
+    // An unbalanced isolate would affect the text after this line, so such a line has all its isolates escaped.
     let is_balanced = has_balanced_isolates(line);
     let mut shown = String::with_capacity(line.len());
     for c in line.chars() {
         if is_control_character(c) && !(is_balanced && matches!(c, '\u{2068}' | '\u{2069}')) {
-            // All these characters are below U+10000, and writing to a `String` cannot fail.
+            // All these characters are below U+10000, so four digits suffice. Writing to a `String` cannot fail.
             let _ = write!(shown, "\\u{:04x}", u32::from(c));
         } else {
             shown.push(c);
@@ -102,7 +103,8 @@ pub fn errors() -> Output<impl Write> {
 fn stream<S: RawStream>(out: S, is_colored: bool) -> AutoStream<S> {
     match is_colored {
         true => AutoStream::always(out),
-        // The output has no colors, so pass it through without stripping.
+        // No color codes are written in this case, so choose the mode that passes text through without looking for
+        // codes to strip.
         false => AutoStream::always_ansi(out),
     }
 }
@@ -167,7 +169,7 @@ impl<W: Write> Output<W> {
         self.unless_closed(arrived)
     }
 
-    /// Converts the result of a write to an error message, unless the reader has only closed the pipe.
+    /// Turns a failed write into an error message, or sets `closed` if the reader has closed the pipe.
     fn unless_closed(&mut self, done: io::Result<()>) -> Result<(), String> {
         match done {
             // A reader such as `head` has closed the pipe. That is not an error, and the exit status is still computed.

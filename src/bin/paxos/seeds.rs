@@ -1,4 +1,4 @@
-//! `paxos run --seeds`: plays one scenario with many seeds, and summarizes the runs.
+//! `paxos run --seeds`: simulates one scenario with many seeds, and summarizes the runs.
 
 mod report;
 mod tally;
@@ -45,7 +45,7 @@ pub fn range(text: &str) -> Result<RangeInclusive<u64>, String> {
     Ok(first..=last)
 }
 
-/// Plays the scenario with each seed, and prints the summary.
+/// Runs the scenario with each seed, and prints the summary.
 pub fn command(
     source: &Path,
     scenario: &Scenario,
@@ -57,7 +57,7 @@ pub fn command(
     let interrupted = listen()?;
     let played = play(scenario, seeds, limit, threads, &interrupted);
     let (tally, played) = played.map_err(|error| error.to_string())?;
-    // Seeds are taken in order, so the played ones are a prefix of the range, even after Ctrl-C.
+    // Seeds are taken in order, so those that have run are a prefix of the range, even after Ctrl-C.
     let last = seeds.start() + played - 1;
     let left = seeds.end() - last;
     let seeds = *seeds.start()..=last;

@@ -6,7 +6,7 @@ const MAX_LENGTH: usize = 60;
 /// Returns the known word that is within a small edit distance of `word`, or the only one that starts with it.
 pub fn closest<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let length = word.chars().count();
-    // The edit distance takes quadratic time.
+    // Give up on a long word, because the edit distance takes quadratic time.
     if length > MAX_LENGTH {
         return None;
     }

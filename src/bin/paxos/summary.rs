@@ -31,9 +31,10 @@ pub struct Summary {
     /// A description of the limit that cut the run short.
     #[serde(skip_serializing_if = "Option::is_none")]
     limit: Option<String>,
-    /// The script's commands that never ran, because the message that they name was never sent.
+    /// Descriptions of the scenario's scripted actions that never ran, because the message that they refer to was never
+    /// sent.
     pub never_sent: Vec<String>,
-    /// The notes that never appeared, each with the reason.
+    /// The scenario's notes (captions) that never appeared, each with the reason.
     pub notes_left_out: Vec<String>,
     /// The scenario's `expect` field.
     expect: Map<String, Value>,
@@ -63,7 +64,8 @@ fn reply(asked: &ClientCommand) -> String {
     }
 }
 
-/// Formats a replicated log as lines of text. Of each long list, only the end is shown.
+/// Formats a replicated log, its servers' state and the commands' answers as lines of text. Only the last 20 entries
+/// are shown of each list of slots or commands.
 pub fn log_lines(log: &LogState, is_violated: bool) -> Vec<String> {
     const MAX_LISTED: usize = 20;
     let slots = (1..)

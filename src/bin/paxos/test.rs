@@ -119,7 +119,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
         .threads
         .unwrap_or_else(|| available_parallelism().map_or(1, usize::from));
     search(&mut test, (&file, &bounds), threads, update).map_err(error_message)?;
-    // The runs are over, so this only shrinks the counterexample, if there is one.
+    // The random runs are over, so `advance` only shortens the counterexample, if there is one.
     while !test.advance(500).map_err(error_message)? {
         update(&mut test);
     }
@@ -140,8 +140,8 @@ pub fn command(request: &Request) -> Result<Status, String> {
     })
 }
 
-/// Computes runs on other threads, each with an engine of its own, and records them in order. The threads are not
-/// joined, so that a slow run which is no longer needed delays nothing.
+/// Performs the random runs on other threads, each with a JavaScript engine of its own, and records the results in
+/// order of run number. The threads are not joined, so that a slow run which is no longer needed delays nothing.
 fn search(
     test: &mut Test,
     (file, bounds): (&ProgramFile, &Bounds),

@@ -7,16 +7,16 @@ use clap::{Arg, Command, Error};
 
 use super::suggest::hint;
 
-/// Describes an error in arguments that begin with `first`, which is usually a command's name.
+/// Describes a command-line error. `first` is the first argument, which is usually a command's name.
 pub fn describe(error: &Error, mut paxos: Command, first: Option<&OsString>) -> String {
-    // Building copies the global options into every command.
+    // Building copies the global options into every command, so that they can be suggested for a typo too.
     paxos.build();
     let command = first
         .and_then(|name| paxos.find_subcommand(name))
         .unwrap_or(&paxos);
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     let arg = context(ContextKind::InvalidArg);
-    // clap writes a known option with its placeholder, as in `--seed <n>`.
+    // clap writes a known option with its placeholder, as in `--seed <n>`. Keep only the name.
     let option = arg.split(' ').next().unwrap_or_default();
     let help = format!("`paxos {} --help`", command.get_name());
     match error.kind() {
@@ -41,7 +41,7 @@ pub fn describe(error: &Error, mut paxos: Command, first: Option<&OsString>) -> 
         ErrorKind::MissingSubcommand => {
             "no command given; `paxos --help` lists the commands".into()
         }
-        // The missing arguments are listed with the positional one last.
+        // clap lists all missing arguments, with the positional one last. Report only the last.
         ErrorKind::MissingRequiredArgument => match arg.rsplit(", ").next().unwrap_or_default() {
             "<file or id>" => format!("no scenario given; see {help}"),
             "<trace>..." => format!("no trace given; see {help}"),

@@ -38,7 +38,7 @@ impl SearchOptions {
         }
     }
 
-    /// Returns whether the options leave the search as it is by default.
+    /// Returns whether all options have their default values.
     pub fn is_default(&self) -> bool {
         self.limits() == Limits::default() && self.threads.is_none() && !self.progress
     }
@@ -99,7 +99,7 @@ impl ProgressLine {
     fn new(search: &SearchOptions) -> Self {
         let terminal = io::stderr().is_terminal();
         let every = match (terminal, search.progress) {
-            // An updating line can change often, but appended lines would fill a log file.
+            // An updating line can change often. Appended lines come less often, so that they do not fill a log file.
             (true, _) => Some(Duration::from_millis(200)),
             (false, true) => Some(Duration::from_secs(1)),
             (false, false) => None,

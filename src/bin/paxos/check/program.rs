@@ -11,7 +11,7 @@ use crate::program::search::{check_target, conclude, error_message, explanation,
 use crate::program::watch::Watch;
 use crate::status::Status;
 
-/// The number of states between two checks for Ctrl-C.
+/// The number of states to visit between two checks for Ctrl-C.
 const SLICE: usize = 2_000;
 
 /// Returns the bounds that the options give. Fails on an option that only the built-in protocols have.
@@ -119,7 +119,7 @@ fn format_report(report: &Report) -> String {
     )
 }
 
-/// Writes why the check has failed or is inconclusive, or else what it has left out.
+/// Writes why the check has failed or is inconclusive. For a check that has passed, writes what it has left out.
 fn write_verdict(text: &mut String, report: &Report) {
     let (about, property) = (&report.about, report.property);
     let proposals = match (property, about.proposals) {

@@ -117,7 +117,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
     let trace = input::read(request.reader()?, &request.sources)?;
     let (mut answer, protocol) = (Answer::of(&trace, options), trace.protocol());
     drop(trace);
-    // Search for the shortest counterexample of the likely cause.
+    // Search for the shortest counterexample (`harm`) that the violation's likely cause leads to.
     answer.find_harm(protocol);
     match request.json {
         true => output().json(&answer)?,

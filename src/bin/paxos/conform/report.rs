@@ -16,10 +16,11 @@ const PAGE: &str = "http://127.0.0.1:8080/#";
 /// The maximum length of a quoted line, in characters.
 const MAX_QUOTED: usize = 200;
 
-/// A file name, the unit in which the file is counted (such as “line”), and a position in that unit.
+/// A file name, the unit of positions in the file (“line”, “state”, or “item” of a JSON array), and a position in that
+/// unit.
 type Location<'a> = (&'a str, &'a str, u32);
 
-/// Returns the text to print. With `with_link`, it includes the URL that plays the counterexample.
+/// Returns the text to print. With `with_link`, it includes the URL that opens the counterexample in the playground.
 pub fn text(answer: &Answer, with_link: bool) -> String {
     let verdict = match answer.verdict {
         Verdict::Conforms => "conforms",

@@ -64,7 +64,8 @@ impl ProgramOptions {
     }
 }
 
-/// Formats an error. One without a file starts with the name of an option, which gets its `--`.
+/// Formats an error. An error without a file is about an option and starts with the option's name, so it gets the
+/// prefix `--`.
 pub fn error_message(error: ProgramError) -> String {
     format!("{}{error}", if error.file.is_empty() { "--" } else { "" })
 }

@@ -26,13 +26,13 @@ pub struct Report<'a> {
     first: u64,
     last: u64,
     runs: u64,
-    /// The number of seeds that were not played because of Ctrl-C.
+    /// The number of seeds that did not run because of Ctrl-C.
     left: u64,
     /// The number of runs in which a value was chosen.
     chose: usize,
     /// The chosen values, most frequent first.
     values: Vec<Chosen<'a>>,
-    /// The virtual milliseconds until a value was chosen, over the runs that chose one.
+    /// The simulated milliseconds until a value was chosen, over the runs that chose one.
     time_to_choose: Option<Spread>,
     /// The number of messages sent until a value was chosen.
     messages_to_choose: Option<Spread>,
@@ -82,7 +82,7 @@ struct Logs<'a> {
     unanswered_commands: usize,
     /// The lowest seeds of the runs with unanswered commands.
     unanswered_seeds: Vec<u64>,
-    /// The number of runs with each verdict.
+    /// The number of runs with each linearizability verdict.
     linearizability: &'a BTreeMap<&'static str, u64>,
 }
 
@@ -324,11 +324,11 @@ impl<'a> Report<'a> {
 }
 
 impl Replay {
-    /// Replays the seed, to find out which expectations it failed.
+    /// Runs the scenario again with this seed, to find out which expectations the run failed.
     fn of(source: &Path, scenario: &Scenario, seed: u64) -> Result<Self, SetupError> {
         let mut scenario = scenario.clone();
         scenario.setup.seed = seed;
-        // This seed's run has already ended within the limit, so the replay needs none.
+        // This seed's run has already ended within the limit on events, so the replay needs no limit.
         let cluster = scenario.play(|_, _| {})?;
         Ok(Self {
             seed,

@@ -1,4 +1,4 @@
-//! Plays a scenario with many seeds on several threads, and collects the results.
+//! Runs a scenario with many seeds on several threads, and collects the results.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -16,7 +16,7 @@ use paxos_playground::simulation::{Event, Fact, SetupError};
 pub struct Tally {
     /// The time at which a value was chosen, for each run that chose one.
     pub times: Vec<u64>,
-    /// The number of messages sent by that time.
+    /// The number of messages sent until a value was chosen, for each run that chose one.
     pub messages: Vec<u64>,
     /// The number of runs in which each value was chosen.
     pub values: BTreeMap<Arc<str>, u64>,
@@ -35,7 +35,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// Plays one seed, and adds its results.
+    /// Runs the scenario with one seed, and adds the results.
     fn add(&mut self, scenario: &mut Scenario, seed: u64, limit: Limit) -> Result<(), SetupError> {
         scenario.setup.seed = seed;
         let (mut messages, mut chosen) = (0, None);
@@ -49,7 +49,7 @@ impl Tally {
                 }
             }
         })?;
-        // A run that was cut short is not comparable with the others.
+        // A run that was cut short is not comparable with complete runs, so record only its seed.
         if reached.is_some() {
             self.stopped.push(seed);
             return Ok(());
@@ -99,7 +99,7 @@ impl Tally {
         }
     }
 
-    /// Sorts the lists, so that the result does not depend on which thread played which seed.
+    /// Sorts the lists, so that the result does not depend on which thread ran which seed.
     fn sort(&mut self) {
         for list in [&mut self.times, &mut self.messages, &mut self.slots] {
             list.sort_unstable();
@@ -110,7 +110,8 @@ impl Tally {
     }
 }
 
-/// Plays each seed, lowest first, until interrupted. Returns the results and the number of seeds played.
+/// Runs the scenario with each seed, lowest first, until interrupted. Returns the results and the number of seeds that
+/// have run.
 pub fn play(
     scenario: &Scenario,
     seeds: &RangeInclusive<u64>,
@@ -130,7 +131,7 @@ pub fn play(
                 return Ok(tally);
             }
             tally.add(&mut scenario, first + nth, limit)?;
-            // Checked only after playing the seed, so that the played seeds have no gaps.
+            // Check for Ctrl-C only after the run, so that every seed taken is run and the results have no gaps.
             if interrupted.load(Ordering::Relaxed) {
                 return Ok(tally);
             }
