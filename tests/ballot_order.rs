@@ -73,10 +73,7 @@ fn the_documentation_describes_the_same_ballot_order() {
             .replace("\n   *", "")
             .replace('’', "'");
         let phrases = ["place in the list of processes", "place in this list"];
-        assert!(
-            phrases.iter().any(|phrases| text.contains(phrases)),
-            "{file}"
-        );
+        assert!(phrases.iter().any(|phrase| text.contains(phrase)), "{file}");
         for wrong in ["joined later", "then the name", "compared by name"] {
             assert!(!text.contains(wrong), "{file}: {wrong}");
         }

@@ -183,7 +183,7 @@ fn state(names: &Names, process: &Process) -> String {
 
 /// Parses a list of processes such as `P proposer, A acceptor+learner`.
 pub fn processes(list: &str) -> Result<Vec<ProcessSpec>, String> {
-    list.split(',').map(|entry| process(entry.trim())).collect()
+    list.split(',').map(|name| process(name.trim())).collect()
 }
 
 fn process(entry: &str) -> Result<ProcessSpec, String> {

@@ -254,9 +254,9 @@ mod tests {
         let print =
             |screen: &mut Output<&mut Vec<u8>>| screen.text("chosen: \u{1b}[2J\n  at 5\n").unwrap();
         assert_eq!(shown(false, print), "chosen: \\u001b[2J\n  at 5\n");
-        let is_colored = shown(true, print);
+        let colored = shown(true, print);
         assert_eq!(
-            is_colored,
+            colored,
             format!("{GOOD}chosen:{GOOD:#} \\u001b[2J\n  at 5\n")
         );
     }

@@ -67,11 +67,11 @@ impl Page {
 
     /// Moves processes with `change`, as one step for Undo. `what` is the label of that step.
     fn rearrange(&mut self, what: &str, change: &dyn Fn(&mut Run)) {
-        let had_messages_in_flight = self.scenario().places.clone();
+        let old_places = self.scenario().places.clone();
         change(self.session.borrow_mut().run_mut());
-        if self.scenario().places != had_messages_in_flight {
+        if self.scenario().places != old_places {
             let run = self.session.borrow().run().id();
-            self.record_edit(what.into(), SavedState::Placed(run, had_messages_in_flight));
+            self.record_edit(what.into(), SavedState::Placed(run, old_places));
         }
     }
 

@@ -281,8 +281,8 @@ mod tests {
                 Some(bytes.as_bytes())
             );
         }
-        for error in ["Z", "Zh", "Zm9vY", "Zm9=", "Zm+v", "Zmż"] {
-            assert_eq!(from_base64url(error), None, "{error}");
+        for invalid in ["Z", "Zh", "Zm9vY", "Zm9=", "Zm+v", "Zmż"] {
+            assert_eq!(from_base64url(invalid), None, "{invalid}");
         }
     }
 
