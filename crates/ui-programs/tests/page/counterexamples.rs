@@ -1,4 +1,5 @@
-//! Tests the notes that explain a program's counterexample, and that share links and exported figures preserve them.
+//! Tests the notes (captions shown during playback) that explain a program's counterexample, and that share links and
+//! exported figures preserve them.
 //!
 //! A program is a user's algorithm in JavaScript. A card is the box that shows one process and its variables.
 
@@ -13,7 +14,8 @@ use paxos_view::view::rails::ends_in_trunk;
 use crate::protocol::{example, paxos, with_code, with_document};
 use crate::user::User;
 
-/// Makes the edit that the Paxos example suggests, and shows its counterexample.
+/// Plants the bug that the Paxos example invites the user to try (an acceptor votes without raising its promise), and
+/// shows the counterexample.
 fn suggested_bug() -> User {
     let mut user = paxos();
     user.retype("promised = n;\n    accepted", "accepted");
@@ -166,7 +168,7 @@ fn no_check_is_shown_as_passed_while_the_run_violates_a_property() {
     user.propose("Q", "z");
     user.play();
     assert_eq!(user.check().0, "contradicted");
-    // Each stage of the check is listed with its CSS class first.
+    // The check has several stages, each listed with its CSS class first.
     assert!(
         user.page
             .verdict()

@@ -17,8 +17,8 @@ fn an_exercise_starts_from_the_users_answer_and_plays_the_run_that_breaks_it() {
     assert_eq!(user.check().0, "passed");
     let (answer, unchanged) = (user.page.document(), open("majorities", &[]));
     assert_eq!(*unchanged.source, catalog().course[0].solution);
-    // In the second case, the user has opened this exercise before, which saved the previous exercise's solution as its
-    // code. The user's own answer must still take precedence.
+    // In the second case, the user has opened "majorities" before, so its saved code is the built-in solution of
+    // "one-acceptor". The user's own answer to "one-acceptor" must still take precedence.
     for saved in [&[&answer][..], &[&answer, &unchanged]] {
         let mut user = with_document(open("majorities", saved));
         assert_eq!(user.source(), *answer.source);

@@ -14,7 +14,8 @@ use crate::user::User;
 const LINKS: &str = include_str!("../../../../tests/compat/03d36b2c/page-links.json");
 const STORAGE: &str = include_str!("../../../../tests/compat/03d36b2c/page-storage.json");
 
-/// Compares the shown run with one that an earlier release recorded: its number of steps, and the note at each step.
+/// Compares the shown run with one that an earlier release recorded: its number of steps, and the note (caption) at
+/// each step.
 fn assert_run(user: &mut User, expected: &Value) {
     // Seek past the last step, to the end of the run.
     user.code(CodeAction::Seek(10_000));

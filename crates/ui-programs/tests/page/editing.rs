@@ -18,7 +18,7 @@ fn is_up(user: &User, name: &str) -> bool {
 fn each_example_plays_its_whole_script_with_its_notes() {
     for entry in catalog().examples {
         let mut user = example(&entry.id);
-        // The examples with timers are not narrated.
+        // The examples with timers have no notes (captions) to check.
         if user.page.program().uses_timers() {
             assert!(!user.page.is_manual() && user.page.problem().is_none());
             continue;
@@ -210,7 +210,7 @@ fn edit_between_crashes(user: &mut User) -> [String; 2] {
     [original, user.source()]
 }
 
-/// Counts the user's commands on the shown branch. In these tests they are all crashes.
+/// Counts the user's commands on the shown branch of the run. In these tests the commands are all crashes.
 fn faults(user: &User) -> usize {
     user.run().commands().count()
 }

@@ -76,8 +76,7 @@ fn a_live_cluster_has_a_leader_a_log_and_answered_clients() {
 #[test]
 fn chaos_does_not_break_raft() {
     let mut user = example("raft");
-    // At this speed, one frame both injects a fault and needs a step of the program that the worker has not computed
-    // yet.
+    // At this speed, one frame both injects a fault and has to wait for the web worker that runs the program.
     user.act(Action::Time(TimeAction::SetSpeed(10.0)));
     user.edit(ClusterAction::SetChaos(true));
     user.wait_until("five seconds have passed", |it| it.time() > 5_000);
@@ -308,7 +307,7 @@ fn the_pair_pauses_at_each_caption_and_takes_the_users_faults() {
 
     user.code(CodeAction::Pair(PairAction::Reset));
     assert_eq!(has_crashed(&user), [false; 2]);
-    // The captions describe the example's code, so an edited side has none.
+    // The captions describe the example's original code, so Raft's side has none once its code is edited.
     user.act(Action::Compare(CompareAction::Close));
     user.retype("isFree && isUpToDate", "isFree");
     user.code(CodeAction::Pair(PairAction::Show));
@@ -372,7 +371,8 @@ fn quick_faults_in_the_pair_all_apply_and_its_script_does_not_undo_them() {
         PairAction::Crash(c),
         PairAction::Isolate(b),
     ] {
-        // Bypass `act`, so that each action comes before the worker has answered the previous one.
+        // Bypass `act`, which waits for the web worker that runs the programs, so that each action comes before the
+        // worker has answered the previous one.
         user.page = user
             .page
             .clone()

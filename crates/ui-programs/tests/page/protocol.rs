@@ -139,7 +139,7 @@ impl User {
         self.code(CodeAction::Settle);
     }
 
-    /// Returns the number and the JSON description of the search job that the page is waiting for.
+    /// Returns the sequence number and the JSON description of the search job that the page is waiting for.
     pub fn job(&self) -> Option<(u32, Value)> {
         let (_, job) = self.page.editor.checks.as_ref()?.running.as_ref()?;
         Some((job.number, serde_json::from_str(&job.json).unwrap()))
@@ -160,9 +160,10 @@ impl User {
         self.finish_job(number, &job);
     }
 
-    /// Runs the checks, except for the background runs, and returns the verdict's kind and its whole text.
+    /// Runs the search jobs, except for the long random test that follows in the background, and returns the verdict's
+    /// kind and its whole text.
     pub fn check(&mut self) -> (&'static str, String) {
-        // The background runs are recognized by their budget of 500,000 steps.
+        // The background test is recognized by its budget of 500,000 steps.
         while self
             .job()
             .is_some_and(|it| it.1["options"]["steps"] != 500_000)
@@ -195,7 +196,7 @@ impl User {
         ))));
     }
 
-    /// Returns each note of the shown run as "heading: text".
+    /// Returns each note (a caption shown during playback) of the shown run as "heading: text".
     pub fn captions(&self) -> Vec<String> {
         let run = self.run();
         run.beats()
