@@ -10,7 +10,7 @@ use paxos_playground::protocol::{AnyStep, single};
 use paxos_playground::scenario::Scenario;
 use paxos_playground::simulation::{Cluster, Command, Fact, Millis, Names};
 
-/// Z is listed before A, so 1.Z is lower than 1.A despite alphabetical order.
+/// A ballot is written round.proposer. Z is listed before A, so 1.Z is lower than 1.A despite alphabetical order.
 #[test]
 fn ballots_are_ordered_by_round_and_then_by_position_in_the_process_list() {
     let scenario = r#"{"version": 1, "network": {"delay": [10, 10]}, "processes": [

@@ -10,7 +10,7 @@ fn colors() -> BTreeMap<String, [u32; 2]> {
     // Skip the rule for a crashed process's box, which redefines some variables for its dark background.
     let lines = include_str!("../www/style.css").lines();
     for line in lines.filter(|line| !line.starts_with(".detailed.down")) {
-        // Each proposer has one of six hues, and a `.hue-N` rule defines the colors of each.
+        // Each proposer has one of six hues, and the rule `.hue-N` defines the colors of hue N.
         let hue = line
             .strip_prefix(".hue-")
             .and_then(|rest| rest.chars().next());

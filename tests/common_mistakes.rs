@@ -177,7 +177,7 @@ fn learners_do_not_add_up_votes_of_different_ballots() {
 
 #[test]
 fn breaking_a_rule_can_cause_a_violation() {
-    // `FirstVoteOnly` can split the votes forever, but that violates no invariant.
+    // `FirstVoteOnly` can split the votes forever, but that violates no invariant, so it is left out.
     let is_unsafe = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
     let rules = Mutation::broken_rules().filter(is_unsafe);
     for mutation in rules.filter(support::trial::is_found_by_random_runs) {

@@ -1,6 +1,6 @@
-//! Runs the simulator and the exports as WebAssembly in a real browser, and compares the results byte for byte with the
-//! golden files of the native tests. A play is a `.play` file: a script of commands, followed by the transcript that it
-//! must produce.
+//! Runs the simulator and the export formats as WebAssembly in a real browser, and compares the results byte for byte
+//! with the golden files of the native tests. A play is a `.play` file: a script of commands, followed by the
+//! transcript that it must produce.
 #![cfg(target_arch = "wasm32")]
 
 #[path = "browser/stage.rs"]

@@ -108,7 +108,7 @@ fn a_schedule_saved_as_a_scenario_replays_with_the_same_events() {
         let mut trial = trial(seed, random_setup(seed, Mutations::NONE));
         heal_and_learn(&mut trial);
         let (_, events) = replay(&trial.scenario().to_json());
-        // The replay also runs the events that were still due at the last instant.
+        // The replay also runs the events that were still due at the last instant, so it may be longer.
         let same = events.starts_with(&trial.events);
         assert!(same, "PAXOS_SEED={seed}");
     }
@@ -131,7 +131,7 @@ fn a_cloned_cluster_produces_the_same_events() {
 }
 
 /// Returns whether any of the trials violates `invariant`. Shrinks the first that does, prints it, and asserts that the
-/// shrunk scenario still violates it.
+/// shrunk scenario still violates `invariant`.
 fn find_and_shrink_violation(
     invariant: Invariant,
     mut trials: impl Iterator<Item = Trial>,
@@ -206,14 +206,15 @@ fn the_random_search_finds_and_shrinks_violations_caused_by_broken_rules() {
             }
             // This rule only prevents progress, so it violates no invariant.
             Mutation::FirstVoteOnly => continue,
+            // These are safe variants, which the next test covers.
             Mutation::StrictAccept
             | Mutation::KeepsHighestVote
             | Mutation::AnswersEqualPrepare
             | Mutation::AnswersAnyPrepare
             | Mutation::OneVotePerBallot => continue,
         };
-        // The rule must also violate agreement, unless it only makes a learner learn too early, which does not affect
-        // the chosen value.
+        // The broken rule must also violate agreement, unless it only makes a learner learn too early, which does not
+        // affect the chosen value.
         let agreement =
             (direct_invariant != Invariant::LearnedImpliesChosen).then_some(Invariant::Agreement);
         for invariant in std::iter::once(direct_invariant).chain(agreement) {

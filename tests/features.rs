@@ -1,4 +1,5 @@
-//! Runs every feature against every protocol. Each either works or is refused with a message that says why.
+//! Runs each feature in `TABLE` against every protocol. The feature must either work or be refused with a message that
+//! says why.
 
 use paxos_playground::checker::Limits;
 use paxos_playground::compare::{Comparison, Side};
@@ -18,9 +19,11 @@ type Feature = fn(Scenario) -> Result<(), String>;
 const WORKS: &str = "";
 const NO_BALLOTS: &str = "the protocol first-vote has no ballots";
 const NO_RULE: &str = "has no such rule";
+/// The refusal of formats that export the variables of Paxos, such as ballots, which the protocol first-vote lacks.
 const NO_VARIABLES: &str = "this run uses the protocol first-vote";
 
-/// The columns are in the order of `ProtocolName::ALL`: paxos, first-vote, multi-paxos.
+/// Each row has a feature's name, its test, and the expected result for each protocol in `ProtocolName::ALL`: paxos,
+/// first-vote, multi-paxos.
 #[rustfmt::skip]
 const TABLE: &[(&str, Feature, [&str; ProtocolName::ALL.len()])] = &[
     ("play", play, [WORKS, WORKS, WORKS]),
@@ -104,6 +107,7 @@ fn play(scenario: Scenario) -> Result<(), String> {
     Ok(())
 }
 
+/// Checks that the scenario round-trips through its JSON file.
 fn file(scenario: Scenario) -> Result<(), String> {
     assert_eq!(Scenario::parse(&scenario.to_json()), Ok(scenario));
     Ok(())
@@ -127,8 +131,8 @@ fn session(scenario: Scenario) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks that every rule that can be switched belongs to a line of pseudocode, and that the switch round-trips through
-/// a file and a share link.
+/// Checks that every rule that the user can break or vary belongs to a line of pseudocode, and that the changed rule
+/// round-trips through a file and a share link.
 fn switches(scenario: Scenario) -> Result<(), String> {
     let protocol = scenario.setup.protocol;
     let lines: Vec<_> = pseudocode::of(protocol)
@@ -176,14 +180,17 @@ fn compare_rule(scenario: Scenario) -> Result<(), String> {
     Ok(())
 }
 
-/// Model-checks the scenario with the edited query. Asserts the verdict, and that a counterexample, if any, plays.
+/// Model-checks the scenario with the edited query. Asserts the verdict, and that a counterexample, if any, replays in
+/// the simulator without error.
 fn check(scenario: Scenario, edit_query: fn(&mut Query), verdict: &str) -> Result<(), String> {
     let mut query = Query::default();
     edit_query(&mut query);
+    // Search on one thread.
     let mut check = query
         .start(Some(scenario), Limits::default(), 1)
         .map_err(|why| why.to_string())?;
     while !check.advance(usize::MAX) {}
+    // The argument is the elapsed time to report. `vacuous`, if set, says why a pass proves nothing.
     let report = check.report(0.0).unwrap();
     assert_eq!(
         (report.verdict, &report.vacuous),
@@ -197,7 +204,8 @@ fn check(scenario: Scenario, edit_query: fn(&mut Query), verdict: &str) -> Resul
     Ok(())
 }
 
-/// Checks liveness when only acceptor A and the proposer of ballot 2 must keep taking steps, which is too few.
+/// Checks liveness when only acceptor A and the proposer of ballot 2 must keep taking steps. One acceptor is not a
+/// quorum, so liveness is violated.
 fn fair(scenario: Scenario) -> Result<(), String> {
     check(
         scenario,
@@ -208,7 +216,7 @@ fn fair(scenario: Scenario) -> Result<(), String> {
     )
 }
 
-/// Checks agreement when acceptor B may lose its state once.
+/// Checks that agreement is violated when acceptor B may lose its state once.
 fn forgets(scenario: Scenario) -> Result<(), String> {
     check(
         scenario,
@@ -217,6 +225,7 @@ fn forgets(scenario: Scenario) -> Result<(), String> {
     )
 }
 
+/// Exports the scenario's run, and returns the text of the first file.
 fn text(scenario: Scenario, format: Format) -> Result<String, String> {
     let files = export(format, &Played::of(scenario).unwrap()).map_err(|why| why.to_string())?;
     Ok(files[0].text.clone())

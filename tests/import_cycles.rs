@@ -1,4 +1,5 @@
-//! Checks the import graph of the source files: it has no cycles, and the page's folders import only from lower layers.
+//! Checks the import graph of the source files: it has no cycles, and the folders of the user interface import only
+//! from lower layers.
 
 use crate::support::import_graph;
 
@@ -43,7 +44,8 @@ fn transitive_imports<'a>(
     seen
 }
 
-/// The folders of the page, from the lowest layer up. Each may import only from those before it.
+/// The folders of the user interface, from the lowest layer up. Each may import only from itself and the folders before
+/// it.
 const PAGE_LAYERS: [&str; 22] = [
     "state",
     "browser",
@@ -76,7 +78,8 @@ fn page_folders_import_only_from_lower_layers() {
         let folder = file.strip_prefix("src/app/")?.split(['/', '.']).next()?;
         let rank = PAGE_LAYERS.iter().position(|known| *known == folder);
         // `built_in` and `program` hold the code that differs between the page for built-in protocols and the page for
-        // users' programs. Every layer uses it, so only the cycle test above covers it.
+        // users' programs. Every layer uses that code, so these two folders belong to no layer, and only the cycle test
+        // above covers them.
         assert!(
             rank.is_some() || ["mod", "built_in", "program"].contains(&folder),
             "{folder} is missing from the list of layers"

@@ -1,5 +1,5 @@
 //! Runs every built-in scenario, compares its events with the golden transcript in `tests/library`, and checks its
-//! expectations and notes.
+//! expectations and its notes (the captions at which playback pauses).
 //!
 //! After an intended change, `UPDATE_EXPECT=1 cargo test --test native library::` rewrites the transcripts; review them
 //! like code.
@@ -60,7 +60,8 @@ fn every_note_is_shown_at_its_own_moment_and_is_short() {
             !scenario.title.is_empty() && !scenario.summary.is_empty(),
             "{id}"
         );
-        // A scenario with a workload (clients that keep sending commands) runs continuously, and a note would pause it.
+        // A scenario with a workload (clients that keep sending commands) runs continuously. A note would pause it, so
+        // it must have none.
         if scenario.setup.workload.is_some() {
             assert_eq!(scenario.notes, []);
             continue;

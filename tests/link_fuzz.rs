@@ -1,5 +1,5 @@
-//! Fuzzes the parser of share links with `proptest`: no link may cause a panic, and a link that opens must give a
-//! usable run, which is checked for one such link in sixteen.
+//! Fuzzes the parser of share links with `proptest`. No link may cause a panic. Of the links that open, one in sixteen
+//! is also checked to give a usable run.
 //!
 //! `PAXOS_LINKS=1000000 cargo test --release --test native link_fuzz::` tries a million links. A failing link is shrunk
 //! before it is printed.
@@ -25,10 +25,10 @@ use support::seeds::number;
 const THREADS: u64 = 4;
 const SEED: u64 = 0x5eed;
 
-/// Generates links from edited valid payloads, and sometimes from random bytes. Their checksums are correct, but one
-/// link in ten then has a character changed.
+/// Generates links from edited valid payloads, and sometimes from random bytes. Each link gets a correct checksum, but
+/// one link in ten then has a character changed.
 fn links(valid_payloads: Vec<Vec<u8>>) -> impl Strategy<Value = String> {
-    // The varint encoding of `u64::MAX`.
+    // The varint encoding of `u64::MAX`, which an edit may insert.
     let number = [&[0xff; 9][..], &[1]].concat();
     let bytes = prop_oneof![
         19 => edited(valid_payloads, 12, Just(number)),

@@ -1,6 +1,6 @@
 //! The library's integration tests, in one binary so that shared code is compiled and linked once.
 //!
-//! `cargo test --test native plays::` runs one module.
+//! To run a single module, name it, as in `cargo test --test native history::`.
 
 mod actors;
 mod ballot_order;

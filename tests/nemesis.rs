@@ -129,8 +129,8 @@ fn setup_has_the_requested_processes_and_a_lossy_network() {
 
 #[test]
 fn run_gives_the_same_counts_with_and_without_the_monitor() {
-    // The arguments are the seed, the least number of events, and whether the monitor checks the invariants. The result
-    // is the number of events, and how many times a ballot chose a value.
+    // The arguments are the seed, the minimum number of events, and whether to check the invariants during the run. The
+    // result is the number of events, and how many times a ballot chose a value.
     let (events, chosen) = Nemesis::run(5, 20_000, true);
     assert!((20_000..20_200).contains(&events), "{events}");
     assert!(chosen > 10, "further ballots choose the same: {chosen}");

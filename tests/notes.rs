@@ -1,8 +1,9 @@
-//! Tests the notes of the built-in scenarios: no note appears before its moment, makes a false claim or vanishes too
-//! soon to be read.
+//! Tests the notes of the built-in scenarios, which are the captions at which playback pauses: no note appears before
+//! its moment, makes a false claim or vanishes too soon to be read.
 //!
 //! A `Beat` in the API is one step of a lesson: a note together with the moment at which it is shown. The last argument
-//! of `go_to_beat` and `play_to_beat` is a budget of simulation work, and `u64::MAX` means no limit.
+//! of `go_to_beat` and `play_to_beat` limits the run's total cost (`Run::work`, roughly its number of events), and
+//! `u64::MAX` means no limit.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -163,7 +164,7 @@ fn no_note_is_shown_early_or_makes_a_false_claim() {
                 (None, _) => break,
             }
         }
-        // If two notes had the same instant, playback would skip the first.
+        // If two notes had the same instant, playback would skip the first, so their times must differ.
         let times: Vec<_> = (0..run.scenario().notes.len())
             .map(|note| {
                 assert!(run.go_to_beat(note, u64::MAX));
@@ -201,7 +202,7 @@ fn play_frame_by_frame(run: &mut Run) -> (Vec<(usize, f64)>, Vec<f64>) {
                 *flying.entry(*id).or_default() += FRAME;
             }
             flying.retain(|id, time| {
-                // A held message continues its flight later.
+                // A held message continues its flight later, so its time keeps adding up once it is released.
                 let flies = now.contains(id) || run.cluster().held().any(|its| its.id == *id);
                 if !flies {
                     flights.push(*time);
@@ -346,7 +347,7 @@ fn going_to_an_unreachable_note_does_not_move_the_cursor() {
     );
 }
 
-/// The budget limits only new simulation; notes that were reached before can always be revisited.
+/// The budget limits only the simulation of new events; notes that were reached before can always be revisited.
 #[test]
 fn going_to_a_note_respects_the_work_budget() {
     let mut run = run(built_in("duel").unwrap());

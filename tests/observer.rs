@@ -1,5 +1,6 @@
 //! Tests the observer in `support/observer.rs`, which checks the events of the random test runs against the rules of
-//! Paxos. Most tests feed it a handwritten run that is correct except for its last event, which it must reject.
+//! Paxos. Most tests feed it a handwritten run that is correct except for the last event, which the observer must
+//! reject.
 
 use crate::support;
 
@@ -175,7 +176,7 @@ fn learned(ballot: Ballot, value: Value, voters: [ProcessId; 2]) -> Fact {
     }
 }
 
-/// Returns a run in which A and B choose “Hello” in 1.P.
+/// Returns a run in which A and B choose “Hello” in P's first ballot.
 fn hello() -> Run {
     let run = Run::default().decided(FIRST, HELLO);
     run.then(chosen(FIRST, HELLO, [A, B]))
@@ -392,7 +393,8 @@ fn an_acceptor_whose_promise_or_vote_decreases_is_rejected() {
             value: HELLO,
         })
     };
-    // Reports A's state twice, first with a high promise and a low vote, and returns the error for the second.
+    // Reports A's state to the observer twice, first with a high promise and a low vote, and returns the error for the
+    // second report.
     let then = |promised, voted| {
         let mut observer = observer();
         assert_eq!(observer.promise(A, high, vote(low)), Ok(()));

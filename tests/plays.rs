@@ -21,7 +21,7 @@ fn folder() -> PathBuf {
 #[test]
 fn every_play_produces_its_recorded_events() {
     for (name, _) in ALL {
-        // Read the file, because the compiled-in copy may predate an update.
+        // Read the file, because the copy that is compiled into `ALL` may be older than a rewrite by `UPDATE_EXPECT`.
         let file = expect_file![folder().join(name).with_extension("play")];
         let play = Play::parse(&file.data()).unwrap_or_else(|why| panic!("{name}.play, {why}"));
         file.assert_eq(&play.perform());

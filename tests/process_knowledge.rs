@@ -1,5 +1,5 @@
 //! Tests `Cluster::known_by`, which reconstructs the cluster from one process's messages, for the page's *See as*
-//! feature. That knowledge may lag behind the real state, but must never be ahead of it.
+//! feature. The reconstruction may lag behind the real state, but must never be ahead of it.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::protocol::Mutations;
@@ -19,7 +19,8 @@ fn a_process_never_knows_more_than_is_true() {
         while cluster.step(&mut events) && events.len() < 400 {
             let forgets = |event: &Event| matches!(&event.fact, Fact::Crashed { lost, .. } if !lost.is_none());
             if events.iter().any(forgets) {
-                // After amnesia, others may remember a vote that the acceptor has lost.
+                // After a crash with amnesia, other processes may remember a vote that the acceptor has lost, so stop
+                // checking.
                 break;
             }
             // Check a different process at each step.

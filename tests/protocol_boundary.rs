@@ -17,7 +17,7 @@ const SINGLE_DECREE_USERS: [&str; 6] = [
     "src/checker/full.rs",
     "src/question/replay/planned_accepts.rs",
 ];
-/// The modules of the page, the layout and the exports.
+/// The modules that present a run: the web page, its state, the layout and the export formats.
 const PRESENTATION: [&str; 4] = ["src/app", "src/state", "src/view", "src/export"];
 
 /// The code that lays out and draws the scene (the picture of a cluster), which must use only the protocol-independent
@@ -39,7 +39,7 @@ const SCENE: [&str; 11] = [
 /// Returns the files outside `protocol` that import a file of one of `protocols`.
 fn files_that_use(protocols: &[&str]) -> Vec<String> {
     let is_inside = |used: &String| {
-        // The `mod.rs` of a protocol re-exports what all protocols share.
+        // The `mod.rs` of a protocol re-exports what all protocols share, so importing it does not count.
         !used.ends_with("/mod.rs")
             && protocols
                 .iter()
@@ -91,7 +91,8 @@ fn at_most_twenty_presentation_files_are_protocol_specific_and_no_scene_file_is(
     let protocols: Vec<String> = folders
         .map(|path| path.file_name().unwrap().to_str().unwrap().into())
         .collect();
-    // There is also a folder for user-defined protocols, which have no `ProtocolName`.
+    // There is also a folder for user-defined protocols, which have no `ProtocolName`, so there are more folders than
+    // names.
     assert!(protocols.len() > ProtocolName::ALL.len(), "{protocols:?}");
     // Source text that gives away protocol-specific code.
     let mut texts = vec![
@@ -142,7 +143,8 @@ fn only_listed_presentation_files_name_a_protocol() {
     assert_eq!(Vec::from_iter(files), expected);
 }
 
-/// Unlike a `match`, a comparison with a protocol's name would still compile after a protocol is added.
+/// Comparisons with a protocol's name are forbidden outside `protocol`. Unlike a `match`, they would still compile
+/// after a protocol is added, and so would be overlooked.
 #[test]
 fn only_the_registry_compares_protocol_names() {
     let mut files = vec![std::path::PathBuf::from("crates"), "src".into()];
@@ -161,7 +163,7 @@ fn only_the_registry_compares_protocol_names() {
                 .unwrap()
                 .split_whitespace()
                 .collect();
-            // A serializer may omit the default protocol.
+            // A serializer may omit the default protocol, so that comparison is allowed.
             let code = code.replace("!=ProtocolName::default()", "");
             for comparison in [
                 "==ProtocolName::",

@@ -38,8 +38,8 @@ fn stored_state(run: &Run, acceptor: ProcessId) -> Durable {
     process.node.acceptor().unwrap()
 }
 
-/// Runs on until a Multi-Paxos question is decided, and returns the right answer according to the messages sent and the
-/// slots chosen.
+/// Runs on until the run shows the answer to a Multi-Paxos question, and returns the right answer according to the
+/// messages sent and the slots chosen.
 fn actual_answer_in_multi_paxos(run: &mut Run, question: &Prediction) -> String {
     let (_, slot) = question.asks.split_once("in slot ").unwrap();
     let slot: u32 = slot.split([' ', '.', '?']).next().unwrap().parse().unwrap();
@@ -103,8 +103,8 @@ fn deciding_promises(run: &mut Run, proposer: ProcessId) -> Vec<ProcessId> {
     deciding.map(|(acceptor, _)| acceptor).collect()
 }
 
-/// Runs on until the question is decided, and returns the answers that match the outcome, ignoring which ones are
-/// marked as right.
+/// Runs on until the run shows the answer to the question, and returns the answers that match the outcome, ignoring
+/// which ones are marked as right.
 fn actual_answers(run: &mut Run, question: &Prediction) -> BTreeSet<String> {
     let texts = |right: &dyn Fn(&str) -> bool| -> BTreeSet<String> {
         let answers = question.answers.iter().map(|answer| answer.text.clone());
@@ -231,7 +231,7 @@ fn every_question_has_a_right_and_a_wrong_answer() {
                 let has_one = question.answers.iter().any(|answer| answer.right == right);
                 assert!(has_one, "{}: {question:#?}", run.scenario().id);
             }
-            // A `Memory` question has one answer per acceptor. Any other has at most three.
+            // A `Memory` question has one answer per acceptor. Any other question has at most three answers.
             let is_about_promises = matches!(question.subject, Subject::Memory(_));
             assert!(is_about_promises || texts.len() <= 3, "{question:#?}");
             let reasons = question.answers.iter().filter(|answer| answer.right);
@@ -270,7 +270,7 @@ fn neither_the_wording_nor_the_position_of_an_answer_gives_it_away() {
 fn no_note_appears_between_a_question_and_its_outcome() {
     for (run, questions) in library() {
         for question in questions {
-            // A beat is a note together with the point at which it is shown.
+            // A beat is a note (a lesson's caption) together with the point at which it is shown.
             let between = run.beats().iter().find(|beat| {
                 (beat.steps, beat.time) > (question.steps, question.time)
                     && beat.steps < question.decided

@@ -48,7 +48,7 @@ fn an_acceptor_that_votes_also_raises_its_promise() {
     sim.until(35);
     let vote = sim.acceptor("C").vote().expect("it got the Accept");
     assert_eq!(sim.acceptor("C").promised(), Some(vote.ballot));
-    // 1.P is lower than 1.Q, which C has promised only implicitly, by voting.
+    // A ballot is written round.proposer. 1.P is lower than 1.Q, which C has promised only implicitly, by voting.
     sim.propose("P", "Hello");
     sim.finish();
     assert!(sim.has_sentence("C refuses Prepare(1.P): it has promised 1.Q"));
@@ -105,7 +105,7 @@ fn a_proposer_takes_the_value_of_the_highest_vote_of_a_quorum_or_else_its_own() 
             }
             let cast = [a, b, c];
             for index in order {
-                // The value of each ballot is its round.
+                // Each vote's value is the round of its ballot.
                 let vote = cast[index].map(|round| Vote {
                     ballot: n(round),
                     value: Value(round),
@@ -204,7 +204,7 @@ fn messages_of_an_old_ballot_change_nothing() {
         p.on_promise(c, n(1), old, &quorums, Mutations::NONE)
     });
     assert_unchanged(&mut proposer, |p| p.on_accepted(c, n(1), OWN, &quorums));
-    // A late refusal does not end the current ballot. It only makes the proposer's next ballot higher.
+    // A refusal of the old ballot does not end the current one. It only makes the proposer's next ballot higher.
     let phase = proposer.phase().clone();
     proposer.on_nack(c, n(1), n(7), &quorums, quorums.acceptors());
     assert_eq!((proposer.phase(), proposer.refused_by().len()), (&phase, 0));
@@ -333,7 +333,8 @@ fn the_sentence_of_a_refused_or_ignored_message_gives_the_reason() {
     assert!(seen.len() >= 9, "{seen:?}");
 }
 
-/// Returns the explanation that this fact's sentence must contain, if it needs one.
+/// Returns the explanation that the event list's sentence for this event must contain, if it needs one. Besides refused
+/// and ignored messages, this covers lost messages, refused commands and a proposer's choice of value.
 fn reason(fact: &Fact) -> Option<&'static str> {
     Some(match fact {
         Fact::Lost { .. } => ": the receiver is down",
@@ -358,7 +359,9 @@ fn reason(fact: &Fact) -> Option<&'static str> {
                 Ignored::OtherBallot { current: Some(_) } => ": it has moved on to ",
                 Ignored::OtherBallot { current: None } => ": it has no active ballot",
                 Ignored::Repeated => ": it has already counted that acceptor",
+                // The wording depends on the kind of message, so require only that some reason is given.
                 Ignored::PhaseOver => ": ",
+                // These do not occur with correct rules. The last two have other wordings, so they would fail the test.
                 Ignored::NotAnAcceptor | Ignored::OtherValue | Ignored::PhaseToCome => {
                     ": the sender is not an acceptor"
                 }

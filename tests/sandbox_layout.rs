@@ -5,8 +5,8 @@
 //! A link here is the line between two processes, along which messages move. An `Area` is a center with a half width
 //! and a half height.
 
-// These functions are deprecated, but they run the same layout code as the page, and return the parts that the tests
-// need.
+// Some of the imported functions are deprecated, but they run the same layout code as the page, and return the parts
+// that the tests need.
 #![allow(deprecated)]
 
 use paxos_playground::base::ProcessId;
@@ -24,8 +24,8 @@ use paxos_playground::view::wall::Split;
 
 use crate::stage_layout::{is_on, scenario_with};
 
-/// Canvas sizes in pixels: in windows of 1280×800 and 1366×650, beside the event list, in a 680 px embed and on a
-/// phone.
+/// Canvas sizes in pixels: in a 1280×800 window, in a 1366×650 window, beside the event list, in a 680 px embed, and on
+/// a phone.
 const CANVASES: [(f64, f64); 5] = [
     (1280.0, 626.0),
     (1366.0, 476.0),
@@ -121,7 +121,7 @@ fn messages_stay_on_their_links_and_no_label_covers_a_label_or_a_node() {
                 shown: flight.envelope.id.0.is_multiple_of(2),
             };
             let mut labels: Vec<Label> = moving.iter().map(label).collect();
-            // `choose` decides which labels are shown. At most one per group may be.
+            // `choose` decides which labels are shown. At most one label per group may be shown.
             choose(&mut labels, &nodes, (frame.width, frame.height));
             labels.retain(|label| label.shown);
             assert_no_overlap(

@@ -362,7 +362,8 @@ fn every_kind_of_script_entry_round_trips() {
         entries.push(format!(r#"{{"at": 4, "do": "{name}", {message}}}"#));
     }
     entries.push(format!(r#"{{"at": 4, "do": "delay", {message}, "by": 9}}"#));
-    // `asked` lists a user's commands: script entries with an extra field `after`.
+    // The file's field `asked` lists the commands that a user gave during a run. They are script entries with an extra
+    // field `after`.
     let asked = entries
         .iter()
         .map(|entry| entry.replacen('{', "{\"after\": 2, ", 1));

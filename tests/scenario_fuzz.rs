@@ -1,5 +1,5 @@
-//! Fuzzes the scenario parser with `proptest`: no input may cause a panic, and a parsed scenario must round-trip
-//! through JSON, which is checked for one in eight.
+//! Fuzzes the scenario parser with `proptest`. No input may cause a panic. Of the inputs that parse, one in eight is
+//! also checked to round-trip through JSON.
 //!
 //! `PAXOS_FUZZ=1000000 cargo test --release --test native scenario_fuzz::` tries a million inputs. A failing input is
 //! shrunk before it is printed.

@@ -1,8 +1,8 @@
-//! Tests the scene, the tree of SVG elements from which both the page and the exports draw the cluster. The tests lay
-//! out runs at several sizes and inspect the elements.
+//! Tests the scene, the tree of SVG elements from which both the web page and exported pictures draw the cluster. The
+//! tests lay out runs at several sizes and inspect the elements.
 //!
-//! The stage is the drawing area. A card is the box that shows a process and its state; a process without room for one
-//! has a caption instead. The boundary is the line that marks a partition, and a cross marks a lost message.
+//! The stage is the drawing area. A card is the box that shows a process and its state; a process without room for a
+//! card has a caption instead. The boundary is the line that marks a partition, and a cross marks a lost message.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -54,7 +54,7 @@ fn attribute<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
     found.map(|(_, value)| &**value)
 }
 
-/// Returns all exported elements of one layer.
+/// Returns all elements of one layer, except those that only the page draws.
 fn drawn(scene: &Scene, layer: Layer) -> Vec<&Element> {
     let items = scene.items.iter().filter(|item| item.layer == layer);
     items.flat_map(|item| parts(&item.drawing)).collect()

@@ -173,7 +173,8 @@ fn the_observer_catches_non_intersecting_quorums() {
     let two_values = violations
         .iter()
         .filter(|why| why.contains("two values are chosen"));
-    // Most violations are caught before two values are chosen, at an `Accept` that is not safe at its ballot.
+    // Most violations are caught before two values are chosen, at an `Accept` that is not safe at its ballot, so only a
+    // few reports mention two values.
     let two_values = two_values.count();
     assert!(
         violations.len() > 450 && two_values > 20,

@@ -22,7 +22,7 @@ fn now() -> f64 {
 #[wasm_bindgen_test]
 fn measure_simulated_events_per_second() {
     console_log!("5 acceptors, 2 proposers, 1 learner, all faults; one thread");
-    // The number of events per run, and whether the monitor checks the invariants.
+    // Each case has the number of events per run, and whether the simulator's monitor checks the invariants.
     for (length, watched) in [
         (20_000, true),
         (200_000, true),

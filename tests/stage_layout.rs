@@ -1,13 +1,13 @@
 //! Checks the layout of the stage, the area in which the cluster is drawn, after every step of the single-decree
 //! scenarios and at several window sizes. Each message must be on its link (the line between its sender and receiver),
-//! and no text may be covered or leave the stage.
+//! and no text may be covered or stick out of the stage.
 //!
 //! A card is the box that shows a process and its state. An outline surrounds the acceptors that have promised or voted
-//! in a ballot, and a tag is its label. A thread is a line from a proposer to the vote that it adopts. An `Area` is a
-//! center with a half width and a half height.
+//! in a ballot, and a tag is an outline's label. A thread is a line from a proposer to the vote that it adopts. An
+//! `Area` is a center with a half width and a half height.
 
-// These functions are deprecated, but they run the same layout code as the page, and return the parts that the tests
-// need.
+// Some of the imported functions are deprecated, but they run the same layout code as the page, and return the parts
+// that the tests need.
 #![allow(deprecated)]
 
 use paxos_playground::protocol::ProtocolName;
@@ -30,10 +30,11 @@ const STAGES: [(f64, f64); 4] = [
     (1548.0, 656.0),
     (390.0, 466.0),
 ];
-/// The stage on that phone when a long note and a diagram of many processes take up room.
+/// The stage on that phone when a long lesson caption and a space-time diagram of many processes take up room.
 const LOW_STAGE: (f64, f64) = (390.0, 372.0);
 
-/// The named bounding boxes of everything on the paused stage, and the number of messages that are off their links.
+/// The named bounding boxes of the processes and texts on the paused stage, and the number of messages that are off
+/// their links.
 struct Picture {
     nodes: Vec<(String, Area)>,
     texts: Vec<(String, Area)>,
@@ -117,7 +118,8 @@ impl Picture {
     /// Describes each overlap, each item outside the stage, and any messages that are off their links.
     fn problems(&self, (width, height): (f64, f64)) -> Vec<String> {
         let mut wrong = Vec::new();
-        // Reports overlaps between two lists. `same` says that they are one list, so that each pair is compared once.
+        // Reports overlaps between two lists. `same` says that both are the same list, so that each pair is compared
+        // only once.
         let mut apart = |ones: &[(String, Area)], others: &[(String, Area)], same: bool| {
             for (index, (one, area)) in ones.iter().enumerate() {
                 let others = if same { &others[..index] } else { others };
@@ -245,7 +247,7 @@ fn nothing_overlaps_with_up_to_nine_acceptors_or_long_names() {
     ]) {
         let scenario = scenario_with(2, acceptors, 1, name, value);
         for stage in STAGES {
-            // On a phone, more than five acceptors in a row are drawn as symbols instead of cards.
+            // On a phone, more than five acceptors in a row are drawn as symbols instead of cards, so skip those cases.
             if acceptors > 5 && stage.0 < stage.1 {
                 continue;
             }

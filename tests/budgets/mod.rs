@@ -1,7 +1,7 @@
 //! Tests inputs that are within the file format's size limits but could still freeze the page or exhaust its memory.
 //!
-//! Each must either be cheap to run or be refused for exceeding a budget. Cost is measured by `Cluster::work`, whose
-//! unit is one event, so the tests do not depend on the machine's speed.
+//! Each must either be cheap to run or be refused for exceeding a budget. Cost is measured by `Cluster::work`, which
+//! counts events and adds a surcharge for expensive operations, so the tests do not depend on the machine's speed.
 
 mod heavy;
 
@@ -79,7 +79,8 @@ fn exporting_an_endless_run_is_refused_at_the_event_limit() {
     );
 }
 
-/// Each event in a ShiViz log has a vector clock with an entry per process, and so does each message in flight.
+/// Each event in a ShiViz log has a vector clock with an entry per process, and so does each message in flight. The
+/// export therefore grows quickly with the number of processes.
 #[test]
 fn an_oversized_shiviz_export_is_refused() {
     let played = |count| Played::of(read(&heavy::scenario(count, &heavy::proposals(1), 1_000)));
@@ -194,7 +195,7 @@ fn selecting_a_held_message_does_not_scan_all_messages() {
     let scenario = read(&heavy::duplicates_of_held_messages(500, 5_000));
     let (cluster, _) = scenario.play_within(Limit::default(), |_, _| ()).unwrap();
     assert_eq!(cluster.held().count(), 500 * 499 + 5_000);
-    // The index of messages is built only once.
+    // The index for looking up messages is built once, not for each of the 5,000 commands.
     assert!(
         extra_work(&cluster) <= 500 * 500,
         "{}",
@@ -276,7 +277,7 @@ fn a_long_script_is_not_copied_into_each_branch() {
         assert_eq!(run.branches().len(), branches + 1);
         run.memory()
     });
-    // Even one byte per script entry and branch would exceed this.
+    // Copying even one byte per script entry into each branch would exceed this bound.
     assert!(long < short + 9_000 * 100, "{short} and {long}");
 }
 

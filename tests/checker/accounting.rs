@@ -28,8 +28,8 @@ fn run_check(query: &Query, scenario: Option<&Scenario>) -> Option<Box<dyn Check
     Some(check)
 }
 
-/// Returns the reason why the check is inconclusive, or else its verdict, or "refused". For `paxos check`, only "holds"
-/// and "reachable" count as success.
+/// Returns the reason why the check is inconclusive (`vacuous`), or else its verdict, or "refused". For `paxos check`,
+/// only "holds" and "reachable" count as success.
 fn outcome(query: &Query, scenario: Option<&Scenario>) -> String {
     run_check(query, scenario).map_or("refused".into(), |check| {
         let report = check.report(0.0).unwrap();
@@ -51,8 +51,8 @@ fn server(number: u16) -> ProcessSpec {
     }
 }
 
-/// Returns a scenario with random sizes, quorums, rules and extensions. Its script may slow a clock, wipe a disk and
-/// change the membership.
+/// Returns a scenario with random sizes, quorums, changed rules and extensions (leases and reconfiguration). Its script
+/// may slow a clock, wipe a disk and change the membership.
 fn random_cluster(random: &mut Nemesis) -> Scenario {
     let mut chance = Nemesis::new(random.between(0, u32::MAX).into());
     let mut one_in = |count: u32| chance.between(1, count) == 1;
@@ -197,8 +197,8 @@ fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
                 .or_default() += 1;
         }
     }
-    // The seeds must cover both a violation of agreement that the model includes and a stale read that it leaves out.
-    // Skip this when running fewer seeds than usual.
+    // The seeds must cover both a violation of agreement that the model includes and a stale read that the model leaves
+    // out. Skip this when running fewer seeds than usual.
     let is_exercised = |key| found.get(&key).is_some_and(|count| *count >= 3);
     let kinds = [("agreement", false), ("fresh-reads", true)];
     assert!(

@@ -91,7 +91,8 @@ const KNOWN: [Known; 54] = [
     ("why-promise", Some(("agreement", 12)), &[]),
 ];
 
-/// Scenarios with five acceptors and three ballots. They have nearly two million states, too many to search here.
+/// Scenarios with five acceptors and three ballots. Their models have nearly two million states, too many to search
+/// here.
 const LARGE: [&str; 2] = ["cs-104890", "ps-five-acceptors"];
 
 #[test]
@@ -126,7 +127,7 @@ fn each_single_decree_scenario_gets_its_expected_conclusive_verdict() {
 fn no_scenario_passes_with_a_broken_rule() {
     let mut violated = 0;
     for (id, ..) in KNOWN {
-        // `FirstVoteOnly` can split the votes forever, but that violates no invariant.
+        // `FirstVoteOnly` can split the votes forever, but that violates no invariant, so it is left out.
         let is_unsafe = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
         for mutation in Mutation::broken_rules().filter(is_unsafe) {
             let question = Question {
@@ -135,7 +136,7 @@ fn no_scenario_passes_with_a_broken_rule() {
             };
             let scenario = built_in(id).unwrap();
             // With `FirstVoteOnly` an acceptor votes only once, so breaking another rule as well cannot cause a
-            // violation.
+            // violation. Skip such scenarios.
             if scenario.setup.mutations.has(Mutation::FirstVoteOnly) {
                 continue;
             }
@@ -161,8 +162,8 @@ fn each_multi_paxos_scenario_gets_its_expected_verdict() {
         .iter()
         .map(|(id, _)| *id)
         .filter(|id| built_in(id).unwrap().setup.protocol.has_log());
-    // A few searches take seconds, so only the long test run lets them finish. Many scenarios share a model, so
-    // `outcomes` caches the results.
+    // A few searches take seconds, so only the long test run (`is_long_run`) lets them finish. Many scenarios share a
+    // model, so `outcomes` caches the results.
     let mut limits = Limits::default();
     if !is_long_run() {
         limits.states = 400_000;

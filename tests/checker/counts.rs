@@ -23,8 +23,8 @@ fn count(model: &Model) -> (u64, u32) {
     (progress.distinct, progress.depth)
 }
 
-/// Acceptors, values, ballots, distinct states and depth. The first and third rows are from the manifest of
-/// tlaplus/Examples; TLC counted the others.
+/// Each row has the numbers of acceptors, values, ballots and distinct states, and the depth. The first and third rows
+/// are from the manifest of the tlaplus/Examples repository; TLC counted the other rows.
 const KNOWN: [(u32, u32, u32, u64, u32); 5] = [
     (1, 1, 2, 25, 9),
     (3, 2, 1, 73, 9),
@@ -109,8 +109,8 @@ fn symmetry_counts_fewer_states_and_reaches_the_same_verdict() {
         let [none, acceptors, values, both] = [0, 1, 2, 3].map(|index: usize| counts[index].0);
         assert!(both < acceptors && acceptors < none, "{counts:?}");
         assert!(both < values && values < none, "{counts:?}");
-        // Symmetry merges at most one state per permutation: 3! = 6 of the acceptors, 2! = 2 of the values, and 12 of
-        // both.
+        // Symmetry merges at most as many states as there are permutations: 3! = 6 of the acceptors, 2! = 2 of the
+        // values, and 12 of both.
         assert!(none <= 6 * acceptors && none <= 2 * values && none <= 12 * both);
     }
 }
@@ -170,7 +170,7 @@ fn a_search_stops_at_its_memory_limit() {
                 verdict, progress, ..
             } = check(&model, limits).unwrap();
             assert_eq!(verdict, Verdict::Incomplete(Stop::Memory));
-            // The initial allocation is made regardless of the limit.
+            // The initial allocation is made regardless of the limit, so always allow 100,000 bytes.
             assert!(progress.bytes <= bytes.max(100_000), "{bytes} {progress:?}");
         }
     }

@@ -112,7 +112,7 @@ fn no_single_decree_check_passes_with_an_unsafe_rule_or_a_foreign_property() {
                     };
                     question.quorums.phase2 = sets;
                     let found = check_single_decree(&question, Some(&scenario), 20_000);
-                    // `FirstVoteOnly` is a broken rule, but it only prevents progress.
+                    // `FirstVoteOnly` is a broken rule, but it only prevents progress, so it counts as safe.
                     let safe =
                         rule.is_none_or(|its| its.is_variant() || its == Mutation::FirstVoteOnly);
                     // Whether the property includes an invariant that this protocol has.
@@ -144,7 +144,7 @@ fn a_multi_paxos_check_passes_only_without_unsafe_rules() {
                 ..LogQuestion::default()
             };
             let found = check_multi_paxos(&question, None, 100_000);
-            // `GapGetsCommand` is a broken rule, but violates nothing on its own.
+            // `GapGetsCommand` is a broken rule, but violates nothing on its own, so it counts as safe.
             let safe = rule
                 .is_none_or(|rule| rule.is_variant() || rule == multi::Mutation::GapGetsCommand);
             assert_ne!(found, Incomplete, "{rule:?} {property:?}");
@@ -196,7 +196,7 @@ fn assert_no_check_hides_violation(scenario: &Scenario) -> bool {
         "{found:?}\n{}",
         scenario.to_json()
     );
-    // A liveness check may pass, but its description must then mention the violation.
+    // A liveness check may pass, but its description of the model must then mention the violation.
     if let Passed(says) = check_scenario(scenario, "decides", None) {
         assert!(says.contains(&format!("run violates {name}")), "{says}");
     }

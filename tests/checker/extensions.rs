@@ -83,7 +83,8 @@ fn assert_replays(check: &dyn Check, property: &str) {
 #[test]
 fn counterexamples_of_various_model_sizes_replay() {
     let mut played = 0;
-    // The change takes effect `alpha` slots after its own, so the model needs one more slot than that.
+    // A membership change takes effect `alpha` slots after the slot in which it is chosen, so the model needs `alpha +
+    // 1` slots.
     let wide = |alpha| {
         let mut query = change("A", "B");
         (query.alpha, query.slots, query.values) = (Some(alpha), Some(alpha + 1), Some(1));
@@ -260,7 +261,8 @@ fn a_check_that_could_not_fail_is_reported_as_vacuous() {
             with(|query| query.alpha = Some(2)),
             "in slot 3 at the earliest",
         ),
-        // Every majority of the new configuration contains a majority of the old one.
+        // Every majority of the new configuration contains a majority of the old one, so even the broken rule cannot
+        // cause a violation here.
         (
             with_broken_rule(change("A", "AB"), "takes-effect-at-once"),
             "unsafe in general",

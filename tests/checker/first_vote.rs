@@ -1,5 +1,5 @@
 //! Tests the model of the naive protocol, in which each acceptor votes for the first value that it receives. State
-//! counts and stuck states are compared with an independent brute-force search.
+//! counts and stuck states (terminal states with nothing chosen) are compared with an independent brute-force search.
 
 use std::collections::BTreeSet;
 
@@ -73,10 +73,11 @@ fn state_counts_and_stuck_traces_match_a_brute_force_search() {
             "{acceptors} {values}"
         );
     }
-    // With k values proposed, each acceptor has voted for one of them or for none: the sum of C(3, k) · (k + 1)³.
+    // With k of the three values proposed, each acceptor has voted for one of them or for none. The number of states is
+    // therefore the sum of C(3, k) · (k + 1)³.
     let outcome = run_check(&model(3, 3));
     assert_eq!(outcome.progress.distinct, 1 + 3 * 8 + 3 * 27 + 64);
-    // Three proposals and three votes.
+    // The shortest trace to a stuck state has three proposals and three votes.
     assert_eq!(outcome.stuck.map(|stuck_trace| stuck_trace.len()), Some(6));
     assert_eq!(
         run_check(&model(3, 2)).stuck,
@@ -133,7 +134,7 @@ fn amnesia_or_non_intersecting_quorums_choose_two_values() {
         Some(trace.len())
     };
     assert_eq!(broken(|_| ()), None);
-    // Two proposals, two votes, a crash that forgets one of them, and two more votes.
+    // The counterexample has two proposals, two votes, a crash that forgets one of the votes, and two more votes.
     let forgetful = |model: &mut Model| model.mutations = Mutations::of([Mutation::AmnesiaVote]);
     assert_eq!(broken(forgetful), Some(7));
     // If one vote chooses a value, two proposals and two votes suffice.

@@ -107,8 +107,8 @@ fn reachability_queries_find_the_shortest_trace_or_none() {
 
 #[test]
 fn liveness_depends_on_which_processes_are_fair() {
-    // A fair process keeps taking steps, while the others may stop. A letter names an acceptor, and a ballot names its
-    // proposer. An empty list means the default: the highest ballot's proposer and a quorum of acceptors.
+    // A fair process keeps taking steps, while other processes may stop. A letter names an acceptor, and a ballot names
+    // its proposer. An empty list means the default: the highest ballot's proposer and a quorum of acceptors.
     for (fair, expected) in [
         (&[][..], States(3_921)),
         (&["A", "B"], Steps(0)),

@@ -122,7 +122,8 @@ fn some_broken_rules_need_three_ballots_to_violate_agreement() {
     }
 }
 
-/// This is why client sessions are needed: it is not enough for each leader to propose a command only once per ballot.
+/// A command can be chosen twice even though each leader proposes it only once per ballot. This is why client sessions
+/// are needed.
 #[test]
 fn with_three_ballots_a_command_is_chosen_in_two_slots() {
     let twice = |ballots| LogModel {
@@ -165,7 +166,7 @@ fn three_threads_count_the_same_states() {
     assert_eq!(search.progress().distinct, 447_633);
 }
 
-/// This holds only for two ballots. With three, `AckWhenChosen` reorders commands on its own.
+/// Both rules are needed only with two ballots. With three, `AckWhenChosen` reorders commands on its own.
 #[test]
 fn with_two_ballots_it_takes_both_broken_rules_to_reorder_commands() {
     use Mutation::{AckWhenChosen, GapGetsCommand};

@@ -184,7 +184,7 @@ fn property_all_reports_the_first_violated_invariant() {
     }
     let safe = check_multi_paxos("property=all; acceptors=2");
     assert_eq!((safe.verdict, safe.vacuous), ("holds", None));
-    // The state count of `MultiPaxosExec.tla`.
+    // TLC, the TLA+ model checker, counts this many states for `MultiPaxosExec.tla`.
     assert_eq!(
         check_multi_paxos("property=all; values=2; ballots=1")
             .counts
@@ -279,7 +279,8 @@ fn random_counterexamples_replay_in_the_simulator() {
             )
         });
         let rules = rules.each_ref().map(String::as_str);
-        // Any rule; one of the amnesia rules and safe variants, which start at index 18; quorums; and a property.
+        // Pick any rule; one of the amnesia rules and safe variants, which start at index 18; the quorums; and a
+        // property.
         let options = [
             pick(&rules),
             pick(&rules[18..]),

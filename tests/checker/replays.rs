@@ -70,7 +70,8 @@ fn every_unsafe_rule_has_a_counterexample_that_replays() {
             };
             check(&alike, Limits::default()).unwrap().verdict != Verdict::Holds
         };
-        // None of these violates agreement: two affect only learners, and `FirstVoteOnly` only prevents progress.
+        // None of these violates agreement: the first two affect only learners, and `FirstVoteOnly` only prevents
+        // progress.
         let harmless = [
             Mutation::LearnerAddsBallots,
             Mutation::OneVoteLearns,
@@ -119,7 +120,8 @@ fn counterexamples_of_every_invariant_replay() {
     assert!(found >= 25, "{found}");
 }
 
-/// An `Accept` is unsafe while a lower ballot could still choose another value, even if that ballot has not started.
+/// An `Accept` is unsafe while a lower ballot could still choose another value, even if that lower ballot has not
+/// started. Non-intersecting quorums therefore violate `AcceptIsSafe` unless both ballots propose the same value.
 #[test]
 fn unsafe_accepts_with_non_intersecting_quorums_replay() {
     for acceptors in 1..=3 {
@@ -141,7 +143,7 @@ fn unsafe_accepts_with_non_intersecting_quorums_replay() {
 fn counterexamples_with_two_broken_rules_replay() {
     for first in Mutation::ALL {
         for second in Mutation::ALL.into_iter().filter(|&second| second > first) {
-            // With `StalePromise` one proposer owns all ballots, so there is no second proposer to share one with.
+            // With `StalePromise` one proposer owns all ballots, so there is no second proposer to share a ballot with.
             if (first, second) == (Mutation::SharedBallots, Mutation::StalePromise) {
                 continue;
             }
@@ -238,7 +240,7 @@ fn a_replay_has_only_the_processes_and_commands_that_the_trace_needs() {
         .iter()
         .map(|(_, command)| command.name())
         .collect();
-    // One proposal, then a release of each message that the trace delivers. Both promises are released together.
+    // One proposal, then a release of each held message that the trace delivers. Both promises are released together.
     let wanted = [
         "propose", "release", "release", "release", "release", "release", "release",
     ];

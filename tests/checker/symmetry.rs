@@ -35,7 +35,8 @@ fn compare_searches(model: &Model) -> bool {
             assert_eq!(with, without, "{usual:?}");
             true
         }
-        // Symmetry never adds states, so only the search without it may reach the limit first.
+        // Symmetry never adds states, so if just one of the two searches reaches the limit, it must be the one without
+        // symmetry.
         (None, _) => false,
         (Some(_), None) => panic!("more states with symmetry: {usual:?}"),
     }

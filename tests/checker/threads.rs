@@ -24,7 +24,7 @@ fn counts_and_depth_do_not_depend_on_the_number_of_threads() {
     let models = [Model::new(1, 1, 2), Model::new(3, 2, 3), full, symmetric];
     for model in models {
         let alone = check(&model, Limits::default()).unwrap().progress;
-        // Each state needs a key of at least eight bytes and the index of its parent.
+        // Each state needs a key of at least eight bytes and a four-byte index of its parent.
         let least = 12 * alone.distinct;
         assert!(alone.bytes > least, "{alone:?} {model:?}");
         for threads in [2, 3, 8] {
@@ -88,8 +88,8 @@ fn the_memory_limit_applies_to_all_threads_together() {
             assert_eq!(verdict, Verdict::Incomplete(Stop::Memory));
             let case = format!("{threads} threads, {bytes}: {progress:?}");
             assert!(progress.bytes <= bytes, "{case}");
-            // The search must not stop much too early: at a generous 80 bytes each, its states fill more than half of
-            // the limit.
+            // The search must not stop much too early: at a generous 80 bytes each, the states that it found must fill
+            // more than half of the memory limit.
             assert!(progress.distinct * 80 > bytes / 2, "{case}");
         }
     }
@@ -111,7 +111,7 @@ fn a_threaded_search_stops_at_its_limits() {
         let bytes = progress.bytes;
         assert_eq!(progress, Progress { bytes, ..alone }, "{threads}");
     }
-    // This model has exactly 3,921 states, so a limit of that many must not stop the search.
+    // This model has exactly 3,921 states, so a limit of 3,921 must not stop the search.
     let enough = Limits {
         states: 3_921,
         ..Limits::default()

@@ -41,7 +41,7 @@ fn agreement(mutation: Option<Mutation>, sizes: (u32, u32, u32)) -> Model {
     model_of(mutation, Property::One(Invariant::Agreement), sizes)
 }
 
-/// Returns the broken rules that can violate some invariant.
+/// Returns the broken rules that can violate some invariant. `FirstVoteOnly` only prevents progress.
 fn unsafe_rules() -> impl Iterator<Item = Mutation> {
     Mutation::broken_rules().filter(|rule| *rule != Mutation::FirstVoteOnly)
 }
@@ -63,7 +63,7 @@ fn intersecting_quorums(acceptors: u32) -> impl Iterator<Item = (u32, u32)> {
 #[test]
 fn a_check_with_a_broken_rule_is_vacuous_exactly_if_it_holds() {
     let (mut decided, mut undecided) = (0, 0);
-    // `sample` takes only some of the pairs, except in the long test run.
+    // `sample` takes only some of the pairs, unless the long test suite is running.
     for (mutation, property) in sample(rules_and_properties(), 7) {
         for acceptors in 2..=3 {
             for (phase1, phase2) in intersecting_quorums(acceptors) {

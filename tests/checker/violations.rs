@@ -168,7 +168,8 @@ fn a_violation_is_reported_even_if_the_limit_is_reached_in_the_same_level() {
         };
         check(&model, limits).unwrap().verdict
     };
-    // The reported count covers only complete levels. Finding the violation also takes some states of the next level.
+    // The reported count covers only complete levels of the breadth-first search. Finding the violation also takes some
+    // states of the next level.
     let mut states = all.progress.distinct;
     while with(states) == Verdict::Incomplete(Stop::States) {
         states += 1;

@@ -165,7 +165,7 @@ fn a_scenario_is_checked_for_the_invariant_that_it_expects_to_fail() {
     let (_, out, _) = run(&["check", "learner-adds-ballots"], "");
     let why = "property: learned-implies-chosen, which the scenario expects to fail\n";
     assert!(out.contains(why), "{out}");
-    // A check of one invariant lists the others as not checked.
+    // A check of one invariant lists the other invariants as not checked (`notAsked`).
     let (_, line) = check(&["duel"]);
     let not_asked = line["about"]["notAsked"].as_array().unwrap();
     assert_eq!(

@@ -37,7 +37,7 @@ fn the_trace_to_a_reachable_state_can_be_saved_and_replayed() {
     }
 }
 
-/// An invariant violation along the way does not affect the answer to a reachability or liveness query.
+/// An invariant violation in an intermediate state does not affect the answer to a reachability or liveness query.
 #[test]
 fn reachability_and_liveness_queries_ignore_invariant_violations() {
     let disjoint = ["--phase1", "1", "--reach", "A=2:y, B=2:y, C=1:x, chosen=x"];

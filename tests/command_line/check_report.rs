@@ -89,8 +89,8 @@ fn the_output_lists_ballots_omitted_proposals_and_symmetry() {
     );
 }
 
-/// Only the model's bounds are checked here. The page's tests, which are compiled for speed, search all 1,868,881
-/// states of this model.
+/// Only the model's bounds are checked here. The web page's tests, which are compiled with optimizations, search all
+/// 1,868,881 states of this model.
 #[test]
 fn the_model_has_no_more_ballots_or_values_than_the_scenario_has_proposals() {
     let all = |n| format!(r#"{{"id": "n{n}", "roles": ["proposer", "acceptor", "learner"]}}"#);
@@ -109,7 +109,8 @@ fn the_model_has_no_more_ballots_or_values_than_the_scenario_has_proposals() {
     assert_eq!(about["added"], serde_json::json!([]));
 }
 
-/// With a ballot for each proposal, the search would take an hour, or be refused because a state is too wide to encode.
+/// The default must fall because, with a ballot for each proposal, the search would take an hour, or be refused because
+/// a state is too wide to encode.
 #[test]
 fn the_default_number_of_ballots_falls_as_acceptors_are_added() {
     // Returns a scenario with five proposals. `rest` holds further JSON fields.

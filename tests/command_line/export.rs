@@ -113,7 +113,7 @@ fn tla_options_apply_only_to_their_own_protocol() {
     }
 }
 
-/// A proposer that keeps retrying on a very lossy network, which makes for a long diagram.
+/// A scenario in which a proposer keeps retrying on a very lossy network, which makes for a long diagram.
 const ENDLESS: &str = r#"{"version": 1, "until": 30000, "processes": [
     {"id": "P", "roles": ["proposer"]}, {"id": "A", "roles": ["acceptor"]},
     {"id": "B", "roles": ["acceptor"]}, {"id": "C", "roles": ["acceptor"]}],
@@ -142,7 +142,7 @@ fn an_oversized_mermaid_diagram_warns_and_can_be_cut_to_a_time_range() {
     assert_eq!((status, printed.as_str()), (0, ""));
     assert!(short.starts_with("sequenceDiagram\n") && short.len() < 50_000);
     assert!(short.contains("Note over p0,p3: from 500 ms to 2000 ms of the run\n"));
-    // Returns the time with which each message arrow's label ends.
+    // Returns the time at the end of each message arrow's label.
     let times = |text: &str| -> Vec<u64> {
         let arrows = text
             .lines()

@@ -23,8 +23,8 @@ use std::process::{Command, Output, Stdio};
 
 use serde_json::Value;
 
-/// Removes the environment variables that affect colored output. With `CI` set, even `TERM=dumb` counts as a color
-/// terminal.
+/// Removes the environment variables that affect colored output. `CI` is among them because, with it set, even
+/// `TERM=dumb` counts as a color terminal.
 fn without_color_settings(command: &mut Command) -> &mut Command {
     let names = ["NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "CI"];
     names

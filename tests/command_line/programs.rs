@@ -127,7 +127,7 @@ fn inapplicable_options_are_refused() {
     }
 }
 
-/// The JavaScript module's tests compare the runs of its WebAssembly engine with the same golden files.
+/// The tests of the published JavaScript module compare their runs, made in WebAssembly, with the same golden files.
 #[test]
 fn a_seed_gives_the_recorded_run() {
     let events = run(&["run", PAXOS, "--seed", "3", "--json"], "").1;
@@ -160,13 +160,13 @@ fn a_passing_test_reports_its_coverage_without_claiming_safety() {
 fn a_test_has_the_same_result_on_any_number_of_threads() {
     let raft = std::fs::read_to_string(RAFT).unwrap();
     let saved = format!("{}/raft-bug.json", env!("CARGO_TARGET_TMPDIR"));
-    // Correct Raft and two bugs, each as a replacement in the source, with the expected exit status.
+    // Three cases: correct Raft and two bugs. Each has a replacement in the source and the expected exit status.
     for (old, new, expected) in [
         ("", "", 0),
         (" && termAt(slot) === disk.term", "", 1),
         ("Math.random() * 300", "0", 1),
     ] {
-        // Only the first bug gets a large step budget.
+        // Only the first bug, whose text starts with a space, gets a large step budget.
         let steps = if old.starts_with(' ') {
             "500000"
         } else {
@@ -186,7 +186,7 @@ fn a_test_has_the_same_result_on_any_number_of_threads() {
             ];
             let (status, text, _) = run(&args, &raft.replacen(old, new, 1));
             let mut report = json_lines(&text).remove(0);
-            // The elapsed time differs between runs.
+            // The elapsed time differs between runs, so remove it.
             report["seconds"].take();
             (status, report)
         });

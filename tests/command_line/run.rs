@@ -173,7 +173,7 @@ fn violations_other_than_the_expected_one_are_listed() {
         let (_, out, _) = run(&["run", id], "");
         assert_eq!(out.contains("\nalso failed: "), !also.is_empty(), "{id}");
     }
-    // If the expected invariant holds, all violated ones are listed.
+    // If the invariant that is expected to fail holds instead, all violated invariants are listed.
     let (_, text) = BUILT_IN.iter().find(|(id, _)| *id == "amnesia").unwrap();
     let other = text.replace("\"agreement\"", "\"validity\"");
     let summary = json_lines(&run(&["run", "-", "--json"], &other).1)

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::{json_lines, paxos, run};
 
-/// U+009B and ESC start terminal escape sequences, and U+202E reverses the text direction.
+/// Text that would disturb a terminal: U+009B and ESC start escape sequences, and U+202E reverses the text direction.
 const CONTROL_TEXT: &str = "\u{9b}31m\u{1b}]0;x\u{7}\u{202e}\u{7f}\u{61c}";
 
 /// Returns whether a terminal would interpret `c` instead of displaying it. Newlines are allowed.
@@ -46,7 +46,8 @@ fn run_and_check_print_no_control_characters() {
         &["check", "-", "--property", "all", "--break", "amnesia"],
     ] {
         let (status, out, err) = run(args, &file);
-        // A check with one acceptor is vacuous and exits with 3, so only a usage error counts as a failure.
+        // A check with one acceptor cannot fail, so it exits with 3 (inconclusive). Only a usage error, status 2, fails
+        // this test.
         assert_ne!(status, 2, "{err}");
         // With `--color always`, the command's own color codes are allowed.
         let uncolored = out.replace("\u{1b}[", "");
@@ -182,7 +183,7 @@ fn an_export_is_exact_in_a_file_and_escaped_on_a_terminal() {
     }
 }
 
-/// Runs `paxos` on a pseudo-terminal, using `script`, and returns its output.
+/// Runs `paxos` on a pseudo-terminal, using the `script` utility, and returns the output.
 fn on_a_terminal(args: &str, environment: &[(&str, &str)]) -> String {
     let command = format!("{} {args}", env!("CARGO_BIN_EXE_paxos"));
     let mut script = Command::new("script");

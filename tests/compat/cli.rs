@@ -26,7 +26,7 @@ fn scenario_files_produce_the_same_runs() {
 
 #[test]
 fn traces_get_the_same_verdicts() {
-    // The first release had no traces.
+    // The first release could not validate traces, so skip it.
     for release in &RELEASES[1..] {
         replay(release, "traces.jsonl");
     }

@@ -42,8 +42,8 @@ pub fn file(scenario: &Scenario) -> Value {
     serde_json::from_str(&scenario.to_json()).unwrap()
 }
 
-/// Returns the scenario's JSON without the title, summary and notes that equal those of the built-in scenario with the
-/// same id. Built-in prose may be reworded, but text that a user wrote must survive.
+/// Returns the scenario's JSON, leaving out its title, summary or notes if they equal those of the built-in scenario
+/// with the same id. Built-in prose may be reworded, but text that a user wrote must survive.
 fn without_library_prose(scenario: &Scenario) -> Value {
     let mut fields = file(scenario);
     let library = built_in(&scenario.id).map_or(Value::Null, |known| file(&known));

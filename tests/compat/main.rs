@@ -1,7 +1,8 @@
-//! Tests the two promises of `docs/upgrading.md`: programs keep working, and stored data opens without loss.
+//! Tests the two promises of `docs/upgrading.md`: code that uses this project keeps working, and stored data opens
+//! without loss.
 //!
 //! Each release has a folder named after its commit, with inputs and the results that the release produced. Never
-//! regenerate those results from the current code: a failure here means that a user's program or data breaks.
+//! regenerate those results from the current code: a failure here means that a user's code or data breaks.
 
 #![cfg(not(target_arch = "wasm32"))]
 

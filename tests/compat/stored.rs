@@ -42,14 +42,14 @@ fn sessions_open_without_loss_and_can_be_saved_again() {
     }
 }
 
-/// The tests in `cli.rs` run these files. This test covers the fields that do not affect a run.
+/// The tests in `cli.rs` run the released scenario files. This test covers the fields that do not affect a run.
 #[test]
 fn scenario_files_keep_their_text_and_layout() {
     for release in RELEASES {
         for entry in fs::read_dir(folder(release).join("scenarios")).unwrap() {
             let path = entry.unwrap().path();
             let (name, text) = (path.to_str().unwrap(), fs::read_to_string(&path).unwrap());
-            // The writer omits `nth` when it has the default value.
+            // The writer omits `nth` when it has the default value, so remove it from the original too.
             let mut original: Value =
                 serde_json::from_str(&text.replace(",\"nth\":1}", "}")).unwrap();
             let fields = ["id", "title", "summary", "notes", "processes"];
@@ -67,7 +67,7 @@ fn links_show_what_the_released_page_showed() {
     let mut opened = 0;
     for release in RELEASES {
         for case in json(release, "page-links.json").as_array().unwrap() {
-            // One case has a query string instead of a share link. The tests in `urls.rs` cover those.
+            // One case has a query string instead of a share link. The tests in `urls.rs` cover query strings.
             let Some(links) = case["fragment"].as_str().unwrap().strip_prefix('#') else {
                 continue;
             };
@@ -86,7 +86,7 @@ fn links_show_what_the_released_page_showed() {
 
 #[test]
 fn local_storage_shows_what_the_released_page_showed() {
-    // The first release has no such recording.
+    // The first release has no recording of its local storage, so skip it.
     for release in &RELEASES[1..] {
         let case = json(release, "page-storage.json");
         let session =
@@ -96,7 +96,8 @@ fn local_storage_shows_what_the_released_page_showed() {
     }
 }
 
-/// Returns the values that the page's `data-` attributes would have for this run.
+/// Returns the values that the page's `data-time`, `data-chosen` and `data-violation` attributes would have for this
+/// run.
 pub fn attributes(run: &Run) -> Value {
     let state = json!(Snapshot::of(
         run.scenario(),

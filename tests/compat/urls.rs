@@ -4,7 +4,7 @@ use paxos_playground::view::address::{self, Controls, Wanted};
 
 use crate::fixtures::{RELEASES, json, strings};
 
-/// Parses a query string into the settings that it asks for, and asserts that the page has no complaint about it.
+/// Parses a query string into the settings that it asks for, and asserts that parsing gives no warning (`complaints`).
 fn open(query: &str) -> Wanted {
     let pairs = query
         .split('&')
@@ -29,7 +29,7 @@ fn released_ids_still_resolve() {
         for id in strings(&ids["scenario"]) {
             assert_eq!(open(&format!("scenario={id}")).scenario.id, id);
         }
-        // A goal is a challenge.
+        // The parameter `goal` opens a challenge.
         for id in strings(&ids["goal"]) {
             assert_eq!(open(&format!("goal={id}")).goal.unwrap().id, id);
         }

@@ -1,8 +1,8 @@
 //! Validates random runs of the independent implementation in `implementation.rs` after disturbing their traces with
 //! repeated lines, clock skew, noise and missing lines.
 //!
-//! No disturbance may make a correct run "violated", and a run that diverges (learns two values for one slot) must
-//! never conform.
+//! No disturbance may get a correct run the verdict "violated", and a run that diverges (learns two values for one
+//! slot) must never conform.
 //!
 //! Each test ends by checking that its seeds covered the interesting cases. `seeds(2).count() < 2` waives that check
 //! when only one seed is run.
@@ -141,8 +141,8 @@ fn a_bug_that_diverges_is_always_violated() {
                     "{bug:?}, PAXOS_SEED={seed}: {answer:?}"
                 );
             }
-            // The `learn` lines alone reveal the divergence, so check that the other lines are enough without them. The
-            // exception is the bug that affects only learning.
+            // The `learn` lines alone reveal the divergence, so remove them and check that the remaining lines reveal
+            // the bug too. The exception is the bug that affects only learning.
             let without_learn_lines = files.iter().map(|text| {
                 text.lines()
                     .filter(|line| !line.contains("learn"))
@@ -163,7 +163,7 @@ fn a_bug_that_diverges_is_always_violated() {
     }
 }
 
-/// Returns a complete trace whose timestamps come from one clock.
+/// Returns a trace of `lines` whose header claims that it is complete and that its timestamps come from one clock.
 fn timed(run: &Run, lines: &[Value]) -> String {
     let mut header = run.header.clone();
     (header["complete"], header["clock"]) = (true.into(), "shared".into());

@@ -14,7 +14,7 @@ const GOOD: &str = include_str!("cases/good.jsonl");
 const HIDES: &str = include_str!("cases/hides.jsonl");
 const HEADER: &str = r#"{"paxos":1,"acceptors":["A","B","C"]}"#;
 
-/// Validates `text` with the `--map` pairs in `map`.
+/// Validates `text`. `map` renames its fields and steps, as the option `--map` of `paxos conform` does.
 fn read(text: &str, map: &[&str]) -> Result<Answer, String> {
     let mut reader = Reader::new(&map.iter().map(|pair| pair.to_string()).collect::<Vec<_>>())?;
     reader
@@ -147,7 +147,7 @@ fn logfmt_and_mapped_fields_are_read() {
 
 #[test]
 fn ballots_and_missing_votes_have_many_spellings() {
-    // Each pair is a lower and a higher ballot in one notation.
+    // Each pair has a lower and a higher ballot, both in the same notation.
     for [low, high] in [
         ["7", "8.0"],
         [r#""(1, 'P')""#, r#""1:Q""#],
@@ -313,7 +313,7 @@ fn a_reported_vote_that_was_never_cast_does_not_conform() {
         report(r#"{"ballot":[1,"P"],"value":"y"}"#),
         report(r#"{"ballot":[2,"P"],"value":"y"}"#),
     ] {
-        // A3 is the line of the pseudocode in which an acceptor reports its vote.
+        // A3 is the line of the playground's Paxos pseudocode in which an acceptor reports its vote.
         assert_eq!(read(&trace, &[]).unwrap().rule, Some("A3"), "{trace}");
     }
 }
@@ -393,7 +393,7 @@ fn long_odd_lines_are_skipped_and_mutated_traces_never_panic() {
                 .split_inclusive(|byte| *byte == b'\n')
                 .nth(pick(6))
                 .unwrap_or_default();
-            // Change a digit or an acceptor's name, copy a byte from another trace, or append one of its lines.
+            // Change a digit or an acceptor's name, copy a byte from another trace, or append a line of that trace.
             match bytes[at] {
                 b'0'..=b'9' => bytes[at] = b'0' + pick(4) as u8,
                 b'A'..=b'C' => bytes[at] = b'A' + pick(3) as u8,

@@ -66,7 +66,8 @@ pub struct Run {
     pub diverges: bool,
 }
 
-/// Runs a random schedule. Every message stays in the network, so any can arrive late, twice or never.
+/// Runs a random schedule. A `Prepare` or `Accept` stays in the network once it is sent, so it can arrive late, twice
+/// or never.
 pub fn run(seed: u64, bug: Option<Bug>) -> Run {
     let mut cluster = Cluster::new(seed, bug);
     for _ in 0..160 {

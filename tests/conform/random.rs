@@ -46,9 +46,10 @@ const MAY_GO_UNNOTICED: [Mutation; 9] = [
     Mutation::LearnerAddsBallots,
     Mutation::OneVoteLearns,
     Mutation::StalePromise,
-    // The missing promise may come later in the trace, in which case only the order of events was wrong.
+    // With this rule, the missing promise may come later in the trace, in which case only the order of events was
+    // wrong.
     Mutation::CountsMessages,
-    // The acceptor merely fails to answer.
+    // With this rule, an acceptor merely fails to answer, which a trace cannot show.
     Mutation::FirstVoteOnly,
 ];
 

@@ -1,6 +1,6 @@
 //! Validates handwritten sample traces, some of them from `cases/`, and checks their verdicts, explanations, parse
-//! errors and replays in the simulator. A rule such as "A3" is a line of the page's pseudocode. In the API, `Judging`
-//! holds the options, `is_played` asks for a replay, and `is_log` recognizes a trace.
+//! errors and replays in the simulator. A rule such as "A3" is a line of the playground's Paxos pseudocode. In the API,
+//! `Judging` holds the options, `is_played` asks for a replay, and `is_log` recognizes a trace.
 
 use paxos_playground::conform::{Answer, Judging, Verdict, is_log};
 use paxos_playground::export::{Format, export};
@@ -176,7 +176,8 @@ fn a_trace_without_promises_is_undecided_unless_it_is_partial() {
         is_partial: true,
         ..Judging::default()
     };
-    // Missing promises can explain the first ballot, but not a different value in the second.
+    // With `is_partial`, the validator assumes promises that are missing (`supposed` counts them). They can explain the
+    // first ballot, but not a different value in the second.
     let first = validate(&votes[..3], partial).unwrap();
     assert_eq!((first.verdict, first.supposed), (Verdict::Conforms, 2));
     let both = validate(&votes, partial).unwrap();
@@ -343,7 +344,7 @@ fn shorthand_and_tlc_traces_are_read() {
     assert!(answer(&shorthand).says.ends_with("chosen: \"x\""));
     let wrong = ["A: p1 a1x p2", "B: p1 p2 a2y", "C: p1"];
     assert_eq!(answer(&wrong).mutation, Some("own-value-always"));
-    // TLC 2.15's error trace for a module written by `paxos export --as tla`.
+    // The error trace that TLC 2.15, the TLA+ model checker, printed for a module written by `paxos export --as tla`.
     let tlc = include_str!("cases/tlc.txt");
     let found = validate_text(tlc);
     assert_eq!((found.unit, found.line), ("state", Some(10)));
@@ -446,7 +447,7 @@ fn only_the_end_of_a_long_trace_is_replayed() {
     let answer = validate(&lines, played).unwrap();
     assert_eq!(answer.line, Some(lines.len() as u32));
     let scenario = answer.scenario.expect("the trace can be replayed");
-    // The scenario is a valid file, with a note for the offending line.
+    // The scenario is a valid file, with one note (a caption shown during playback), for the offending line.
     let scenario = Scenario::parse(&scenario.to_json()).unwrap();
     assert_eq!(scenario.story().beats.len(), 1);
     assert!(

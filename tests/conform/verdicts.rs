@@ -1,8 +1,8 @@
 //! Tests traces whose verdict or likely cause depends on a subtle detail. Most are validated four ways: as Paxos and as
 //! Multi-Paxos, in one file and in one file per node.
 //!
-//! A rule such as "A3" is a line of the page's pseudocode, and a `mutation` is a broken rule that is the likely cause.
-//! In the shorthand notation, "p1" is a promise for ballot 1, and "a1x" a vote for x in ballot 1.
+//! A rule such as "A3" is a line of the playground's Paxos pseudocode, and a `mutation` is a broken rule that is the
+//! likely cause. In the shorthand notation, "p1" is a promise for ballot 1, and "a1x" a vote for x in ballot 1.
 
 use paxos_playground::conform::{Answer, Judging, Reader, Verdict, is_log};
 use serde_json::{Value, json};
@@ -38,8 +38,9 @@ fn in_slot(mut line: Value) -> Value {
     line
 }
 
-/// Returns the answer for one file of Paxos, and asserts that the other forms get the same verdict for the same rule.
-/// The header has the acceptors A, B and C and claims completeness, unless `fields` override that.
+/// Returns the answer for `lines` as a single file of single-decree Paxos, and asserts that the other three forms get
+/// the same verdict for the same rule. The header has the acceptors A, B and C and claims completeness, unless `fields`
+/// override that.
 #[track_caller]
 fn validate_four_ways(fields: Value, lines: &[Value]) -> Answer {
     let mut answers = Vec::new();
@@ -139,8 +140,8 @@ fn a_promise_may_be_logged_before_the_votes_that_it_reports() {
         validate_four_ways(json!({}), &two).verdict,
         Verdict::Conforms
     );
-    // Move A's vote in ballot 2 to the front of its three lines. Its vote in ballot 1 then comes after that and after
-    // the promise, and nothing shows that it was cast earlier.
+    // Move A's vote in ballot 2 to the front of A's three lines. A then votes in ballot 1 after voting in ballot 2 and
+    // promising ballot 3, and nothing shows that this vote was cast earlier.
     two[4..].rotate_right(1);
     assert_eq!(validate_four_ways(json!({}), &two).rule, Some("A5"));
 }

@@ -12,7 +12,7 @@ use super::{all_runs, awkward, export_text, files, play};
 /// The largest size in bytes that is reasonable for an image in a README.
 const MAX_BYTES: usize = 60_000;
 
-/// The animation of one message. Its keyframes are pairs of a time in milliseconds and a position.
+/// The animation of one message. Each of its keyframes is a time in milliseconds and a position.
 struct Flight {
     kind: String,
     /// The message's label, or an empty string if it never shows one.
@@ -134,7 +134,7 @@ fn messages_arrive_in_the_order_of_the_run() {
         let film = read(&film(&played));
         let mut landed: Vec<&Flight> = film.flights.iter().filter(|its| its.ends).collect();
         assert_eq!(landed.len(), delivered.len() + lost, "{id}");
-        // Lost messages also disappear, so the order cannot be compared with the deliveries alone.
+        // Lost messages also disappear from the picture, so compare the order only in runs that lose none.
         if lost > 0 {
             continue;
         }

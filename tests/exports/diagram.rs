@@ -54,7 +54,8 @@ fn read(svg: &str) -> Drawing {
     let labels = labels.map(|node| {
         let matrix = numbers(node.attribute("transform").unwrap());
         let text = node.text().unwrap().to_owned();
-        // A character is assumed to be at least 5.2 pixels wide. The transform rotates the label and moves its center.
+        // A character is assumed to be at least 5.2 pixels wide. The `transform` matrix holds the label's direction and
+        // center.
         Label {
             half_width: text.chars().count() as f64 * 2.6,
             text,
@@ -78,7 +79,7 @@ fn read(svg: &str) -> Drawing {
         let (count, _) = text
             .split_once(" lines have no room")
             .or(text.split_once(" line has no room"))?;
-        // The singular sentence has a word in place of the number.
+        // For a single line, the legend has a word in place of the number.
         Some(count.parse().unwrap_or(1))
     });
     Drawing {
@@ -166,7 +167,7 @@ fn labels_do_not_overlap_and_stay_near_their_lines() {
                 .flat_map(|its| &its.lines)
                 .map(|&line| distance_to_segment(label.middle, line));
             let near = near.fold(f64::INFINITY, f64::min);
-            // A label placed beyond the end of its line can be about its own width away.
+            // A label may be placed beyond the end of its line, so allow a distance of about the label's width.
             assert!(
                 near < 1.6 * label.half_width + 12.0,
                 "{id}: {} is {near} from its line",
@@ -198,7 +199,7 @@ fn almost_all_message_lines_have_a_label() {
     }
 }
 
-/// A fixed time scale would make the diagram either a scribble or far too wide.
+/// The scale must adapt, because a fixed one would make the diagram either a scribble or far too wide.
 #[test]
 fn the_time_scale_adapts_to_the_message_delays() {
     for (least, most) in [(0, 0), (0, 2), (1, 1), (2, 9), (40, 80), (1_000, 60_000)] {

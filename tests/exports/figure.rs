@@ -13,7 +13,7 @@ use super::{all_runs, export_text, play};
 
 const AWKWARD: &str = "</script><b>{{ x }} {% y %} & {P} 👩\u{200d}🚀 שלום";
 
-/// Returns a short run with one crash, and with `narration` as the JSON of its narration.
+/// Returns a short run with one crash. `narration` is the JSON of the scenario file's field of that name.
 fn narrated(narration: &str) -> Played {
     let file = format!(
         r#"{{"version": 1, "title": "Mine", "narration": {narration},
@@ -60,7 +60,8 @@ fn a_figure_is_two_lines_with_no_requests_ids_or_template_syntax() {
     }
 }
 
-/// WordPress mistakes a `<` in a script or style for the start of a tag, and rewrites each `&` in a tag.
+/// WordPress mistakes a `<` in a script or style for the start of a tag, and rewrites each `&` in a tag, so inline code
+/// must contain neither.
 #[test]
 fn inline_code_has_nothing_that_wordpress_rewrites() {
     for (id, played) in all_runs() {

@@ -143,7 +143,7 @@ fn the_last_paxos_state_matches_the_cluster() {
     }
 }
 
-/// Compares only the last state. `script/validate-exports` has TLC check every step.
+/// Compares only the last state. `script/validate-exports` checks every step with TLC, the TLA+ model checker.
 #[test]
 fn the_last_multi_paxos_state_matches_the_cluster() {
     let mut voted = 0;
@@ -173,7 +173,8 @@ fn the_last_multi_paxos_state_matches_the_cluster() {
     assert!(voted > 50, "{voted}");
 }
 
-/// A user may propose the text "(none)", which the export uses for the absence of a value.
+/// A user may propose the text "(none)", which the export uses for the absence of a value. The user's value is
+/// therefore exported in curly quotes.
 #[test]
 fn a_value_named_none_is_distinguished_from_no_value() {
     let (_, awkward) = all_runs().last().unwrap();

@@ -1,8 +1,8 @@
-//! Tests the export formats: each must be well formed whatever names and values a user typed, and the exports of
-//! `hello` must match the golden files in this folder.
+//! Tests the export formats: each must be well formed whatever names and values a user typed, and the files exported
+//! from the scenario `hello` must match the golden files in this folder.
 //!
 //! After an intended change, `UPDATE_EXPECT=1 cargo test --test native exports::` rewrites the golden files; review
-//! them like code. `script/validate-exports` feeds exports to the real tools.
+//! them like code. `script/validate-exports` feeds exported files to the real tools, such as Mermaid and TLC.
 
 mod animation;
 mod diagram;

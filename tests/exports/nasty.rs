@@ -1,6 +1,6 @@
 //! Tests escaping in every export format, with names, values and titles that are syntax in one of the target tools.
 //!
-//! `nasty.json` lists them; `script/validate-exports` feeds the same clusters to the real tools.
+//! `nasty.json` lists these texts. `script/validate-exports` feeds runs with the same texts to the real tools.
 
 use std::collections::BTreeSet;
 
@@ -61,8 +61,8 @@ fn every_value_is_used() {
     );
 }
 
-/// TLC 2.15 accepts printable ASCII in strings, except the double quote, the backslash and the backtick. A comment must
-/// not contain anything that ends it or starts another construct.
+/// TLC 2.15, the TLA+ model checker, accepts printable ASCII in strings, except the double quote, the backslash and the
+/// backtick. A comment must not contain anything that ends it or starts another construct.
 #[test]
 fn a_tla_module_has_only_characters_that_tlc_can_parse() {
     for played in nasty() {
@@ -93,8 +93,8 @@ fn a_tla_module_has_only_characters_that_tlc_can_parse() {
     }
 }
 
-/// ShiViz parses its log with a JavaScript regular expression, in which `.` also stops at `\r`, U+2028 and U+2029, and
-/// U+FEFF counts as whitespace.
+/// The log viewer ShiViz parses its log with a JavaScript regular expression, in which `.` also stops at `\r`, U+2028
+/// and U+2029, and U+FEFF counts as whitespace. The export must avoid these characters.
 #[test]
 fn a_shiviz_log_is_safe_to_parse_in_javascript() {
     for played in nasty() {
@@ -131,7 +131,7 @@ fn an_svg_has_only_valid_xml_characters() {
 #[test]
 fn invisible_characters_are_escaped() {
     for played in nasty() {
-        // Mermaid uses these two characters internally to mark entity codes.
+        // Mermaid uses these two characters internally to mark entity codes, so they must be escaped too.
         assert!(!export_text(&played, Format::Mermaid).contains(['ﬂ', '¶']));
         for format in [Format::Svg, Format::Mermaid] {
             let text = export_text(&played, format);

@@ -55,8 +55,8 @@ fn cluster_of(seed: u64) -> Cluster {
     Cluster::new(&random_setup(seed, Mutations::NONE)).unwrap()
 }
 
-/// Asserts that the exported scenario replays all recorded events. It may add only events that were still due at the
-/// last instant.
+/// Asserts that the exported scenario replays all recorded events. The replay may add only events that were still due
+/// at the last instant.
 fn assert_replays(seed: u64, run: &Run) -> Played {
     let played = run.played().unwrap();
     let recorded = run.recorded().to_vec();
@@ -149,7 +149,7 @@ fn moved_processes_keep_their_positions() {
     assert_ne!(run.played().unwrap().scenario().places[1], place);
 }
 
-/// The page passes a run to the JavaScript module as a saved session.
+/// This matters because the web page exports a run by passing it, as a saved session, to the library's JavaScript API.
 #[test]
 fn a_restored_session_gives_the_same_exports() {
     let scenario = Arc::new(built_in("duel").unwrap());

@@ -45,7 +45,8 @@ fn vector_clocks_count_local_events_and_merge_on_delivery() {
                     continue;
                 }
                 heard += 1;
-                // A clock that includes an event must dominate that event's clock.
+                // If a clock includes another host's event, each of its entries must be at least as high as in that
+                // event's clock.
                 let event_clock = &history[other][count as usize - 1];
                 for (process, count) in event_clock {
                     assert!(clock[process] >= *count, "{id}: {event}");

@@ -49,7 +49,8 @@ fn an_svg_shows_names_unchanged() {
     }
 }
 
-/// Mermaid ends a text at `;`, `#` and the end of the line, and reads `%%` as a comment.
+/// Mermaid ends a text at `;`, `#` and the end of the line, and reads `%%` as a comment, so such characters must be
+/// escaped.
 #[test]
 fn a_mermaid_diagram_escapes_all_special_characters() {
     for (id, played) in all_runs() {

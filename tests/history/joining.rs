@@ -1,5 +1,6 @@
-//! Tests processes that join a run in progress, which must not change its past, and the cancellation of scripted
-//! commands. The oracle replays a run's commands from the start, without using `Run`.
+//! Tests adding a process to a run in progress, which must not change the run's past, and the cancellation of scripted
+//! commands. A process that joins after the start is called "late". The oracle replays a run's commands from the start,
+//! without using `Run`.
 
 use std::sync::Arc;
 

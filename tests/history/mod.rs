@@ -1,6 +1,6 @@
-//! Tests `history::Run`: seeking, branches, undo, late joins and saved sessions. Many tests compare a run with an
-//! oracle that replays its commands from the start, without branches or keyframes (the copies of the cluster that make
-//! seeking fast).
+//! Tests `history::Run`: seeking, branches, undo, processes that join a run in progress, and saved sessions. Many tests
+//! compare a run with an oracle that replays its commands from the start, without branches or keyframes (the copies of
+//! the cluster that make seeking fast).
 
 mod joining;
 mod long_runs;

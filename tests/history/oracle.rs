@@ -103,7 +103,7 @@ pub fn commands(run: &Run) -> Commands {
         .collect()
 }
 
-/// A snapshot of everything that a run shows, for comparing runs.
+/// A snapshot of a run's current branch, cursor, cluster and events, for comparing runs.
 #[derive(Debug, PartialEq)]
 pub struct Snapshot {
     pub branch: BranchId,

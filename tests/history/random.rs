@@ -1,6 +1,6 @@
-//! Applies random user actions to a run, and after each one compares it with the oracle, which replays the run's
-//! commands from the start. Also checks that saved sessions and share links restore such runs, and that a corrupted
-//! session is either refused or restored as a consistent run.
+//! Applies random user actions to a run, and after each action compares the run with the oracle, which replays the
+//! run's commands from the start. Also checks that saved sessions and share links restore such runs, and that a
+//! corrupted session is either refused or restored as a consistent run.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ fn assert_matches_oracle(run: &Run) {
     assert!(run.cursor() <= run.end());
 }
 
-/// Checks every branch against the oracle, and returns its commands and its length in steps.
+/// Checks every branch against the oracle, and returns each branch's commands and length in steps.
 fn check_branches(run: &Run) -> BTreeMap<BranchId, (Commands, u64)> {
     let summaries = run.branches().iter().map(|branch| {
         let mut copy = run.clone();
@@ -34,7 +34,7 @@ fn check_branches(run: &Run) -> BTreeMap<BranchId, (Commands, u64)> {
     summaries.collect()
 }
 
-/// Performs a random user action. Returns the branch that it deleted, if any.
+/// Performs a random user action. Returns the branch that the action deleted, if any.
 fn random_action(run: &mut Run, dice: &mut Dice) -> Option<BranchId> {
     let any = run.branches()[dice.below(run.branches().len() as u64) as usize].id();
     match dice.below(20) {
@@ -124,7 +124,8 @@ fn check_random_session(seed: u64, actions: u64) {
         if action % 8 != 7 && deleted.is_none() {
             continue;
         }
-        // Nothing is lost: each branch extends its earlier self.
+        // No history is lost: each branch still starts with the commands that it had at the last check, and is no
+        // shorter.
         let mut now = check_branches(&run);
         for (id, (commands, end)) in known {
             if Some(id) == deleted {
@@ -215,7 +216,8 @@ fn random_runs_round_trip_through_sessions_and_links() {
     }
 }
 
-/// "Choice" here is what the user chose to run, as compared by `Run::is_same_choice`, and not a chosen value.
+/// A "choice" here is the user's input to a run, as compared by `Run::is_same_choice`, and not a value that Paxos
+/// chose.
 #[test]
 fn runs_whose_scenarios_have_different_user_commands_are_not_the_same_choice() {
     let mut scenario = built_in("hello").unwrap();
@@ -235,8 +237,8 @@ fn runs_whose_scenarios_have_different_user_commands_are_not_the_same_choice() {
 fn a_corrupted_session_never_panics() {
     let dice = &mut Dice(11);
     let mut texts: Vec<String> = (0..8).map(|seed| saved(&random_run(seed, 40))).collect();
-    // A current session is a list of share links, so corrupting it mostly just fails a link's checksum. A version 1
-    // session is plain JSON, which exposes each field to corruption.
+    // A session in the current format is a list of share links, so corrupting it mostly just fails a link's checksum.
+    // Add version 1 sessions too: they are plain JSON, which exposes each field to corruption.
     let old = include_str!("../links/session-of-version-1.json");
     texts.extend(std::iter::repeat_n(old.to_owned(), 8));
     let mut errors = 0;

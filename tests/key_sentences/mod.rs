@@ -1,5 +1,6 @@
-//! Checks that each built-in scenario shows what it is meant to show: its transcript must contain a few key sentences
-//! in order. Unlike the golden transcripts in `tests/library`, these lists are never regenerated.
+//! Checks that each built-in scenario shows what it is meant to show: its transcript (one sentence per event) must
+//! contain a few key sentences in order. Unlike the golden transcripts in `tests/library`, these lists are never
+//! regenerated.
 
 mod multi_paxos;
 mod single_decree;

@@ -1,5 +1,5 @@
-//! The key sentences of the built-in scenarios for Multi-Paxos: the events that each scenario exists to show. A leading
-//! number is a time in milliseconds.
+//! Text that the transcript of each built-in Multi-Paxos scenario must contain: the descriptions of the events that the
+//! scenario exists to show. A leading number is a time in milliseconds.
 
 /// Each scenario's id, and the sentences that its transcript must contain in this order.
 pub const KEY_SENTENCES: &[(&str, &[&str])] = &[

@@ -23,8 +23,8 @@ use paxos_playground::scenario::{Expect, Scenario, built_in};
 use paxos_playground::simulation::Cluster;
 use support::play::transcript;
 
-/// Describes a run as readable text. Notes, expectations and summaries that come from the built-in library are omitted,
-/// because they may change.
+/// Describes a run as readable text. Notes (captions), expectations and summaries that come from the built-in scenarios
+/// are omitted, because they may change.
 fn describe(run: &Run) -> String {
     let mut scenario = Scenario::clone(run.scenario());
     if let Some(known) = built_in(&scenario.id) {
@@ -222,8 +222,8 @@ fn library_notes_are_dropped_if_the_script_in_a_link_differs() {
     assert_eq!(again.scenario().script, run.scenario().script);
 }
 
-/// Process names with invisible characters are now refused, but old links and sessions may contain them. They must
-/// open, and be shown escaped.
+/// Process names with invisible characters are now refused, but old links and sessions may contain them. Such links and
+/// sessions must still open, with the names escaped.
 #[test]
 fn old_names_with_invisible_characters_still_open_and_are_escaped() {
     let mut run = Run::from_link(&stored_link("odd-names")).unwrap();
@@ -295,7 +295,8 @@ fn only_a_protocol_other_than_paxos_needs_link_version_2() {
     assert!(sample_runs::branches().to_link().starts_with('1'));
 }
 
-/// Version 1 stored sessions as JSON, and users' browsers and files may still have them.
+/// Version 1 stored each run of a session as JSON instead of as a share link. Users may still have such sessions in
+/// their browsers and files.
 #[test]
 fn a_version_1_session_opens_and_can_be_saved_in_the_current_format() {
     let old_session = include_str!("session-of-version-1.json");

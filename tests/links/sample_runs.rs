@@ -1,4 +1,4 @@
-//! Sample runs that together use every feature of the share link format, and assertions that compare two runs. The link
+//! Sample runs that exercise the features of the share link format, and assertions that compare two runs. The link
 //! fuzzer uses them too.
 
 use std::sync::Arc;
@@ -26,7 +26,7 @@ pub fn assert_same_run(one: &Run, other: &Run) {
     assert_same_run_ignoring_prose(one, other);
 }
 
-/// Asserts that two runs are the same, apart from their titles, summaries and notes.
+/// Asserts that two runs are the same, apart from their titles, summaries and notes (captions).
 pub fn assert_same_run_ignoring_prose(one: &Run, other: &Run) {
     let without_prose = |run: &Run| Scenario {
         title: Default::default(),
@@ -300,7 +300,7 @@ pub fn crowd(processes: usize) -> Run {
     let middle = Place { x: 500.0, y: 300.0 };
     while scenario.setup.processes.len() < processes {
         let id = scenario.add(Roles::ACCEPTOR, middle);
-        // Use the names that these acceptors had when the stored link was made.
+        // Use the names that these acceptors had when the link in `crowd-of-101.txt` was made.
         let acceptors = scenario.setup.processes.len() - 2;
         if acceptors > 8 {
             scenario.rename(id, &format!("A{acceptors}")).unwrap();

@@ -1,5 +1,5 @@
 //! Tests chaos mode, in which `Cluster::fault` picks the faults: a correct cluster must stay safe and make progress,
-//! and broken rules must be exposed. `live` is the built-in Multi-Paxos cluster whose client sends commands
+//! and broken rules must be exposed. `live()` returns the built-in Multi-Paxos cluster whose client sends commands
 //! continuously.
 
 use std::collections::BTreeSet;

@@ -1,5 +1,5 @@
-//! Tests Multi-Paxos from the clients' point of view: under any faults their replies must be linearizable, as if from a
-//! single server.
+//! Tests Multi-Paxos from the clients' point of view: under random faults, the replies that they get must be
+//! linearizable, as if from a single server.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ const COMMANDS: [&str; 6] = [
     "get y",
 ];
 
-/// Returns a cluster of servers with one to five clients.
+/// Returns a setup with three to five acceptors and one to five clients.
 pub fn with_clients(seed: u64) -> Setup {
     let mut setup = setup(seed, 3 + (seed / 2 % 3) as u16);
     setup
@@ -69,7 +69,7 @@ fn client_replies_are_linearizable_in_every_schedule() {
             .filter(|its| its.answer.is_some())
             .count();
         let operations = cluster.operations();
-        // Count the operations that began before the previous one got its reply (`told`).
+        // Count the operations that began (`asked`) before the previous one got its reply (`told`).
         overlapping += operations
             .windows(2)
             .filter(|two| two[0].told.is_none_or(|told| told.at > two[1].asked))
@@ -157,7 +157,8 @@ fn a_client_retries_even_if_servers_never_do() {
     cluster.run_until(Millis(10_000), &mut events);
     let asked = &History::of(&cluster).commands[0];
     assert!(asked.answer.is_some(), "{asked:?}");
-    // Proposing an executed command again makes it a new command, with a number appended.
+    // Proposing an executed command again makes it a new command, with a number appended. `asked_anew` returns the text
+    // that the command would get.
     let other = setup.ids().find(|id| *id != server && *id != ann).unwrap();
     assert_eq!(&*cluster.asked_anew(other, &value), "add x 5 #2");
     assert_eq!(&*cluster.asked_anew(other, &"add y 5".into()), "add y 5");

@@ -1,7 +1,8 @@
-//! Tests how a Multi-Paxos cluster is drawn: its status sentences, the roles shown for servers, the layout, and the
-//! marks in the table of the replicated log.
+//! Tests how a Multi-Paxos cluster is drawn: its status line, the roles shown for servers, the layout, and the marks in
+//! the table of the replicated log.
 //!
-//! `live` is the built-in cluster with the servers 0 to 4 and the client Ann. A is its first leader.
+//! `live()` returns the built-in cluster with the servers A to E (ids 0 to 4) and the client Ann. A is the first
+//! leader.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::history::Run;
@@ -19,7 +20,7 @@ use paxos_playground::view::wall::Split;
 
 use super::live_cluster::{A, ANN, crash, live, until};
 
-/// Returns the status sentences about the leader and about servers without a quorum.
+/// Returns the status line's two sentences: about the leader, and about servers without a quorum.
 fn status_sentences(run: &Run) -> [String; 2] {
     let names = Names::new(&run.scenario().setup, run.cluster());
     [
@@ -28,7 +29,8 @@ fn status_sentences(run: &Run) -> [String; 2] {
     ]
 }
 
-/// Returns the role shown for each server: the true one, or the one that the process `viewer` believes it has.
+/// Returns the role shown for each server: its true role, or the role that the process `viewer` believes that server to
+/// have.
 fn roles(run: &Run, viewer: Option<ProcessId>) -> Vec<Role> {
     let known = viewer.map(|id| run.known_by(id));
     let cluster = known.as_ref().unwrap_or(run.cluster());
@@ -147,7 +149,7 @@ fn no_process_or_caption_covers_another_process_or_leaves_the_stage() {
 #[test]
 fn a_client_that_reaches_both_sides_does_not_join_them() {
     let mut run = until(live(), 700);
-    // Ann is process 5, so she is in both groups.
+    // Ann is process 5, so this client is in both groups.
     let groups = vec![vec![A, ProcessId(1), ANN], (2..=5).map(ProcessId).collect()];
     run.apply(Command::Partition { groups });
     let figure = |_| (Point { x: 0.0, y: 0.0 }, Shape::Circle(1.0));

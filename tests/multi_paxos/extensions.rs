@@ -56,7 +56,7 @@ fn answers(cluster: &Cluster) -> usize {
         .count()
 }
 
-/// Returns the number of steps in `events` whose summary has this name.
+/// Returns the number of protocol steps of the kind `name` in `events`.
 fn count_steps(events: &[Event], name: &str) -> usize {
     let has_name = |event: &&Event| matches!(&event.fact, Fact::Step { step, .. } if step.summary().name == name);
     events.iter().filter(has_name).count()
@@ -290,8 +290,8 @@ fn every_broken_rule_has_a_scenario_that_is_safe_without_it() {
     }
 }
 
-/// Cuts a leaseholder off, perhaps with a slow clock and delayed grants, while all servers get reads and the others get
-/// writes.
+/// Cuts off the server that holds the lease, perhaps slowing its clock and delaying the grants of its lease. Then all
+/// servers get reads, and the other servers also get writes.
 fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>) {
     Nemesis::heal(cluster, events);
     let servers: Vec<_> = members(cluster).into_iter().map(ProcessId).collect();
@@ -326,7 +326,7 @@ fn depose(nemesis: &mut Nemesis, cluster: &mut Cluster, events: &mut Vec<Event>)
     Nemesis::heal(cluster, events);
 }
 
-/// Cuts the network links from `holder` to the servers, and later those back to it.
+/// Cuts the network links from `holder` to the servers, and later the links in the other direction.
 fn isolate(
     holder: ProcessId,
     servers: &[ProcessId],
@@ -379,7 +379,8 @@ fn isolate(
     }
 }
 
-/// Proposes reads at all servers, and writes at servers other than `holder`, which sometimes restart instead.
+/// Proposes reads at all servers, and writes at servers other than `holder`. Sometimes such a server is restarted
+/// instead of getting a write.
 fn read_and_write(
     holder: ProcessId,
     servers: &[ProcessId],

@@ -1,5 +1,5 @@
 //! Tests Multi-Paxos with heartbeats and leader election: it stays safe under random faults, and after healing a single
-//! stable leader finishes all work.
+//! stable leader gets all commands executed.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::clients::History;
@@ -115,8 +115,8 @@ fn client_replies_are_linearizable_and_all_arrive_after_healing() {
     }
 }
 
-/// Runs three servers for three seconds, with A as the first leader and the extra entries in `script`. Returns the
-/// sentences of all events.
+/// Runs three servers for three seconds, with A as the first leader and the extra entries in `script`. Returns a line
+/// of text for each event.
 fn transcript_of(script: &str) -> String {
     let server = |id| format!(r#"{{"id":"{id}","roles":["proposer","acceptor","learner"]}}"#);
     let servers = ["A", "B", "C"].map(server).join(",");
@@ -145,7 +145,7 @@ fn a_command_lost_on_its_way_to_the_leader_is_forwarded_again() {
     let forwarded = transcript.matches("B forwards “add x 1” to A").count();
     assert!(forwarded > 1, "{transcript}");
     assert!(transcript.contains("B tells the client that “add x 1” is done"));
-    // A ballot is written as round.proposer, so these would be new ballots.
+    // A ballot is written as round.proposer, so "2.A" or ".B" would mean that a new ballot has started.
     assert!(
         !transcript.contains("2.A") && !transcript.contains(".B"),
         "A stays the leader"

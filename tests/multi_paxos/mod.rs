@@ -78,9 +78,9 @@ fn replicas(cluster: &Cluster) -> Vec<(ProcessId, &Replica)> {
 
 #[test]
 fn no_schedule_violates_an_invariant() {
-    // The lowest bit of the seed picks how roles are distributed, so the cluster size (3 to 5) uses the other bits.
     let mut chosen = 0;
     for seed in seeds(3_000) {
+        // The lowest bit of the seed picks how roles are distributed, so the cluster size (3 to 5) uses the other bits.
         let setup = setup(seed, 3 + (seed / 2 % 3) as u16);
         let (cluster, events) = run_with_faults(&setup, seed, 60);
         assert_eq!(
@@ -88,7 +88,7 @@ fn no_schedule_violates_an_invariant() {
             BTreeSet::new(),
             "seed {seed}"
         );
-        // Compare the cluster's steps with a record built from its messages alone.
+        // Check the run independently, with a record that is built from its messages alone.
         let record = Record::of(&setup, &events);
         assert_eq!(record.problems, Vec::<String>::new(), "seed {seed}");
         chosen += record.chosen();
@@ -126,8 +126,8 @@ fn after_healing_every_command_is_executed_and_answered() {
             .find(|(id, _)| *id == process)
             .unwrap();
         let is_done = |slot: &Slot| matches!(slot, Slot::Chosen(_, true));
-        // Count only the leading slots that are chosen and executed. Beyond them, a vote that no later quorum reported
-        // can remain.
+        // Count only the leading slots that are chosen and executed. A later slot may still hold a leftover vote that
+        // no quorum of promises reported.
         assert_eq!(
             replica_of_proposer
                 .slots()

@@ -16,7 +16,7 @@ use crate::support::seeds::seeds;
 const CLIENT: ProcessId = ProcessId(0);
 
 /// Returns a scenario with the client Ann (id 0), the servers A, B and C (ids 1 to 3), the spare servers D to I (ids 4
-/// to 9), and the extra `fields`. A membership change takes effect `window` slots after its own.
+/// to 9), and the extra `fields`. A membership change takes effect `window` slots after the slot in which it is chosen.
 fn scenario(fields: Value) -> Scenario {
     let server = |name: char| json!({"id": name, "roles": ["proposer", "acceptor", "learner"], "late": name > 'C'});
     let client = json!({"id": "Ann", "roles": ["client"]});
@@ -188,8 +188,8 @@ fn commands_are_answered_once_faults_stop_although_removed_servers_are_switched_
     );
 }
 
-/// Returns whether the client is waiting for a reply. Commands from before its last crash do not count, because it has
-/// forgotten them.
+/// Returns whether the client is waiting for a reply. Commands from before its last crash do not count, because the
+/// client has forgotten them.
 fn unanswered_since_restart(cluster: &Cluster) -> bool {
     let node = cluster.process(CLIENT).unwrap().node.multi().unwrap();
     node.client.as_ref().unwrap().wanted().next().is_some()

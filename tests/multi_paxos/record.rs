@@ -1,8 +1,8 @@
 //! An independent check of a Multi-Paxos run that looks only at the messages sent.
 //!
-//! Each slot is checked against the definitions in Lamport's module `Voting`. Each message must also be a step of
-//! `tests/tla/MultiPaxos.tla` in its `view` style, in which a leader bases all its proposals in a ballot on one quorum
-//! of promises, its *view*.
+//! Each slot is checked against the definitions in Lamport's TLA+ module `Voting`. Each message of phases 1 and 2 must
+//! also be a step of `tests/tla/MultiPaxos.tla` in its `view` style, in which a leader bases all its proposals in a
+//! ballot on one quorum of promises, its *view*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -226,8 +226,8 @@ impl Record {
             if *vote_slot != slot || *lower >= ballot || *other == value {
                 continue;
             }
-            // The lower ballot could still choose its other value if a quorum has voted in it or may yet do so. An
-            // acceptor may as long as it has not promised a higher ballot.
+            // The lower ballot could still choose its different value if a quorum has voted in it or may yet do so. An
+            // acceptor may still vote in it as long as that acceptor has not promised a higher ballot.
             let possible_voters = self.quorums.acceptors().iter().filter(|id| {
                 voted_by.contains(*id) || self.promised.get(id).is_none_or(|its| its <= lower)
             });

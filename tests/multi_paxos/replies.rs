@@ -1,5 +1,5 @@
-//! Tests how Multi-Paxos reports results: every answered command is in the clients' history, and event sentences and
-//! the table of the replicated log show the right results, quorums and conflicts.
+//! Tests how Multi-Paxos reports results: every answered command is in the clients' history, and the descriptions of
+//! events and the table of the replicated log show the right results, quorums and conflicts.
 
 use paxos_playground::base::ProcessId;
 use paxos_playground::clients::{Answer, History, Linearizability};
@@ -11,7 +11,7 @@ use paxos_playground::simulation::{Command, Millis, Names};
 use paxos_playground::view::ledger::Ledger;
 use paxos_playground::view::log_table::LogTable;
 
-/// Runs a scenario and returns the sentence of each event.
+/// Runs a scenario and returns the sentence that describes each event.
 pub(super) fn sentences(scenario: &Scenario) -> Vec<String> {
     let mut all = Vec::new();
     let played = scenario.play(|cluster, events| {
@@ -26,7 +26,8 @@ pub(super) fn sentences(scenario: &Scenario) -> Vec<String> {
     all
 }
 
-/// Returns the lease scenario, changed so that the deposed leader has a slow clock and gets the last read directly.
+/// Returns the lease scenario, changed so that the deposed leader has a slow clock and the last read is proposed at
+/// that server instead of at a client.
 fn stale_read_at_a_server() -> Scenario {
     let mut scenario = built_in("log-lease").unwrap();
     scenario.script.pop();

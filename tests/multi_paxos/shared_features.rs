@@ -1,5 +1,5 @@
 //! Checks that features shared with single-decree Paxos are correct for Multi-Paxos too: comparisons, quizzes,
-//! challenges, exports, expectations and trace validation.
+//! challenges, export formats, expectations and trace validation.
 //!
 //! The API calls a challenge a goal. `Side::standing(usize::MAX)` is the outcome of a compared run after all its
 //! events, and its field `wrong` says whether an invariant is violated.
@@ -170,7 +170,7 @@ fn exports_draw_servers_slots_and_requests() {
             .lines()
             .find(|line| line.contains(&format!(": {kind}")))
             .unwrap();
-        // `--)` is Mermaid's dashed arrow.
+        // `--)` is Mermaid's dashed arrow, which only replies should have.
         assert_eq!(line.contains("--)"), is_reply, "{line}");
     }
 }
@@ -229,7 +229,7 @@ fn expectations_see_the_whole_log_and_its_clients() {
     );
 }
 
-/// Validates a trace in which A and B each vote in slots 10 and 11, and then each log the lines in `more`.
+/// Validates a trace in which A and B each vote in slots 10 and 11, and then each write the lines in `more`.
 fn validated(more: &[&str]) -> Answer {
     let mut reader = Reader::default();
     reader
@@ -266,7 +266,8 @@ fn a_validated_trace_replays_the_slot_with_the_violation() {
     ];
     let promise = |votes: &str| format!(r#""step": "promise", "ballot": 2, "votes": [{votes}]"#);
     let overwrite = r#""step": "accept", "ballot": 2, "slot": 11, "value": "z""#;
-    // A correct trace; one that overwrites slot 11; and two whose promise hides the vote in slot 10 or 11.
+    // The cases are a correct trace, one that overwrites slot 11, and two whose promise hides the vote in slot 10 or
+    // 11.
     for (lines, verdict, slot, chosen) in [
         (vec![], Verdict::Conforms, 10, "x"),
         (

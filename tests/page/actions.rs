@@ -1,5 +1,5 @@
-//! Generates random actions for the page. They may name a process or a message that is gone, as a fast second click
-//! can.
+//! Generates random user actions for the web page. An action may name a process or a message that is gone, as a fast
+//! second click can.
 
 use paxos_playground::base::{Amnesia, ProcessId};
 use paxos_playground::goals::GOALS;
@@ -21,8 +21,8 @@ pub fn pick<T>(dice: &mut Dice, options: impl IntoIterator<Item = T>) -> T {
     options.swap_remove(dice.below(options.len() as u64) as usize)
 }
 
-/// Returns a random action. Without `edits`, it does not change the run, so the run's notes and quiz questions still
-/// apply.
+/// Returns a random action. Without `edits`, the action does not change the run, so the run's captions and quiz
+/// questions still apply.
 pub fn any(dice: &mut Dice, user: &User, edits: bool) -> Action {
     match dice.below(if edits { 20 } else { 10 }) {
         0..=2 => Action::Time(time(dice, user)),
@@ -286,7 +286,8 @@ fn history(dice: &mut Dice, user: &User) -> HistoryAction {
     use HistoryAction::*;
     let session = user.page.session.borrow();
     let run = pick(dice, session.runs());
-    // The page offers to replay an earlier run's commands only after a cluster edit, which keeps the protocol.
+    // The page offers to replay an earlier run's commands only after a cluster edit, which keeps the protocol. So a run
+    // of another protocol is never replayed here either.
     let is_similar = run.scenario().setup.protocol == session.run().scenario().setup.protocol;
     let replay = if is_similar { Replay(run.id()) } else { Redo };
     let branch = pick(dice, session.run().branches()).id();

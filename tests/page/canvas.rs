@@ -1,7 +1,7 @@
-//! Tests that the sandbox, in which users build their own cluster, has no dead ends and loses nothing that the user
-//! did.
+//! Tests that the sandbox, in which users build their own cluster, offers a way forward when a run stalls, and keeps
+//! what the user has typed and done.
 //!
-//! A draft is a value that is typed into a proposer's field but not yet proposed; `Page::prepared` lists them.
+//! A draft is a value that is typed into a proposer's field but not yet proposed; `Page::prepared` lists the drafts.
 //! `Page::as_played` is the scenario that the page gives to the model checker.
 
 use paxos_playground::base::Value;
@@ -379,7 +379,8 @@ fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() 
     assert!((p.y - q.y).abs() >= 200.0, "{p:?} {q:?}");
 }
 
-/// Adds learner M, undoes that, and adds proposer Q. A new run then leaves M out and renumbers Q.
+/// Adds learner M, undoes that, and adds proposer Q. A run that is started from this one leaves M out, which changes
+/// Q's process id.
 fn with_an_absent_learner() -> User {
     let mut user = User::open("scenario=hello");
     user.step();

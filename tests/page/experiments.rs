@@ -1,5 +1,6 @@
 //! Tests the experiments: buttons that stage a fault, such as crashing the leader, in the live cluster (a built-in
-//! Multi-Paxos cluster that runs continuously). Each must show what it promises, whenever it is clicked.
+//! Multi-Paxos cluster that runs continuously). Each must have the effect that its caption describes, whenever it is
+//! clicked.
 
 use paxos_playground::protocol::Invariant;
 use paxos_playground::simulation::Millis;
@@ -39,7 +40,7 @@ fn assert_result_is_true(user: &User, experiment: Experiment, context: &str) {
     assert!(result.contains(&expected), "{context}: {result}");
 }
 
-/// Clicks the experiment, lets it play out, and checks its result.
+/// Clicks the experiment's button, lets playback run until it pauses, and checks the result.
 fn try_out(user: &mut User, experiment: Experiment, context: &str) {
     user.edit(ClusterAction::Experiment(experiment));
     let context = format!("{experiment:?} {context}: {:?}", user.page.feedback.notices);

@@ -1,5 +1,5 @@
-//! Tests the forecast of a run, which the time slider shows before the run has played: when it ends, and marks at its
-//! notes, its faults and the moment a value is chosen.
+//! Tests the forecast of a run, which the time slider shows before the run has played: the run's end time, and marks at
+//! its notes (captions), its faults and the moment a value is chosen.
 
 use paxos_playground::scenario::BUILT_IN;
 use paxos_playground::simulation::Millis;

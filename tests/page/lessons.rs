@@ -1,5 +1,6 @@
-//! Tests lessons (built-in scenarios whose notes are shown step by step), quiz mode and presentation mode. The URL
-//! parameter `predict` turns on quiz mode, and `Run::beats` lists a run's notes in the order in which they are shown.
+//! Tests lessons (built-in scenarios whose captions, called notes, are shown step by step), quiz mode and presentation
+//! mode. The URL parameter `predict` turns on quiz mode, and `Run::beats` lists a run's notes in the order in which
+//! they are shown.
 
 use paxos_playground::scenario::{BUILT_IN, COURSE};
 use paxos_playground::simulation::Millis;

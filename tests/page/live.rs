@@ -107,7 +107,7 @@ fn chaos_stops_at_a_violation_and_is_refused_where_it_cannot_work() {
 
 #[test]
 fn a_log_is_compared_with_one_of_its_own_rules() {
-    // The rule that differs between the compared runs. Its `single()` is `None` for a rule of Multi-Paxos.
+    // Returns the rule that differs between the compared runs. `single()` is `None` for a rule of Multi-Paxos.
     let rule = |user: &User| {
         user.page
             .side_by_side()
@@ -139,7 +139,8 @@ fn a_server_that_is_added_joins_the_running_cluster() {
 #[test]
 fn without_a_window_adding_a_server_starts_a_new_run_that_keeps_playing() {
     let mut user = live();
-    // The default has no reconfiguration window, which turns membership changes off.
+    // The default extensions have no `window` (the number of slots until a membership change takes effect), which turns
+    // membership changes off.
     user.edit(ClusterAction::SetExtensions(Default::default()));
     user.wait_until("a slot is chosen", |user| user.chosen().is_some());
     user.add(Roles::PROPOSER.and(Roles::ACCEPTOR).and(Roles::LEARNER));
@@ -221,7 +222,7 @@ fn a_change_that_is_stuck_behind_a_partition_is_offered_again() {
     });
 }
 
-/// Steps through `log-replace` until C has lost its disk.
+/// Steps through the open scenario, `log-replace`, until C has lost its disk.
 fn step_to_lost_disk(user: &mut User) {
     let c = user.id("C");
     while !user.run().cluster().process(c).unwrap().has_lost_state() {

@@ -1,4 +1,5 @@
-//! Tests writing notes on a run, and that share links, files and embeds preserve them.
+//! Tests writing notes (captions that are attached to events) on a run, and that share links, files and embeds preserve
+//! them.
 //!
 //! A run's narration is its notes and title, and the events at which it is trimmed to start and end. `Run::beats` lists
 //! the notes whose events happen, in order. Commentary is the automatic caption that is shown between notes.

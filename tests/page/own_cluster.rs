@@ -1,5 +1,5 @@
-//! Tests that changing a rule or running the model checker keeps the user's processes and values, whenever they were
-//! added.
+//! Tests that changing a rule or running the model checker keeps the user's processes and values, even those added in
+//! the middle of a run.
 
 use paxos_playground::protocol::AnyMutation;
 use paxos_playground::question::Question;
@@ -37,7 +37,7 @@ fn break_rule(user: &mut User) {
     user.edit(ClusterAction::SetMutation(rule, true));
 }
 
-/// Things that the user may have done first.
+/// What the user may have done before the action under test.
 const BEFORE: [Step; 5] = [
     |_| {},
     User::play,

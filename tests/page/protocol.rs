@@ -16,7 +16,7 @@ pub fn reduce(page: Rc<Page>, action: Action) -> Rc<Page> {
     page.reduce(action)
 }
 
-/// Opens a sandbox without any processes.
+/// Opens a sandbox for Paxos with no script and no processes.
 pub fn unscripted_paxos() -> User {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Sandbox));

@@ -1,4 +1,5 @@
-//! Tests random action sequences, starting from every built-in scenario and a blank cluster, in every mode.
+//! Tests the web page with random action sequences, starting from every built-in scenario and a blank cluster, in each
+//! of the `MODES`.
 //!
 //! `PAXOS_SEEDS=20000` tries more sequences. `PAXOS_SEED=7` replays one and prints its actions.
 
@@ -62,7 +63,7 @@ fn rewinding_by_only_a_rounding_error_terminates() {
     user.settle();
     let note = user.page.shown_instant();
     user.act(Action::Lesson(LessonAction::Next));
-    // The shortest frame that moves the clock at all.
+    // Find the shortest frame that moves the clock at all.
     let mut frame = f64::EPSILON;
     while user.page.shown_instant() == note {
         user.page.tick(Some(frame));
@@ -146,7 +147,7 @@ fn explore(seed: u64) {
             false => user.act(action),
         }
         user.wait(pick(&mut dice, PAUSES));
-        // Every rendering calls these, so they must not panic.
+        // Every rendering calls these methods, so they must not panic.
         let _ = (
             user.page.undoable(),
             user.page.redoable(),
@@ -186,7 +187,8 @@ fn start(case: usize, dice: &mut Dice) -> User {
 
 /// Returns whether Undo covers this action. It does not cover navigation.
 fn is_edit(action: &Action) -> bool {
-    // Like Play, the chaos switch only starts playback. The faults that it then injects are undone one by one.
+    // Like Play, the chaos switch only starts playback, so it is not an edit. The faults that chaos mode then injects
+    // are undone one by one.
     !matches!(action, Action::Cluster(ClusterAction::SetChaos(_)))
         && matches!(
             action,
@@ -196,8 +198,8 @@ fn is_edit(action: &Action) -> bool {
 
 /// Returns the cluster's configuration, state, past and script, as text.
 fn snapshot(user: &mut User) -> String {
-    // Any action first brings the run up to the instant that the animation shows. Dismissing a notice that does not
-    // exist has no other effect.
+    // Any action first brings the run up to the instant that the animation shows. To get only that effect, dismiss a
+    // notice that does not exist.
     user.act(Action::Notice(NoticeAction::Dismiss(u32::MAX)));
     let run = user.run();
     let (setup, cluster) = (&run.scenario().setup, run.cluster());
@@ -218,7 +220,7 @@ fn snapshot(user: &mut User) -> String {
     )
 }
 
-/// Performs the action, and asserts that Undo and Redo restore the states before and after it, if they differ.
+/// Performs the action, and asserts that Undo and Redo restore the states before and after it, if those states differ.
 fn assert_undoable(user: &mut User, action: Action) {
     let is_layout = matches!(
         action,
@@ -236,8 +238,8 @@ fn assert_undoable(user: &mut User, action: Action) {
     let after = snapshot(user);
     if after != before {
         user.undo();
-        // An experiment (a button that stages a fault) may let time pass until there is a leader, and Undo takes back
-        // only commands.
+        // An experiment (a button that stages a fault) may let time pass until there is a leader. Undo takes back only
+        // commands, not that time, so compare only the commands.
         if matches!(action, Action::Cluster(ClusterAction::Experiment(_))) {
             assert_eq!(user.run().commands_done(), commands, "undo of {action:?}");
         } else {
@@ -248,7 +250,7 @@ fn assert_undoable(user: &mut User, action: Action) {
     }
 }
 
-/// Asserts that a page which is not paused reaches another event, note or question by itself.
+/// Asserts that playback, unless it pauses, reaches another event, note (caption) or quiz question by itself.
 fn assert_clock_advances(user: &mut User) {
     let progress = |user: &User| {
         let page = &user.page;
@@ -267,8 +269,8 @@ fn assert_clock_advances(user: &mut User) {
     });
 }
 
-/// Asserts that the scenario which the page would give to the model checker is valid. The checker's panel reads it on
-/// every rendering.
+/// Asserts that the scenario which the page would give to the model checker is valid. The checker's panel reads that
+/// scenario on every rendering.
 fn assert_checkable(user: &User) {
     let scenario = user.page.as_played();
     for (_, command) in &scenario.script {
@@ -290,7 +292,7 @@ fn assert_session_round_trips(user: &User) {
             .iter()
             .eq(user.run().events().iter())
     );
-    // A scenario file must have an acceptor.
+    // A scenario file must have an acceptor, so skip a cluster without one.
     if !user.run().cluster().quorums().acceptors().is_empty() {
         Scenario::parse(&user.page.as_scenario().to_json()).expect("the saved scenario opens");
     }
@@ -312,7 +314,7 @@ fn assert_can_continue(user: &mut User, dice: &mut Dice) {
     }
     user.act(Action::Time(TimeAction::Pause));
     let before = user.run().cursor().steps;
-    // The first press may stop at the end of the scenario, or at a question.
+    // The first press may stop at the end of the scenario, or at a question, so press three times.
     for _ in 0..3 {
         user.act(Action::Time(TimeAction::Play));
         assert_clock_advances(user);

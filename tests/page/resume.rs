@@ -13,7 +13,7 @@ use crate::dice::Dice;
 use crate::seeds::seeds;
 use crate::user::User;
 
-/// Opens a lesson at the note with the index `step`.
+/// Opens a lesson at its step (caption) with the index `step`.
 fn at_step(id: &'static str, step: usize) -> User {
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::BuiltIn(id)));

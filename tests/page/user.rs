@@ -47,7 +47,8 @@ impl User {
         Self { page, timer: 0 }
     }
 
-    /// Sends an action to the reducer. The timer restarts if the kind of clock or the shown note changes.
+    /// Sends an action to the reducer. The timer restarts if this changes how the clock advances (by frames or by a
+    /// timer) or which note (lesson caption) is shown.
     pub fn act(&mut self, action: Action) {
         let before = (self.page.clock(), self.page.notes.shown);
         self.page = protocol::reduce(self.page.clone(), action);
@@ -141,7 +142,7 @@ impl User {
         self.edit(ClusterAction::Do(Command::Crash { process, amnesia }));
     }
 
-    /// Opens a library scenario in the sandbox.
+    /// Opens a built-in scenario in the sandbox.
     pub fn open_scenario(&mut self, id: &'static str) {
         self.act(Action::Open(OpenAction::BuiltIn(id)));
         self.act(Action::Screen(ScreenAction::Enter(Screen::Build)));

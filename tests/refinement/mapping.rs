@@ -1,7 +1,8 @@
-//! The refinement mapping: tracks a running cluster in the variables of the specification, and checks each step.
+//! The refinement mapping: expresses the state of a running cluster in the variables of Lamport's TLA+ specification of
+//! Paxos, and checks that each change is a step of that specification.
 //!
 //! `export::lamport` derives the variables from the events. After each step of the cluster, the derived acceptor states
-//! must equal the real ones, so no state can change without an event.
+//! must equal the real ones, so no acceptor's state can change without an event.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,7 +48,7 @@ impl Shadow {
         Ok(())
     }
 
-    /// Checks the first of `events`. The mapping may look ahead at the others.
+    /// Checks the first of `events`. The mapping may look ahead at the later events.
     fn fact(&mut self, cluster: &Cluster, events: &[Event]) -> Result<(), String> {
         let fact = &events[0].fact;
         if let Fact::Delivered(envelope) | Fact::Duplicated { envelope, .. } = fact {
@@ -109,7 +110,7 @@ impl Shadow {
     }
 }
 
-/// Returns whether this fact must be checked as a step of the specification even if it changes no variable.
+/// Returns whether this event must be checked as a step of the specification even if it changes no variable.
 fn is_a_step(fact: &Fact) -> bool {
     let acceptor = |step: &AcceptorStep| {
         matches!(

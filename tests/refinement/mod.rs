@@ -1,7 +1,7 @@
-//! Checks that the simulator refines Lamport's specification of Paxos: each of its steps is a step of the
+//! Checks that the simulator refines Lamport's specification of Paxos: each step of the simulator is a step of the
 //! specification, or leaves the specification's variables unchanged.
 //!
-//! Random runs with every fault are mapped, event by event, to `maxBal`, `maxVBal`, `maxVal` and `msgs` (see
+//! Random runs with faults are mapped, event by event, to the variables `maxBal`, `maxVBal`, `maxVal` and `msgs` (see
 //! `mapping`), and each step is checked against the specification's `Next` (see `spec`). A value that a process
 //! believes to be chosen must be chosen in the specification. With `forgets`, the specification also has a `Forget`
 //! step, in which an acceptor loses stored state.
@@ -94,7 +94,7 @@ impl Session {
     }
 }
 
-/// Returns the name under which a fact is counted, if it is one that the runs must cover.
+/// Returns the name under which an event is counted, if it is of a kind that the runs must cover.
 fn fault(fact: &Fact) -> Option<&'static str> {
     Some(match fact {
         Fact::Lost { why, .. } => match why {
@@ -158,7 +158,8 @@ fn every_step_of_a_fragile_cluster_refines_the_specification() {
     }
 }
 
-/// Safety needs quorums to intersect, but the definition of the specification's steps does not.
+/// Safety needs quorums to intersect, but the definition of the specification's steps does not, so these unsafe
+/// clusters pass too.
 #[test]
 fn non_intersecting_quorums_still_refine_the_specification() {
     for seed in seeds(300) {
@@ -213,7 +214,7 @@ fn departs_from_spec(mutation: Mutation, forgets: bool) -> bool {
 
 #[test]
 fn each_broken_rule_departs_from_the_specification() {
-    // `FirstVoteOnly` only withholds votes, which the specification allows.
+    // `FirstVoteOnly` only withholds votes, which the specification allows, so it is left out.
     let does_more = |rule: &Mutation| *rule != Mutation::FirstVoteOnly;
     let rules = Mutation::broken_rules().filter(does_more);
     for mutation in rules.filter(is_found_by_random_runs) {

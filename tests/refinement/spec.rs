@@ -53,7 +53,7 @@ impl Paxos {
         if before == after {
             return Some(Step::Nothing);
         }
-        // After forgetting, an acceptor can resend a message that is already in `msgs`.
+        // After forgetting, an acceptor can resend a message that is already in `msgs`, so try each of those messages.
         let mut messages = before.msgs.iter();
         let again = messages.find_map(|message| self.sends(before, after, *message));
         again.or_else(|| (self.forgets && forget(before, after)).then_some(Step::Forget))

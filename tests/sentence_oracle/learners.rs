@@ -1,5 +1,5 @@
-//! The learner in the oracle that predicts event sentences: computes the sentence for each vote that a learner
-//! receives. A sentence's kind is a label that shows which cases the tests have covered.
+//! The learner's part of the oracle that predicts the sentences describing events: computes the sentence for each vote
+//! that a learner receives. A sentence's kind is a label that shows which cases the tests have covered.
 
 use paxos_playground::base::{Ballot, ProcessId, Value, Vote};
 use paxos_playground::protocol::single::{Invariant, Mutation};
@@ -32,8 +32,8 @@ impl Heard {
 }
 
 impl Record {
-    /// Records a vote that reaches a learner, and returns the kind and text of the expected sentence. `next` is the
-    /// following event's fact.
+    /// Records a vote that reaches a learner, and returns the kind and text of the expected sentence. `next` is what
+    /// happened in the following event.
     pub fn learner(
         &mut self,
         process: ProcessId,

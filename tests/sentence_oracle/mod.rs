@@ -1,9 +1,10 @@
-//! Checks that the sentences which explain events are true, over random schedules with every fault, every broken rule
+//! Checks that the sentences which explain events to the user are true, over random schedules with faults, broken rules
 //! and quorums of every size.
 //!
-//! An oracle ([`record`]) reimplements Paxos from the papers, follows the delivered messages, and computes the sentence
-//! that each event must have. It also evaluates some invariants itself, and compares the results with the violations
-//! that the simulator reports. `PAXOS_SEEDS=100000` tries more schedules, and `PAXOS_SEED=17` just one.
+//! An oracle ([`record`]) reimplements Paxos from the papers, follows the delivered messages, and computes the expected
+//! sentences for protocol steps, chosen values, crashes and timeouts. It also evaluates some invariants itself, and
+//! compares the results with the violations that the simulator reports. `PAXOS_SEEDS=100000` tries more schedules, and
+//! `PAXOS_SEED=17` just one.
 
 mod learners;
 mod obstacles;
@@ -49,10 +50,10 @@ fn random_setup(seed: u64, mutations: Mutations) -> Setup {
     setup
 }
 
-/// The kinds of sentences compared so far, to show that the schedules cover all of them.
+/// The kinds of sentences compared so far, to show that the schedules cover every kind in `record::KINDS`.
 type Seen = BTreeSet<&'static str>;
 
-/// Runs one random schedule and compares each sentence with the oracle's.
+/// Runs one random schedule, and compares each sentence that the oracle predicts with the simulator's.
 fn compare_sentences(seed: u64, mutations: Mutations, seen: &mut Seen) {
     let setup = random_setup(seed, mutations);
     let mut cluster = Cluster::new(&setup).unwrap();

@@ -19,6 +19,7 @@ fn continue_without_restarts(cluster: &Cluster, seed: u64) -> Vec<Event> {
             cluster.apply(command, &mut events);
         }
     }
+    // The nemesis injects no faults here. It is only a source of random numbers.
     let mut nemesis = Nemesis::with_every_fault(seed);
     for _ in 0..300 {
         // Sometimes deliver a message early, so that it overtakes others.
@@ -44,6 +45,7 @@ fn no_value_is_chosen_while_an_obstacle_is_reported() {
             let mut cluster = Cluster::new(&random_setup(seed, mutations)).unwrap();
             let (mut nemesis, mut events) = (Nemesis::new(!seed), Vec::new());
             for _ in 0..60 {
+                // Run for up to 40 ms, and then apply a random command.
                 nemesis.inject(40, &mut cluster, &mut events);
                 let Some(obstacle) = cluster.obstacle() else {
                     continue;
@@ -58,6 +60,7 @@ fn no_value_is_chosen_while_an_obstacle_is_reported() {
             }
         }
     }
+    // The seeds must cover many obstacles, including some that arise after a value has been chosen.
     assert!(
         seen > 1_000 && chosen_before > 50,
         "{seen}, {chosen_before}"

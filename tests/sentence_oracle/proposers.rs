@@ -1,6 +1,6 @@
-//! The proposer in the oracle that predicts event sentences: tracks its current ballot, and computes the sentence for
-//! each of its steps. A sentence's kind is a label that shows which cases the tests have covered, and `next` is always
-//! the following event's fact.
+//! The proposer's part of the oracle that predicts the sentences describing events: tracks each proposer's current
+//! ballot, and computes the sentence for each of its steps. A sentence's kind is a label that shows which cases the
+//! tests have covered, and `next` is always what happened in the following event.
 
 use paxos_playground::base::{Ballot, ProcessId, Value, Vote};
 use paxos_playground::protocol::single::{Invariant, Message, Mutation, Mutations, ProposerStep};
@@ -14,8 +14,8 @@ type Expected = Option<(&'static str, String)>;
 /// A proposer's state in its current ballot, reconstructed from the messages that it sent and received.
 #[derive(Clone, Debug)]
 pub struct Attempt {
-    /// The process id that this proposer puts in its ballots. If the rule `SharedBallots` is on, that is the first
-    /// proposer's id.
+    /// The process id that this proposer puts in its ballots: its own, or the first proposer's with the broken rule
+    /// `SharedBallots`.
     pub ballot_owner: ProcessId,
     /// The highest round that the proposer remembers using.
     pub last_round: u32,
@@ -49,7 +49,7 @@ impl Attempt {
         }
     }
 
-    /// Resets everything but the last round, as a crash does.
+    /// Resets everything but the ballot owner and the last round, as a crash does.
     pub fn forget(&mut self) {
         let last_round = self.last_round;
         *self = Self::of(self.ballot_owner);
@@ -94,7 +94,7 @@ impl Attempt {
     }
 
     /// Returns the acceptors that have promised, and a clause on why they are not a true quorum for `ballot`. The
-    /// clause is empty if they are.
+    /// clause is empty for a true quorum.
     fn quorum(&self, ballot: Ballot, need: usize, names: &Names) -> (Vec<ProcessId>, String) {
         let mut who: Vec<ProcessId> = self.promises.iter().map(|(who, ..)| *who).collect();
         who.sort();

@@ -1,6 +1,6 @@
-//! The oracle that predicts event sentences: reconstructs every promise and vote of a run from its messages, and
-//! computes the sentence that each event must have. This file covers acceptors, chosen values, crashes and timeouts. A
-//! `Mutation` breaks a rule of Paxos or replaces it with a safe variant.
+//! The oracle that predicts the sentences with which the simulator describes events. It reconstructs every promise and
+//! vote of a run from the messages, and computes the expected sentences from them. This file covers acceptors, chosen
+//! values, crashes and timeouts. A `Mutation` breaks a rule of Paxos or replaces it with a safe variant.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -130,8 +130,8 @@ impl Record {
         }
     }
 
-    /// Records an event, and returns the kind and text of its expected sentence if it is one that is compared. `next`
-    /// is the following event's fact.
+    /// Records an event, and returns the kind and text of its expected sentence, if the oracle predicts one. `next` is
+    /// what happened in the following event.
     pub fn observe(&mut self, event: &Event, next: Option<&Fact>, names: &Names) -> Expected {
         match &event.fact {
             Fact::Delivered(envelope) => {
@@ -350,7 +350,8 @@ impl Record {
         ))
     }
 
-    /// Returns the verb for an acceptor's promise, which is "remembers" if promises can be forgotten.
+    /// Returns the verb that sentences use for an acceptor's promise: "has", or "remembers" if promises can be
+    /// forgotten.
     fn has_or_remembers(&self) -> &'static str {
         if self.mutations.amnesia().promise {
             "remembers"
@@ -537,7 +538,7 @@ pub fn quoted(value: Value, names: &Names) -> String {
     format!("“{}”", names.value_text(value))
 }
 
-/// Formats a vote as in “Hello” in ballot 1.P.
+/// Formats a vote, for example as `“Hello” in ballot 1.P`.
 pub fn vote_text(vote: Vote, names: &Names) -> String {
     let ballot = names.ballot_text(vote.ballot);
     format!("{} in ballot {ballot}", quoted(vote.value, names))

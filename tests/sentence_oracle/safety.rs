@@ -1,5 +1,5 @@
-//! The invariants as evaluated by the oracle that predicts event sentences. Its results are compared with the
-//! violations that the simulator reports.
+//! Evaluates invariants independently of the simulator, as part of the oracle in `record.rs`, and compares the results
+//! with the violations that the simulator reports.
 
 use paxos_playground::base::{Ballot, ProcessId, Round, Value, Vote};
 use paxos_playground::protocol::single::Invariant;
@@ -8,12 +8,13 @@ use paxos_playground::simulation::Fact;
 use super::record::Record;
 
 impl Record {
-    /// Asserts that the next event reports a violation of `invariant` exactly if it has just failed for the first time.
+    /// Asserts that the `next` event reports a violation of `invariant` exactly if the invariant has just failed for
+    /// the first time.
     pub fn expect(&mut self, invariant: Invariant, holds: bool, next: Option<&Fact>) {
         let new = !holds && self.failed.insert(invariant.name());
         let mut reported =
             matches!(next, Some(Fact::Violated { invariant: reported }) if *reported == invariant);
-        // If two invariants fail in one step, the other may be reported first.
+        // If two invariants fail in one step, the other invariant may be reported first, so accept any violation.
         reported |= new && matches!(next, Some(Fact::Violated { .. }));
         assert_eq!(new, reported, "{invariant:?}, and then {next:?}");
     }

@@ -1,5 +1,5 @@
-//! Pins the wording of the sentences for faults, retries, broken rules and refused commands. `n(2)` is the ballot 2.P,
-//! and `by_hand` means that the user caused an event.
+//! Pins the wording of the sentences that describe faults, retries, broken rules and refused commands. `n(2)` is P's
+//! ballot in round 2, written 2.P, and `by_hand` means that the user caused an event.
 
 use paxos_playground::protocol::single::{
     Acceptor, AcceptorStep, Amnesia, Invariant, Kind, Message, ProposerStep, Report, ValueSource,

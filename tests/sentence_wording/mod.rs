@@ -1,5 +1,5 @@
-//! Pins the exact wording of the sentences that describe events, in tables of facts (what an event records) and their
-//! sentences. This file covers messages, chosen values and commands.
+//! Pins the exact wording of the sentences that describe events, in tables that pair a `Fact` (what happened in an
+//! event) with its sentence. This file covers messages, chosen values and commands.
 
 mod faults;
 mod steps;
@@ -38,8 +38,8 @@ fn vote(round: u32, value: Value) -> Vote {
     }
 }
 
-/// Does nothing. Its exhaustive `match` stops compiling when a variant is added, as a reminder to add that variant to a
-/// table.
+/// Does nothing. Its exhaustive `match` stops compiling when a variant is added, as a reminder to add that variant to
+/// one of the tables of expected sentences.
 fn list_all_variants(fact: &Fact) {
     use AcceptorStep as AS;
     use LearnerStep as LS;
@@ -71,7 +71,8 @@ fn list_all_variants(fact: &Fact) {
             Refusal::OwnMessage | Refusal::AlreadyHeld | Refusal::NotHeld => {}
             Refusal::NoChange | Refusal::AlreadyThere | Refusal::NotPlanned => {}
             Refusal::NoSuchMessage | Refusal::InHand => {}
-            // These belong to membership changes and leases; see `multi_paxos/extensions.rs`.
+            // These refusals belong to membership changes and leases, so they are not in these tables; see
+            // `multi_paxos/extensions.rs`.
             Refusal::FixedMembership | Refusal::ChangePending | Refusal::EmptyConfiguration => {}
             Refusal::ReusedName | Refusal::NotAMember | Refusal::AlreadyAMember => {}
             Refusal::NotAnAcceptor | Refusal::NoLeases | Refusal::FastClock => {}

@@ -1,4 +1,5 @@
-//! Pins the wording of the sentences for the steps of proposers, acceptors and learners. `n(2)` is the ballot 2.P.
+//! Pins the wording of the sentences that describe the steps of proposers, acceptors and learners. `n(2)` is P's ballot
+//! in round 2, written 2.P.
 
 use paxos_playground::base::ProcessSet;
 use paxos_playground::protocol::single::{
@@ -366,7 +367,7 @@ fn learner_steps_have_the_expected_sentences() {
     ]);
 }
 
-/// With the broken rule, each vote is named with its own ballot.
+/// With the broken rule `LearnerAddsBallots`, a learner counts votes from different ballots together.
 #[test]
 fn a_learner_that_adds_up_ballots_names_the_ballot_of_each_vote() {
     let did = |step| Fact::Step {

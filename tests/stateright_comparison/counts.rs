@@ -11,7 +11,7 @@ use super::{Question, RULES};
 
 /// Asserts that both checkers count the same states, transitions and depth. Returns the number of states.
 fn assert_same_counts(question: &Question) -> u64 {
-    // Validity holds with any broken rule, so this search covers all states. It uses the full encoding.
+    // Validity holds with any broken rule, so this search covers all states. The search uses the full encoding.
     let ours = question.ours(Invariant::Validity);
     assert_eq!(ours.verdict, Verdict::Holds, "{question:?}");
     let ours = ours.progress;
@@ -86,8 +86,9 @@ fn counts_match_with_a_fixed_value_per_ballot() {
     }
 }
 
-/// With three ballots, a proposer can have two reported votes to choose from. When all acceptors must vote, even a
-/// wrong choice does not violate agreement within these bounds.
+/// With three ballots, a proposer can have two reported votes to choose from. This test requires the votes of all
+/// acceptors, so that even a wrong choice does not violate agreement within these bounds, and both encodings can be
+/// compared.
 #[test]
 fn counts_match_with_three_ballots() {
     let three = Question::new(3, 2, 3).own_values(&[0, 1, 0]).quorums(2, 3);

@@ -80,8 +80,8 @@ impl Question {
         check(&model, Limits::default()).unwrap()
     }
 
-    /// Runs `stateright` on one thread, because with more its search is not strictly breadth-first. Without
-    /// `agreement`, it checks nothing and visits all states.
+    /// Runs `stateright` on one thread, because with more threads its search is not strictly breadth-first. If
+    /// `agreement` is false, the search checks nothing and visits all states.
     fn theirs(&self, agreement: bool) -> impl Checker<Paxos> + use<> {
         let acceptors = self.acceptors as usize;
         let majority = acceptors / 2 + 1;

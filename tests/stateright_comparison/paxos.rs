@@ -1,5 +1,5 @@
 //! Lamport's Paxos as a `stateright` model. It shares no code with this project's checker and uses plain sets instead
-//! of bit fields, so it is slow but can be read side by side with his TLA+ module.
+//! of bit fields, so it is slow but can be read side by side with Lamport's TLA+ module.
 //!
 //! The messages 1a, 1b, 2a and 2b are `Prepare`, `Promise`, `Accept` and `Accepted`. `maxBal` is an acceptor's promise.
 
@@ -103,7 +103,7 @@ impl Paxos {
         })
     }
 
-    /// A ballot without a value proposes one that the promises of some quorum allow.
+    /// A ballot that has no value yet proposes `v`, if the promises of some quorum allow that value.
     fn phase2a(&self, state: &State, b: Ballot, v: Value) -> Option<State> {
         let in_this_ballot =
             |message: &Message| matches!(message, Message::P2a(ballot, _) if *ballot == b);

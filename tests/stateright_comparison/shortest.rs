@@ -1,5 +1,5 @@
-//! Checks that this project's checker and `stateright` find counterexamples of the same length, and that ours is a
-//! valid counterexample in the `stateright` model. The arguments of `Question::new` are the numbers of acceptors,
+//! Checks that this project's checker and `stateright` find counterexamples of the same length, and that our checker's
+//! counterexample is valid in the `stateright` model. The arguments of `Question::new` are the numbers of acceptors,
 //! values and ballots.
 
 use paxos_playground::checker::{self, Verdict};

@@ -88,7 +88,7 @@ impl Edit {
     }
 }
 
-/// Runs `test` on `count` inputs, which depend only on `seed`. If it fails or panics, this panics with the shrunk
+/// Runs `test` on `count` inputs, which depend only on `seed`. If `test` fails or panics, this panics with the shrunk
 /// input.
 pub fn try_all<S: Strategy>(
     count: u32,

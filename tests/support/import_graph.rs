@@ -1,13 +1,14 @@
 //! Builds the import graph of the source files by scanning their text. A file is named by its path within its crate,
 //! such as `src/base/ballot.rs`.
 //!
-//! Each path in a file's code is followed through re-exports to the file that defines it. Unit tests are ignored.
+//! Each Rust path (`a::b::C`) in a file's code is followed through re-exports to the file that defines the item. Unit
+//! tests are ignored.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-/// Returns the other files that each file uses.
+/// Returns, for each file, the other files that it uses.
 pub fn uses() -> BTreeMap<String, BTreeSet<String>> {
     let mut modules = Modules::new();
     for layer in fs::read_dir("crates").unwrap() {
@@ -18,8 +19,8 @@ pub fn uses() -> BTreeMap<String, BTreeSet<String>> {
     // be treated as one module tree.
     modules.get_mut(&Vec::new()).unwrap().imports.clear();
     let mut uses = BTreeMap::<String, BTreeSet<String>>::new();
-    // The page is compiled twice, and `app::specific` names a different module in each build, so collect the imports of
-    // both.
+    // The user interface is compiled twice, for the built-in protocols and for users' programs. `app::specific` names a
+    // different module in each build, so collect the imports of both.
     for build in ["built_in", "program"] {
         let app = modules.get_mut(&vec!["app".to_owned()]).unwrap();
         app.imports
@@ -59,7 +60,7 @@ fn read(package: &Path, folder: &Path, modules: &mut Modules) {
     for entry in fs::read_dir(package.join(folder)).unwrap() {
         let path = folder.join(entry.unwrap().file_name());
         let stem = path.file_stem().unwrap().to_str().unwrap();
-        // Skip unit tests, and `compat`, whose deprecated names belong to no layer.
+        // Skip unit tests, and `compat`, which only holds deprecated names for compatibility.
         if stem == "tests" || stem == "compat" {
             continue;
         }
@@ -166,7 +167,8 @@ fn inline_paths(code: &str) -> impl Iterator<Item = Vec<String>> {
 /// Resolves `path` from within `module` to the file that defines it, or `None` if it is external.
 fn defined_in<'a>(modules: &'a Modules, module: &[String], path: &[String]) -> Option<&'a str> {
     let (first, mut rest) = path.split_first()?;
-    // Find the module at which the path starts. A first name that is not a child module must have been imported.
+    // Find the module at which the path starts. If the first name is not a child module, it must have been imported, so
+    // follow that import.
     let mut at = match first.as_str() {
         "crate" if module.first().is_some_and(|first| first == "bin") => module[..2].to_vec(),
         "crate" | "paxos_playground" => Vec::new(),

@@ -1,4 +1,5 @@
-//! The golden transcripts of the built-in scenarios, compiled in so that browser tests can use them too.
+//! The golden transcripts (one line of text per event) of the built-in scenarios, compiled in so that browser tests can
+//! use them too.
 
 use paxos_playground::scenario::Scenario;
 use paxos_playground::simulation::Cluster;

@@ -1,5 +1,5 @@
 //! An observer that checks the safety of single-decree Paxos from a run's events. It is independent of the simulator's
-//! own monitor: it simply stores every promise and vote, and counts them.
+//! own invariant checker, the monitor: it simply stores every promise and vote, and counts them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -99,8 +99,8 @@ impl Observer {
                 })?;
                 self.check_voters(voted_by, *vote)?;
             }
-            // The other events need no check: the schedules that use this observer have no faults but crashes, and
-            // their runner checks the monitor's findings at the end.
+            // The other events need no check: crashes are the only faults in the schedules that use this observer, and
+            // `Schedule::run` checks the monitor's findings at the end.
             _ => {}
         }
         Ok(())
@@ -119,7 +119,7 @@ impl Observer {
         Ok(())
     }
 
-    /// Checks that an acceptor's promise covers its vote, and that neither has decreased.
+    /// Checks that an acceptor's promise is at least the ballot of its vote, and that neither has decreased.
     pub fn promise(
         &mut self,
         id: ProcessId,
@@ -226,7 +226,7 @@ impl Observer {
     }
 
     /// Records a chosen vote. Checks that no other value is chosen, that some proposer wanted this value, and that
-    /// every higher proposal has it.
+    /// every proposal in a higher ballot has this value too.
     fn choose(&mut self, vote: Vote) -> Verdict {
         let other = self.chosen.iter().find(|&(_, &value)| value != vote.value);
         fail_if(other.is_some(), || {
@@ -256,7 +256,7 @@ impl Observer {
         })
     }
 
-    /// Checks that a vote which a process believes to be chosen is chosen.
+    /// Checks that `vote`, which `process` believes to be chosen, really is chosen.
     fn check_is_chosen(&self, process: ProcessId, vote: Vote, voted_by: &ProcessSet) -> Verdict {
         fail_if(self.chosen.get(&vote.ballot) != Some(&vote.value), || {
             format!("{process:?} believes that {vote:?} is chosen, and it is not")

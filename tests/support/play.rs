@@ -130,7 +130,7 @@ fn step(setup: &Setup, cluster: &mut Cluster) -> String {
     transcript(setup, cluster, &events)
 }
 
-/// Returns one line per event, with its time and its sentence.
+/// Returns one line per event, with the event's time and the sentence that describes it.
 pub fn transcript(setup: &Setup, cluster: &Cluster, events: &[Event]) -> String {
     let names = Names::new(setup, cluster);
     let mut text = String::new();

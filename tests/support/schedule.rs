@@ -14,8 +14,8 @@ use rand_pcg::Pcg32;
 
 use super::observer::Observer;
 
-/// The hash of the events of the schedules with seeds 0 to 99, including their healing phase. It must be the same on
-/// every machine and in every browser.
+/// The hash of the events of the schedules with seeds 0 to 99, including the healing phase, in which all processes
+/// restart and one proposer finishes. The hash must be the same on every machine and in every browser.
 pub const DIGEST: u64 = 0x5094_e2b6_0ed7_3d44;
 
 /// Computes the hash that must equal [`DIGEST`].
@@ -238,7 +238,7 @@ impl ObservedCluster {
                 self.cluster.schedule(now, Command::Restart { process });
             }
         }
-        // The first ballot may be too low; its refusals tell the proposer how high the second must be.
+        // Allow two ballots. The first may be too low, but its refusals tell the proposer how high the second must be.
         for _ in 0..2 {
             let value: Arc<str> = HEALING_VALUE.into();
             let process = alone;

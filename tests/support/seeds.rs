@@ -22,7 +22,7 @@ pub fn some_seeds(default: u64) -> std::ops::Range<u64> {
     seeds.start..seeds.end.min(seeds.start + default)
 }
 
-/// Returns every `nth` case of an exhaustive test, or all cases in a long run.
+/// Returns every `nth` case of an exhaustive test, or all cases if `is_long_run()`.
 pub fn sample<T>(cases: impl IntoIterator<Item = T>, nth: usize) -> impl Iterator<Item = T> {
     cases
         .into_iter()

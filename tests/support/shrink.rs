@@ -25,7 +25,8 @@ enum Part {
     Retries,
 }
 
-/// Removes parts of the scenario until removing any single further part would no longer violate `invariant`.
+/// Removes parts of the scenario, as long as what remains still violates `invariant`. No single part of the result can
+/// be removed.
 pub fn shrink(scenario: &Scenario, invariant: Invariant) -> Scenario {
     let mut smallest = scenario.clone();
     loop {
@@ -56,7 +57,7 @@ pub fn shrink(scenario: &Scenario, invariant: Invariant) -> Scenario {
     }
 }
 
-/// Returns the scenario cut off where it violates `invariant`, or `None` if it does not.
+/// Returns the scenario cut off at the time at which it violates `invariant`, or `None` if it never does.
 fn cut_at_violation(scenario: &Scenario, invariant: Invariant) -> Option<Scenario> {
     let cluster = scenario.play(|_, _| {}).ok()?;
     let failure = cluster.failure(invariant)?;

@@ -74,7 +74,7 @@ impl TestCluster {
         Some(self.cluster.text(vote.value))
     }
 
-    /// Returns whether any event's sentence contains `sentence`.
+    /// Returns whether the description of any event contains `sentence`.
     pub fn has_sentence(&self, sentence: &str) -> bool {
         transcript(&self.setup, &self.cluster, &self.events).contains(sentence)
     }

@@ -42,8 +42,8 @@ impl Trial {
         }
     }
 
-    /// Runs a short trial on a [`fragile`] cluster. It is short because nothing more can go wrong once every acceptor
-    /// has the same value.
+    /// Runs a short trial on a [`fragile`] cluster. The trial is short because nothing more can go wrong once every
+    /// acceptor has voted for the same value.
     pub fn of_fragile(seed: u64, mutations: Mutations) -> Self {
         let mut trial = Self::new(fragile(seed, mutations));
         // Inverting the seed keeps the commands independent of the network's delays, which use the seed itself.
@@ -102,7 +102,8 @@ impl Trial {
     /// Asserts that no invariant has failed.
     ///
     /// # Panics
-    /// The message has the seed and a minimal failing scenario file, which `paxos run` and the page can open.
+    /// Panics if one has. The message has the seed and a minimal failing scenario file, which `paxos run` and the web
+    /// page can open.
     pub fn assert_safe(&self) {
         if let Some((invariant, failure)) = self.first_failure() {
             let (seed, name) = (self.setup.seed, invariant.name());

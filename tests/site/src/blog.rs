@@ -14,8 +14,8 @@ use crate::driver::built_site;
 use crate::page::Page;
 use crate::site::listen;
 
-/// A web server for one HTML page, which runs until it is dropped. It also serves a copy of the site under `/own/`, and
-/// `embed.js` without the rest of the site under `/broken/`.
+/// A web server for one HTML page, which runs until this value is dropped. It also serves a copy of the playground's
+/// site under `/own/`, and `embed.js` without the rest of the site under `/broken/`.
 pub struct Blog {
     port: u16,
     serving: JoinHandle<()>,
@@ -86,7 +86,7 @@ impl Drop for Blog {
 }
 
 impl Page {
-    /// Returns the site's URL, with a trailing slash.
+    /// Returns the URL of the playground's site, with a trailing slash.
     pub fn base_url(&self) -> &str {
         &self.base
     }
@@ -122,7 +122,8 @@ impl Page {
             })
             .await;
         frame.enter_frame().await.expect("a frame can be entered");
-        // A cross-site frame may move to another browser process meanwhile, and the script then returns null.
+        // A cross-site frame may move to another browser process while the script runs. The script then returns null,
+        // which counts as not ready.
         let ready = "return document.documentElement?.dataset.ready === 'true'";
         self.wait_until("the frame is ready", async |page| {
             page.eval::<Option<bool>>(ready).await == Some(true)

@@ -28,8 +28,8 @@ const FLAGS: [&str; 10] = [
 /// One test's connection to Chromium: the WebDriver session, and a DevTools socket to the browser itself, because the
 /// driver addresses only tabs.
 ///
-/// Tests share one browser context. A context per test would need a window per test, which would use about a sixth of
-/// the machine's capacity.
+/// Tests share one browser context. A context per test would need a window per test, and those windows would use about
+/// a sixth of the machine's capacity.
 pub struct Chromium {
     pub session: WebDriver,
     pub browser_process: Cell<Option<PooledBrowser>>,
@@ -40,7 +40,7 @@ impl Chromium {
     /// Opens a new tab in an idle or newly started browser.
     ///
     /// # Errors
-    /// Fails if the browser or its driver is missing. The message says how to install it.
+    /// Fails if the browser or its driver is missing. The message says how to install the missing program.
     pub async fn start() -> BrowserResult<Self> {
         let browser_process = PooledBrowser::take(start).await?;
         let devtools = Connection::connect(&browser_process.url).await;

@@ -84,7 +84,7 @@ impl Inbox {
         let message: Value = serde_json::from_str(text).expect("the browser sends JSON");
         let id = message["id"].as_u64();
         match id.and_then(|id| self.pending.borrow_mut().remove(&id)) {
-            // Sending fails if the caller has timed out, which is harmless.
+            // Sending fails if the caller has timed out. The response is then simply dropped.
             Some(caller) => drop(caller.send(message)),
             None => self.events.borrow_mut().push(message),
         }

@@ -113,8 +113,8 @@ impl Page {
         let text = option.text().await.expect("an option has a text");
         self.record_action(format!("chooses {text:?} as {label}"));
         // WebKit selects an option only if the `<select>` is in view, and reports a change only relative to the value
-        // that the `<select>` had when it last got the focus. The scrolling must be instant, or the page would still be
-        // moving at the next click.
+        // that the `<select>` had when it last got the focus. So scroll to it and focus it first. The scrolling must be
+        // instant, or the page would still be moving at the next click.
         let script = "const [select] = arguments;
             select.scrollIntoView({ block: 'center', behavior: 'instant' });
             select.focus();
@@ -133,7 +133,7 @@ impl Page {
     }
 
     /// Opens the built-in scenario `id` in the sandbox. `shown` is the title of the current scenario, which is part of
-    /// the name of the button that opens the library.
+    /// the name of the button that opens the list of scenarios.
     pub async fn open_scenario(&self, shown: &str, id: &str) {
         self.open_lesson(shown, id).await;
         self.click_button("Open in sandbox").await;
@@ -142,7 +142,7 @@ impl Page {
     /// Opens the built-in scenario `id` as a lesson. `shown` is as for [`Page::open_scenario`].
     pub async fn open_lesson(&self, shown: &str, id: &str) {
         self.click_button(&format!("Scenarios: {shown}")).await;
-        // The entry may exist before its dialog is open.
+        // The scenario's entry may exist before its dialog is open, so wait for an entry in an open dialog.
         let script =
             "const b = document.querySelector(`dialog[open] [data-scenario='${arguments[0]}']`);
             b?.click(); return b !== null";
@@ -239,7 +239,8 @@ impl Page {
         let script = "return [...document.querySelectorAll(`h1, h2, h3, header, main, aside, form[aria-label],
             section[aria-label], [role], button, a[href], input, select, textarea, summary`)]
             .filter(e => e.checkVisibility({ visibilityProperty: true }) && !e.closest('[aria-hidden=true], [inert]'))";
-        // WebKit's driver fails the whole query if the page removes one of the elements meanwhile.
+        // WebKit's driver fails the whole query if the page removes one of the elements meanwhile, so retry until it
+        // succeeds.
         let found = self.wait_for("the page can be read", async |page| {
             page.session
                 .execute(script, vec![])

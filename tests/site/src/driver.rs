@@ -34,8 +34,8 @@ pub async fn connect(port: u16, capabilities: Value) -> WebDriver {
         .unwrap_or_else(|error| panic!("the browser does not start: {error}"))
 }
 
-/// A shell script that runs a program, kills its process group when standard input closes, and then deletes `$FOLDER`.
-/// Nothing else would delete that folder when the test process exits.
+/// A shell script that runs a program, kills the program's process group when standard input closes, and then deletes
+/// `$FOLDER`. Nothing else would delete that folder when the test process exits.
 const SUPERVISOR: &str = r#"
     trap : TERM
     "$@" &
@@ -67,8 +67,8 @@ pub async fn terminate(mut process: Child) {
 /// Spawns a command and reads its output until `parse` extracts a value from a line, such as the port that a driver
 /// chose.
 ///
-/// A driver exits if another process takes its port before it has bound both IPv4 and IPv6, so this tries up to
-/// [`START_ATTEMPTS`] times.
+/// A driver exits if another process takes its port before the driver has bound that port for both IPv4 and IPv6, so
+/// this tries up to [`START_ATTEMPTS`] times.
 pub async fn spawn_and_parse<T>(
     mut command: impl FnMut() -> Command,
     parse: impl Fn(&str) -> Option<T>,
@@ -129,7 +129,7 @@ impl Profile {
 
 impl Drop for Profile {
     fn drop(&mut self) {
-        // Leftover files are harmless.
+        // Ignore a failure, because leftover files are harmless.
         let _ = fs::remove_dir_all(&self.0);
     }
 }

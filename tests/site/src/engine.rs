@@ -70,7 +70,7 @@ impl Engine {
             }
             match self {
                 Self::Chromium(_) => browser_process.close_tabs().await,
-                // Removing the user context also closes its tabs.
+                // This removes the test's user context (its isolated storage), which also closes the test's tabs.
                 Self::Firefox(it) => it.reset().await,
                 Self::WebKit(it) => {
                     browser_process.close_tabs().await?;
@@ -145,8 +145,8 @@ impl Engine {
         }
     }
 
-    /// Returns the focus to the page after Tab has moved it to the browser's toolbar. In Firefox, the driver's Tab key
-    /// never leads back.
+    /// Moves the focus back to the page after Tab has moved it to the browser's toolbar. Only Firefox needs this:
+    /// there, the driver's Tab key never leads back.
     pub async fn refocus_page(&self) -> BrowserResult<()> {
         match self {
             Self::Firefox(it) => it.refocus_page().await,

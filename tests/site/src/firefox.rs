@@ -21,18 +21,21 @@ const EVENTS: [&str; 3] = [
     "network.fetchError",
 ];
 
-/// Preferences that start helper processes which no test needs. Turning them off halves a test's startup time.
+/// Preferences that start helper processes which no test needs. They are turned off, which halves a test's startup
+/// time.
 const HELPER_PROCESSES: [&str; 3] = [
     "dom.ipc.processPrelaunch.enabled",
     "browser.tabs.remote.separatePrivilegedContentProcess",
     "extensions.webextensions.remote",
 ];
 
-/// The frame rate preference. Without a GPU, drawing is most of the work, and no test needs a higher rate.
+/// The frame rate preference, with a low value. Without a GPU, drawing takes most of the CPU time, and no test needs a
+/// higher rate.
 const FRAME_RATE: (&str, u32) = ("layout.frame_rate", 30);
 
-/// Milliseconds after which a touch is no longer a tap, and becomes a long press. The driver sends the two halves of a
-/// tap separately, and on a busy machine they arrive further apart than the default of 300.
+/// Milliseconds after which a touch is no longer a tap, and becomes a long press. The limits are raised because the
+/// driver sends the two halves of a tap separately, and on a busy machine they arrive further apart than the default of
+/// 300.
 const TAP_LIMITS: [(&str, u32); 2] = [
     ("apz.max_tap_time", 10_000),
     ("ui.click_hold_context_menus.delay", 10_000),
@@ -46,8 +49,8 @@ const MOTION: &str = "ui.prefersReducedMotion";
 /// The preferences that tests change, and that are reset after each test.
 const CHANGED_PREFERENCES: [&str; 3] = [SCROLLBARS, COLOR_SCHEME, MOTION];
 
-/// The console message for a frame that is removed while the service worker is loading its page. It is ignored: the
-/// message for a real failure includes the URL.
+/// The console message for a frame that is removed while the service worker is loading the frame's page. It is ignored.
+/// The message for a real failure has a URL between the quotes, so it does not match.
 const ABORTED_FRAME: &str = "Failed to load ‘’. A ServiceWorker intercepted the request";
 
 /// One test's connection to Firefox: the WebDriver session, a BiDi socket and a user context (container) with separate
@@ -65,7 +68,7 @@ impl Firefox {
     /// Opens a tab in a new user context of an idle or newly started browser.
     ///
     /// # Errors
-    /// Fails if the browser or its driver is missing. The message says how to install it.
+    /// Fails if the browser or its driver is missing. The message says how to install the missing program.
     pub async fn start() -> BrowserResult<Self> {
         let browser_process = PooledBrowser::take(start).await?;
         let bidi = Connection::connect(&browser_process.url).await;
@@ -246,7 +249,7 @@ fn console_line(event: &Value) -> Option<String> {
         "network.fetchError" => {
             let why = params["errorText"].as_str()?;
             // Ignore requests that were canceled because the page was left or a worker ended, and the generic failure
-            // of an embed's frame.
+            // of the frame of an embedded playground.
             let left = ["NS_BINDING_ABORTED", "NS_BASE_STREAM_CLOSED"].contains(&why);
             let frame = why == "NS_ERROR_FAILURE" && url.contains("/index.html?embed");
             (!left && !frame).then(|| format!("{why}: {url}"))

@@ -63,7 +63,8 @@ impl Page {
         panic!("pressed Tab 100 times without reaching: {what}");
     }
 
-    /// Presses Tab until the control with this name has the focus. Opens the menu first if the control is in it.
+    /// Presses Tab until the control with this name has the focus. Opens the "More" menu first if the control is in
+    /// that menu.
     pub async fn tab_to(&self, name: &str) {
         if self.is_in_menu(name).await {
             Box::pin(self.tab_to("More")).await;
@@ -93,7 +94,8 @@ impl Page {
     /// Right-clicks at a point.
     pub async fn right_click(&self, at: Point) {
         self.record_action(format!("right-clicks at {at:?}"));
-        // After a real right click, WebKit's driver delivers no more pointer clicks, even to later tests.
+        // After a real right click, WebKit's driver delivers no more pointer clicks, even to later tests. So dispatch a
+        // synthetic event there.
         if self.browser() == "webkit" {
             let script = "const [clientX, clientY] = arguments;
                 const event = new MouseEvent('contextmenu', { bubbles: true, cancelable: true, button: 2, clientX, clientY });

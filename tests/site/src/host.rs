@@ -36,7 +36,8 @@ const POLL: Duration = Duration::from_millis(20);
 pub struct Host {
     base: String,
     folder: PathBuf,
-    /// The modification time given to changed files, which conditional requests compare with.
+    /// The modification time that changed files get. The server compares it with the date in a browser's conditional
+    /// request.
     modified: Cell<SystemTime>,
     /// The name of the file whose download never finishes, if any.
     stalled: Arc<Mutex<Option<String>>>,
@@ -73,7 +74,7 @@ impl Host {
                 if is_stalled {
                     let nothing = stream::pending::<Result<Vec<u8>, Infallible>>();
                     let mut answer = Response::new(Body::from_stream(nothing));
-                    // Browsers require this type before they compile WebAssembly from a stream.
+                    // Browsers require this content type before they compile WebAssembly from a stream.
                     let kind = HeaderValue::from_static("application/wasm");
                     answer.headers_mut().insert(CONTENT_TYPE, kind);
                     return answer;
@@ -190,8 +191,8 @@ impl Host {
         }
     }
 
-    /// Regenerates the link previews, as a build with `PAXOS_URL` set to `url` does. The error is the script's
-    /// standard error output.
+    /// Regenerates the pages' link previews (the cards that social sites show), as a build with `PAXOS_URL` set to
+    /// `url` does. The error is the script's standard error output.
     pub fn rebuild_previews(&self, url: &str) -> Result<(), String> {
         let script = repository().join("script/site/previews.mjs");
         let mut command = Command::new("node");
@@ -231,7 +232,7 @@ impl Host {
 impl Drop for Host {
     fn drop(&mut self) {
         self.stopping.store(true, Ordering::Relaxed);
-        // Leftover files are harmless.
+        // Ignore a failure, because leftover files are harmless.
         let _ = fs::remove_dir_all(&self.folder);
     }
 }
@@ -266,8 +267,8 @@ impl Page {
         // with Shift. `window.left` marks the old page.
         let script = "window.left = true; location.reload(); return null";
         self.eval::<()>(script).await;
-        // Wait until the new page is ready, and not just loaded: a page that is about to be replaced by a newer build
-        // stays empty.
+        // Wait until the new page is ready, and not just loaded: a loaded page stays empty if it is about to be
+        // replaced by a newer build.
         let arrived = "return !window.left && document.documentElement?.dataset.ready === 'true'";
         self.wait_for("the page is ready", async |page| {
             let answer = page.session.execute(arrived, vec![]).await?;

@@ -20,7 +20,7 @@ use crate::host::Host;
 /// The interval between two checks of a condition.
 const POLL: Duration = Duration::from_millis(50);
 
-/// A query that sets only the default speed. Any query skips the front page and opens the sandbox.
+/// A URL query that sets only the default speed. Any query skips the front page and opens the sandbox.
 const SANDBOX_QUERY: &str = "?speed=1";
 
 /// An init script that defines `window.witness`. It records uncaught errors, counts the timers and animation frames
@@ -52,8 +52,8 @@ const INSTRUMENTATION: &str = r"
   };
 ";
 
-/// An init script that opens the event list and the space-time diagram, so that tests can read them, as if a returning
-/// user had left them open. It applies only to URLs with a query or fragment, and so not to [`Page::open_front_page`].
+/// An init script that opens the event list and the space-time diagram, as if a returning user had left them open, so
+/// that tests can read them. It applies only to URLs with a query or fragment, and so not to [`Page::open_front_page`].
 const OPEN_PANELS: &str = r"
   try {
     if (window === top && (location.search || location.hash) && localStorage.getItem('paxos-panels') === null) {
@@ -74,7 +74,7 @@ pub struct Page {
     /// What the test has done so far, for the failure report.
     actions: Rc<RefCell<Vec<String>>>,
     hosts: Rc<RefCell<Vec<Rc<Host>>>>,
-    /// Texts that mark a console message as expected.
+    /// A console message that contains one of these texts is expected, and does not fail the test.
     expected: Rc<RefCell<Vec<String>>>,
 }
 
@@ -154,8 +154,8 @@ impl Page {
     async fn navigate(&self, query: &str) {
         self.record_action(format!("opens the page with {query:?}"));
         let url = format!("{}{query}", self.base);
-        // Browsers may treat a second visit to the same URL as a reload, which would restore the tab's edits. Visit a
-        // blank page in between, so that the content that the URL names opens unchanged.
+        // Browsers may treat a second visit to the same URL as a reload, which would restore the user's edits. Visit a
+        // blank page in between, so that the URL's scenario or challenge opens in its original state.
         let names_content = ["scenario=", "goal=", "compare=", "present"]
             .iter()
             .any(|name| query.contains(name));
@@ -348,7 +348,8 @@ impl Page {
     }
 
     /// Waits for all animations shorter than a second. While an element fades in, its colors are not final and it may
-    /// ignore clicks. Longer animations, such as a note's reading timer, affect neither.
+    /// ignore clicks. Longer animations, such as the reading timer of a lesson's caption, affect neither colors nor
+    /// clicks.
     pub async fn wait_for_animations(&self) {
         let script = "const done = arguments[arguments.length - 1];
             const short = document.getAnimations().filter(a => a.effect.getComputedTiming().endTime < 1000);

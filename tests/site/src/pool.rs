@@ -41,7 +41,7 @@ impl PooledBrowser {
     pub async fn close_tabs(&self) -> BrowserResult<()> {
         let error_text = |error: WebDriverError| error.to_string();
         for tab in self.session.windows().await.map_err(error_text)? {
-            // The list may still include a tab that is already closed.
+            // The list may still include a tab that is already closed, so skip a tab that cannot be switched to.
             if tab != self.home && self.session.switch_to_window(tab).await.is_ok() {
                 self.session.close_window().await.map_err(error_text)?;
             }

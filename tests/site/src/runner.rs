@@ -23,12 +23,13 @@ const TEST_LIMIT: Duration = Duration::from_secs(400);
 /// The time limit of each step after a test: the report, the cleanup and quitting the browser.
 pub const CLEANUP_LIMIT: Duration = Duration::from_secs(20);
 
-/// Returns whether the browser is WebKit, and reports the test as not checked if it is.
+/// Returns whether the browser is WebKit. In that case it also prints that the current test is not checked, and the
+/// caller should return early.
 pub fn skipped_in_webkit(reason: &str) -> bool {
     let is_webkit = std::env::var("PAXOS_BROWSER").is_ok_and(|name| name == "webkit");
     if is_webkit {
         let test = thread::current().name().unwrap_or_default().to_owned();
-        // Rust's test runner would capture `eprintln!` in a test that passes.
+        // Write to standard error directly, because Rust's test runner would capture `eprintln!` in a test that passes.
         writeln!(stderr(), "\nNOT CHECKED in WebKit: {test}: {reason}").expect("stderr is open");
     }
     is_webkit

@@ -1,5 +1,5 @@
-//! Runs the `serve` package from npm, a static web server that redirects `index.html?…` to its folder and drops the
-//! query.
+//! Runs the `serve` package from npm, a static web server that redirects `index.html?…` to the folder's URL and drops
+//! the query.
 
 use std::path::Path;
 

@@ -1,5 +1,5 @@
-//! The default web server of a test. It serves the site under a sub-path and nothing else, so absolute URLs in the site
-//! fail.
+//! The default web server of a test. It serves the playground's site under a sub-path and nothing else, so that a
+//! root-relative URL in the site fails to load.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

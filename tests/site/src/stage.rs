@@ -60,7 +60,7 @@ pub struct MessageMarker {
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 pub struct EventRow {
     pub text: String,
-    /// The row's `data-fact` attribute, such as `chosen` or `learned`.
+    /// The kind of event, such as `chosen` or `learned`, from the row's `data-fact` attribute.
     pub fact: Option<String>,
 }
 
@@ -94,7 +94,7 @@ impl Page {
             const r = body.getBoundingClientRect();
             return { x: r.x + r.width / 2, y: r.y + r.height / 2 } })(e)";
         let mut before = None;
-        // A newly loaded page measures its stage and then moves everything once more.
+        // A newly loaded page measures its stage and then moves everything once more, so wait for two equal readings.
         let what = format!("{process} has stopped moving");
         let place = self.wait_for(&what, async |page| {
             let now = page.eval_on_process(process, middle).await;
@@ -142,7 +142,7 @@ impl Page {
         let close = "document.querySelector('.popover header button')?.click(); return null";
         self.eval::<()>(close).await;
         let mut place = self.position_of(process).await;
-        // The center of a proposer is its value field, so click its name.
+        // The center of a proposer is its value field, so click the process's name instead, if it shows one.
         let name = "(r => r && { x: r.x + r.width / 2, y: r.y + r.height / 2 })(e.querySelector('.who')?.getBoundingClientRect()) ?? false";
         place = serde_json::from_value(self.eval_on_process(process, name).await).unwrap_or(place);
         self.tap(Pointer::Mouse, place).await;
@@ -180,9 +180,8 @@ impl Page {
         .await
     }
 
-    /// Returns the labels of the branch buttons.
+    /// Returns the labels of the branch buttons. A run gets a new branch whenever the user rewinds it and then acts.
     pub async fn branches(&self) -> Vec<String> {
-        // A run gets a new branch whenever the user acts in its past.
         let buttons = "[role=group][aria-label=Branches] button[aria-pressed]";
         let texts = self.visible_texts(buttons).await.into_iter();
         let words = |text: String| text.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -191,7 +190,8 @@ impl Page {
 
     /// Returns the center of the first element that matches `selector`.
     pub async fn center_of(&self, selector: &str) -> Point {
-        // A message that is still gliding to its resting place would be elsewhere by the time it is tapped.
+        // A message that is still gliding to its resting place would be elsewhere by the time it is tapped, so wait for
+        // it to stop.
         let glides = "const flight = document.querySelector(arguments[0])?.closest('[data-flight]');
             return !!flight?.getAnimations().some(animation => animation.transitionProperty === 'transform')";
         self.wait_until("the message has stopped gliding", async |page| {
@@ -270,7 +270,8 @@ impl Page {
         }
     }
 
-    /// Plays until `value` is learned and playback has stopped. During playback, the event list has only its last rows.
+    /// Plays until `value` is learned and playback has stopped. The wait for the stop matters because, during playback,
+    /// the event list has only its last rows.
     pub async fn play_until_learned(&self, value: &str) {
         self.play().await;
         self.wait_until(&format!("{value:?} is learned"), async |page| {

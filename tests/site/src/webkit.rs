@@ -1,5 +1,5 @@
 //! Starts WebKitGTK and its driver on a virtual X display. The browser window is `webkit_window.py`, which implements
-//! the operations that WebDriver and MiniBrowser lack. Pages receive touch input as mouse input.
+//! the operations that WebDriver and WebKit's own MiniBrowser lack. Pages receive touch input as mouse input.
 
 use std::cell::Cell;
 use std::fs;
@@ -39,7 +39,7 @@ impl WebKit {
     /// Opens a new tab in an idle or newly started browser.
     ///
     /// # Errors
-    /// Fails if the driver or Xvfb is missing. The message says how to install it.
+    /// Fails if the driver or Xvfb is missing. The message says how to install the missing program.
     pub async fn start() -> BrowserResult<Self> {
         let browser_process = PooledBrowser::take(start).await?;
         let webkit = Self {
@@ -106,7 +106,7 @@ impl WebKit {
     }
 
     pub async fn show_tab(&self, number: usize) -> BrowserResult<()> {
-        // The window's first tab is the empty home tab.
+        // The window's first tab is the empty one that stays open between tests, so skip it.
         self.send_command(json!(["show", number + 1])).await
     }
 

@@ -11,8 +11,8 @@ use crate::model_checker::wait_for_check;
 
 const DESKTOP: (u32, u32) = (1440, 900);
 const PHONE: (u32, u32) = (390, 844);
-/// The selector for the controls of an open card: the popover with the details of a selected process or message. Only
-/// those can be checked while it covers part of the page.
+/// The selector for the controls of an open card: the popover with the details of a selected process or message. An
+/// open card covers part of the page, so only its own controls can be checked then.
 const CARD: &str = ".popover :is(button, input)";
 
 /// Asserts that the page fits the screen's width, and that every control is uncovered and large enough to tap.
@@ -153,8 +153,8 @@ fn status_line_is_not_covered_by_the_palette_or_legend() {
         for (width, height) in [DESKTOP, (1024, 768), PHONE] {
             page.set_viewport(width, height).await;
             page.open("?scenario=flexible-quorums").await;
-            // The key "." takes one step. Go on until the status line is at its longest, with a chosen value and the
-            // reason why no further one can be chosen.
+            // The key "." takes one step. Go on until the status line is at its longest: it then shows a chosen value
+            // and the reason why no further ballot can succeed.
             for _ in 0..40 {
                 page.press_key(".").await;
                 if page.state().await.chosen.is_some() && page.obstacle().await.is_some() {

@@ -127,7 +127,7 @@ async fn assert_saves_video(page: Page, is_mp4: bool) {
 fn a_run_is_saved_as_a_video() {
     browser_test(async |page| {
         open_short_run(&page).await;
-        // WebKit's video encoder fails on Linux, so the page does not use it.
+        // WebKit's video encoder fails on Linux, so the page offers no video there.
         if site_tests::skipped_in_webkit("its video encoder fails on Linux") {
             return;
         }

@@ -24,7 +24,7 @@ async fn open_named_article(page: &Page, article: &str, width: u32, height: u32,
             .await
     })
     .await;
-    // The first figure loads only after the first user input.
+    // The first figure loads only after the first user input, so simulate some.
     page.eval::<()>("dispatchEvent(new Event('pointermove')); return null")
         .await;
 }
@@ -49,7 +49,7 @@ async fn assert_accessible(page: &Page, width: u32, height: u32, scheme: &str) {
     open_article(page, width, height, scheme).await;
     let violations = page.axe_violations().await;
     assert_eq!(violations, [""; 0]);
-    // A figure loads only when it is near the viewport.
+    // A figure loads only when it is near the viewport, so scroll to it.
     page.eval::<()>("document.querySelector('paxos-playground').scrollIntoView(); return null")
         .await;
     page.enter_embed(0).await;

@@ -1,5 +1,5 @@
 //! Tests the ballot table, which has a row for each acceptor and a column for each ballot. Also tests that the stage
-//! (the drawing of the cluster) keeps its layout and focus as the elements around it change.
+//! (the drawing of the cluster) keeps its layout and keyboard focus as the elements around it change.
 
 use site_tests::{Page, browser_test, key};
 

@@ -101,7 +101,8 @@ async fn press_repeatedly(page: &Page, key: &str, times: usize) {
 }
 
 /// Builds a cluster of five acceptors and two proposers, proposes twice, crashes a process, drops a message,
-/// partitions, heals and rewinds. Returns the number of gestures, where typing a value and dragging count as one each.
+/// partitions, heals and rewinds. Returns the number of gestures. A click, a drag and typing a whole value count as one
+/// each.
 async fn reference_task(page: &Page, pointer: Pointer) -> u32 {
     let gestures = Cell::new(0);
     let tap = async |at: Point| {

@@ -167,7 +167,8 @@ fn removing_a_process_ends_its_drag() {
     browser_test(async |page| {
         page.open("").await;
         let from = page.position_of("C").await;
-        // Sends a synthetic pointer event to B, or to C once B is gone, so that the drag stays unfinished.
+        // A script that sends a synthetic pointer event to B, or to C once B is gone. Unlike the driver's gesture, this
+        // can leave a drag unfinished.
         let send = "const [name, x, y] = arguments;
             document.querySelector('[data-process=B], [data-process=C]').dispatchEvent(new PointerEvent(name,
                 { bubbles: true, isPrimary: true, pointerId: 1, button: 0, buttons: 1, clientX: x, clientY: y }));

@@ -13,7 +13,7 @@ const LEARNS_AT_ONCE: &str = "function propose(value) { learn(value); }";
 
 /// Opens the editor with `?code={id}`, and returns a handle with a long timeout.
 pub async fn open(page: Page, id: &str) -> Page {
-    // A program passes only after all searches, which are slow on a busy machine.
+    // A program gets its verdict only after the page has searched it for violations, which is slow on a busy machine.
     let page = page.with_timeout(Duration::from_secs(240));
     page.open(&format!("?code={id}")).await;
     page
@@ -104,7 +104,7 @@ async fn stop_timers(page: &Page, millis: u32) {
     page.eval_with::<()>(script, vec![millis.into()]).await;
 }
 
-/// Presses Ctrl and `key` in the editor. It uses a synthetic event, which works with every driver.
+/// Presses Ctrl and `key` in the editor, with a synthetic event, which works with every driver.
 async fn shortcut(page: &Page, key: &str) {
     let script =
         "const init = { key: arguments[0], ctrlKey: true, bubbles: true, cancelable: true };
@@ -274,7 +274,8 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
         wait_for_text(&page, ".cm-content", markup).await;
         // The code appears before the rest of the page, so wait for the result too.
         wait_for_text(&page, ".result", "<img src=x>").await;
-        // The shared run's script crashes a process, but its author had not ticked “Add a crash” for the check.
+        // The shared run's script crashes a process, but its author had not ticked “Add a crash” for the check, so that
+        // box must not be ticked here either.
         assert!(
             !page
                 .eval::<bool>("return document.querySelector('.result input').checked")
@@ -517,7 +518,7 @@ fn a_presentation_names_the_violation() {
 fn code_that_another_tab_overwrites_during_typing_is_saved_as_a_copy() {
     browser_test(async |page| {
         let page = open(page, "first-vote").await;
-        // Disable the timer that detects a pause in typing.
+        // Disable the timer that detects a pause in typing, so that the page stays in the middle of an edit.
         stop_timers(&page, 400).await;
         edit(&page, Some(""), "/* mine */ ").await;
         wait_for_text(&page, ".opens-scenarios", "edited").await;

@@ -8,7 +8,7 @@ use crate::embed_display::frame_fit;
 use crate::embed_element::{call, open_blog, wait_for_event};
 use crate::live_cluster::wait_for_js;
 
-/// The query that compares a scenario with and without the rule that its proposer breaks.
+/// The URL query that compares the scenario `own-value-always` with and without its broken rule.
 const BROKEN: &str = "?scenario=own-value-always&compare=own-value-always";
 
 /// Returns the titles of the sides from left to right, or an empty list if no comparison is open.
@@ -155,7 +155,7 @@ fn browser_back_closes_the_comparison_and_forward_reopens_it() {
         page.click_button("Compare: the same run with and without a rule")
             .await;
         wait_for_comparison(&page).await;
-        // The history entry is added only after the comparison has rendered.
+        // The history entry is added only after the comparison has rendered, so wait for it before going back.
         page.wait_until(
             "the history has an entry for the comparison",
             async |page| {

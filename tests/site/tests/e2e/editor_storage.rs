@@ -1,5 +1,6 @@
-//! Tests that the code editor never loses typed code, and that it opens the share links and browser storage that
-//! release `03d36b2c` wrote. `crates/ui-programs` tests the runs and notes in them.
+//! Tests that the code editor keeps typed code when storage is full or another tab changes it, and that the editor
+//! opens the share links and browser storage that release `03d36b2c` wrote. `crates/ui-programs` tests the runs and
+//! captions that those contain.
 
 use serde_json::Value;
 use site_tests::{Page, browser_test, key};

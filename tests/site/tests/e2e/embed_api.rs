@@ -1,5 +1,5 @@
 //! Tests the scripting API of the `<paxos-playground>` element: its states, events and commands must match those of the
-//! JavaScript module `paxos_playground.js`.
+//! JavaScript module `paxos_playground.js`. A "blog" here is any third-party page that hosts the element.
 
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, browser_test, repository};
@@ -59,6 +59,7 @@ fn assert_superset(one: &Value, other: &Value, place: &str) {
 fn element_reports_the_same_states_and_events_as_the_module() {
     browser_test(async |page| {
         let _blog = open_blog(&page, HELLO).await;
+        // Any call waits until the element is ready.
         call(&page, "state()").await;
         for (id, time) in [
             ("hello", 120),

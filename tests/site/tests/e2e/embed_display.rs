@@ -1,4 +1,5 @@
-//! Tests an embedded playground as its readers see it: lazy loading, themes, sizes and controls.
+//! Tests an embedded playground (a `<paxos-playground>` element) as the readers of a third-party page, here called a
+//! blog, see it: lazy loading, themes, sizes and controls.
 
 use std::time::Duration;
 
@@ -38,7 +39,8 @@ async fn loaded_count(page: &Page) -> usize {
 }
 
 /// Returns whether the embed with this index is playing. If it is not, asserts that its time stands still and that it
-/// requests no frames. A playing embed may do the same, because it waits at each note.
+/// requests no frames. The converse is not asserted, because a playing embed also stands still while it shows a
+/// caption.
 async fn is_playing(page: &Page, number: usize) -> bool {
     page.enter_embed(number).await;
     let moves = loop {
@@ -54,7 +56,7 @@ async fn is_playing(page: &Page, number: usize) -> bool {
         }
     };
     page.leave_frame().await;
-    // `moves` is: is playing, time has advanced, frames were requested.
+    // `moves` says whether the embed is playing, whether its time has advanced, and whether it requested frames.
     assert!(moves.0 || !moves.1 && !moves.2, "{moves:?}");
     moves.0
 }

@@ -1,5 +1,5 @@
-//! Tests `<paxos-playground>` as an author uses it: its script tag, attributes, methods and events. Other embed tests
-//! share the helpers in this file.
+//! Tests `<paxos-playground>` as the author of a third-party page (a "blog") uses it: its script tag, attributes,
+//! methods and events. Other embed tests share the helpers in this file.
 
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, browser_test};
@@ -216,7 +216,7 @@ fn methods_control_playback_and_reject_bad_arguments() {
         wait_for_event(&page, "learned").await;
         assert_eq!(call(&page, "pause()").await["playing"], false);
         assert_eq!(call(&page, "load('duel')").await["scenario"]["id"], "duel");
-        // The duel never ends, so seeking stops at a limit.
+        // The scenario `duel` never ends, so seeking stops at a limit.
         let far = call(&page, "seek(1e12)").await;
         let reached = far["time"].as_f64().expect("a time");
         assert!((1e5..1e6).contains(&reached), "{far}");
@@ -265,7 +265,7 @@ fn events_are_dispatched_once_and_in_order() {
         {
             let (before, detail) = &seen[index - 1];
             assert_eq!(before, "event", "{name} follows the event that caused it");
-            // The first five letters, "chose" or "learn", occur in the event's sentence.
+            // The first five letters of the name, "chose" or "learn", occur in the text of the preceding event.
             assert!(
                 detail["text"]
                     .as_str()
@@ -340,8 +340,8 @@ fn moving_the_element_keeps_pending_calls_and_removing_rejects_them() {
     });
 }
 
-/// The requests of a removed frame never complete. WebKit hangs the whole tab if the frame's module is waiting for one
-/// in a top-level `await`.
+/// The requests of a removed frame never complete. WebKit hangs the whole tab if the frame's module is waiting for such
+/// a request in a top-level `await`, so this test removes elements at various stages of loading.
 #[test]
 fn removing_a_loading_element_does_not_hang_the_page() {
     browser_test(async |page| {

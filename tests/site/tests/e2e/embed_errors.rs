@@ -87,7 +87,7 @@ fn malformed_messages_and_a_navigated_frame_are_ignored() {
         tokio::time::sleep(Duration::from_millis(200)).await;
         let now = page.eval::<(usize, f64)>(EVENTS_AND_HEIGHT).await;
         assert_eq!(now, before);
-        // Navigate the same frame to a page on another origin.
+        // Navigate the embed's frame to a page on another origin.
         let strange = "<!doctype html><title>Strange</title><script>
             for (const said of [{ here: true }, { height: 3000 }, { tell: [['chosen', { value: 'forged' }]] }])
                 parent.postMessage({ paxos: 1, ...said }, '*');
@@ -211,11 +211,12 @@ fn crash_is_reported_and_reload_restores_the_same_scenario() {
         let _blog = open_blog(&page, HELLO).await;
         call(&page, "state()").await;
         page.eval::<()>(FOLLOW_SYSTEM_THEME).await;
-        // Write from inside the frame, because some browsers partition a frame's storage.
+        // Write from inside the frame, because some browsers give a frame separate storage from that of a top-level
+        // page.
         page.enter_embed(0).await;
         page.eval::<()>(store).await;
         page.leave_frame().await;
-        // Crash twice in quick succession, like a session that crashes whenever it is opened.
+        // Crash twice in quick succession, as a saved session does if it crashes whenever it is opened.
         for time in 1..=2 {
             page.enter_embed(0).await;
             page.eval::<()>(SIMULATE_CRASH).await;
@@ -309,7 +310,7 @@ fn crash_is_reported_only_after_the_parent_says_hello() {
         tokio::time::sleep(Duration::from_millis(300)).await;
         let before = heard(&page).await;
         assert_eq!(before, json!([{ "paxos": 1, "here": true }]));
-        // The frame tells its parent nothing more until the parent has answered with `hello`.
+        // The frame sends its parent nothing more until the parent has answered with `hello`.
         let greet =
             "frames[0].postMessage({ paxos: 1, do: 'hello', visible: true }, '*'); return null";
         page.eval::<()>(greet).await;

@@ -132,7 +132,7 @@ fn sandboxed_frame_runs_without_errors() {
             .eval("return [window.origin, document.documentElement.dataset.failed ?? null]")
             .await;
         assert_eq!((origin.as_str(), failed), ("null", Value::Null));
-        // The driver cannot find elements by role in a sandboxed frame.
+        // The driver cannot find elements by role in a sandboxed frame, so click Play from a script.
         page.eval::<()>("document.querySelector('.bar .primary').click(); return null")
             .await;
         page.wait_until("time passes", async |page| page.state().await.time > 0.0)

@@ -149,7 +149,8 @@ fn scenario_too_large_for_a_link_is_inlined() {
             text.contains("<img src=") && !text.contains("<a "),
             "the snippet has an image but no link: {text}"
         );
-        // An iframe can carry the scenario only in its URL, so there is no snippet and Copy is disabled.
+        // Choose the iframe format. An iframe can carry the scenario only in its URL, for which this one is too large,
+        // so there is no snippet and Copy is disabled.
         page.select_option("Format", 1).await;
         let script = "return [document.querySelector('dialog textarea').value,
             document.querySelector('paxos-author .actions button').disabled]";

@@ -141,7 +141,7 @@ fn lessons_are_listed_in_order_and_back_returns_from_each() {
         page.open_front_page().await;
         page.tab_to("Show me").await;
         page.press_key(key::ENTER).await;
-        // Returns each lesson's id, whether it has a picture, and whether it is marked as next.
+        // A script that returns each lesson's id, whether it has a picture, and whether it is marked as next.
         let entries = "return [...document.querySelectorAll('dialog[open] [data-scenario]')]
             .map(e => [e.dataset.scenario, e.querySelector('.picture g.process, .picture circle') !== null, e.classList.contains('next')])";
         page.wait_until("the lessons are listed", async |page| {

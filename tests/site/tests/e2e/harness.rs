@@ -96,7 +96,8 @@ fn viewport_and_media_features_are_emulated() {
     });
 }
 
-/// The queries `?log`, `?throw` and `?fetch` make the fixture page log a message, throw, or request a missing file.
+/// In this test and the next two, the queries `?log`, `?throw` and `?fetch` make the fixture page log a message, throw,
+/// or request a missing file.
 #[test]
 #[should_panic(expected = "the console is not empty")]
 fn a_console_message_is_a_failure() {
@@ -114,7 +115,7 @@ fn an_uncaught_error_is_a_failure() {
 fn a_missing_file_is_a_failure() {
     on_fixture(async |page| {
         page.open("?fetch").await;
-        // The response may arrive after the page is ready.
+        // The response may arrive after the page is ready, so wait for it.
         page.wait_until("the request has ended", async |page| {
             page.eval("return performance.getEntriesByType('resource').length > 0")
                 .await

@@ -1,5 +1,5 @@
 //! Tests the site on web hosts that redirect URLs, alter files or have no folder indexes. `serve` is npm's static web
-//! server, which redirects `index.html?…` to its folder and drops the query.
+//! server, which redirects `index.html?…` to the folder's URL and drops the query.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -16,7 +16,8 @@ use crate::offline::{
 /// The service worker that returning visitors of release `1187049` have installed.
 const RELEASED_WORKER: &str = include_str!("../fixture/sw-1187049.js");
 
-/// Embeds the playground at `base` in a page on another origin, and returns the state once it is ready.
+/// Embeds the playground at `base` in a page on another origin. Returns that page's server, and the playground's state
+/// once it is ready.
 async fn embed(page: &Page, base: &str) -> (Blog, Value) {
     let html = format!(
         "<!doctype html><html lang=en><title>A blog</title>{RECORD_EVENTS}<script async src='{base}embed.js'></script>
@@ -84,7 +85,7 @@ fn an_embed_works_under_serve() {
 fn an_embed_works_in_a_subfolder_under_serve() {
     browser_test(async |page| {
         // The redirect also drops the folder's trailing slash, so the page that the frame loads first cannot find its
-        // files.
+        // files. Allow the resulting errors.
         for words in ["404", "MIME type", "a resource failed"] {
             page.expect_on_console(words);
         }

@@ -7,8 +7,8 @@ use site_tests::{Page, browser_test};
 /// Long enough for sixty animation frames.
 const A_SECOND: Duration = Duration::from_secs(1);
 
-/// The number of consecutive polls with an unchanged callback count after which the page counts as idle. The page
-/// renders in several passes, with gaps between them on a slow machine.
+/// The number of consecutive polls with an unchanged callback count after which the page counts as idle. One poll is
+/// not enough, because the page renders in several passes, with gaps between them on a slow machine.
 const SETTLED_POLLS: u32 = 10;
 
 /// Waits until the page is idle, and asserts that it schedules nothing for a second.

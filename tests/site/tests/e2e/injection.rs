@@ -1,5 +1,5 @@
-//! Tests that markup and script in any input stay text: files, share links, URLs, storage, fields and embed attributes.
-//! Also tests the content security policy.
+//! Tests that markup and script stay plain text when they arrive in files, share links, URLs, storage, fields or embed
+//! attributes. Also tests the content security policy.
 
 use serde_json::{Value, json};
 use site_tests::{Page, browser_test, key};
@@ -60,10 +60,10 @@ async fn assert_not_injected(page: &Page, input: &str) {
     );
 }
 
-/// Returns a scenario with the payload in every text field.
+/// Returns a scenario with the payload in its title, summary, process names, proposed value and notes (captions).
 fn scenario(payload: &str) -> Value {
     let name = |place: usize| {
-        // Leave out characters that are invalid in names. Another test covers those.
+        // Leave out characters that are invalid in names, which another test covers. A name has at most 40 characters.
         let allowed = |c: &char| !matches!(c, '\0' | '\u{202e}');
         let short: String = payload.chars().filter(allowed).take(38).collect();
         format!("{place} {short}")

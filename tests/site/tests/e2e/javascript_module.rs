@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use site_tests::{Blog, Page, Site, browser_test, built_site, repository};
 
-/// Runs `body` as an async function, which finds `arguments` in its array `given`, and polls for the result for up to a
-/// minute. An error is returned as `{ failed }`.
+/// Runs `body` as an async function, to which `arguments` are passed as the array `given`, and polls for the result for
+/// up to a minute. An error is returned as `{ failed }`.
 async fn run_script(page: &Page, body: &str, arguments: Vec<Value>) -> Value {
     let script = format!(
         "window.done = null;
@@ -89,7 +89,7 @@ fn every_library_scenario_matches_its_native_transcript() {
 }
 
 /// A script that runs the next minute of a scenario, discards each second's events, and measures the WebAssembly
-/// memory. One call per minute keeps the page responsive to WebDriver, however slow the browser is.
+/// memory. Running only one virtual minute per call keeps the page responsive to WebDriver, even in a slow browser.
 const RUN_MINUTE: &str = "
     const [address, scenario, minute] = given;
     const { Cluster } = await import(address + 'paxos_playground.js');

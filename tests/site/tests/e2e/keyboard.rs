@@ -136,8 +136,8 @@ fn cluster_is_edited_crashed_and_run_with_keys_alone() {
     });
 }
 
-/// Returns the control that has the focus after this button's dialog or panel closes: the button, or the menu that
-/// contains it.
+/// Returns the name of the control that has the focus after this button's dialog or panel closes: the button itself, or
+/// the "More" menu that contains the button.
 fn opener(button: &str) -> &str {
     match button {
         "Challenges" | "Embed" | "Help" => "More",
@@ -184,8 +184,8 @@ fn whole_session_works_with_keys_alone() {
         .await;
         press_by_key(&page, "Open in sandbox").await;
 
-        // Presses a key and waits until the time satisfies `holds`. "n" goes to the next note, "." steps, and "," steps
-        // back.
+        // Presses a key and waits until the time satisfies `holds`. "n" goes to the lesson's next caption, "." steps,
+        // and "," steps back.
         let press_until_time = async |page: &Page, key: &str, holds: fn(f64) -> bool| {
             page.press_key(key).await;
             page.wait_until(&format!("{key:?} moves time"), async |page| {
@@ -283,7 +283,8 @@ fn closing_a_panel_returns_the_focus_to_its_button() {
         })
         .await;
         page.press_key(key::ENTER).await;
-        // The verdict solves the challenge, which removes the button that opened the panel.
+        // The verdict solves the challenge, which removes the button that opened the panel. The focus then goes to the
+        // stage (the drawing of the cluster) instead.
         press_by_key(&page, "Ask the model checker").await;
         wait_for_check(&page, "holds").await;
         press_by_key(&page, "Close the model checker").await;
@@ -307,7 +308,7 @@ fn closing_a_panel_returns_the_focus_to_its_button() {
 }
 
 /// A script that returns whether the body has the focus, and whether the previously focused element looks different now
-/// that it has lost the focus. If it does, its focus indicator was visible.
+/// that it has lost the focus. A difference means that the element had a visible focus indicator.
 const COMPARE_FOCUS_STYLE: &str = "
     const look = e => [e, ...e.querySelectorAll('*')].map(part => {
         const s = getComputedStyle(part);

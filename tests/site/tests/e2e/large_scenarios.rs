@@ -1,4 +1,5 @@
-//! Tests very large scenarios within the limits: the page either shows them or rejects them, and stays responsive.
+//! Tests very large scenarios that are within the file format's limits: the page either shows them or rejects them, and
+//! stays responsive.
 
 use serde_json::{Value, json};
 use site_tests::{Page, browser_test, key};
@@ -120,7 +121,7 @@ fn large_broadcast_uses_few_dom_nodes_and_stays_clickable() {
             return null";
         page.eval::<()>(click).await;
         page.button("Drop").await;
-        // Once a message is selected, each has an element of its own.
+        // Once a message is selected, each message has an element of its own.
         assert_eq!(page.eval::<usize>(markers).await, 0);
         assert!(page.eval::<usize>(nodes).await > 70);
     });

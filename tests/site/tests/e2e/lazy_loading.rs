@@ -36,7 +36,7 @@ async fn has_wasm(page: &Page) -> bool {
     fetched(page).await.contains(&wasm_file())
 }
 
-/// Returns a host on which the page's WebAssembly file is missing, and a handle for that host.
+/// Returns a host on which the page's WebAssembly file is missing, and a `Page` that opens pages on that host.
 async fn without_wasm(page: &Page) -> (Rc<Host>, Page) {
     let host = Host::serve().await;
     host.rename(&wasm_file(), "elsewhere.wasm");
@@ -55,8 +55,8 @@ async fn wait_for_load_error(page: &Page) {
 fn a_first_visit_is_within_its_budget() {
     browser_test(async |page| {
         page.open_front_page().await;
-        // Ignore the service worker, which only WebKit lists as a resource, and the icon, which may load late or not be
-        // listed. Both are added to the list below.
+        // Wait for the downloads to end. Ignore the service worker, which only WebKit lists as a resource, and the
+        // icon, which may load late or not be listed. Both are added to the list below.
         page.assert_stable(
             "the list of fetched files",
             Duration::from_secs(1),

@@ -85,7 +85,8 @@ fn on_a_phone_an_experiment_is_discarded_with_one_tap() {
     });
 }
 
-/// The live cluster runs Multi-Paxos continuously. Its experiments are buttons that stage a fault.
+/// The live cluster runs Multi-Paxos continuously. An experiment here is a button that stages a fault, such as a stale
+/// read.
 #[test]
 fn the_live_cluster_offers_experiments_and_short_panels() {
     browser_test(async |page| {

@@ -1,4 +1,5 @@
-//! Tests the playback of a lesson: pausing at each note, Next and Back, and moving on to the next lesson.
+//! Tests the playback of a lesson: pausing at each of its captions (called notes), Next and Back, and moving on to the
+//! next lesson.
 
 use serde::Deserialize;
 use site_tests::{Page, browser_test, key};
@@ -59,7 +60,7 @@ async fn wait_for_note(page: &Page, wanted: usize) {
     .await;
 }
 
-/// Opens a scenario of the library as a lesson.
+/// Opens a built-in scenario as a lesson.
 async fn start_lesson(page: &Page, id: &str) {
     page.open("").await;
     page.open_lesson("Hello", id).await;

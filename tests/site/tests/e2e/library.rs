@@ -354,7 +354,7 @@ const CAPTURE_PNG: &str = "window.corner = null;
     };
     HTMLAnchorElement.prototype.click = () => {}; return null";
 
-/// Exported images go into slides and documents, which are usually light.
+/// The image must be light because exported images go into slides and documents, which usually are.
 #[test]
 fn exported_png_is_light_even_in_the_dark_theme() {
     browser_test(async |page| {

@@ -1,8 +1,8 @@
 //! The end-to-end tests, one module per feature. They run in a real browser, against the site that `script/build`
 //! writes to `dist`.
 //!
-//! `script/test` runs those listed in `main-flows.txt`, and `script/test --chromium` runs all. To run one module, use
-//! `cargo test -p site-tests -- playback::`.
+//! `script/test` runs the tests listed in `main-flows.txt`, and `script/test --chromium` runs all of them. To run one
+//! module, use `cargo test -p site-tests -- playback::`.
 
 mod accessibility;
 mod animation_export;

@@ -1,5 +1,5 @@
-//! Tests manual delivery, in which a message arrives only when the user delivers it. The time then counts the user's
-//! actions. `?goal=outvoted` opens a challenge that uses this mode.
+//! Tests manual delivery, in which a message arrives only when the user delivers it. In this mode, virtual time is the
+//! number of the user's actions. `?goal=outvoted` opens a challenge that uses this mode.
 
 use site_tests::{Page, Point, Pointer, browser_test, key};
 
@@ -84,7 +84,7 @@ fn challenge_is_solved_in_sixteen_gestures_and_shared_as_a_link() {
             .await;
         let (_, query) = address.split_once('?').expect("the link has a query");
         assert!(query.starts_with("goal=outvoted#"), "{query}");
-        // Open another URL first, because a browser does not load the current one again.
+        // Open another URL first, because a browser does not reload the page if only the URL's fragment changes.
         page.open("").await;
         page.open(&format!("?{query}")).await;
         page.wait_until("the link shows the solved challenge", async |page| {

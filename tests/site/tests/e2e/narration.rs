@@ -1,5 +1,5 @@
-//! Tests adding notes to a run, and the figure that is exported from such a run: a self-contained HTML animation with
-//! the notes as its captions.
+//! Tests adding notes (captions that are attached to events) to a run, and the figure that is exported from such a run:
+//! a self-contained HTML animation that shows the notes.
 
 use std::time::Duration;
 
@@ -26,7 +26,7 @@ async fn press_in_figure(page: &Page, index: usize) {
     .await;
 }
 
-/// Clicks the first button under "Your other runs".
+/// Clicks the first button under "Your other runs" in the open list of scenarios.
 async fn open_other_run(page: &Page) {
     let press = "const button = document.querySelector('.other-runs button'); button?.click(); return !!button";
     page.wait_until("another run is listed", async |page| page.eval(press).await)

@@ -245,7 +245,8 @@ trait EventsTab {
 }
 
 impl EventsTab for Page {
-    /// Switches from the Messages tab to the event list and back, and returns whether an event contains `text`.
+    /// Switches from the Messages tab to the event list and back, and returns whether a row of the event list contains
+    /// `text`.
     async fn events_tab_has(&self, text: &str) -> bool {
         self.click_button("Events").await;
         let is_listed = self.has_event(text).await;
@@ -254,8 +255,8 @@ impl EventsTab for Page {
     }
 }
 
-/// Swipes a finger across the diagram by this many pixels. It uses synthetic events, because not every driver supports
-/// touch.
+/// Swipes a finger across the space-time diagram by `across` and `down` pixels. The events are synthetic, because not
+/// every driver supports touch.
 async fn swipe(page: &Page, across: i32, down: i32) {
     let script = format!(
         "const diagram = document.querySelector('svg.diagram');

@@ -1,4 +1,5 @@
-//! Tests a scenario's notes in the sandbox, and challenges.
+//! Tests stepping through a scenario's notes (the captions at which playback pauses) in the sandbox, and solving
+//! challenges.
 
 use site_tests::{Page, Point, browser_test};
 

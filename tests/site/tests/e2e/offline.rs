@@ -7,7 +7,8 @@ use site_tests::{Host, Page, browser_test};
 
 use crate::model_checker::wait_for_check;
 
-/// Serves the site on a new host, and opens it until the service worker has cached it and controls the page.
+/// Serves the site on a new host, opens it, waits until the service worker has cached it, and opens it again under that
+/// worker's control.
 pub async fn open_cached_site(page: &Page) -> (Rc<Host>, Page) {
     let host = Host::serve().await;
     let page = page.on_host(&host);
@@ -35,8 +36,8 @@ async fn wait_until_cached(page: &Page) {
     .await;
 }
 
-/// Returns the build of the page, the build of the JavaScript module that it fetches, and the HTTP status of its style
-/// sheet.
+/// Returns the build name of the page, the build name of the JavaScript module that the page fetches, and the HTTP
+/// status of the page's style sheet. The original build is called `first`.
 async fn builds(page: &Page) -> (String, String, u16) {
     page.eval::<()>(
         "window.got = null;
@@ -61,7 +62,7 @@ fn all_of(build: &str) -> (String, String, u16) {
     (build.to_owned(), build.to_owned(), 200)
 }
 
-/// Waits until the page comes from the build named `second`. It uses only synchronous scripts, because the page is
+/// Waits until the page comes from the build named `second`. This uses only synchronous scripts, because the page is
 /// being replaced.
 pub async fn wait_for_new_build(page: &Page) {
     let second = "return document.querySelector('meta[name=build]')?.content === 'second'";
@@ -85,7 +86,8 @@ pub async fn wait_for_update_check(page: &Page) {
     page.eval_with_callback::<()>(script).await;
 }
 
-/// Waits until the page offers the new build, which first requires downloading and verifying all its files.
+/// Waits until the page offers the new build. The service worker must first download and verify all files of that
+/// build, so the timeout is long.
 pub async fn wait_for_update_offer(page: &Page) {
     let patient = page.clone().with_timeout(Duration::from_secs(40));
     patient
@@ -247,7 +249,8 @@ fn partly_uploaded_build_is_not_installed() {
             .await;
 
         host.rebuild_file_list();
-        // Keep checking, because a check that starts during another one is merged into it.
+        // Keep checking, because a check that starts during another one is merged into it, and may then miss the
+        // repaired build.
         let patient = page.clone().with_timeout(Duration::from_secs(40));
         patient
             .wait_until("the new version is offered", async |page| {

@@ -4,7 +4,7 @@ use site_tests::{Host, Page, browser_test};
 
 /// `legacy.js` emulates the CSS selector `:has()` by marking elements. This script compares the marked elements with
 /// those that the browser's own `:has()` matches. It returns the number of selectors that match something, and the
-/// selectors for which the two differ.
+/// selectors for which the two sets of elements differ.
 const COMPARE: &str = r#"
     await import(new URL('legacy.js', document.baseURI));
     const styles = await Promise.all([...document.styleSheets].map(async ({ href }) => (await fetch(href)).text()));

@@ -62,7 +62,8 @@ fn event_list_is_filtered_by_a_word() {
     });
 }
 
-/// Takes a step and waits until the space-time diagram's cursor has moved. For tests in which the event list is hidden.
+/// Takes a step and waits until the space-time diagram's cursor has moved. Unlike `Page::step`, this works while the
+/// event list is hidden.
 async fn step(page: &Page) {
     let cursor = "return document.querySelector('svg.diagram').getAttribute('aria-valuetext')";
     let before: String = page.eval(cursor).await;

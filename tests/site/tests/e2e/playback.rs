@@ -8,8 +8,8 @@ use site_tests::{Message, Page, browser_test, repository};
 
 /// Virtual milliseconds per real second at speed 1.
 const BASE_SPEED: f64 = 40.0;
-/// The allowed ratio of measured to expected speed. A busy machine falls behind, because playback does not catch up
-/// after late frames.
+/// The allowed ratio of measured to expected speed. The lower bound is generous because playback does not catch up
+/// after late frames, and so falls behind on a busy machine.
 const SPEED_TOLERANCE: std::ops::Range<f64> = 0.3..1.4;
 /// Long enough to show that something has stopped.
 const A_WHILE: Duration = Duration::from_millis(400);
@@ -204,13 +204,13 @@ async fn assert_restarts(page: &Page) {
     assert_eq!(page.events().await, []);
 }
 
-/// Returns the golden transcript of a built-in scenario without the sending and arrival of messages, which the page
-/// draws instead of listing.
+/// Returns the lines of a built-in scenario's golden transcript, except those for the sending and arrival of messages,
+/// which the page draws instead of listing.
 fn native_events(id: &str) -> Vec<String> {
     let file = repository().join(format!("tests/library/{id}.txt"));
     let text = fs::read_to_string(file).expect("a golden file");
     let events = text.lines().skip(1).map(str::trim_start);
-    // A line is a time and a sentence, such as "P sends …" or "… reaches A".
+    // A line is a time and a description, such as "P sends …" or "… reaches A".
     let drawn = |event: &&str| {
         let words: Vec<&str> = event.split_whitespace().collect();
         words[2] == "sends" || words[words.len() - 2] == "reaches"
@@ -268,8 +268,8 @@ fn the_clock_follows_a_multi_paxos_run_and_its_edits() {
 fn time_stops_with_a_step_even_if_effects_run_late() {
     browser_test(async |page| {
         page.open("").await;
-        // This script makes Yew consider every render slow, and delays its timers, so that several frames pass before
-        // its effects run.
+        // This script makes the UI framework, Yew, consider every render slow, and delays the timers to which Yew then
+        // defers its effects. Several frames therefore pass before the effects run.
         let slow = "let now = Date.now();
             Date.now = () => now += 20;
             window.setTimeout = (later => (run, delay) => later(run, delay || 60))(setTimeout);

@@ -1,4 +1,5 @@
-//! Tests presentation mode, with a clicker (Page Down and Page Up) and with keyboard shortcuts.
+//! Tests presentation mode, with a clicker (Page Down and Page Up) and with keyboard shortcuts. A note is a lesson's
+//! caption.
 
 use site_tests::{Page, browser_test, key};
 
@@ -130,7 +131,7 @@ fn keyboard_shortcuts_work_and_the_focus_is_not_lost() {
         page.set_viewport(1280, 800).await;
         page.open("?scenario=late-proposer&speed=20").await;
         // "f" toggles presentation mode, "c" goes to the moment a value is chosen, "b" blanks the screen, and a digit
-        // opens that lesson.
+        // opens the lesson with that number.
         page.press_key("f").await;
         page.wait_until("presentation mode is on", is_presenting)
             .await;

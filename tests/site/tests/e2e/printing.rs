@@ -109,7 +109,7 @@ fn every_figure_of_the_article_is_printed() {
         })
         .await;
         page.emulate_media("media", "print").await;
-        // A browser loads lazy images before it prints, but print emulation does not.
+        // A browser loads lazy images before it prints, but print emulation does not, so load them now.
         page.eval::<()>(
             "for (const image of document.images) image.loading = 'eager'; return null",
         )

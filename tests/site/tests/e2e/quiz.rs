@@ -1,5 +1,5 @@
 //! Tests quiz mode, which pauses before a key event and asks the user to predict it. The URL parameter `predict` turns
-//! it on. The key "n" goes to the next note or question, and a digit picks an answer.
+//! the mode on. The key "n" goes to the next note (a lesson's caption) or question, and a digit picks an answer.
 
 use std::time::Duration;
 
@@ -51,7 +51,8 @@ async fn advance(page: &Page) -> String {
 async fn open_late_proposer(page: &Page, query: &str) {
     page.set_viewport(1440, 900).await;
     page.open(query).await;
-    // The name of the button that opens the library has the current scenario's title, which differs in quiz mode.
+    // The name of the button that opens the list of scenarios has the current scenario's title, which differs in quiz
+    // mode.
     let shown = match query.contains("predict") {
         true => "How does Paxos agree?",
         false => "Hello",
@@ -77,7 +78,8 @@ async fn visible_text(page: &Page) -> String {
 fn late_proposer_quiz_asks_two_questions_without_spoilers() {
     browser_test(async |page| {
         open_late_proposer(&page, "?predict&speed=5").await;
-        // Go to the end and back first, so that the whole run is recorded and could leak.
+        // Go to the end and back first, so that the whole run is recorded and its later events could give the answers
+        // away.
         page.go_to_step(7).await;
         page.wait_until("playback has stopped", async |page| {
             let state = page.state().await;

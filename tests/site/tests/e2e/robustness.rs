@@ -35,8 +35,7 @@ const PICK_TARGET: &str = "const leaves = /explained|open a file|reload|in a new
     }
     return null";
 
-/// A script that returns the ways in which the page is in an invalid state. It must return none, whatever the input
-/// was.
+/// A script that lists what is wrong with the page's state. The list must be empty, whatever the input was.
 const CHECK_INVARIANTS: &str = "const d = document.documentElement.dataset, wrong = [];
     const is = (truth, what) => truth || wrong.push(what);
     is(d.ready === 'true', 'ready');
@@ -79,8 +78,8 @@ const KEYS: [&str; 24] = [
     ",",
 ];
 
-/// Returns the random generator and the number of gestures for this browser. Firefox and WebKit get other seeds, and
-/// fewer gestures because they are slower.
+/// Returns the random generator and the number of gestures for this browser. Each browser has its own seed. Firefox and
+/// WebKit get fewer gestures, because they are slower.
 fn dice_and_gestures(page: &Page) -> (Dice, u32) {
     match page.browser() {
         "chromium" => (Dice(20_260_101), 1_000),
@@ -89,7 +88,8 @@ fn dice_and_gestures(page: &Page) -> (Dice, u32) {
     }
 }
 
-/// Picks a random control, and then clicks, taps, drags, types or presses a key. Returns the name of the control.
+/// Picks a random control, and then clicks, taps or drags it, or else types into some field or presses a key. Returns
+/// the name of the picked control.
 async fn random_gesture(page: &Page, dice: &mut Dice) -> String {
     let from = dice.below(1_000_000);
     let target: Option<(String, f64, f64, f64, f64)> =
@@ -252,8 +252,8 @@ fn clock_jumps_do_not_fast_forward_playback() {
         let begin = std::time::Instant::now();
         page.play_until_learned("Hello").await;
         let passed = begin.elapsed().as_secs_f64();
-        // At speed 1 this takes five seconds. A jump of the clock may count as at most a tenth of a second, so the run
-        // cannot be much shorter.
+        // At speed 1 this takes five seconds. The page counts a jump of the clock as at most a tenth of a second, so
+        // the run cannot be much shorter.
         assert!(passed > 1.0, "{passed}");
         assert_eq!(page.state().await.chosen.as_deref(), Some("Hello"));
     });
@@ -292,8 +292,8 @@ fn killed_checker_worker_is_reported_and_can_be_restarted() {
     });
 }
 
-/// A script that makes the model checker's WebAssembly trap when it is asked to advance for the second time, but only
-/// in a check of four ballots.
+/// A script that makes the model checker's WebAssembly trap on the second call that advances the search, but only in a
+/// check of four ballots.
 const TRAP: &str = "
     let four = false, slices = 0;
     addEventListener('message', ({ data }) => { four ||= data.options?.ballots === 4; });
@@ -356,7 +356,8 @@ fn hidden_tab_pauses_playback_and_resumes() {
         let moments: Vec<(String, f64)> = page.eval("return moments").await;
         let whens: Vec<&str> = moments.iter().map(|(when, _)| when.as_str()).collect();
         assert_eq!(whens, ["hidden", "visible", "drawn"]);
-        // Two seconds of playback would be 800 virtual milliseconds. Allow a few frames on a busy machine.
+        // Two seconds of playback would be 800 virtual milliseconds. The hidden tab should not advance at all, but
+        // allow a few frames on a busy machine.
         let (before, after) = (moments[0].1, moments[2].1);
         assert!(after - before < 200.0, "{moments:?}");
         page.wait_until("playback continues", async |page| {

@@ -144,7 +144,7 @@ fn session_of_another_tab_is_backed_up_before_it_is_overwritten() {
         page.open("").await;
         crash_a(&page).await;
         let other_session = wait_until_saved(&page).await;
-        // The first tab was open all along and has not seen that session.
+        // The first tab was open all along and has not seen the second tab's session.
         page.switch_to_tab(0).await;
         page.step().await;
         page.wait_for_alert("Another tab had saved a session").await;
@@ -171,7 +171,7 @@ fn session_of_another_tab_is_backed_up_before_it_is_overwritten() {
     });
 }
 
-/// A script that returns whether the stage has the focus.
+/// A script that returns whether the stage (the drawing of the cluster) has the focus.
 const STAGE_HAS_FOCUS: &str = "return document.activeElement.matches('svg.stage')";
 
 #[test]
@@ -213,8 +213,8 @@ fn unreadable_session_is_backed_up_and_reported() {
                 .await
         })
         .await;
-        // A different unreadable session is backed up under a key of its own. One that is already backed up gets no
-        // second key.
+        // A different unreadable session is backed up under a key of its own. A session that is already backed up gets
+        // no second key.
         for text in ["what nobody can read", "{\"version\":99}"] {
             let store = "localStorage.setItem('paxos-session', arguments[0]); return null";
             page.eval_with::<()>(store, vec![text.into()]).await;
@@ -229,7 +229,7 @@ fn unreadable_session_is_backed_up_and_reported() {
                 ]
             );
         }
-        // The library offers the recovered sessions later.
+        // The list of scenarios offers the recovered sessions later.
         page.click_button("Scenarios: Hello").await;
         page.click_button("Save paxos-session-broken-2").await;
         page.click_button("Delete paxos-session-broken").await;

@@ -186,7 +186,7 @@ fn check_announces_its_start_and_result_but_not_its_counts() {
         page.select_option("Ballots", 5).await;
         page.eval::<()>(RECORD_ANNOUNCEMENTS).await;
         page.click_button("Check").await;
-        // The time to reach a million states depends on the machine, which is not under test.
+        // The time to reach a million states depends on the machine, which is not under test, so use a long timeout.
         let patient = page.clone().with_timeout(Duration::from_secs(60));
         patient.wait_until("the check has passed a million states", async |page| {
             page.eval("return /\\d,\\d{3},\\d{3}/.test(document.querySelector('[data-check=running]')?.innerText)")

@@ -1,5 +1,6 @@
-//! Tests that the page never confuses messages or runs that have the same number on different branches or in different
-//! runs. A card is the popover with the details and actions of a selected process or message.
+//! Tests that the page does not confuse two messages that have the same number on different branches or in different
+//! runs, or a run with the one that it replaced. A card is the popover with the details and actions of a selected
+//! process or message.
 
 use site_tests::{Message, Page, browser_test, key};
 

@@ -69,8 +69,8 @@ fn no_text_is_clipped_or_split_in_larger_windows() {
 fn assert_legible(sizes: &'static [(u32, u32)]) {
     browser_test(async move |page| {
         let mut wrong = vec![];
-        // Each screen, and the keys that lead to its most crowded state: mostly "n" for the next note and "." for a
-        // step.
+        // Each screen, and the keys that lead to its most crowded state: mostly "n" for a lesson's next caption and "."
+        // for a step.
         let screens = [
             ("?scenario=hello&predict", "nnnnnnnnnn"),
             ("?scenario=late-proposer&present", "nnnnnn"),
@@ -91,7 +91,7 @@ fn assert_legible(sizes: &'static [(u32, u32)]) {
             for (query, keys) in screens {
                 page.open(query).await;
                 for key in keys.chars() {
-                    // Stop at a quiz question, which is the state to check.
+                    // Press no more keys once a quiz question is open, because the question is the state to check.
                     if !page
                         .eval::<bool>("return document.querySelector('.answers') !== null")
                         .await

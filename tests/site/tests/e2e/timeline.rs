@@ -21,7 +21,7 @@ fn diagram_filter_follows_a_process_until_it_is_removed() {
         };
         page.select_option("Show", 4).await;
         assert_eq!(shown(&page).await, "messages of B");
-        // Removing A changes the indexes of the later processes.
+        // Removing A changes the indexes of the later processes, but the filter must stay on B.
         page.select_process("A").await;
         page.click_button("Remove A").await;
         page.wait_until("A is gone", async |page| {

@@ -56,7 +56,8 @@ fn dropped_trace_shows_and_plays_its_violating_line() {
         })
         .await;
         assert_eq!(page.axe_violations().await, Vec::<String>::new());
-        // Playback starts at the beginning and stops at the note for the violating line.
+        // Playback starts at the beginning and pauses at the violating line, with a caption (a "note") about it.
+        // `data-beat` is the index of the note that is shown.
         page.click_button("Play the trace").await;
         page.wait_until("playback has started", async |page| {
             page.time().await < 300.0
@@ -67,7 +68,7 @@ fn dropped_trace_shows_and_plays_its_violating_line() {
             page.eval::<Option<String>>(note).await.as_deref() == Some("0")
         })
         .await;
-        // A user action from there opens a branch, and leaves the trace unchanged.
+        // A user action at that point opens a branch, and leaves the trace's own run unchanged.
         page.select_process("B").await;
         page.click_button("Crash B").await;
         page.wait_until("there is another branch", async |page| {
@@ -150,7 +151,8 @@ fn malformed_trace_is_reported_and_a_partial_one_needs_an_option() {
         })
         .await;
         assert_eq!(page.run_count().await, 1);
-        // Without the promises, the trace cannot be decided.
+        // Keep only the header and the first vote. Without the promises, the validator cannot tell whether that vote is
+        // allowed, so the verdict is "undecided".
         let votes = GOOD.lines().filter(|line| !line.contains("promise"));
         let votes: Vec<&str> = votes.take(2).collect();
         drop_file(&page, "votes.jsonl", &votes.join("\n")).await;
@@ -220,6 +222,7 @@ fn long_trace_can_be_stopped_and_plays_only_its_latest_lines() {
         page.eval::<()>("drop(); return null").await;
         let says = wait_for_verdict(&page, "conforms").await;
         assert!(says.contains("100000 steps"), "{says}");
+        // The replay keeps the latest 2,500 lines, and the 4 before them that determine the acceptors' state.
         assert!(says.contains("97496 earlier lines"), "{says}");
         assert_eq!(page.state().await.chosen.as_deref(), Some("x"));
     });

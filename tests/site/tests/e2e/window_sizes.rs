@@ -33,7 +33,7 @@ async fn assert_fits_sizes(page: &Page, sizes: impl Iterator<Item = (u32, u32)>)
             page.eval::<u32>("return innerWidth").await == width
         })
         .await;
-        // WebKit reports its new width before it updates the layout.
+        // WebKit reports its new width before it updates the layout, so wait for two frames.
         page.eval_async::<Option<()>>("await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done))); return null")
             .await;
         let wrong: Vec<String> = page.eval(LAYOUT_PROBLEMS).await;
@@ -114,7 +114,8 @@ fn embed_never_scrolls_horizontally() {
 
 #[test]
 fn printed_page_fits_a4_in_light_colors_without_controls() {
-    // WebKit ignores a print style sheet until it really prints, even if the sheet's `media` attribute changes.
+    // WebKit ignores a print style sheet until it really prints, even if the sheet's `media` attribute changes, so this
+    // test cannot run there.
     if !crate::printing::can_emulate_print() {
         return;
     }
@@ -130,7 +131,8 @@ fn printed_page_fits_a4_in_light_colors_without_controls() {
                 page.eval::<u32>("return innerWidth").await == width
             })
             .await;
-            // Use a single script, because a printing browser does not let the page measure or render again.
+            // Do everything in a single script, because a browser that is really printing gives the page no chance to
+            // measure or render again.
             let script = "
                 const rules = document.querySelector('link[media=print]');
                 dispatchEvent(new Event('beforeprint'));
