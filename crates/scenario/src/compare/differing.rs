@@ -134,7 +134,8 @@ impl<'a> Pair<'a> {
 
     fn same_ballot(&self, one: Option<Ballot>, other: Option<Ballot>) -> bool {
         match (one, other) {
-            // In a protocol without ballots, the placeholder ballot has no proposer to compare.
+            // In a protocol without ballots, every ballot is a placeholder (`is_none`), so its proposer is not
+            // compared.
             (Some(a), Some(b)) => {
                 a.round == b.round && (a.is_none() || self.is_namesake(a.proposer, b.proposer))
             }

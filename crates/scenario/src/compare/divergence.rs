@@ -23,7 +23,8 @@ impl Parting {
     pub fn of<P: Protocol + 'static>(one: &Run<P>, other: &Run<P>) -> Option<Self> {
         let describers = [one, other].map(Describer::new);
         let (events_of_one, events_of_other) = (one.recorded(), other.recorded());
-        // If the runs number their processes and values alike, equal facts need not be formatted to be compared.
+        // If both runs give their processes and values the same ids, events with equal content (`fact`) need not be
+        // formatted as text to be compared.
         let alike = describers[0].has_same_numbering(&describers[1]);
         let same = |(a, b): (&Event<P>, &Event<P>)| {
             a.at == b.at
@@ -42,8 +43,8 @@ impl Parting {
         let at = first.iter().flatten().map(|event| event.at).min()?;
         let process = first.iter().flatten().find_map(|event| event.fact.actor());
         let mut says = [0, 1].map(|side| first[side].map(|event| describers[side].describe(event)));
-        // If the runs execute a user's JavaScript program, two steps may differ only in what they send, which their
-        // sentences leave out. Append the message that each step sends first.
+        // In a protocol that the user wrote in JavaScript, two steps may differ only in what they send, which their
+        // sentences leave out. To show the difference, append the first message that each step sends.
         if says[0] == says[1] {
             for (side, events) in [events_of_one, events_of_other].iter().enumerate() {
                 let sent = events
@@ -75,8 +76,9 @@ impl<'a, P: Protocol + 'static> Describer<'a, P> {
         Self { run, names }
     }
 
-    /// Returns the text by which an event is compared: usually its sentence. A step of a user's program is compared by
-    /// its handler and effects instead, because its sentence has line numbers that any edit may shift.
+    /// Returns the text by which an event is compared: usually the sentence that describes it. A step of a user's
+    /// program is compared by its handler and effects instead, because its sentence has line numbers that any edit may
+    /// shift.
     fn key(&self, event: &Event<P>) -> String {
         match &event.fact {
             Fact::Step { process, step } => P::step_key(step).map(|(handler, _, effects)| {
@@ -91,7 +93,7 @@ impl<'a, P: Protocol + 'static> Describer<'a, P> {
         self.names.fact(&event.fact).to_string()
     }
 
-    /// Returns whether both runs give the same numbers to the same process names and value texts.
+    /// Returns whether both runs give the same ids to the same process names and value texts.
     fn has_same_numbering(&self, other: &Self) -> bool {
         let names = |run: &'a Run<P>| run.scenario().setup.processes.iter().map(|spec| &spec.name);
         let mut values = self.run.values().iter().zip(other.run.values());

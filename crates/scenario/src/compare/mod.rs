@@ -1,7 +1,7 @@
 //! Compares two runs on one time axis, to show what a rule or a fault changes.
 //!
 //! A [`Comparison`] has two [`Side`]s. They can be two branches of one run, runs of different clusters, or one run with
-//! and without a protocol rule. Each side is first played to the end of its scenario, within a work limit. The
+//! and without a protocol rule. Each side is first played to the end of its scenario, up to a cost limit. The
 //! comparison then answers three questions:
 //!
 //! 1. **Where do the runs diverge?** [`Parting`] walks both event lists in parallel and finds the first pair of events
@@ -39,7 +39,7 @@ pub use outcome::Standing;
 /// One of the two runs of a [`Comparison`].
 #[derive(Clone, Debug)]
 pub struct Side<P: Protocol = Any> {
-    /// The run, played until no event is pending, its scenario ends or the work limit is reached.
+    /// The run, played until no event is pending, its scenario ends or the limit on its replay cost is reached.
     pub run: Run<P>,
     /// A short label, such as "With the rule".
     pub name: String,
@@ -51,11 +51,12 @@ pub struct Side<P: Protocol = Any> {
 impl<P: Protocol + 'static> Side<P> {
     /// Creates a side, and plays the run to its end so that its outcome is known.
     pub fn new(run: Run<P>, name: String, title: String) -> Self {
-        // Use the work limit for replaying a share link, which is low enough that the user does not have to wait.
+        // Use the cost limit for replaying a share link, which is low enough that the user does not have to wait.
         Self::within(run, name, title, limits::LINK_EVENTS)
     }
 
-    /// Like [`Side::new`], but plays on for at most `max_work` more work, which is measured in events.
+    /// Like [`Side::new`], but stops playing once the run's `work` has grown by `max_work`. Work is the cost of a
+    /// replay: the number of events, plus a surcharge for expensive operations.
     fn within(mut run: Run<P>, name: String, title: String, max_work: u64) -> Self {
         run.seek_event(usize::MAX);
         let until = run.scenario().until;
@@ -148,7 +149,7 @@ impl Comparison {
     }
 
     /// Like [`Comparison::of_rule`], for a rule of any protocol. If several protocols have a rule of this name, the
-    /// run's protocol decides.
+    /// rule of the run's protocol is used.
     ///
     /// # Errors
     /// Fails if the run's protocol has no such rule.
@@ -157,7 +158,7 @@ impl Comparison {
         Self::of_rule_within(run, in_protocol.unwrap_or(rule), limits::LINK_EVENTS)
     }
 
-    /// Compares the run with and without `rule`, and plays each side on for at most `max_work` more work.
+    /// Compares the run with and without `rule`. Each side may add at most `max_work` to the cost of the run.
     fn of_rule_within(run: &Run, rule: AnyMutation, max_work: u64) -> Result<Self, SetupError> {
         let (run, other) = (run.clone(), rule::toggled(run, rule)?);
         // `has_rule` is true if the setup has the mutation, that is, if it breaks the rule.
@@ -176,7 +177,7 @@ impl Comparison {
         })
     }
 
-    /// Like [`Comparison::most_telling`], but always returns a single-decree rule.
+    /// Like [`Comparison::most_telling`], but falls back to `PromiseHidesVote` if that picks a Multi-Paxos rule.
     pub fn telling_rule(run: &Run) -> Mutation {
         let rule = Self::most_telling(run).single();
         rule.unwrap_or(Mutation::PromiseHidesVote)
@@ -188,7 +189,7 @@ impl Comparison {
     /// or a rule whose removal changes any event.
     pub fn most_telling(run: &Run) -> AnyMutation {
         let setup = &run.scenario().setup;
-        // Every rule is tried, so each gets only a fraction of the work limit.
+        // Every rule is tried, so each gets only a fraction of the cost limit.
         let max_work = limits::LINK_EVENTS / 10;
         // A higher score is more instructive. The right side, `sides[1]`, is the run without the rule.
         let score = |rule: &AnyMutation| match Self::of_rule_within(run, *rule, max_work) {

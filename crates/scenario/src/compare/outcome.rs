@@ -15,13 +15,13 @@ pub struct Standing {
     pub says: String,
 }
 
-/// The choices and violations of a whole run, from which a [`Standing`] can be computed for any prefix.
+/// The chosen values and violated invariants of a whole run, from which a [`Standing`] can be computed for any prefix.
 #[derive(Clone, Debug)]
 pub struct Outcome {
     /// Each time a value was chosen: the index of the event, the value's text, and its slot if there is a replicated
     /// log.
     choices: Vec<(usize, String, Option<u32>)>,
-    /// The index of each event that chose a slot for the first time.
+    /// For each slot that has a chosen value, the index of the event that first chose one.
     slots: Vec<usize>,
     /// Each violated invariant, with the index of its event.
     broken: Vec<(usize, Invariant)>,
@@ -58,8 +58,8 @@ impl Outcome {
     pub fn after(&self, events: usize) -> Standing {
         let so_far = || self.choices.iter().filter(|(index, ..)| *index < events);
         let broken = self.broken.iter().find(|(index, _)| *index < events);
-        // In a replicated log, choices conflict only within a slot. The last choice before a violation of agreement
-        // identifies that slot.
+        // In a replicated log, chosen values conflict only within a slot. The disputed slot is the last one in which a
+        // value was chosen before agreement was violated.
         let disputed = self
             .broken
             .iter()

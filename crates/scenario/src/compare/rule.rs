@@ -13,7 +13,8 @@ pub fn toggled(run: &Run, rule: AnyMutation) -> Result<Run, SetupError> {
     run.with_setup(setup)
 }
 
-/// Returns short titles for the run with the rule and for the run without it.
+/// Returns two short titles: one for the run that obeys the rule, and one for the run in which the mutation `rule` is
+/// switched on.
 pub fn titles(rule: AnyMutation) -> (&'static str, &'static str) {
     match rule {
         AnyMutation::Single(rule) => single_decree(rule),

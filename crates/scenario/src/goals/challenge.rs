@@ -1,6 +1,6 @@
 //! Defines a challenge, builds its starting scenario, and checks whether an attempt solves it.
 //!
-//! A challenge is a task for the user. The released API calls it a [`Goal`], and its status a [`Standing`].
+//! A challenge is a task for the user. The public API calls it a [`Goal`], and its status a [`Standing`].
 
 use crate::base::{Amnesia, ProcessId};
 use crate::scenario::{FIRST, LIVE, Place, Scenario, built_in};
@@ -68,7 +68,8 @@ pub enum Standing {
     Void(&'static str),
 }
 
-/// The proposals of a challenge in manual delivery: each proposer's index in the cluster, and its value.
+/// The proposals of a challenge in manual delivery: each proposer's index in the cluster, and the value that it
+/// proposes.
 const PROPOSALS: [(usize, &str); 2] = [(0, "X"), (5, "Y")];
 
 /// Challenges are compared by id, which is unique.
@@ -90,7 +91,8 @@ impl Goal {
         scenario.id = format!("goal-{}", self.id);
         scenario.title = format!("Challenge: {}", self.title);
         scenario.summary = self.task.into();
-        // The notes and expectations describe a run in which the user does not interfere.
+        // Remove the lesson's captions (`notes`) and expected outcome, which describe a run in which the user does not
+        // interfere.
         scenario.notes.clear();
         scenario.expect = Default::default();
         // A challenge is about one fixed cluster, so turn off membership changes and leases.
@@ -183,7 +185,7 @@ impl StartedGoal {
     fn has_same_cluster(&self, setup: &Setup) -> bool {
         let same = |one: &Setup, other: &Setup| {
             let roles = |setup: &Setup| -> Vec<Roles> {
-                // Skip the `late` processes, which are absent until they join.
+                // Skip the `late` processes, which are in the setup but absent from the cluster until they join.
                 let present = setup.ids().filter(|&id| !setup.late.contains(id));
                 present.map(|id| setup.spec(id).roles).collect()
             };
@@ -232,7 +234,7 @@ impl Attempt<'_> {
 
 /// Switches a challenge's scenario to manual delivery, and gives each proposer a value to propose.
 fn use_manual_delivery(scenario: &mut Scenario) {
-    // `in_hand` is the released name for manual delivery.
+    // `in_hand` means manual delivery.
     scenario.setup.network = Network::in_hand();
     let ids: Vec<_> = scenario.setup.ids().collect();
     let proposal = |(place, value): (usize, &str)| {

@@ -58,7 +58,7 @@ pub(super) const MULTI_PAXOS: [Goal; 3] = [
     },
 ];
 
-/// Checks for two leaders at once. Every election briefly has two, so that is not enough: a leader must send a
+/// Checks for two leaders at once. Every election briefly has two, so this requires more: an old leader must send a
 /// heartbeat (`Beat`) after a leader with a higher ballot has sent one.
 fn two_leaders(attempt: &Attempt) -> Result<String, String> {
     let mut newest = None;

@@ -44,7 +44,8 @@ pub(super) const SINGLE_DECREE: [Goal; 7] = [
                 .count();
             match attempt.cluster.obstacle() {
                 _ if attempt.chosen().is_some() => Err("A value is already chosen.".into()),
-                // By also dropping messages, the user could stop the cluster without finding the essential process.
+                // Allow no other command: by dropping messages, the user could stop the cluster without finding the one
+                // process that it depends on.
                 _ if attempt.commands.len() > crashes => Err("Only a crash is allowed.".into()),
                 Some(why) if crashes == 1 => Ok(format!("Nothing can be chosen: {why}.")),
                 Some(_) => Err(format!("{crashes} crashes are too many: one is allowed.")),
@@ -64,7 +65,8 @@ pub(super) const SINGLE_DECREE: [Goal; 7] = [
         by_hand: false,
         check: |attempt| {
             let cluster = attempt.cluster;
-            // Search the events, because the learner may have crashed and forgotten the value since.
+            // Search the events instead of the learner's state, because it may have crashed since and forgotten the
+            // value.
             let knows = attempt.events.iter().any(|event| {
                 matches!(&event.fact, Fact::Step { step, .. } if step.milestone() == Some(Milestone::Learned))
             });
@@ -90,7 +92,7 @@ pub(super) const SINGLE_DECREE: [Goal; 7] = [
         by_hand: false,
         check: |attempt| {
             let is_choice = |event: &&&Event| matches!(event.fact, Fact::Chosen { .. });
-            // Messages that arrive after the choice did not contribute to it.
+            // Count only the messages that were delivered before the value was chosen.
             let chosen = attempt.events.iter().take_while(|event| !is_choice(event));
             let delivered = chosen
                 .filter(|event| matches!(event.fact, Fact::Delivered(_)))
@@ -140,7 +142,7 @@ pub(super) const SINGLE_DECREE: [Goal; 7] = [
         allows_broken_rules: true,
         impossible: false,
         by_hand: false,
-        // `Cluster::chosen` reports only the first value, so ask the invariant monitor about a second.
+        // `Cluster::chosen` reports only the first value, so detect a second one as a violation of agreement.
         check: |attempt| match attempt.cluster.failure(Invariant::Agreement) {
             Some(failure) => Ok(format!(
                 "Agreement was violated at {}.",

@@ -29,7 +29,8 @@ fn named(id: &str) -> &'static Goal {
 /// A challenge's id, the rules to break, and the commands with their times in milliseconds.
 type Solution = (&'static str, &'static [Mutation], Vec<(u64, Command)>);
 
-/// Applies the commands at their times, plays the run to its end, and returns the challenge's status.
+/// Applies the commands at their times, plays the run for up to 9 simulated seconds, and returns the challenge's
+/// status.
 fn attempt(id: &str, broken: &[Mutation], commands: &[(u64, Command)]) -> Standing {
     let challenge = named(id);
     let (started, mut scenario) = StartedGoal::begin(challenge);
@@ -207,8 +208,8 @@ fn a_join_voids_the_attempt_until_it_is_undone() {
     assert!(matches!(standing(&run), Standing::Open(_)));
 }
 
-/// Returns a challenge's status before any command. The model checker's proof is about the setup as changed by
-/// `checked`, and the attempt uses the setup as changed by `tried`.
+/// Returns a challenge's status after the model checker has found no solution, and before any command. `checked` edits
+/// the setup that was model-checked, and `tried` edits the setup of the attempt.
 fn after_proof(id: &str, checked: fn(&mut Setup), tried: fn(&mut Setup)) -> Standing {
     let (mut started, mut scenario) = StartedGoal::begin(named(id));
     let mut proved = scenario.setup.clone();

@@ -1,4 +1,4 @@
-//! Converts a run's current branch into a standalone scenario, for exports.
+//! Converts a run's current branch into a standalone scenario, from which files can be exported.
 
 use crate::scenario::Played;
 use crate::scenario::{Asked, Limit, PlayError, Scenario, limits};
@@ -25,7 +25,7 @@ impl Run {
     /// expectations are met.
     ///
     /// # Errors
-    /// Fails if the run exceeds the work limit. The setup of a run is always valid.
+    /// Fails if the run is too long to replay. No other error is possible, because the setup of a run is always valid.
     pub fn played(&self) -> Result<Played, PlayError> {
         Ok(self
             .played_without_narration()?
@@ -33,7 +33,7 @@ impl Run {
     }
 
     fn played_without_narration(&self) -> Result<Played, PlayError> {
-        // Allow as much work as a saved session may hold (`KEPT` means saved).
+        // Allow the same replay cost as for a saved session (`KEPT` means saved).
         let limit = Limit::of_events(limits::KEPT_EVENTS);
         if self.cluster().is_in_hand() {
             // In manual delivery the user's actions become the script. If there are any, the original expectations no
@@ -47,7 +47,8 @@ impl Run {
             });
         }
         let scenario = Scenario::clone(self.scenario());
-        // The number of earlier events orders a command among the events of its millisecond.
+        // Store each user command (an `Asked`) with the number of events before it, which orders it among the events of
+        // its millisecond.
         let given = self.commands().map(|(at, command)| Asked {
             at: at.time,
             after: self.events_at(at) as u64,

@@ -1,7 +1,8 @@
-//! A branch of a run: the user's commands from the start of the run, and how far they were played.
+//! A branch of a run: the user's commands from the start of the run, and how far the simulation has advanced.
 //!
 //! Giving a command in the past opens a new branch, so that the old future is not lost. A *step* is one command of the
-//! user, or one thing that the simulator does by itself. *Work* is the cost of a replay, measured in events.
+//! user, or one thing that the simulator does by itself. *Work* is the cost of a replay: the number of events, plus a
+//! surcharge for expensive operations.
 
 use std::fmt;
 
@@ -10,7 +11,7 @@ use crate::simulation::{Command, shorten};
 use super::position::Position;
 use super::shared_list::SharedList;
 
-/// The fixed work that replaying a branch costs, in events. Each process adds one more.
+/// The work that is charged for replaying a branch, however short it is. Each process in the cluster adds 1 to this.
 pub(super) const BRANCH_COST: u64 = 4;
 
 /// The maximum length of a branch's name, in characters. Longer names are shortened.
@@ -33,7 +34,7 @@ impl BranchId {
 pub(super) struct Recorded {
     pub(super) at: Position,
     pub(super) command: Command,
-    /// The branch in whose past the command was given, if the command opened a new branch.
+    /// If this command opened a new branch, the branch that was current when it was given.
     pub(super) opened_from: Option<BranchId>,
 }
 
@@ -43,7 +44,7 @@ impl Recorded {
     }
 }
 
-/// One version of a run: the user's commands and how far they were played. All events and states follow from those.
+/// One version of a run: the user's commands and the position reached. All events and states follow from those.
 #[derive(Clone, Debug)]
 pub struct Branch {
     pub(super) id: BranchId,
@@ -55,7 +56,7 @@ pub struct Branch {
     pub(super) commands: SharedList<Recorded>,
     /// The position that was shown when the user last left this branch.
     pub(super) left_at: Position,
-    /// The work of replaying the branch, in events.
+    /// The work of replaying the branch.
     pub(super) work: u64,
 }
 

@@ -8,7 +8,7 @@ use crate::simulation::Envelope;
 
 use super::branch::BranchId;
 
-/// Identifies a run within this OS process. A clone of a run has the same id. Ids are never saved.
+/// Identifies a run until the program exits. A clone of a run has the same id. Ids are never saved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RunId(pub u64);
 
@@ -20,16 +20,17 @@ impl RunId {
     }
 }
 
-/// Identifies one branch (a "line") of one run. While the id stays the same, the recorded events only grow or are
-/// truncated.
+/// Identifies a branch across runs, unlike a `BranchId`, which is unique only within its run. ("Line" means branch.)
+///
+/// Code that caches data about the recorded events compares this id to notice a switch to another branch or run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LineId {
     pub(super) run: RunId,
     pub(super) branch: BranchId,
 }
 
-/// Identifies a message by its content. A message id is not enough, because another branch may give the same id to a
-/// different message.
+/// Identifies a sent message by its content. A message id is not enough, because another branch may give the same id to
+/// a different message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sent<M = AnyMessage> {
     /// The message as it was sent.

@@ -61,7 +61,7 @@ impl<P: Protocol> Keyframes<P> {
         Self {
             frames: vec![Arc::new(start)],
             policy,
-            // A distance of 0 would stay 0 when doubled, so thinning out would loop forever.
+            // Use at least 1. A distance of 0 would stay 0 when doubled, so `add` would loop forever.
             distance: policy.every.max(1) as usize,
             bytes,
         }
@@ -89,7 +89,7 @@ impl<P: Protocol> Keyframes<P> {
             cluster: cluster.clone(),
             bytes,
         }));
-        // Dropping the oldest keyframes instead would make seeking slow near the start of a long run.
+        // Thin out evenly. Dropping the oldest keyframes instead would make seeking slow near the start of a long run.
         while self.bytes > self.policy.bytes && self.frames.len() > 1 {
             self.distance = self.distance.saturating_mul(2);
             self.thin_out();

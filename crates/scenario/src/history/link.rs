@@ -37,8 +37,8 @@
 //! 1. its length, against [`LINK_LIMIT`];
 //! 2. its version, encoding and checksum;
 //! 3. that its contents would be valid in a scenario file (`link/check.rs`);
-//! 4. that every branch can be replayed, within [`LINK_EVENTS`](crate::scenario::limits::LINK_EVENTS) of work in total,
-//!    which takes about 50 ms in a browser.
+//! 4. that every branch can be replayed, at a total cost of at most
+//!    [`LINK_EVENTS`](crate::scenario::limits::LINK_EVENTS) events, which takes about 50 ms in a browser.
 //!
 //! Any failure rejects the whole link with a one-sentence error.
 
@@ -113,7 +113,8 @@ impl Run {
     }
 }
 
-/// Attaches the link's notes to a rebuilt run, or turns the error into a sentence that counts branches from 1.
+/// Attaches the author's notes from the link (`narration`) to a rebuilt run. If rebuilding failed, turns the error into
+/// a sentence that counts branches from 1.
 fn narrated<P: Protocol>(
     run: Result<Run<P>, RebuildError>,
     narration: Option<Narration>,
@@ -138,7 +139,7 @@ pub struct Unplayed {
 impl Unplayed {
     /// Decodes a link of any length.
     pub fn of(link: &str) -> Result<Self, ScenarioError> {
-        // Decoding replays nothing, so it needs no work budget.
+        // Decoding replays nothing, so the budget for replaying can be 0.
         Self::read(link, &LinkLimits::of_sessions(0))
     }
 
@@ -159,8 +160,8 @@ impl Unplayed {
         self.inputs.branches.iter().map(commands_and_end).collect()
     }
 
-    /// Replays the link from `start`, a new run of its scenario. Fails if that costs more than `work`, measured in
-    /// events.
+    /// Replays the link from `start`, a new run of its scenario. Fails if the replay would cost more than `work`, a
+    /// budget that counts events plus a surcharge for expensive operations.
     pub fn play<P: Protocol>(self, start: &Run<P>, work: u64) -> Result<Run<P>, ScenarioError> {
         narrated(
             Run::rebuild_from(start, self.inputs, &mut ReplayBudget::at_most(work)),

@@ -1,5 +1,5 @@
 //! Estimates the memory that clusters, events and commands use, because a browser offers no way to ask the allocator.
-//! All sizes are in bytes, and err on the high side.
+//! All sizes are in bytes, and are meant to err on the high side.
 
 use crate::base::{Ballot, ProcessId, Roles};
 use crate::protocol::{Kind, Protocol, Tally};
@@ -53,8 +53,8 @@ pub(super) fn of_cluster<P: Protocol>(cluster: &Cluster<P>) -> usize {
     let pairs = 2 * count_with(|its| its.acceptor) * count_with(|its| its.proposer || its.learner);
     let nodes = cluster.processes().map(|(_, process)| &process.node);
     let logs: usize = nodes.map(P::heap_bytes).sum();
-    // The three sets per process are two for a proposer and one for its network links. A list may have twice the
-    // capacity that it needs.
+    // The three sets per process are two for a proposer and one for its network links. If the cluster has a lookup
+    // index of its messages, each message counts three times.
     size_of::<Cluster<P>>()
         + count * (size_of::<Process<P>>() + ALLOCATION + 3 * set(count) + MONITOR_PER_PROCESS)
         + tallies * tally

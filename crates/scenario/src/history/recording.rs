@@ -1,8 +1,8 @@
 //! The recording of a run's current branch, and the function that replays a branch.
 //!
-//! The recording has the events, the end of each step and keyframes. A *step* is one command of the user or one thing
-//! that the simulator does by itself, and produces events. A *keyframe* is a copy of the whole cluster, from which
-//! later states are replayed.
+//! The recording holds the events, the time and event count at the end of each step, and keyframes. A *step* is one
+//! command of the user or one thing that the simulator does by itself, and produces events. A *keyframe* is a copy of
+//! the whole cluster, from which later states are replayed.
 
 use std::collections::BTreeSet;
 
@@ -91,7 +91,7 @@ impl<P: Protocol> Recording<P> {
             .partition_point(end.steps as usize, |step_end| {
                 step_end.events <= index as u64
             });
-        // A step can produce several events, and is never shown half done.
+        // Include the whole step, even if it has more events after this one: a step is never shown half done.
         self.after_steps((steps as u64 + 1).min(end.steps))
     }
 
@@ -119,7 +119,8 @@ impl<P: Protocol> Recording<P> {
     /// Returns the estimated size of the recording plus that of `cluster`.
     pub(super) fn bytes(&self, cluster: &Cluster<P>) -> usize {
         let processes = cluster.processes().count();
-        // Chunks may be shared with clones of the run. They count in full, because this recording keeps them alive.
+        // The lists store their items in chunks that clones of the run may share. Count those in full, because this
+        // recording keeps them alive.
         let seen = &mut BTreeSet::new();
         let heap_size = |event: &Event<P>| memory::of_event(event, processes);
         let events = self.events.bytes(seen, heap_size) + self.step_ends.bytes(seen, |_| 0);
@@ -158,10 +159,10 @@ pub(super) fn replay<P: Protocol>(
     advance_clock(cluster, to.time);
 }
 
-/// Advances the cluster's clock to `time` without taking a step. No step may be due by then, unless the clock is
-/// already there.
+/// Advances the cluster's clock to `time` without taking a step. Unless the clock already shows `time`, the caller must
+/// ensure that no step is due by then.
 pub(super) fn advance_clock<P: Protocol>(cluster: &mut Cluster<P>, time: Millis) {
-    // If the clock is already there, run nothing: steps due in this millisecond may belong after the next command.
+    // If the clock already shows `time`, run nothing: steps due in this millisecond may belong after the next command.
     if cluster.now() < time {
         debug_assert!(cluster.next_due().is_none_or(|due| due > time));
         cluster.run_until(time, &mut Vec::new());

@@ -5,7 +5,7 @@
 //! - A *branch* is one version of the run, and the *cursor* is the position on it that the user sees.
 //! - Undo *cuts* a branch: it hides the undone command and everything after it.
 //! - A *keyframe* is a copy of the whole cluster, from which seeking replays.
-//! - *Work* is the cost of a replay, measured in events.
+//! - *Work* is the cost of a replay: the number of events, plus a surcharge for expensive operations.
 //!
 //! [The parent module](super) has the details.
 
@@ -43,12 +43,12 @@ pub use join::JoinError;
 pub use key_events::is_fault;
 pub use repeat::GivenCommand;
 
-/// The work limit for playing ahead when another thread computes the steps, as for a user's program. Each such step
-/// needs a round trip.
+/// The most work to spend on simulating ahead of the cursor when another thread computes the steps, as it does for a
+/// protocol that the user wrote. The limit is low because each such step needs a round trip to that thread.
 const MAX_REMOTE_WORK: u64 = 1_500;
 
-/// The distance between keyframes, in events, when another thread computes the steps. Replaying such a step takes time
-/// proportional to the length of its message.
+/// The distance between keyframes, in events, when another thread computes the steps. It is short because replaying
+/// such a step is slow: it takes time proportional to the length of the step's message.
 const REMOTE_KEYFRAME_DISTANCE: u32 = 128;
 
 /// A recorded simulation: a scenario, all branches that the user has tried, and a cursor on the current branch.
@@ -58,7 +58,7 @@ const REMOTE_KEYFRAME_DISTANCE: u32 = 128;
 pub struct Run<P: Protocol = Any> {
     id: RunId,
     scenario: Arc<Scenario>,
-    /// An author's notes, which replace the scenario's.
+    /// An author's notes (captions for playback), which replace the scenario's notes.
     narration: Option<Arc<Narration>>,
     /// The cached positions at which playback pauses for a note of the narration, or else of the scenario.
     stops: OnceLock<Arc<Stops>>,
@@ -114,13 +114,13 @@ impl Run {
         if let (Some(narration), Some(old)) = (&mut self.narration, old) {
             Arc::make_mut(narration).rename(&old.name, name);
         }
-        // If membership changes are on (there is a `window`), they put server names into the replicated log, so replay
-        // the run. If it is too long to replay, the log keeps the old names.
+        // Membership changes, which are enabled if `window` is set, put server names into the replicated log. So replay
+        // the run with the new name. If it is too long to replay, the log keeps the old names.
         if scenario.setup.extensions.window.is_some() && self.replay_as(scenario.clone()).is_ok() {
             return Ok(());
         }
         self.scenario = Arc::new(scenario);
-        // The cached captions contain process names.
+        // Clear the cached stops, because their captions contain process names.
         self.stops = OnceLock::new();
         Ok(())
     }
@@ -141,8 +141,8 @@ impl<P: Protocol + 'static> Run<P> {
         (self as &mut dyn std::any::Any).downcast_mut()
     }
 
-    /// Returns the cluster at the cursor as far as process `id` knows it. For a replicated log, only the last 10,000
-    /// events count.
+    /// Returns the cluster at the cursor as far as process `id` knows it. For a replicated log, this knowledge is
+    /// derived from only the last 10,000 events.
     pub fn known_by(&self, id: ProcessId) -> Cluster<P> {
         // A run of a replicated log may be endless, and the page shows only its latest slots.
         let max_events = if self.scenario.setup.protocol.has_log() {
@@ -191,8 +191,8 @@ impl<P: Protocol> Run<P> {
         Ok(Self::with_cluster(Arc::new(scenario), cluster))
     }
 
-    /// Lets the cluster take a new step, and returns whether it did. Rolls the cluster back if the step has to wait for
-    /// another thread.
+    /// Lets the cluster take a new step, and returns whether it did. If the step has to wait for another thread, rolls
+    /// the cluster back and returns `false`.
     fn try_step(&mut self, step: impl FnOnce(&mut Cluster<P>) -> bool) -> bool {
         // `Cluster::is_waiting` is `Some` exactly if another thread computes the steps. Only then is a copy needed.
         let before = self.cluster.is_waiting().map(|_| self.cluster.clone());
@@ -212,7 +212,7 @@ impl<P: Protocol> Run<P> {
         self.cluster.is_waiting() == Some(true)
     }
 
-    /// Returns how much of `work` to spend on playing ahead: less if another thread computes the steps.
+    /// Returns how much of `work` to spend on simulating ahead: all of it, unless another thread computes the steps.
     pub(crate) fn affordable(&self, work: u64) -> u64 {
         self.cluster
             .is_waiting()
@@ -239,13 +239,13 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Returns the run's scenario, with the current names and places of its processes.
+    /// Returns the run's scenario, with the current names and screen positions of its processes.
     pub fn scenario(&self) -> &Arc<Scenario> {
         &self.scenario
     }
 
-    /// Moves a process in the drawing. The protocol ignores places, so the recording stays valid. Does nothing if the
-    /// id is unknown.
+    /// Moves a process on the screen. The protocol ignores where it is drawn, so the recording stays valid. Does
+    /// nothing if the id is unknown.
     pub fn move_process(&mut self, id: ProcessId, to: Place) {
         let places = &mut Arc::make_mut(&mut self.scenario).places;
         if let Some(place) = places.get_mut(usize::from(id.0)) {
@@ -371,8 +371,8 @@ impl<P: Protocol> Run<P> {
         self.undone.clear();
         self.on_events_changed();
         let at = self.cursor;
-        // A command at a cut does not count as opening a branch, so undoing it cuts again instead of revealing the
-        // hidden future.
+        // A command given at a cut is not marked as having opened a branch. Undoing it therefore cuts the new branch,
+        // instead of returning to the old one and revealing its hidden steps.
         let inside = self.cut.is_none() && at.steps < self.branch().end.steps;
         let opened_from = inside.then(|| self.branch().id);
         self.record(&mut events);
@@ -420,13 +420,14 @@ impl<P: Protocol> Run<P> {
     /// backward.
     pub fn run_until(&mut self, time: Millis) {
         while self.next_due().is_some_and(|due| due <= time) && self.step() {}
-        // The clock may already be at `time`, for example after a step in that very millisecond.
+        // Leave the clock alone if it has already reached `time`, or if a step is still waiting for another thread.
         if self.cursor.time >= time || self.is_waiting() {
             return;
         }
         advance_clock(&mut self.cluster, time);
         self.cursor.time = time;
-        // After the last step, the passing of time extends the branch. Before it, only the cursor moves.
+        // If the cursor is after the last step, the passing of time extends the branch. Otherwise only the cursor
+        // moves.
         if self.cursor.steps == self.end().steps {
             let cut = self.cut.as_mut();
             let end = cut.unwrap_or(&mut self.branches[self.shown].end);
@@ -486,7 +487,7 @@ impl<P: Protocol> Run<P> {
         size_of::<Self>() + self.recording.bytes(&self.cluster) + branches + undone
     }
 
-    /// Returns the work of replaying all branches, as opening a share link or saved session does, in events.
+    /// Returns the work of replaying all branches, as opening a share link or saved session does.
     pub fn work(&self) -> u64 {
         let size = self.scenario.setup.processes.len() as u64;
         let branches = self.branches.iter();
@@ -529,11 +530,11 @@ impl<P: Protocol> Run<P> {
     fn move_cursor(&mut self, to: Position) {
         let frame = self.recording.keyframes.before(to.steps);
         let ahead = self.cursor.steps <= to.steps && self.cursor.time <= to.time;
-        // At a cut, the clock may have run past the time of the undone command, so the current state is not on the
-        // recorded branch.
+        // At a cut, the clock may have run past the time of the undone command. The current state is then not on the
+        // recorded branch, so the replay cannot continue from it.
         let next = self.recording.time_of_next(self.cursor.steps);
         let on_branch = self.cursor.steps == to.steps || next >= Some(self.cursor.time);
-        // Copying a keyframe costs about as much as replaying a few hundred events.
+        // Copying a keyframe costs about as much as replaying a few hundred events, so it pays only if it skips more.
         let done = self.recording.events_at(self.cursor.steps);
         let near = frame.events <= done + 256;
         // A cluster only runs forward. Start from a keyframe to go back, or if that is faster.

@@ -1,8 +1,8 @@
 //! Saves and restores a session (the list of a user's runs) as JSON that contains one share link per run.
 //!
 //! Reusing the link format leaves a single way to serialize a run. Only the limits are higher: a link has to fit into
-//! mail and chat messages, while a session stays on the user's machine. `KEPT` is the limit on a session's size in
-//! bytes, and `KEPT_EVENTS` that on the cost of replaying it.
+//! mail and chat messages, while a session stays on the user's machine. `KEPT` limits a session's size in bytes, and
+//! `KEPT_EVENTS` limits the cost of replaying it.
 
 use crate::scenario::fields::{Field, Read};
 use crate::scenario::limits::{KEPT, KEPT_EVENTS};
@@ -30,13 +30,14 @@ impl Session {
     /// Restores a saved session by replaying its runs.
     ///
     /// # Errors
-    /// Fails with a sentence that names the invalid field, unless [`Session::save`] of this or an earlier release could
-    /// have written the text.
+    /// Fails if the text is not a valid saved session of this or an earlier release, or exceeds the limits. The error
+    /// is a sentence that names the invalid field, if there is one.
     pub fn restore(text: &str) -> Result<Self, ScenarioError> {
         Self::restore_within(KEPT_EVENTS, text)
     }
 
-    /// Like [`Session::restore`], but limits the replay to `work` events.
+    /// Like [`Session::restore`], but the replay may cost at most `work`: the number of events, plus a surcharge for
+    /// expensive operations.
     ///
     /// # Errors
     /// Fails like [`Session::restore`], or if the limit is exceeded.

@@ -38,7 +38,8 @@ impl Run {
         };
         Run::rebuild(inputs, budget).or_else(|RebuildError { branch, why }| {
             // The replay reports only the branch's index. Look up its JSON field, so that the error has a line and
-            // column. Without an index, the error is about `shown`: `KEPT` is then past the end of any list.
+            // column. Without an index the error is about `shown`, so use the index `KEPT`, which is past the end of
+            // any list.
             let item = list.items(KEPT)?.nth(branch.unwrap_or(KEPT));
             match item {
                 Some(item) => item.of(&list).wrong(why),

@@ -69,8 +69,9 @@ impl<P: Protocol + 'static> Session<P> {
         &self.runs
     }
 
-    /// Returns the work of reopening the saved session, in events. Above
-    /// [`limits::KEPT_EVENTS`](crate::scenario::limits::KEPT_EVENTS), it cannot be reopened.
+    /// Returns the cost of replaying all runs, as reopening the saved session does: the number of events, plus a
+    /// surcharge for expensive operations. A session that costs more than
+    /// [`limits::KEPT_EVENTS`](crate::scenario::limits::KEPT_EVENTS) cannot be reopened.
     pub fn work(&self) -> u64 {
         self.runs.iter().map(Run::work).sum()
     }

@@ -13,8 +13,8 @@ const CHUNK_LEN: usize = 64;
 
 /// A list that grows and shrinks at its end, stored in reference-counted chunks. All chunks but the last are full.
 ///
-/// A new branch starts as a truncated clone of its parent's list, so their common past is stored once. Cloning a
-/// hundred thousand entries takes microseconds, which lets the page treat a whole session as a value.
+/// A new branch of a run starts as a truncated clone of its parent's list, so their common past is stored once. Cloning
+/// a hundred thousand entries takes microseconds, so the UI can afford to clone a whole session.
 #[derive(Clone, Debug)]
 pub(super) struct SharedList<T> {
     chunks: Vec<Arc<Vec<T>>>,
@@ -61,7 +61,7 @@ impl<T: Clone> SharedList<T> {
         let Some(last) = self.chunks.last_mut().filter(|_| rest > 0) else {
             return;
         };
-        // A clone that shares the chunk still needs the entries that are cut off here.
+        // If a clone shares the last chunk, it still needs the entries that are cut off, so copy instead of truncating.
         match Arc::get_mut(last) {
             Some(is_unseen) => is_unseen.truncate(rest),
             None => *last = Arc::new(last[..rest].to_vec()),

@@ -1,8 +1,8 @@
-//! *Stops*: the positions at which playback pauses, and the caption that is shown at each. The page and all exports use
-//! the same stops.
+//! *Stops*: the positions at which playback pauses, and the caption that is shown at each. Captions come from *notes*,
+//! which an author writes. The web page and all exported files use the same stops.
 //!
-//! The released API calls a stop a [`Beat`], and the list of stops a [`Story`]. An author can *trim* a run, so that
-//! playback covers only a part of it.
+//! The API calls a stop a [`Beat`], and the list of stops a [`Story`]. An author can *trim* a run, so that playback
+//! covers only a part of it.
 
 use std::sync::Arc;
 
@@ -31,7 +31,7 @@ pub struct Stops {
 }
 
 impl Stops {
-    /// Computes the stops of a scenario's timed notes.
+    /// Computes the stops for a scenario's own notes.
     pub(super) fn timed(scenario: &Scenario) -> Self {
         let notes = scenario.notes.iter();
         let captions = notes.map(|it| [&it.title, &it.text].map(|text| scenario.filled_in(text)));

@@ -1,9 +1,9 @@
 //! Quiz questions, which ask the user to predict what happens next in a run: "What will Q propose?"
 //!
 //! The code calls a quiz question a [`Prediction`]. Questions are not written by an author. [`predictions`] generates
-//! them by playing the scenario, so any scenario can have a quiz. The right answers are what really happens, and the
-//! wrong ones are other values and processes of the same run. A question is asked before anything on screen reveals its
-//! answer, and always has at least one wrong answer.
+//! them by simulating the scenario, so any scenario can have a quiz. The right answers are what really happens, and the
+//! wrong ones are plausible alternatives, such as other values of the same run. A question is asked before anything on
+//! screen reveals its answer, and always has at least one wrong answer.
 
 mod multi_paxos;
 mod question;
@@ -21,15 +21,15 @@ pub use question::{Answer, Prediction, Subject, Verdict};
 
 use single_decree::QuestionFinder;
 
-/// A quiz has at most one question for this many notes.
+/// The number of notes (captions) that a scenario needs for each quiz question. Any scenario may have one question.
 const NOTES_PER_QUESTION: usize = 3;
 /// The maximum number of questions for a scenario without notes.
 const QUESTIONS_WITHOUT_NOTES: usize = 3;
 
 /// Generates the quiz questions for a scenario, in the order in which they are asked. `stops` has the positions at
-/// which playback pauses to show its notes.
+/// which playback pauses to show the scenario's notes.
 ///
-/// This plays the scenario up to its last note, within [`limits::STORY_EVENTS`].
+/// This simulates the scenario up to its last note, at a cost of at most [`limits::STORY_EVENTS`].
 pub fn predictions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {
     let limit = match stops.len() {
         0 => QUESTIONS_WITHOUT_NOTES,

@@ -1,8 +1,9 @@
 //! Quiz questions about a Multi-Paxos run: what a new leader proposes, whether an acceptor votes, and when a slot is
 //! chosen.
 //!
-//! A quiz question is a [`Prediction`]. A [`Beat`], or *stop*, is a position at which playback pauses to show a note. A
-//! *gap* is a slot for which no promise reports a vote, although a later slot has one.
+//! A quiz question is a [`Prediction`]. A [`Beat`], or *stop*, is a position at which playback pauses to show a *note*,
+//! one of the scenario's captions. A *gap* is a slot for which no promise reports a vote, although a later slot has
+//! one.
 
 use crate::base::{Ballot, ProcessId, Value};
 use crate::protocol::AnyStep;
@@ -15,14 +16,15 @@ use super::question::{Answer, Prediction, Subject};
 /// A question's kind, its text and its answers.
 type Question = (Subject, String, Vec<Answer>);
 
-/// Returns every question that can be asked, each about the very next step. Those about gaps come first.
+/// Returns every question that can be asked, each about the simulator step that directly follows it. Questions about
+/// gaps come first.
 pub fn questions(scenario: &Scenario, stops: &[Beat]) -> Vec<Prediction> {
     let Ok(mut cluster) = scenario.cluster() else {
         return Vec::new();
     };
     let mut meter = Meter::new(Limit::of_events(limits::STORY_EVENTS), &cluster);
     let (mut gaps, mut others, mut events) = (Vec::new(), Vec::new(), Vec::new());
-    // The page no longer pauses after the last note.
+    // Ask nothing after the last note, because playback no longer pauses from then on.
     for steps in 0..stops.last().map_or(u64::MAX, |last| last.steps) {
         if cluster.next_due().is_none_or(|due| due > scenario.until)
             || meter.reached(&cluster, scenario.until).is_some()
@@ -69,8 +71,8 @@ struct StepQuestions<'a> {
 }
 
 impl StepQuestions<'_> {
-    /// Returns whether the question about this fact is about a gap, and the question. Returns `None` if there is
-    /// nothing to ask.
+    /// Builds the question about one event, and returns it with a flag that says whether it is about a gap. Returns
+    /// `None` if there is nothing to ask.
     fn ask(&self, fact: &Fact) -> Option<(bool, Question)> {
         let &Fact::Step {
             process,
@@ -79,7 +81,7 @@ impl StepQuestions<'_> {
         else {
             return None;
         };
-        // The event's own sentence is true whichever rules are broken.
+        // Explain the answer with the event's own description, which is true whichever rules are broken.
         let why = || format!("{}.", self.names.fact(fact));
         let question = match *step {
             Step::Leader(LeaderStep::Asked {
@@ -96,7 +98,7 @@ impl StepQuestions<'_> {
             Step::Acceptor(AcceptorStep::AcceptRefused { slot, ballot, .. }) => {
                 self.vote(process, slot, ballot, false, why())
             }
-            // A vote is in doubt only if the acceptor had promised another ballot `before`.
+            // Ask whether an acceptor votes only if it had promised another ballot `before`. Otherwise it is obvious.
             Step::Acceptor(AcceptorStep::Voted { slot, vote, before })
                 if before.is_some_and(|before| before != vote.ballot) =>
             {

@@ -15,11 +15,11 @@ pub struct Prediction {
     pub answers: Vec<Answer>,
     /// The processes and messages to highlight while the question is open.
     pub about: Vec<About>,
-    /// The number of steps after which the question is asked.
+    /// The number of simulator steps after which the question is asked.
     pub steps: u64,
     /// The time at which the question is asked.
     pub time: Millis,
-    /// The number of steps after which the run has revealed the answer.
+    /// The number of simulator steps after which the run has revealed the answer.
     pub decided: u64,
 }
 
@@ -106,7 +106,7 @@ impl Prediction {
     }
 
     /// Orders the answers by a hash of their text and the step count, so that the order is deterministic but does not
-    /// reveal the right one. Answers that name acceptors keep their order.
+    /// reveal the right one. If any answer names an acceptor, the order is left as it is.
     pub(super) fn shuffled(mut self) -> Self {
         if self.answers.iter().all(|answer| answer.acceptor.is_none()) {
             let key = |answer: &Answer| hash(self.steps, &answer.text);

@@ -1,6 +1,7 @@
-//! Finds the quiz questions of a single-decree run by observing each step while the scenario is played.
+//! Finds the quiz questions of a single-decree run by observing each step of its simulation.
 //!
-//! A quiz question is a [`Prediction`]. A [`Beat`], or *stop*, is a position at which playback pauses to show a note.
+//! A quiz question is a [`Prediction`]. A [`Beat`], or *stop*, is a position at which playback pauses to show a *note*,
+//! one of the scenario's captions.
 
 use crate::base::{Ballot, Durable, ProcessId, ProcessSet, Vote};
 use crate::protocol::{Kind, Milestone};
@@ -10,7 +11,7 @@ use crate::simulation::{Cluster, Envelope, Event, Fact, Millis, Names};
 use super::question::{Prediction, Subject};
 use super::wording::{self, Reported};
 
-/// The most acceptors that a question may offer as answers: one for each digit key.
+/// The most acceptors that a question may offer as answers: one for each of the keys 1 to 9.
 const MAX_ACCEPTORS: usize = 9;
 
 /// The observed history of a ballot's phase 1.
@@ -18,7 +19,7 @@ struct Phase1 {
     ballot: Ballot,
     /// The number of steps before the ballot's first `Prepare` arrived.
     asked: u64,
-    /// Each acceptor's promise and vote at that point.
+    /// Each acceptor's promise and vote just before that `Prepare` arrived.
     stored: Vec<(ProcessId, Durable)>,
     /// The number of steps before the first reported vote reached the proposer.
     first_report: Option<u64>,
@@ -233,10 +234,10 @@ impl<'s> QuestionFinder<'s> {
         let counts = |its: &Reported| quorum.is_some_and(|all| all.contains(its.acceptor));
         let counted: Vec<Reported> = reported.filter(counts).collect();
         let binding = counted.iter().copied().max_by_key(|its| its.vote.ballot);
-        // With a broken rule, the highest vote may not be what decides.
+        // With a broken rule, the proposer may not adopt the highest vote, so do not ask whose promise decides.
         let adopted = binding.filter(|_| cluster.mutations().iter().next().is_none());
-        // Ask whose promise decides the value. The next question asks which value that is, before any reported vote
-        // arrives.
+        // There are two questions. The first asks whose promise decides the value. The second asks which value that is,
+        // and comes before any reported vote reaches the proposer.
         let memory = adopted.and_then(|its| self.memory(&names, attempt, &counted, its.vote));
         let when = (attempt.first_report.unwrap_or(before).min(before), decided);
         let mut about = vec![About::Process(process)];
@@ -262,7 +263,7 @@ impl<'s> QuestionFinder<'s> {
         let note = self.stops.iter().rfind(|stop| stop.steps < decided);
         let note = note.map(|stop| (stop.steps, stop.time));
         let (steps, time) = note.map_or((before, time), |note| note.max((before, time)));
-        // The page no longer pauses after the last note.
+        // Ask nothing that is revealed after the last note, because playback no longer pauses from then on.
         let is_in_time = self.stops.last().is_none_or(|last| decided <= last.steps);
         let question = Prediction {
             subject,

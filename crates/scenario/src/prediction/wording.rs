@@ -24,7 +24,7 @@ fn quoted(names: &Names, value: Value) -> String {
 }
 
 /// Asks which value a proposer proposes once it has a quorum of promises. `binding` is the highest reported vote, and
-/// `why` is the step's sentence in the event list.
+/// `why` is the event list's description of that proposal.
 pub fn value(
     names: &Names,
     cluster: &Cluster,
@@ -38,7 +38,7 @@ pub fn value(
     let own = attempt.and_then(|attempt| attempt.own_value);
     let broken = cluster.mutations().iter().next().is_some();
     let right_why = match binding {
-        // With a broken rule the usual reasoning does not apply, but the event's own sentence does.
+        // With a broken rule the usual reasoning does not apply, so explain with the event's own description.
         _ if broken => why,
         Some(Reported { acceptor, vote }) => format!(
             "{} voted for {} in {}, and {name} must adopt the highest reported vote.",
@@ -83,7 +83,7 @@ pub fn value(
 }
 
 /// Asks whose promise decides what a proposer proposes. `stored` is the acceptors' state when the question is asked,
-/// `counted` has the votes that the proposer's quorum reports, and `adopted` is the highest of them.
+/// `counted` has the votes that the proposer's quorum reports, and `adopted` is the highest of those votes.
 pub fn memory(
     names: &Names,
     proposer: ProcessId,
@@ -126,7 +126,7 @@ pub fn memory(
     (prompt, answers.collect())
 }
 
-/// Asks whether an acceptor that has promised another ballot promises this one.
+/// Asks whether an acceptor that has promised another ballot promises `ballot`.
 pub fn promise(
     names: &Names,
     acceptor: ProcessId,
@@ -180,7 +180,7 @@ fn one_of([yes, no]: [&str; 2], is_yes: bool, why: String) -> Vec<Answer> {
     vec![answer(yes, is_yes), answer(no, !is_yes)]
 }
 
-/// Asks whether an acceptor's next vote makes the value chosen. If it does, `chosen` is that event's sentence.
+/// Asks whether an acceptor's next vote makes the value chosen. If it does, `chosen` describes that event.
 pub fn choice(
     names: &Names,
     cluster: &Cluster,
@@ -193,7 +193,8 @@ pub fn choice(
     let (all, needed) = (quorums.acceptors().len(), quorums.phase2());
     let tally = cluster.votes_cast().iter().find(|its| its.vote == vote);
     let have = tally.map_or(1, |tally| tally.voted_by.len());
-    // It is too obvious that a first vote alone is not a quorum. The caller drops a question without answers.
+    // It is too obvious that a first vote alone is not a quorum, so return no answers, which makes the caller drop the
+    // question.
     if chosen.is_none() && have < 2 {
         return Wording::default();
     }

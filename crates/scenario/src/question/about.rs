@@ -1,8 +1,8 @@
 //! [`About`]: the description of a model check, with its bounds, rules, property and assumptions.
 //!
-//! It has fields for programs and sentences for people, and is the same on the command line, in the JavaScript module
-//! and on the page. It is built once per check, so its functions are marked `#[cold]`, which keeps them small in builds
-//! that are optimized for speed.
+//! It has machine-readable fields and sentences for people, and is the same on the command line, in the JavaScript
+//! module and on the web page. It is built once per check, so its functions are marked `#[cold]`, which keeps them
+//! small in builds that are optimized for speed.
 
 use std::ffi::OsStr;
 use std::sync::Arc;
@@ -45,14 +45,14 @@ pub struct About {
     pub quorums: Option<[String; 2]>,
     /// The names of the broken rules.
     pub broken: Vec<&'static str>,
-    /// The names of the safe variants in use.
+    /// The names of the safe variants in use: alternatives to a rule that do not break the protocol.
     pub variants: Vec<&'static str>,
     /// The name of the property that is checked.
     pub property: &'static str,
     /// The state that is searched for, as the user wrote it.
     pub reach: Option<String>,
-    /// The reason for checking this property: `asked` by the user, `expected` to fail by the scenario, or `usual` (the
-    /// default).
+    /// The reason for checking this property: `asked` if the user requested it, `expected` if the scenario expects it
+    /// to fail, or `usual` if it is the default.
     pub property_because: &'static str,
     /// The invariants that are not checked.
     pub not_asked: Vec<&'static str>,
@@ -92,7 +92,7 @@ pub struct About {
 pub enum AboutModel {
     /// Leader leases. All times are in ticks.
     Lease {
-        /// The duration of a grant.
+        /// How long a lease lasts once an acceptor has granted it.
         lease: u32,
         /// The most that the leaseholder's clock may lag.
         clock_error: u32,
@@ -105,7 +105,7 @@ pub enum AboutModel {
         old: Vec<String>,
         /// The acceptors after the change.
         new: Vec<String>,
-        /// The window: a change that is chosen in slot s takes effect in slot s + `alpha`.
+        /// The delay in slots: a change that is chosen in slot s takes effect in slot s + `alpha`.
         alpha: u32,
     },
 }
@@ -130,7 +130,7 @@ pub struct AboutBallot {
     pub ballot: u32,
     /// The name of the ballot's proposer in the model.
     pub proposer: String,
-    /// The scenario's process that this proposer represents, if it has a different name.
+    /// The name of the scenario's process that this proposer represents, if the two names differ.
     pub stands_for: Option<String>,
     /// The value that the proposer proposes if no vote is reported, or `None` if it may propose any value.
     pub proposes: Option<String>,

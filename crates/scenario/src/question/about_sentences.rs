@@ -1,5 +1,5 @@
 //! Builds the [`About`] of a single-decree model, which describes what a model check covers, and writes the sentences
-//! in [`About::says`]. Multi-Paxos reuses those about quorums, fairness and amnesia.
+//! in [`About::says`]. Multi-Paxos reuses the sentences about quorums, fairness and amnesia.
 //!
 //! The model has one proposer per ballot. A *stand-in* is such a proposer that represents a process of the scenario
 //! under another name.
@@ -15,7 +15,7 @@ use super::about::{About, AboutBallot, AboutProposal, Forgets, as_quorums, becau
 use super::proposals::{BallotProposer, Proposal, Proposals, StandIn};
 
 impl About {
-    /// Describes the single-decree model that was built for a question.
+    /// Describes the single-decree model that was built for the user's query, `question`.
     #[cold]
     pub(super) fn of(
         question: &Question,
@@ -78,8 +78,8 @@ impl About {
         let lines = ballots.map(|(ballot, owner)| {
             let number = ballot.ballot + 1;
             let value = quoted(ballot.proposes.as_deref().unwrap_or_default());
-            // Explain a stand-in only if the model uses its name. With some broken rules, one proposer owns every
-            // ballot.
+            // Explain a stand-in only if the model uses its name, which it does not if a broken rule makes one proposer
+            // own every ballot.
             let stands_in = match *owner.name == *ballot.proposer {
                 true => stands_in(owner),
                 false => String::new(),
@@ -103,7 +103,8 @@ impl About {
             let value = quoted(proposal.proposes.as_deref().unwrap_or_default());
             format!("{}{} proposes {value}", owner.name, stands_in(owner))
         }));
-        // The model has no state in which an acceptor is down, so state the fault tolerance here.
+        // The model has no state in which an acceptor is down, so the search cannot show how many crashes are
+        // tolerated. Say it in a sentence instead.
         let spare = self.acceptors - self.phase2;
         says.push(match (self.acceptors, spare) {
             (1, _) => "while the only acceptor is down, nothing can be chosen".into(),
@@ -143,7 +144,8 @@ impl About {
         if !self.added.is_empty() {
             let mut added = Vec::new();
             for one in &proposals.added {
-                // With a rule about a proposer's own earlier ballots, one proposer makes every proposal.
+                // If a broken rule concerns a proposer's own earlier ballots, one proposer makes every proposal, so
+                // name that one.
                 let is_shared = matches!(&self.proposers[..], [first, rest @ ..] if !rest.is_empty() && rest.iter().all(|it| it == first));
                 let proposer = if is_shared {
                     &self.proposers[0]
@@ -299,7 +301,7 @@ impl About {
     }
 }
 
-/// Returns a parenthesis that says which process a ballot's proposer represents and why, or an empty string.
+/// Returns a remark in parentheses that says which process a ballot's proposer represents and why, or an empty string.
 #[cold]
 fn stands_in(owner: &BallotProposer) -> String {
     match &owner.stands_for {

@@ -1,8 +1,8 @@
 //! Points out where a single-decree counterexample relies on a broken rule.
 //!
 //! The counterexample is a `trace`: a list of the model checker's actions. An action says only which message is sent.
-//! If only a broken rule allows that, the step's sentence must also say what happened: a crash, a second proposer, or a
-//! promise that was counted twice.
+//! If only a broken rule allows that message, the description shown to the user must also say what happened: a crash, a
+//! second proposer, or a promise that was counted twice.
 
 use crate::checker::{Action, Model, ModelNames};
 use crate::protocol::Mutation;
@@ -11,7 +11,7 @@ use crate::simulation::shorten_value;
 use super::replay::planned_accepts::{PlannedAccept, planned_accepts};
 use super::report::Step;
 
-/// Rewrites the sentences of the steps that correct Paxos would not take.
+/// Rewrites the descriptions of the steps that correct Paxos would not take.
 #[cold]
 pub(super) fn explain(model: &Model, names: &ModelNames, trace: &[Action], steps: &mut [Step]) {
     let planned = planned_accepts(model, trace);

@@ -1,7 +1,7 @@
-//! Starts and drives a model check of any protocol. The command line and the JavaScript module both use it.
+//! Starts and drives a model check of any protocol. The command line and the JavaScript module both use this module.
 //!
-//! A query is first *posed*: turned into a bounded model with names for its parts. A parallel search has workers, which
-//! the released API calls [`Part`]s, and a coordinator, which it calls the [`Lead`].
+//! A query is first *posed*: turned into a bounded model with names for its acceptors, ballots and values. A parallel
+//! search has workers, which the API calls [`Part`]s, and a coordinator, which it calls the [`Lead`].
 
 use paxos_sim::with_protocol;
 
@@ -24,7 +24,7 @@ pub trait Check {
     /// Returns the description of what is checked.
     fn about(&mut self) -> &mut About;
 
-    /// Expands up to this many states, and returns whether the check has ended.
+    /// Expands up to `states` states, and returns whether the check has ended.
     fn advance(&mut self, states: usize) -> bool;
 
     /// Restarts the search in parallel on `parts` workers (see [`Query::part`]), which [`Check::lead`] then
@@ -37,8 +37,9 @@ pub trait Check {
     /// Abandons the workers, and resumes the local search where [`Check::divide`] left it.
     fn unite(&mut self);
 
-    /// Takes the workers' replies to the previous order, and returns the next order for all of them, or `None` once the
-    /// check has ended. `states` is the number of states that each worker expands per order.
+    /// Runs one round of a parallel search. Takes the workers' replies to the previous order (an encoded instruction),
+    /// and returns the next order for all of them, or `None` once the check has ended. `states` is the number of states
+    /// that each worker expands per order.
     fn lead(&mut self, answers: &[Vec<u8>], states: u32) -> Option<Vec<u8>>;
 
     /// Ends the check early, with an incomplete verdict.
@@ -79,7 +80,7 @@ macro_rules! with_posed {
     };
 }
 
-/// The model of a Multi-Paxos extension, for exports.
+/// The model of a Multi-Paxos extension, for exporting it to another tool.
 pub enum ExtensionModel {
     /// The model of leader leases.
     Lease(LeaseModel),
@@ -88,8 +89,8 @@ pub enum ExtensionModel {
 }
 
 impl Query {
-    /// If an extension answers this query, returns its model and the reason, if any, why a passing check would prove
-    /// nothing.
+    /// If this query is about leases or membership changes, returns the model of that extension and the reason, if any,
+    /// why a passing check would prove nothing.
     ///
     /// # Errors
     /// Fails like [`Query::start`].
@@ -117,7 +118,7 @@ impl Query {
         })
     }
 
-    /// Starts the check on this many threads; in wasm, always on one.
+    /// Starts the check on `threads` threads. In WebAssembly it always uses one thread.
     ///
     /// ```
     /// # use paxos_scenario::question::Query;
@@ -130,7 +131,7 @@ impl Query {
     /// ```
     ///
     /// # Errors
-    /// If the protocol does not have one of the names or options, or a size is out of range.
+    /// Fails if the protocol does not have one of the names or options, or a size is out of range.
     pub fn start(
         &self,
         scenario: Option<Scenario>,
@@ -143,7 +144,8 @@ impl Query {
         })
     }
 
-    /// Adds a note for each option that has no effect on this check.
+    /// Adds a line to `about` for the options `fair` and `property` if they were given but have no effect on this
+    /// check.
     fn note_ignored(&self, about: &mut About) {
         if !self.fair.is_empty() && about.property != "decides" {
             about.says.insert(

@@ -1,8 +1,9 @@
 //! [`Checkable`]: the trait through which each protocol turns a model-checker query into a model, and its
 //! implementations.
 //!
-//! A [`Query`] has the user's options as text. A *question* has them with their names resolved, and *posing* it builds
-//! the model. A `Mutation` is a broken rule or a safe variant of one.
+//! A [`Query`] has the user's options as text. A *question* has the same options, with the names of rules and
+//! properties resolved. *Posing* a question builds the model. A `Mutation` is a broken rule or a safe variant of a
+//! rule.
 
 use std::sync::Arc;
 
@@ -56,7 +57,7 @@ pub trait Checkable {
     fn outline(scenario: &Scenario) -> Result<Outline, ModelError>;
 }
 
-/// The defaults for checking a scenario, with which the page fills in its form.
+/// The defaults for checking a scenario, with which the web page fills in its model checker form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outline {
@@ -87,7 +88,8 @@ pub fn properties(protocol: ProtocolName) -> Vec<(&'static str, &'static str)> {
     with_protocol!(protocol, P => P::properties())
 }
 
-/// Builds the error for a name that is not among those that `names` lists for this protocol.
+/// Builds the error for a name that this protocol does not know. `names` lists the known names of any protocol, so that
+/// the error can point to another protocol that has the name.
 fn unknown(
     field: &'static str,
     name: &str,
@@ -103,7 +105,7 @@ fn unknown(
     }
 }
 
-/// Resolves a query's broken rules and variants with a protocol's `find`.
+/// Resolves a query's broken rules and variants. `find` looks up one of the protocol's rules by name.
 fn rules<M: Copy + Into<AnyMutation>>(
     query: &Query,
     protocol: ProtocolName,
@@ -129,7 +131,7 @@ fn rules<M: Copy + Into<AnyMutation>>(
     Ok(rules)
 }
 
-/// Resolves a query's property with a protocol's `find`.
+/// Resolves a query's property. `find` looks up one of the protocol's properties by name.
 fn property<T>(
     query: &Query,
     protocol: ProtocolName,
@@ -212,7 +214,8 @@ impl Checkable for Single {
         };
         let (model, _) = question.model(None).ok()?;
         question.ballots = model.takes_more_ballots().map(|(_, ballots)| ballots);
-        // A learner's mistake does not affect agreement among acceptors, so check what learners learn instead.
+        // If the broken rule cannot affect agreement among acceptors (`Untouched`), it is a learner's mistake, so check
+        // what learners learn instead.
         if matches!(model.vacuous(), Some(Vacuous::Untouched(..))) {
             question.property = Some(Property::One(Invariant::LearnedImpliesChosen));
         }

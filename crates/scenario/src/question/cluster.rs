@@ -156,8 +156,8 @@ impl Scenario {
             && !commands().any(|its| *its == Command::Restart { process: server })
     }
 
-    /// Returns the amnesia rule that each of the scenario's crashes with a loss of storage breaks. Crashes of retired
-    /// servers do not count.
+    /// For each crash in the scenario that loses stored state, returns the amnesia rule that it breaks. Crashes of
+    /// servers that are removed and never restarted do not count.
     pub(super) fn storage_faults(&self) -> impl Iterator<Item = Mutation> {
         self.commands().filter_map(|(_, command)| match command {
             Command::Crash { process, amnesia }
@@ -199,8 +199,8 @@ impl Scenario {
                     .map(|id| alone(id).into())
                     .collect();
                 match weights.len() > WEIGHED_LIMIT as usize {
-                    // The weights of this many acceptors cannot be expanded to sets. Such a model is rejected
-                    // elsewhere.
+                    // Above `WEIGHED_LIMIT` acceptors, weights cannot be expanded to sets. Return none here: such a
+                    // model is rejected elsewhere.
                     true => Sets::default(),
                     false => Sets::weighing((*need).into(), &weights),
                 }
@@ -210,7 +210,7 @@ impl Scenario {
 
     /// Returns the names of the processes whose roles are `wanted`.
     pub(super) fn names(&self, wanted: fn(&crate::simulation::Roles) -> bool) -> Vec<Arc<str>> {
-        // An acceptor that joins later is not part of the first configuration.
+        // Leave out acceptors that join later, because they are not part of the first configuration.
         let ids = self
             .setup
             .ids()

@@ -1,6 +1,8 @@
-//! Turns a single-decree trace from the model checker into a playable scenario with a title and notes.
+//! Turns a single-decree trace from the model checker into a scenario that the simulator can run, with a title and
+//! *notes* (captions).
 //!
-//! A *trace* is a list of the model's actions. [`Posed`] is the model together with the names of its parts.
+//! A *trace* is a list of the model's actions. [`Posed`] is the model together with the names of its acceptors, ballots
+//! and values.
 
 use crate::checker::{Action, Model, ModelNames, Verdict};
 use crate::protocol::Invariant;
@@ -72,7 +74,8 @@ pub(super) fn annotate_path(
     );
     scenario.summary = "No schedule gets there sooner. Each ballot has its own proposer.".into();
     scenario.notes = evidence::notes_of_path(scenario, &destination, steps);
-    // With a broken rule, the run may violate an invariant before it reaches the state.
+    // With a broken rule, the run may violate an invariant before it reaches the state. The scenario must then expect
+    // that violation.
     if let Ok(cluster) = scenario.play(|_, _| ()) {
         let failed = cluster.invariants();
         let failed = failed.filter_map(|(invariant, failure)| Some((failure?.event, invariant)));
@@ -83,8 +86,8 @@ pub(super) fn annotate_path(
 }
 
 impl Scenario {
-    /// Moves each process of `other` to the place of the process with the same name in this scenario. Moves none if an
-    /// additional process of `other` is too close to one of this scenario's places.
+    /// Draws each process of `other` where this scenario draws the process with the same name. Changes nothing if a
+    /// process that only `other` has would be too close to one of this scenario's.
     fn place(&self, other: &mut Scenario) {
         /// The space that a process needs in the drawing, horizontally and vertically.
         const ROOM: f64 = 200.0;
@@ -98,15 +101,15 @@ impl Scenario {
             return;
         }
         for (spec, place) in other.setup.processes.iter().zip(&mut other.places) {
-            // The user recognizes processes by their places.
+            // Reuse the position, so that the user recognizes the process.
             if let Some(id) = self.setup.id_of(&spec.name) {
                 *place = self.places[usize::from(id.0)];
             }
         }
     }
 
-    /// Turns a model's trace to a violation into a playable scenario. Processes keep the places that they have in this
-    /// scenario.
+    /// Turns a model's trace to a violation into a scenario. If there is room, processes keep the screen positions that
+    /// they have in this scenario.
     ///
     /// # Errors
     /// Fails if the trace is not a trace of the model.
@@ -136,8 +139,8 @@ pub(super) fn drop_undelivered(scenario: &mut Scenario) {
             Command::Release { message: named } => *named == Some(message),
             _ => false,
         };
-        // If the script duplicates or releases a message with the same selector, dropping it could remove the copy that
-        // the trace receives.
+        // Skip a message if the script duplicates or releases one with the same selector, because dropping it could
+        // remove the copy that the trace receives.
         if !scenario
             .script
             .iter()
@@ -150,7 +153,7 @@ pub(super) fn drop_undelivered(scenario: &mut Scenario) {
     scenario.script.sort_by_cached_key(|(at, _)| at.0);
 }
 
-/// Turns a model's trace to a violation into a playable scenario with a title and notes.
+/// Turns a model's trace to a violation into a scenario with a title and notes.
 ///
 /// # Errors
 /// Fails if the trace is not a trace of the model.

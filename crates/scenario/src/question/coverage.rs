@@ -14,16 +14,16 @@ use crate::simulation::{Command, Network, Retry, Setup};
 
 use super::about::{About, AboutModel, listed};
 
-/// Marks the last sentence of [`About::says`] as a warning.
+/// The prefix that marks the last line of [`About::says`] as a warning.
 const WARNING: &str = "warning: ";
 
 /// What a model does with one part of a scenario.
 enum Treatment {
-    /// The model contains it, within the bounds that the verdict names.
+    /// The model contains this part, within the bounds that the verdict names.
     Modeled,
-    /// It cannot affect the property, or it only selects among schedules that the model explores anyway.
+    /// The part cannot affect the property, or it only selects among schedules that the model explores anyway.
     Irrelevant,
-    /// It can affect the property, and the model lacks it. The text names it.
+    /// The part can affect the property, but the model lacks it. The string names the part.
     LeftOut(String),
 }
 
@@ -36,9 +36,9 @@ fn modeled_if(is_modeled: bool, name: &dyn Fn() -> String) -> Treatment {
 
 /// The effect of a command, as far as a model is concerned.
 enum Effect<'a> {
-    /// It decides when messages arrive, or when a process takes a step.
+    /// The command decides when messages arrive, or when a process takes a step.
     Schedule,
-    /// It supplies a value.
+    /// The command supplies a value.
     Proposal,
     /// A process stops or resumes with its storage intact.
     Pause,
@@ -110,14 +110,14 @@ impl Coverage<'_> {
             || self.about.property == Property::FreshReads.name()
     }
 
-    /// Returns whether this is a protocol's main model, which supports the cluster's quorums and storage faults, and
-    /// not an extension's.
+    /// Returns whether this is a protocol's main model rather than an extension's. Only a main model supports the
+    /// cluster's quorums and storage faults.
     fn is_main_model(&self) -> bool {
         self.about.model.is_none() && !self.has_leases()
     }
 
-    /// Returns whether the property is about the replicated log alone. A lease cannot affect it, since a lease only
-    /// delays ballots and answers reads outside the log.
+    /// Returns whether the property is about the replicated log alone. A lease cannot affect such a property, since it
+    /// only delays ballots and answers reads outside the log.
     fn ignores_reads(&self) -> bool {
         use Property::*;
         Property::named(self.about.property).is_some_and(|property| match property {
@@ -138,7 +138,7 @@ impl Coverage<'_> {
     fn treatments(&self) -> Vec<Treatment> {
         let Scenario {
             setup,
-            script: _, // `Scenario::commands` below covers both `script` and `asked`.
+            script: _, // `Scenario::commands` below covers both `script` and `asked` (recorded user commands).
             asked: _,
             // These describe a run, and do not change the cluster.
             id: _,
@@ -215,8 +215,8 @@ impl Coverage<'_> {
         match (&self.about.model, outsider) {
             // Classified by `Self::membership`.
             (Some(AboutModel::Reconfiguration { .. }), _) => Modeled,
-            // The model assumes that the leaseholder is an acceptor, and notices when that acceptor promises the rival
-            // leader's ballot.
+            // The lease model assumes that the leaseholder is itself an acceptor, and thus notices when it promises the
+            // rival leader's ballot. So it does not cover a leader that is not an acceptor.
             (Some(AboutModel::Lease { .. }), Some(id)) => LeftOut(format!(
                 "leader {}, which is not an acceptor",
                 self.name(id)
@@ -379,8 +379,8 @@ impl About {
         Some(self.says.last()?.strip_prefix(WARNING)?.into())
     }
 
-    /// Adds sentences about what the model leaves out of the scenario. `same_cluster` is false if the question
-    /// overrides the scenario's quorums or faults, in which case the run cannot contradict the model.
+    /// Adds sentences about what the model leaves out of the scenario. `same_cluster` is false if the user's query
+    /// overrides the scenario's quorums or faults, in which case the scenario's run cannot contradict the model.
     #[cold]
     pub(super) fn account_for(&mut self, scenario: &Scenario, same_cluster: bool) {
         /// The most omissions to name. A script may have thousands of slow clocks.

@@ -1,7 +1,7 @@
 //! Implements [`PosedModel`] for single-decree Paxos: the sentences, caveats and advice in the [`Report`] of a model
 //! check.
 //!
-//! [`Posed`] is the model that answers a query, together with the names of its parts.
+//! [`Posed`] is the model that answers a query, together with the names of its acceptors, ballots and values.
 
 use crate::checker::{
     Action, Model, Outcome, Progress, Property, Stop, Symmetry, Vacuous, Verdict,
@@ -62,7 +62,8 @@ impl PosedModel for Posed {
     }
 
     fn more_ballots(&self) -> Option<(&'static str, u32)> {
-        // More ballots do not help a model with one value, unless they bring in a scenario's second proposal.
+        // Suggest more ballots only if they can help. They cannot in a model with one value, unless they bring in a
+        // scenario's second proposal.
         let helps = self.model.own_values.is_some()
             || matches!(self.model.vacuous(), None | Some(Vacuous::Ballots(..)));
         let (rule, ballots) = self.model.takes_more_ballots().filter(|_| helps)?;
@@ -118,7 +119,7 @@ fn advice(Posed { model, about, .. }: &Posed, stop: Stop, found: &Progress) -> V
         advice.push("checking only agreement needs less memory per state".into());
     }
     advice.extend(raise_limit_advice(stop));
-    // The TLA+ export needs a scenario.
+    // Suggest TLC, the TLA+ model checker, only if there is a scenario to export.
     if about.scenario.is_some() && has_ballots {
         // TLC keeps a fingerprint of 8 bytes for each state, so 2^17 states take 1 MiB.
         let size = found.expected.map_or(String::new(), |all| {

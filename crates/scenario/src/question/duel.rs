@@ -1,6 +1,7 @@
 //! Reports the result of the livelock search, and turns a livelock into a scenario.
 //!
-//! In a *duel*, two proposers keep preempting each other's ballots, so that nothing is chosen.
+//! The code calls this livelock a *duel*: two proposers keep preempting each other's ballots, so that nothing is
+//! chosen.
 
 use std::sync::Arc;
 
@@ -36,7 +37,7 @@ pub struct DuelReport {
     pub acceptors: u32,
     /// The number of distinct states.
     pub distinct: usize,
-    /// The number of states on the longest shortest path, including the initial state.
+    /// The number of levels of the breadth-first search, counting the initial state as the first.
     pub depth: usize,
     /// The number of steps that lead to the cycle, if there is one.
     pub steps: Option<usize>,
@@ -190,7 +191,8 @@ impl Player {
         self.script.push((at, command));
     }
 
-    /// Releases the latest held message of one of these kinds, `after` the start of the current step.
+    /// Releases the latest held message that has one of these kinds. `after` is the time since the start of the current
+    /// step.
     fn deliver(&mut self, after: Millis, from: ProcessId, to: ProcessId, kinds: &[Kind]) {
         self.cluster
             .run_until(self.now.after(after), &mut Vec::new());

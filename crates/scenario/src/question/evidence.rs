@@ -1,5 +1,5 @@
-//! Writes the notes of a scenario that replays a model checker's counterexample: an opening that announces the
-//! violation, a note for each step, and a last note with the evidence.
+//! Writes the *notes* (captions) of a scenario that replays a model checker's counterexample: an opening that announces
+//! the violation, a note for each step, and a closing note with the evidence.
 
 use crate::protocol::single::Invariant;
 use crate::simulation::{Command, Event, Fact, Millis, Names};
@@ -19,7 +19,7 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
     let opening = Note {
         when: When::At(Millis(0)),
         title: "What to watch for".into(),
-        // The search is breadth-first, so it has tried all shorter schedules.
+        // "No schedule does it in fewer" is true because the search is breadth-first.
         text: format!(
             "In {steps} steps, {what} No schedule does it in fewer.{}",
             cause(scenario)
@@ -39,7 +39,8 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
         about: Vec::new(),
     });
     let mut steps = steps::steps(scenario, steps);
-    // The last step causes the violation, so merge its note into the last one, including what correct Paxos would do.
+    // The last step causes the violation, so it gets no note of its own. Its remark on what correct Paxos would do
+    // moves to the closing note.
     if let Some(broken) = &mut broken
         && let Some(last) = steps.pop_if(|last| last.note.when == broken.when)
     {
@@ -61,7 +62,8 @@ pub(super) fn notes(scenario: &Scenario, invariant: Invariant, steps: usize) -> 
 pub(super) fn cause(scenario: &Scenario) -> String {
     let mut rules = scenario.setup.rules();
     rules.retain(|rule| !rule.is_variant());
-    // In a counterexample, amnesia is not among the setup's broken rules: each crash command specifies what it loses.
+    // Add the amnesia rules separately. A counterexample's setup does not list them, because each crash command
+    // specifies what it loses.
     for rule in scenario.storage_faults().map(Into::into) {
         if !rules.contains(&rule) {
             rules.push(rule);
@@ -75,7 +77,8 @@ pub(super) fn cause(scenario: &Scenario) -> String {
         if let Command::Crash { process, amnesia } = command
             && !amnesia.is_none()
         {
-            // A name in braces is a reference to the process, which follows it when it is renamed.
+            // In a note, a name in braces is a reference to the process, so the note is updated if the process is
+            // renamed.
             cause += &format!(
                 " {{{}}} loses stored state in a crash.",
                 scenario.setup.spec(*process).name
@@ -139,7 +142,8 @@ fn violating_event(scenario: &Scenario, invariant: Invariant) -> Option<(Millis,
             },
             Invariant::Agreement,
         ) => {
-            // For a replicated log, the cluster stores only the votes of slot 1.
+            // For a replicated log, the cluster stores only the votes of slot 1, so no votes are listed for other
+            // slots.
             let votes = cluster.votes_cast().iter();
             let votes = votes.filter(|_| slot.is_none_or(|slot| slot == 1));
             let first = votes

@@ -53,8 +53,8 @@ impl Extension {
         }
     }
 
-    /// Returns the extension that a scenario is about: that of its first broken rule, or else the one that it uses.
-    /// Returns `None` if the scenario needs the main Multi-Paxos model.
+    /// Returns the extension that a scenario is about: the extension of its first broken rule, or else the extension
+    /// that it uses. Returns `None` if the scenario needs the main Multi-Paxos model.
     pub fn of_scenario(scenario: &Scenario) -> Option<Self> {
         // Consider only rules that can cause a violation. On its own, filling a gap with a command is safe.
         let mut rules = scenario
@@ -68,7 +68,8 @@ impl Extension {
         match rules.next() {
             Some(AnyMutation::Extension(rule)) => Some(Self::of_rule(rule)),
             Some(_) => None,
-            // Only the main Multi-Paxos model has storage faults and quorums that do not intersect.
+            // Use the main Multi-Paxos model for storage faults and for quorums that do not intersect, because no other
+            // model has them.
             None if scenario.storage_faults().next().is_some() => None,
             None if scenario
                 .setup

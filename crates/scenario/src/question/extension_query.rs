@@ -68,8 +68,9 @@ impl Extension {
 }
 
 impl Query {
-    /// Returns the extension whose model answers the query. That is the one that the query names, or else that of its
-    /// broken rule or its scenario, provided that this model supports all of the query's options.
+    /// Returns the extension whose model answers the query. An extension that the query names always wins. Otherwise it
+    /// is implied by the query's broken rule or by the scenario, but only if its model supports all of the query's
+    /// options.
     pub fn extension_for(&self, scenario: Option<&Scenario>) -> Option<Extension> {
         let of_rule = self
             .broken
@@ -82,7 +83,7 @@ impl Query {
             .or(implied.filter(|extension| extension.accepts(self, scenario).is_ok()))
     }
 
-    /// Returns the query's options that only extensions support, each with its extension.
+    /// Returns those of the query's options that only an extension supports, each with that extension.
     fn extension_options(&self) -> impl Iterator<Item = (&'static str, Extension)> {
         let options = [
             ("lease", Extension::Lease, self.lease.is_some()),

@@ -58,10 +58,10 @@ impl About {
         }
     }
 
-    /// Returns how many slots the leaders can fill, if they propose each command once and in slot order.
+    /// Returns how many slots the leaders can fill, or `None` unless they propose each command once and in slot order.
     ///
-    /// The first leader fills one slot per command. Each later leader adopts at least the last of those, and appends
-    /// the other commands.
+    /// The first leader fills one slot per command. Each later leader adopts at least the command in the last filled
+    /// slot, and appends the other commands.
     fn usable_slots(&self) -> Option<u32> {
         let repeats = [
             Mutation::NoSessions,
@@ -88,7 +88,7 @@ impl About {
     }
 }
 
-/// Writes the description with its [scope](About::scope) as one more field.
+/// Serializes the description with its [scope](About::scope) as one more field.
 pub(super) fn with_scope<S: Serializer>(about: &&About, serializer: S) -> Result<S::Ok, S::Error> {
     #[derive(Serialize)]
     struct Scoped<'a> {

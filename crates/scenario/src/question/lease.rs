@@ -1,6 +1,6 @@
 //! Builds the model of leader leases for a model-checker query, and describes its steps for the report.
 //!
-//! To *pose* a query is to build its model, with names for the model's parts and a description.
+//! To *pose* a query is to build its model, together with a description and names for its acceptors and leaders.
 
 use crate::checker::{
     LeaseAction, LeaseModel, LeaseProperty, LogModel, Model, ModelError, ModelNames, Progress,
@@ -96,7 +96,7 @@ impl PosedLease {
     }
 }
 
-/// The most acceptors of a scenario that the model uses. With six it has 4.8 million states.
+/// The most acceptors of a scenario that the model uses. With six acceptors it would have 4.8 million states.
 const MAX_SCENARIO_ACCEPTORS: usize = 5;
 
 /// Returns the number of acceptors, with their names if there is a scenario.
@@ -110,16 +110,17 @@ fn acceptors(query: &Query, scenario: Option<&Scenario>) -> (u32, ModelNames) {
     (names.acceptors.len() as u32, names)
 }
 
-/// Returns whether the rule `ReadsBeforeRecovery` is broken. The lease model has no replicated log, so it cannot show
-/// the effect.
+/// Returns whether the rule `ReadsBeforeRecovery` is broken. The lease model has no replicated log and cannot show the
+/// effect, so such a query needs `pose_recovery` instead.
 pub(super) fn reads_before_recovery(query: &Query, scenario: Option<&Scenario>) -> bool {
     Extension::Lease
         .broken(query, scenario)
         .has(ExtensionRule::ReadsBeforeRecovery)
 }
 
-/// Builds the Multi-Paxos model for `ReadsBeforeRecovery`: one slot, one write, and a second leader that holds a
-/// perfect lease. That rule lets a new leader answer reads before it has caught up with the replicated log.
+/// Builds the Multi-Paxos model for `ReadsBeforeRecovery`, a bug that lets a new leader answer reads before it has
+/// caught up with the replicated log. The model has one slot, one write, and a second leader whose lease is always
+/// valid.
 #[cold]
 pub(super) fn pose_recovery(
     query: &Query,

@@ -1,8 +1,8 @@
 //! Turns a stale read that the model checker found into a scenario. A *trace* is the list of the model's actions that
 //! lead to that read.
 //!
-//! The model's steps take no time, but the simulator's do. One tick of the model therefore lasts longer than all steps
-//! together.
+//! In the model, only a clock tick takes time, but in the simulator every step does. The scenario therefore makes one
+//! tick last longer than all other steps together.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::checker::{LeaseAction, LeaseModel, LogAction, ModelNames};
@@ -28,8 +28,8 @@ fn lease_cluster(
     Ok((ScriptBuilder::new(setup)?, clients))
 }
 
-/// Delivers a client's command to `leader`. A client tries the first leader first, so reaching the second takes a
-/// timeout.
+/// Delivers a client's command to `leader`. A client starts by contacting `LEADERS[0]`, so it needs a timeout to turn
+/// to the other leader.
 fn request(script: &mut ScriptBuilder, client: ProcessId, command: &str, leader: ProcessId) {
     script.propose(client, command);
     if leader != LEADERS[0] {
@@ -38,13 +38,13 @@ fn request(script: &mut ScriptBuilder, client: ProcessId, command: &str, leader:
     script.deliver(Kind::Request, Some(client), leader, None);
 }
 
-/// Plays a trace of the lease model.
+/// Converts a trace of the lease model to a scenario.
 pub(super) fn of_lease(
     model: &LeaseModel,
     names: &ModelNames,
     trace: &[LeaseAction],
 ) -> Result<Scenario, String> {
-    // Besides the steps of the trace, allow for the election and the clients' messages.
+    // Make a tick long enough for the steps of the trace, the election and the clients' messages.
     let tick = (trace.len() as u32 + 2 * model.acceptors + 4) * STEP.0 as u32;
     let terms = LeaseTerms {
         duration: model.lease * tick,
@@ -69,7 +69,7 @@ pub(super) fn of_lease(
     let mut has_rival = false;
     for action in trace {
         match *action {
-            // The election above has sent the request, and the read follows after the loop.
+            // Nothing to do: the election above has sent the lease request, and the read follows after the loop.
             LeaseAction::Request | LeaseAction::Read => {}
             LeaseAction::Grant(who) => {
                 script.deliver(Kind::Heartbeat, Some(holder), acceptor(who), None)
@@ -96,7 +96,7 @@ pub(super) fn of_lease(
                 script.command(Command::Restart { process });
             }
             LeaseAction::Promise(who) => {
-                // Before its first promise, the rival needs a reason to start a ballot: the client's write.
+                // Before the first promise, make the rival leader start a ballot by sending it the client's write.
                 if !std::mem::replace(&mut has_rival, true) {
                     request(&mut script, writer, "set x 1", rival);
                 }
@@ -120,7 +120,7 @@ pub(super) fn of_lease(
     script.finish(Invariant::FreshReads, trace.len(), &summary)
 }
 
-/// Plays a trace in which a new leader answers a read before it has caught up with the replicated log.
+/// Converts a trace to a scenario in which a new leader answers a read before it has caught up with the replicated log.
 pub(super) fn of_recovery(names: &ModelNames, trace: &[LogAction]) -> Result<Scenario, String> {
     let duration = (2 * trace.len() + 8) as u32 * STEP.0 as u32;
     let broken = ExtensionRules::default().with(ExtensionRule::ReadsBeforeRecovery, true);
@@ -162,7 +162,7 @@ pub(super) fn of_recovery(names: &ModelNames, trace: &[LogAction]) -> Result<Sce
             LogAction::Read { .. } | LogAction::Forget { .. } => {}
         }
     }
-    // The model has no steps for the lease. Elect the new leader, and let the acceptors that promised grant it one.
+    // The model has no steps for the lease. Elect the new leader, and let the acceptors that promised grant it a lease.
     script.deliver(Kind::Promise, None, new, None);
     for granter in promisers {
         script.deliver(Kind::Heartbeat, Some(new), granter, None);

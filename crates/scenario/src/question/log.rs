@@ -31,15 +31,15 @@ pub struct LogQuestion {
     pub style: Style,
     /// The broken rules and variants, in addition to a scenario's.
     pub mutations: Mutations,
-    /// The property to check. Defaults to the one that the scenario expects to fail, then to one that a broken rule
-    /// threatens, then to agreement.
+    /// The property to check. Defaults to the property that the scenario expects to fail, then to a property that a
+    /// broken rule threatens, then to agreement.
     pub property: Option<Property>,
     /// The symmetry reduction, which merges states that differ only in names. By default it is on for a scenario and
     /// off otherwise.
     pub symmetry: Option<Symmetry>,
     /// The limits on storage loss, as in [`Question::forgets`](super::Question::forgets).
     pub forgets: Vec<(String, u32)>,
-    /// A state to search for, as in [`Question::reach`](super::Question::reach). A term may name a slot, as in
+    /// A state to search for, as in [`Question::reach`](super::Question::reach). A condition may name a slot, as in
     /// `A[2]=1:x`; the default is slot 1.
     pub reach: Option<String>,
     /// The fairness assumption, as in [`Question::fair`](super::Question::fair).
@@ -51,7 +51,8 @@ pub struct LogQuestion {
 pub struct PosedLog {
     /// The model to search.
     pub model: LogModel,
-    /// The names of the model's numbered parts. A ballot's proposer is its leader, and the values are the commands.
+    /// The names of the model's acceptors, ballots and values. A ballot's proposer is its leader, and the values are
+    /// the commands.
     pub names: ModelNames,
     /// The description of what is checked.
     pub about: About,
@@ -112,7 +113,7 @@ impl LogQuestion {
             return Err(ModelError::Given { field: "acceptors" });
         }
         let reach = self.reach.as_deref();
-        // If the target names a slot beyond the default of 2, enlarge the model to include it.
+        // If the state to search for (`reach`) names a slot beyond the default of 2, enlarge the model to include it.
         let mentioned = reach
             .and_then(target::highest_slot)
             .filter(|slot| (3..=LOG_LIMIT).contains(slot));
@@ -124,16 +125,16 @@ impl LogQuestion {
         let mut one_slot = model.one_slot();
         self.quorums.set_sizes(sizes, &mut one_slot);
         copy_quorums(&mut model, &one_slot);
-        // Validate the sizes before generating that many names.
+        // Validate the numbers of acceptors, ballots and commands first, because `fill` generates a name for each.
         model.validate()?;
         fill(&mut names, &model);
         self.quorums.set_sets(sizes, &mut one_slot, &names)?;
         copy_quorums(&mut model, &one_slot);
         let asked = reach.map(|_| Property::Reach).or(self.property);
         model.property = asked.unwrap_or_else(|| default_property(scenario, &model));
-        // The default is three commands if the order of commands is checked (two from one client and one from another),
-        // and otherwise two. `is_sequential` says whether it is checked, but can be true only with three commands, so
-        // set that number first.
+        // The default is three commands if their order is checked (two from one client and one from another), and
+        // otherwise two. `is_sequential` says whether the order is checked, but can be true only with three commands,
+        // so set 3 before calling it.
         model.commands = 3;
         model.commands = self.values.unwrap_or(2 + u32::from(model.is_sequential()));
         model.forgets = budgets(&self.forgets, &one_slot, &names)?;
@@ -156,8 +157,8 @@ impl LogQuestion {
 }
 
 impl Scenario {
-    /// Returns the Multi-Paxos model of this scenario's cluster with the rules in `added` also broken, and as many
-    /// ballots as the rules need.
+    /// Returns the Multi-Paxos model of this scenario's cluster, with the rules in `added` also broken. It has as many
+    /// ballots as the broken rules need to cause a violation.
     #[cold]
     pub(super) fn log_model(&self, added: Mutations) -> Result<(LogModel, ModelNames), ModelError> {
         let one_slot = self.quorum_model(2, 2);
@@ -207,8 +208,8 @@ pub(super) fn default_property(scenario: Option<&Scenario>, model: &LogModel) ->
         .unwrap_or_else(|| model.default_property())
 }
 
-/// Names the commands, and gives default names to unnamed acceptors and leaders. There are always at least two leaders,
-/// because they also act as replicas.
+/// Names the commands, and gives default names to unnamed acceptors and leaders. At least two leaders are named,
+/// because leaders also act as the replicas that execute the log.
 pub(super) fn fill(names: &mut ModelNames, model: &LogModel) {
     names.values = (1..=model.commands)
         .map(|n| format!("set x {n}").into())

@@ -1,8 +1,8 @@
 //! Turns a trace of the Multi-Paxos model into a scenario in which a simulated cluster reaches the same violation.
 //!
 //! A *trace* is the list of the model's actions that the model checker found. [`PosedLog`] is the model with the names
-//! of its parts. As for single-decree Paxos, the network holds every message, and the script releases those that the
-//! trace receives. The model counts slots from 0, and writes a no-op as the command `None`.
+//! of its acceptors, leaders and commands. The simulated network holds every message, and the scenario's script
+//! releases those that the trace receives. The model counts slots from 0, and writes a no-op as the command `None`.
 
 use std::sync::Arc;
 
@@ -44,8 +44,8 @@ impl PosedLog {
     ) -> Result<Scenario, ReplayError<LogAction>> {
         let mut traces = vec![with_late_phase1(trace)];
         // With this rule broken, a leader adopts the votes of a single promise. In the model it may send a no-op in a
-        // slot where that promise has no vote. A simulated leader proposes a command in that slot, which causes the
-        // same violation.
+        // slot where that promise has no vote. A simulated leader proposes a command there instead, which causes the
+        // same violation. So also try the trace with commands in place of its no-ops.
         if self.model.mutations.has(Mutation::TakesOneWholeLog) && self.about.reach.is_none() {
             traces.push(without_noops(&traces[0], self.model.commands));
         }
@@ -76,7 +76,7 @@ impl PosedLog {
         Err(failure.expect("at least one replay was tried"))
     }
 
-    /// Adds a title, notes and the expected violation.
+    /// Adds a title, captions (`notes`) and the expected violation.
     fn annotate(
         &self,
         mut scenario: Scenario,
@@ -137,8 +137,8 @@ fn without_noops(trace: &[LogAction], commands: u32) -> Vec<LogAction> {
     steps
 }
 
-/// Reorders a trace so that each leader's phase 1 happens as late as possible. A leader then starts after the replies
-/// that precede its commands, and the viewer sees one leader at a time.
+/// Reorders a trace so that each leader's phase 1 happens as late as possible. A leader then starts only after the
+/// earlier replies to clients, and the user sees one leader at a time.
 fn with_late_phase1(trace: &[LogAction]) -> Vec<LogAction> {
     let mut steps = trace.to_vec();
     for begin in (0..steps.len()).rev() {
@@ -166,7 +166,7 @@ fn can_wait(step: LogAction, next: LogAction) -> bool {
             LogAction::Phase1b { acceptor, .. },
             LogAction::Phase2b { acceptor: who, .. } | LogAction::Forget { acceptor: who, .. },
         ) => who != acceptor,
-        // A promise moves past another acceptor's promise only if that is for a lower ballot.
+        // A promise moves past another acceptor's promise only if the latter is for a lower ballot.
         (
             LogAction::Phase1b { acceptor, ballot },
             LogAction::Phase1b {
@@ -179,10 +179,10 @@ fn can_wait(step: LogAction, next: LogAction) -> bool {
     }
 }
 
-/// The key in the key-value store that the commands of each slot use.
+/// For each slot, the key that its commands use in the key-value store, if `key_per_slot` is set.
 const KEYS: [&str; LOG_LIMIT as usize] = ["x", "y", "z", "u", "v", "w"];
 
-/// Plays a trace on a simulated cluster, and records the commands as a script.
+/// Executes a trace on a simulated cluster, and records the commands as a script.
 #[derive(Clone)]
 struct Player<'a> {
     posed: &'a PosedLog,
@@ -191,8 +191,8 @@ struct Player<'a> {
     cluster: Cluster,
     script: Vec<(Millis, Command)>,
     now: Millis,
-    /// Whether commands in different slots use different keys. A simulated leader proposes each command only once,
-    /// while the model may use the same command in several slots.
+    /// Whether commands in different slots use different keys, which makes them different commands. This helps because
+    /// a simulated leader proposes each command only once, while the model may use one command in several slots.
     key_per_slot: bool,
     /// Whether a leader gets filler commands for the slots that the trace skips.
     fills_skipped_slots: bool,
@@ -213,7 +213,7 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// Plays the whole trace, and verifies that it violates the invariant.
+    /// Executes the whole trace, and verifies that it violates the invariant `violated`, if one is given.
     fn play_all(mut self, violated: Option<Invariant>) -> Result<Scenario, ReplayError<LogAction>> {
         for (index, &action) in self.trace.iter().enumerate() {
             let failed = ReplayError {
@@ -233,7 +233,7 @@ impl<'a> Player<'a> {
         Ok(scenario)
     }
 
-    /// Plays one step of the trace. Returns `None` if the cluster cannot take it.
+    /// Executes one step of the trace. Returns `None` if the cluster cannot take it.
     fn play(&mut self, index: usize, action: LogAction) -> Option<()> {
         match action {
             LogAction::Phase1a { ballot } => self.begin(ballot),
@@ -295,7 +295,7 @@ impl<'a> Player<'a> {
                 let waits = node.leader.as_ref()?.waiting().contains(&value);
                 (!waits).then_some(())
             })?,
-            // Traces with lease reads are played by `lease_replay`.
+            // Traces with lease reads are handled by `lease_replay`.
             LogAction::Read { .. } => return None,
             LogAction::Forget { acceptor, lost } => self.crash_and_restart(acceptor, lost),
         }
@@ -312,12 +312,12 @@ impl<'a> Player<'a> {
         self.command(Command::Restart { process });
     }
 
-    /// Starts a ballot by giving its leader every command that it sends in the trace. Including commands that it adopts
-    /// from votes has no effect on the result.
+    /// Starts a ballot by giving its leader every command that the leader sends in the trace. That includes commands
+    /// that it is going to adopt from votes, which does not affect the result.
     fn begin(&mut self, ballot: u32) {
         let mut wanted = self.sends(ballot);
         wanted.retain(|(_, command)| command.is_some());
-        // Even a leader that sends no command needs one to start its ballot.
+        // A leader starts a ballot only when it gets a command, so give it one even if the trace has it send none.
         if wanted.is_empty() {
             wanted.push((0, Some(0)));
         }
@@ -430,7 +430,8 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// Releases the first held message that matches. If it is received `again` later, duplicates it first.
+    /// Releases the first held message that matches. `again` says that the trace receives the message again later, in
+    /// which case it is duplicated first.
     fn receive(&mut self, again: bool, wanted: impl Fn(&Envelope) -> bool) -> Option<()> {
         let message = self.cluster.held().find(|envelope| wanted(envelope))?;
         let message = Selector::Nth(Nth::of(message));
@@ -546,7 +547,7 @@ fn setup(posed: &PosedLog, trace: &[LogAction]) -> Setup {
                 .iter()
                 .filter(|rule| Mutations::of([*rule]).amnesia().is_none()),
         ),
-        // The model has no `Nack` messages.
+        // The model has no `Nack` messages, so turn them off.
         nack: false,
         ..Setup::default()
     }

@@ -1,6 +1,7 @@
 //! Implements [`PosedModel`] for Multi-Paxos: the description, sentences and advice in the [`Report`] of a model check.
 //!
-//! [`PosedLog`] is the model of a replicated log that answers a query, together with the names of its parts.
+//! [`PosedLog`] is the model of a replicated log that answers a query, together with the names of its acceptors,
+//! leaders and commands.
 
 use crate::base::Amnesia;
 use crate::checker::{
@@ -76,7 +77,7 @@ impl PosedModel for PosedLog {
 }
 
 impl About {
-    /// Describes the Multi-Paxos model that was built for a question.
+    /// Describes the Multi-Paxos model that was built for the user's query, `question`.
     #[cold]
     pub(super) fn of_log(
         question: &LogQuestion,
@@ -99,8 +100,8 @@ impl About {
         let property = model.property.name();
         let is_skipped = |name: &&str| !Property::named(name).is_some_and(|its| model.checks(its));
         let invariants = one_slot.protocol.invariants().iter().map(Invariant::name);
-        // The scenario's expectation explains the choice of property only if it names that property. Multi-Paxos has no
-        // property for some invariants.
+        // Give the scenario's expected violation as the reason for checking this property only if the names match. They
+        // may not, because the Multi-Paxos model has no property for some invariants.
         let expecting =
             scenario.filter(|its| its.expected_violation().map(Invariant::name) == Some(property));
         let more = model.takes_more().map(|(_, ballots, _)| ballots);

@@ -98,7 +98,8 @@ pub struct Question {
     pub acceptors: Option<u32>,
     /// The number of values; 2 by default. If it is set for a scenario, any ballot may propose any value.
     pub values: Option<u32>,
-    /// The number of ballots; 2 by default. A scenario gets one per proposal, from 2 to [`most_ballots`].
+    /// The number of ballots; 2 by default. With a scenario, the default is one per proposal, but at least 2 and at
+    /// most [`most_ballots`].
     pub ballots: Option<u32>,
     /// The size of a phase 1 quorum.
     pub phase1: Option<u32>,
@@ -118,8 +119,8 @@ pub struct Question {
     pub forgets: Vec<(String, u32)>,
     /// A state to search for, such as `A=1:x, B=-, C^2, chosen=-`, or a name from [`EVENTS`].
     pub reach: Option<String>,
-    /// The fairness assumption for checking that a value is eventually chosen: the processes that keep taking steps.
-    /// Acceptors are given by name, and proposers by their name or by their ballot's name or number from 1. Defaults to
-    /// the proposer of the highest ballot and a quorum of acceptors.
+    /// The fairness assumption for checking that a value is eventually chosen: the processes that keep taking steps. An
+    /// acceptor is given by its name. A proposer is given by its name, or by its ballot's name or number (counting from
+    /// 1). Defaults to the proposer of the highest ballot and a quorum of acceptors.
     pub fair: Vec<String>,
 }

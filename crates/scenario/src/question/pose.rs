@@ -30,7 +30,7 @@ impl Question {
     /// Builds the model, its names and its description, using the scenario's cluster if one is given.
     ///
     /// # Errors
-    /// Fails if a number is out of range, or overrides one that the scenario fixes.
+    /// Fails if a number is out of range, or if an option does not fit the scenario or its protocol.
     #[cold]
     pub fn pose(&self, scenario: Option<&Scenario>) -> Result<Posed, ModelError> {
         let (model, names, proposals) = self.build_model(scenario)?;
@@ -122,7 +122,8 @@ impl Question {
                 Mutation::AmnesiaVote,
             ];
             // The rules above let an acceptor undo and repeat a step forever, so a run may never reach a terminal
-            // state. Amnesia is acceptable if the question limits how often it happens.
+            // state. Liveness cannot be checked then, so reject those rules. Amnesia is allowed if the question limits
+            // how often it happens.
             let is_limited = |its: Mutation| {
                 !self.forgets.is_empty() && !Mutations::of([its]).amnesia().is_none()
             };
@@ -138,11 +139,11 @@ impl Question {
         let Some(text) = &self.reach else {
             return Ok(());
         };
-        // Single-decree Paxos has no no-op.
+        // `false`: the state may not mention a no-op, because single-decree Paxos has none.
         let wanted = target::state(text, model, names, false)?;
         if wanted == Wanted::State(vec![Term::GaveWay]) && model.own_values.is_none() {
-            // `GaveWay` looks for a proposer that adopts a value other than its own. That needs own values, so assign
-            // one to each ballot.
+            // `GaveWay` looks for a proposer that adopts a value other than its own, so each ballot must be given a
+            // value of its own.
             let own_values = (0..model.ballots).map(|ballot| ballot % model.values);
             model.own_values = Some(own_values.collect());
         }
@@ -213,8 +214,8 @@ impl Scenario {
     /// Returns the single-decree model of this scenario: its acceptors, quorums, broken rules and storage faults.
     ///
     /// Each ballot gets one of the script's proposals, cycling through them. By default there is one ballot per
-    /// proposal, from 2 to [`most_ballots`](super::most_ballots). If the script has fewer than two values, proposals
-    /// are added.
+    /// proposal, but at least 2 and at most [`most_ballots`](super::most_ballots). If the script has fewer than two
+    /// values, proposals are added.
     pub fn model(&self, ballots: Option<u32>) -> (Model, ModelNames) {
         self.model_of(&Proposals::of(self, ballots, false))
     }
@@ -241,7 +242,8 @@ impl Scenario {
         let names = ModelNames {
             acceptors,
             proposers,
-            // Only pure learners, because the replay creates a separate process for each name.
+            // List only learners without another role, because replaying a counterexample creates a separate process
+            // for each name.
             learners: self.names(|roles| roles.learner && !roles.acceptor && !roles.proposer),
             values,
         };

@@ -14,9 +14,9 @@ use crate::scenario::Scenario;
 
 /// Returns the default limit on the ballots of a model with this many acceptors.
 ///
-/// Each ballot multiplies the number of states by a factor that grows with the acceptors. Within this limit and up to
-/// eleven acceptors, Paxos has at most seven million states (six acceptors, three ballots). Five acceptors with a
-/// fourth ballot have more than 150 million.
+/// Each ballot multiplies the number of states by a factor that grows with the acceptors. Within this limit and for up
+/// to eleven acceptors, Paxos has at most seven million states; the worst case is six acceptors with three ballots.
+/// Five acceptors with a fourth ballot would have more than 150 million.
 #[must_use]
 pub fn most_ballots(acceptors: usize) -> u32 {
     match acceptors {
@@ -44,7 +44,7 @@ pub(super) struct Proposals {
 /// A value and the process that proposes it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Proposal {
-    /// The scenario's process, or `None` if the proposer was invented.
+    /// The scenario's process, or `None` if the proposer exists only in the model.
     pub(super) process: Option<ProcessId>,
     pub(super) proposer: Arc<str>,
     pub(super) value: Arc<str>,
@@ -75,12 +75,12 @@ pub(super) struct BallotProposer {
 pub(super) enum StandIn {
     /// The process is also an acceptor.
     Votes,
-    /// The process already has a lower ballot.
+    /// The process already proposes in a lower ballot.
     Again,
 }
 
 impl Proposals {
-    /// Assigns a scenario's proposals to `ballots` ballots. The default is one per proposal, from 2 to
+    /// Assigns a scenario's proposals to `ballots` ballots. The default is one per proposal, but at least 2 and at most
     /// [`most_ballots`].
     ///
     /// Agreement is trivial with one value, so a second is added if there is a ballot for it. With `any_value`, each
@@ -109,7 +109,7 @@ impl Proposals {
         // It takes at least two ballots for one to contradict another.
         let usual = (all.len() as u32).clamp(2, limit);
         let count = ballots.unwrap_or(usual);
-        // A higher count is rejected later, when the model is validated.
+        // Name at most `BALLOT_LIMIT` proposers. A higher count is rejected later, when the model is validated.
         let named = count.min(BALLOT_LIMIT) as usize;
         let mut names = Names::of(scenario, &added);
         // If there are more ballots than proposals, the same proposers retry, as they would in a run.
@@ -168,8 +168,8 @@ fn idle(scenario: &Scenario, proposals: &[Proposal]) -> impl Iterator<Item = Pro
     all.filter(move |id| scenario.setup.spec(*id).roles.proposer && !busy[usize::from(id.0)])
 }
 
-/// Returns the proposals to add so that there are `wanted` distinct values. Idle proposers make them first, then
-/// invented ones.
+/// Returns the proposals to add so that there are `wanted` distinct values. They go first to the scenario's proposers
+/// that propose nothing, and then to new proposers.
 fn missing(scenario: &Scenario, proposals: &[Proposal], wanted: u32) -> Vec<Proposal> {
     let has_no_proposer = !scenario
         .setup
@@ -218,7 +218,7 @@ fn invented(taken: &mut Vec<Arc<str>>) -> Arc<str> {
 struct Names {
     /// The names of all processes and stand-ins.
     taken: Vec<Arc<str>>,
-    /// The names that earlier ballots have.
+    /// The names of the proposers of earlier ballots.
     used: Vec<Arc<str>>,
 }
 

@@ -13,7 +13,7 @@ use super::extension::Extension;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Query {
-    /// The protocol. A scenario has its own, and without one the default is single-decree Paxos.
+    /// The protocol. Defaults to the scenario's, or to single-decree Paxos if there is no scenario.
     pub protocol: Option<ProtocolName>,
     /// The number of acceptors.
     pub acceptors: Option<u32>,
@@ -33,7 +33,7 @@ pub struct Query {
     pub quorums: QuorumSets,
     /// The rules to break.
     pub broken: Vec<String>,
-    /// The safe variants to use.
+    /// The safe variants to use: alternatives to a rule that do not break the protocol.
     pub variants: Vec<String>,
     /// The property to check.
     pub property: Option<String>,
@@ -45,7 +45,7 @@ pub struct Query {
     pub reach: Option<String>,
     /// The processes that are assumed to keep taking steps, for the liveness property `decides`.
     pub fair: Vec<String>,
-    /// The extension whose model is checked instead of the protocol's own.
+    /// The Multi-Paxos extension (leases or membership changes) whose model is checked instead of the protocol's own.
     pub extension: Option<Extension>,
     /// The duration of a lease, in ticks of the model's clocks; 2 by default.
     pub lease: Option<u32>,
@@ -55,7 +55,8 @@ pub struct Query {
     pub old: Option<Vec<String>>,
     /// The acceptors after the change; B by default.
     pub new: Option<Vec<String>>,
-    /// The window: a change that is chosen in slot s takes effect in slot s + `alpha`; 1 by default.
+    /// The delay of a membership change, in slots: one that is chosen in slot s takes effect in slot s + `alpha`; 1 by
+    /// default.
     pub alpha: Option<u32>,
 }
 

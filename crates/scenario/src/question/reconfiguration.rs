@@ -1,7 +1,7 @@
 //! Builds the model of a membership change for a model-checker query, and describes its steps for the report.
 //!
-//! A *configuration* is a set of acceptors. To *pose* a query is to build its model, with names for the model's parts
-//! and a description.
+//! A *configuration* is a set of acceptors. To *pose* a query is to build its model, together with a description and
+//! names for its acceptors, leaders and values.
 
 use std::sync::Arc;
 
@@ -67,10 +67,12 @@ fn configuration(
     Ok(set)
 }
 
-/// The most acceptors of a scenario that the model uses by default. From A, B, C to B, C, D it has 21.6 million states.
+/// The most acceptors of a scenario that the model uses by default. With four, as in a change from A, B, C to B, C, D,
+/// the model would have 21.6 million states.
 const MAX_SCENARIO_ACCEPTORS: u16 = 3;
 
-/// Returns the configurations before and after a scenario's first change as bit sets, if they are small enough.
+/// Returns the configurations before and after a scenario's first membership change as bit sets, unless they have too
+/// many acceptors.
 fn first_change(scenario: &Scenario, names: &mut ModelNames) -> Option<(u32, u32)> {
     let change = scenario.commands().find_map(|(_, command)| match command {
         Command::Reconfigure { change, .. } => Some(change),
@@ -97,8 +99,8 @@ fn first_change(scenario: &Scenario, names: &mut ModelNames) -> Option<(u32, u32
     ))
 }
 
-/// Returns the old and the new configuration as bit sets, and names their acceptors. They come from the scenario unless
-/// the query gives one.
+/// Returns the old and the new configuration as bit sets, and names their acceptors. They come from the scenario if
+/// possible, unless the query gives either of them.
 fn configurations(
     query: &Query,
     scenario: Option<&Scenario>,
@@ -140,7 +142,8 @@ impl PosedReconfiguration {
                 .collect::<Vec<_>>()
         };
         let (old, new) = (members(old), members(new));
-        // For a scenario, default to one command: it and the change are already two values that can conflict.
+        // For a scenario, default to one command, because that command and the change are already two values that can
+        // conflict.
         model.commands = query
             .values
             .or(scenario.map(|_| 1))

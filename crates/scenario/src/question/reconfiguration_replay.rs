@@ -1,7 +1,7 @@
 //! Turns an unsafe membership change that the model checker found into a scenario.
 //!
 //! A *configuration* is a set of acceptors. The model's leaders pick any configuration that a broken rule allows, anew
-//! in each step, and may propose the change twice. The simulator's leaders do not, so they cannot follow every
+//! in each step, and may propose the change twice. The simulator's leaders do neither, so they cannot follow every
 //! counterexample. But each violation needs two disjoint majorities, one of each configuration, so the scenario is
 //! scripted directly from such a pair.
 
@@ -24,7 +24,8 @@ fn members(set: u32) -> Vec<ProcessId> {
 /// Returns a majority of each configuration such that the two are disjoint, if there is such a pair.
 fn disjoint_majorities(old: u32, new: u32) -> Option<[Vec<ProcessId>; 2]> {
     let majority = |set: u32| set.count_ones() as usize / 2 + 1;
-    // Prefer members that are not in the new configuration, which leaves as many as possible for its majority.
+    // Build the old majority preferably from members that are not in the new configuration, which leaves as many as
+    // possible for the new majority.
     let mut of_old = [members(old & !new), members(old & new)].concat();
     of_old.truncate(majority(old));
     let mut of_new = members(new);
@@ -69,8 +70,8 @@ pub(super) fn replay(
         process: Some(first),
         change,
     };
-    // Get a value chosen in the slot `contested`, such that `promisers` have not voted there. The second leader then
-    // gets another value chosen in that slot.
+    // Get a value chosen in the slot `contested`, without any vote from the acceptors in `promisers`. With their
+    // promises, the second leader then gets another value chosen in that slot.
     let (contested, promisers) = if rule == ExtensionRule::TakesEffectAtOnce {
         // The second leader hears of the change in slot 2 before it hears of slot 1.
         script.propose(first, "set x 1");

@@ -60,7 +60,7 @@ pub(super) const DELAY: Millis = Millis(60);
 /// The time per step of the trace. It exceeds the delay, so that a released message arrives before the next step.
 pub(super) const STEP: Millis = Millis(100);
 
-/// Converts a trace into commands. A cluster that runs them violates the same invariant at the last step.
+/// Converts a trace into commands. A cluster that runs them violates the same invariant at the end.
 ///
 /// # Errors
 /// Fails if the trace is not a trace of the model.
@@ -79,7 +79,8 @@ pub fn replay(
         };
         player.play(action, &trace[index + 1..]).ok_or(failed)?;
     }
-    // The model has no learner processes. In the cluster, a learner errs only if the votes are delivered to it.
+    // The model has no learner processes, so the trace delivers nothing to them. Deliver the votes now, or no learner
+    // of the cluster could learn a wrong value.
     if invariant == Invariant::LearnedImpliesChosen {
         player.deliver_votes_to_learners();
     }
@@ -90,7 +91,7 @@ pub fn replay(
     })
 }
 
-/// Plays a trace on a simulated cluster, to see which messages exist, and records the commands as a script.
+/// Executes a trace on a simulated cluster, to see which messages exist, and records the commands as a script.
 struct Player<'a> {
     model: &'a Model,
     names: &'a ModelNames,
@@ -103,12 +104,12 @@ struct Player<'a> {
     ballots: Vec<u32>,
     owners: Vec<BallotOwner>,
     planned_accepts: Vec<PlannedAccept>,
-    /// The value for a proposer whose value the trace leaves open. It differs from the value of the trace's last
-    /// `Accept`, so that the two can conflict.
+    /// The value for a proposer whose value the trace leaves open. If the trace ends with an `Accept`, this is another
+    /// value where possible, so that the two can conflict.
     default_value: u32,
 }
 
-/// The process that plays a ballot's proposer.
+/// The simulated process that acts as a ballot's proposer.
 #[derive(Clone, Copy)]
 struct BallotOwner {
     ballot: u32,
@@ -126,7 +127,8 @@ impl<'a> Player<'a> {
     ) -> Self {
         let mut ballots: Vec<u32> = trace.iter().filter_map(ballot_of).collect();
         if invariant == Invariant::AcceptIsSafe && !model.has_one_proposer() {
-            // Whether an `Accept` is safe depends on all lower ballots, even unused ones.
+            // Whether an `Accept` is safe depends on all lower ballots, so include even those that the trace does not
+            // use.
             ballots.extend(0..model.ballots);
         }
         // The cluster orders ballots by their proposers' ids, so the proposers must be created in ballot order.
@@ -158,7 +160,8 @@ impl<'a> Player<'a> {
         self.script.push((at, command));
     }
 
-    /// Releases the first held message that matches. If it is received `again` later, duplicates it first.
+    /// Releases the first held message that matches. `again` says that the trace receives the message again later, in
+    /// which case it is duplicated first.
     fn receive(&mut self, again: bool, wanted: impl Fn(&Envelope) -> bool) -> Option<()> {
         let envelope = self.cluster.held().find(|envelope| wanted(envelope))?;
         let message = Selector::Nth(Nth::of(envelope));
@@ -170,9 +173,10 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// Plays one step of the trace. Returns `None` if the cluster cannot take it.
+    /// Executes one step of the trace. Returns `None` if the cluster cannot take it.
     fn play(&mut self, action: Action, later: &[Action]) -> Option<()> {
-        // The model can receive a message any number of times. The cluster consumes it, so it needs a copy.
+        // The model can receive a message any number of times, but the cluster consumes it. So a message that is
+        // received again later must be duplicated.
         let again = later.contains(&action);
         match action {
             Action::Phase1a { ballot } => {
@@ -235,11 +239,11 @@ impl<'a> Player<'a> {
         Some(())
     }
 
-    /// Starts the ballots that the trace does not use, without delivering their messages. The cluster regards such a
-    /// ballot as a threat only once a proposer has started it with a value.
+    /// Starts the ballots that the trace does not use, without delivering their messages. The cluster's check of
+    /// whether an `Accept` is safe considers a lower ballot only once a proposer has started it with a value.
     fn begin_unused(&mut self, trace: &[Action]) {
         if self.model.has_one_proposer() {
-            // A single proposer works on one ballot at a time, so it has abandoned the unused ones.
+            // Nothing to start: a single proposer works on one ballot at a time, so it would abandon the unused ones.
             return;
         }
         let used: Vec<u32> = trace.iter().filter_map(ballot_of).collect();
@@ -267,7 +271,8 @@ impl<'a> Player<'a> {
             let value = self.names.values[wanted as usize].clone();
             self.command(0, Command::Propose { process, value });
             if self.shares_ballots() {
-                // Shared ballots differ only in their round, so time out once per lower ballot.
+                // Shared ballots differ only in their round, and each timeout raises the round. So time out once per
+                // lower ballot.
                 let earlier = self.ballots.iter().filter(|&&other| other < ballot).count();
                 for _ in 0..earlier {
                     self.command(0, Command::Timeout { process });
@@ -284,10 +289,11 @@ impl<'a> Player<'a> {
             .position(|planned| (planned.ballot, planned.sent) == (ballot, value))?;
         let planned = &self.planned_accepts[place];
         let promises = planned.promises.clone();
-        // A promise that is used again, now or for a later `Accept`, needs a copy.
+        // A promise that is delivered again, now or for a later `Accept`, must be duplicated first.
         let later = self.planned_accepts[place + 1..].iter();
         let later: Vec<SentPromise> = later.flat_map(|its| its.promises.clone()).collect();
-        // With shared ballots, each value has its own proposer, so none has to forget.
+        // A forgetful proposer must crash before it sends a second `Accept` in one ballot. That is unnecessary with
+        // shared ballots, where each value has its own proposer.
         let forgets =
             self.model.mutations.has(Mutation::ForgetfulProposer) && !self.shares_ballots();
         if forgets
@@ -414,7 +420,7 @@ fn ballot_of(action: &Action) -> Option<u32> {
     }
 }
 
-/// Creates the proposers for these ballots, and returns them with the ballot that each one plays.
+/// Creates the proposers for these ballots. Returns their processes, and which of them acts for each ballot.
 fn proposers(
     model: &Model,
     trace: &[Action],
@@ -508,7 +514,7 @@ fn setup(
                 .expect("equal bounds are a valid range")
         },
         mutations: without_amnesia(model.mutations),
-        // The model has no `Nack` messages, so they would stay held forever.
+        // The model never receives a `Nack`, so turn them off. They would stay held forever.
         nack: false,
         prepare_to: PrepareTo::All,
         ..Setup::default()

@@ -1,5 +1,5 @@
-//! [`Report`]: the result of a model check in serializable form, and the trait through which each model supplies its
-//! parts.
+//! [`Report`]: the result of a model check in serializable form, and the trait through which each model supplies the
+//! report's texts.
 //!
 //! A *trace* is the list of steps that the search found. A *posed* model is one that was built to answer a query.
 
@@ -51,8 +51,8 @@ pub trait PosedModel {
     /// Returns suggestions for a search that hit a limit, the most helpful first.
     fn advice(&self, stop: Stop, found: &Progress) -> Vec<String>;
 
-    /// Turns the trace of a verdict, if it has one, into a scenario for the simulator. Processes keep their places from
-    /// the checked scenario.
+    /// Turns the trace of a verdict, if it has one, into a scenario for the simulator. `scenario` is the one that was
+    /// checked, from which an implementation may copy the screen positions of processes.
     fn replay(
         &self,
         verdict: &Verdict<ActionOf<Self>>,
@@ -75,10 +75,10 @@ pub struct Report<'a> {
     pub distinct: u64,
     /// The number of generated states: the initial state, plus one for every step that changes a state.
     pub generated: u64,
-    /// The number of states on the longest shortest path, including the initial state.
+    /// The number of levels that the breadth-first search has reached, counting the initial state as the first.
     pub depth: u32,
-    /// The number of states that were found but not expanded; 0 if the property holds. A partly expanded level counts
-    /// in full.
+    /// The number of states that were found but not expanded; 0 if the property holds. If a level of the search is
+    /// partly expanded, all of its states count.
     pub frontier: u64,
     /// The length of the trace, if there is one.
     pub steps: Option<usize>,
@@ -88,7 +88,7 @@ pub struct Report<'a> {
     pub bytes: u64,
     /// The steps to the violation or to the state that was searched for.
     pub trace: Vec<Step>,
-    /// The shortest path to a terminal state in which nothing is chosen, if the protocol can get stuck there
+    /// The shortest path to a terminal state in which nothing is chosen, if the protocol can get stuck in that state
     /// permanently.
     pub stuck: Option<Vec<Step>>,
     /// The name of the limit that stopped an incomplete search.
@@ -169,7 +169,8 @@ impl<'a> Report<'a> {
             }
             Verdict::Holds => {
                 report.verdict = "holds";
-                // A broken rule should have caused a violation, so the bounds or the quorums may have hidden it.
+                // If a broken rule should have caused a violation, warn that the bounds or the quorums may have hidden
+                // it.
                 let masked = || Some(no_effect(posed.threat()?, about.property));
                 report.vacuous = posed.vacuous().or_else(|| about.warning()).or_else(masked);
                 report.more_ballots = posed.more_ballots();

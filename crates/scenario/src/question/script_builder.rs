@@ -1,7 +1,7 @@
 //! Tools for scripting a counterexample about leases or membership changes.
 //!
-//! The script is written while a cluster plays it. The network holds every message, and the script releases them one at
-//! a time.
+//! Each command is executed on a simulated cluster as it is added to the script. The network holds every message, and
+//! the script releases them one at a time.
 
 use std::sync::Arc;
 
@@ -125,7 +125,7 @@ impl ScriptBuilder {
         }
     }
 
-    /// Returns the script as a scenario with notes. Fails if the cluster has not violated the invariant.
+    /// Returns the script as a scenario with captions (`notes`). Fails if the cluster has not violated the invariant.
     pub(super) fn finish(
         self,
         invariant: Invariant,
@@ -143,8 +143,8 @@ impl ScriptBuilder {
         scenario.id = format!("{name}-in-{steps}-steps");
         scenario.title = format!("Counterexample to {name}: {steps} steps in the model");
         scenario.summary = summary.into();
-        // The script has other steps than the model, so pass a step count that never matches. The opening note, which
-        // would show that count, is replaced below.
+        // The script's steps differ from the model's, so pass `usize::MAX` as the model's step count, which keeps the
+        // titles from saying "Step 1 of N". The opening note, which would show that count, is replaced below.
         scenario.notes = evidence::notes(&scenario, invariant, usize::MAX);
         let cause = evidence::cause(&scenario);
         if let Some(opening) = scenario.notes.first_mut() {
@@ -153,7 +153,7 @@ impl ScriptBuilder {
         if invariant == Invariant::FreshReads
             && History::checked(&self.cluster).1 == Linearizability::Violated
         {
-            // The violation is the read itself. Its reply is the last message to arrive.
+            // Add a note for the moment when the client gets the stale result, which is the last message to arrive.
             scenario.notes.push(Note {
                 when: When::At(Millis(scenario.until.0 - (STEP.0 - DELAY.0))),
                 title: "The stale read arrives".into(),

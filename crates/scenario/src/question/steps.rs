@@ -1,5 +1,5 @@
-//! Writes a note for each step of a counterexample's scenario, and says where correct Paxos would have acted
-//! differently.
+//! Writes a *note* (a caption) for each step of a counterexample's scenario, and says where correct Paxos would have
+//! acted differently.
 //!
 //! Before each step, the cluster is copied with all rules intact. If the copy takes a different step, a broken rule
 //! made the difference.
@@ -26,8 +26,8 @@ impl Step {
     }
 }
 
-/// Plays the scenario, and returns each crash and each step that sends a message. `steps` is the number of steps in the
-/// model checker's counterexample, which may differ.
+/// Simulates the scenario, and returns each crash and each step that sends a message. `steps` is the number of steps in
+/// the model checker's counterexample, which may differ from the number returned.
 pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
     let (Ok(mut cluster), Ok(intact)) = (scenario.cluster(), intact(&scenario.setup)) else {
         return Vec::new();
@@ -40,8 +40,9 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
         described.extend(step(scenario, &cluster, &events, &mut correct));
         events.clear();
     }
-    // Skip the unused ballots that the replay starts before the counterexample's first step. They are all at the start,
-    // with that step last, so drop all but one, and no more than the excess over `steps`.
+    // The script may start unused ballots before the counterexample's first step. Those steps get no note. They share
+    // their time with that first step and precede it, so drop all but the last step of that time, but never so many
+    // that fewer than `steps` remain.
     let at_start = described
         .iter()
         .take_while(|step| step.note.when == When::At(Millis(1)));
@@ -51,7 +52,8 @@ pub(super) fn steps(scenario: &Scenario, steps: usize) -> Vec<Step> {
             .saturating_sub(1)
             .min(described.len().saturating_sub(steps)),
     );
-    // One step of a Multi-Paxos leader can cover several steps of the model, so the counts may differ.
+    // One step of a Multi-Paxos leader can cover several steps of the model. A title shows the total only if the two
+    // counts agree.
     let all = described.len();
     for (index, step) in described.iter_mut().enumerate() {
         let number = index + 1;
@@ -127,7 +129,7 @@ fn step(
     }
     Some(Step {
         note: Note {
-            // A note at time 0 would be shown before the step.
+            // Use at least 1 ms, because a note at time 0 would be shown before the step.
             when: When::At(step.at.max(Millis(1))),
             title: String::new(),
             text,

@@ -46,7 +46,7 @@ fn event(name: &str, model: &Model) -> Option<Wanted> {
 
 /// Returns the requested number of ballots, or else the number that the `reach` option needs if that is more than 2.
 pub(super) fn ballots(asked: Option<u32>, reach: Option<&str>, limit: u32) -> Option<u32> {
-    // A ballot out of range is reported when its term is parsed.
+    // Ignore a ballot above the limit here. It is reported when its term is parsed.
     asked.or_else(|| highest_ballot(reach?).filter(|named| (3..=limit).contains(named)))
 }
 
@@ -135,7 +135,8 @@ pub(super) fn describe(text: &str) -> String {
 /// Returns the highest ballot number in a `reach` option.
 fn highest_ballot(text: &str) -> Option<u32> {
     if text.split('[').next()?.trim() == "split" {
-        // A split among three acceptors takes three ballots: with two, two acceptors have the same vote.
+        // A split among three acceptors takes three ballots. With only two ballots, two acceptors would vote in the
+        // same one, and its value would be chosen.
         return Some(3);
     }
     let numbers = text.split(',').filter_map(|term| {
@@ -287,7 +288,7 @@ fn reach_error(why: String) -> ModelError {
 struct Reader<'a> {
     model: &'a Model,
     names: &'a ModelNames,
-    /// Whether the model is of Multi-Paxos, where `no-op` names the value after the last one.
+    /// Whether the model is of Multi-Paxos. `no-op` is then a valid value, whose number follows those of the commands.
     has_noop: bool,
 }
 

@@ -78,12 +78,12 @@ impl Configuration {
     }
 }
 
-/// The text that precedes the configuration in the first event of a ShiViz export.
+/// The text that precedes the configuration in the first event of a log that is exported for the ShiViz visualizer.
 #[doc(hidden)]
 pub const CONFIGURATION_MARK: &str = " | configuration: ";
 
 impl Configuration {
-    /// Returns the line of JSON that declares new acceptors from slot `from` on.
+    /// Returns the line of JSON that declares `members` to be the complete set of acceptors from slot `from` on.
     #[doc(hidden)]
     pub fn change_json(setup: &Setup, from: u32, members: &ProcessSet) -> String {
         let mut json = format!("{{\"paxos\":1,\"from\":{from},\"acceptors\":");
@@ -93,8 +93,9 @@ impl Configuration {
         json + "}"
     }
 
-    /// Returns the configuration as one line of JSON, without `complete`. It avoids serde_json, which the page does not
-    /// include.
+    /// Returns the configuration as one line of JSON, for embedding in exported files. Unlike the derived `Serialize`,
+    /// it omits `complete`, so the file does not claim to contain everything that happened. It is written by hand,
+    /// because the web page does not include serde_json.
     #[doc(hidden)]
     pub fn to_json(&self) -> String {
         let names =

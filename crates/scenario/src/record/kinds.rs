@@ -1,5 +1,5 @@
-//! The names of event kinds and loss reasons. Users' programs and the styles of the page's event list depend on them,
-//! so they must not change.
+//! The names of event kinds and loss reasons. Users' programs and the web page's style sheets depend on these names, so
+//! they must not change.
 
 use crate::protocol::Protocol;
 use crate::simulation::{Fact, LossReason};

@@ -19,19 +19,20 @@ pub struct LogState {
     pub servers: Vec<ServerState>,
     /// The commands that clients have sent, in order, with their replies.
     pub clients: Vec<ClientCommand>,
-    /// The answered commands that were proposed directly to a server, which is named as their client.
+    /// The answered commands that were proposed directly to a server. Their `client` is the name of that server.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub direct: Vec<ClientCommand>,
     /// How many of the clients' commands have no reply, including those that are still queued.
     pub unanswered: usize,
     /// Whether a single server could have given those replies; `None` if that is unchecked or unknown.
     pub linearizable: Option<bool>,
-    /// The full verdict, which distinguishes unchecked from unknown.
+    /// The full verdict on linearizability, which distinguishes a history that was not checked from one whose check
+    /// gave no answer.
     #[serde(serialize_with = "by_name")]
     pub linearizability: Linearizability,
     /// The `add` commands that had no effect because the sum was out of range.
     pub overflows: Vec<String>,
-    /// The configurations so far, oldest first, if the membership can change.
+    /// The sets of acceptors so far, oldest first, if the membership can change.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub configurations: Vec<ConfigurationState>,
     /// How many replies said only "done", without a result.
@@ -99,7 +100,7 @@ pub struct ServerState {
     /// The remaining milliseconds of the server's lease by its own clock, if it holds one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lease: Option<u64>,
-    /// For a former member: `leaving` while it is still needed, and `removed` once it can be switched off.
+    /// For a former member: `leaving` while the cluster still needs it, and `removed` once it can be switched off.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub membership: Option<&'static str>,
 }
@@ -147,7 +148,7 @@ impl LogState {
         }
         let server = |(id, process)| ServerState::of(setup, cluster, id, process);
         let (history, mut linearizability) = History::checked(cluster);
-        // Users' programs rely on a run without clients having no verdict, unless there is a violation.
+        // Report a run without clients as unchecked, unless there is a violation. Users' programs rely on that.
         if cluster.operations().is_empty() && linearizability != Linearizability::Violated {
             linearizability = Linearizability::Unchecked;
         }

@@ -1,7 +1,7 @@
 //! Events ([`Record`]) and cluster states ([`Snapshot`]) in serializable form, with names in place of ids.
 //!
 //! The command line writes them as JSON, and the JavaScript module returns them as objects. Users' programs depend on
-//! the field names, so they must not change.
+//! the field names, so those must not change.
 
 mod configuration;
 mod kinds;
@@ -85,7 +85,7 @@ pub struct Record {
     /// The name of the command that was refused, was canceled or is waiting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub command: Option<&'static str>,
-    /// The acceptors of a new configuration.
+    /// After a membership change, the complete new set of acceptors.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub members: Option<Vec<String>>,
     /// The speed of a clock, as a percentage of real time.
@@ -101,7 +101,7 @@ impl Record {
         let record = Record {
             at: event.at.0,
             event: event_kind(&event.fact),
-            // The other fields say what happened, but only the sentence says why.
+            // The other fields say what happened, but only this text says why.
             text: names.fact(&event.fact).to_string(),
             ..Record::default()
         };
@@ -212,7 +212,8 @@ impl Record {
         self.value = summary.value.map(|value| shapes.value(value));
         self.slot = summary.slot;
         (self.have, self.need) = summary.counted.unzip();
-        // A single promise or vote needs no `by`: the preceding delivery event names its sender.
+        // List the acceptors only for a quorum. For a single promise or vote, the preceding delivery event names the
+        // sender.
         if let Some(quorum) = summary.quorum {
             self.by = Some(shapes.list(quorum));
             let usual = summary.ballot.unwrap_or(Ballot::NONE);

@@ -109,7 +109,8 @@ impl<'a> Shapes<'a> {
     }
 
     pub fn ballot(&self, ballot: Ballot) -> String {
-        // Never shorten the proposer's name: programs compare these strings, so different ballots must differ.
+        // Never shorten the proposer's name: programs compare these strings, so different ballots must give different
+        // strings.
         Names::new(self.setup, self.cluster).whole_ballot(ballot)
     }
 

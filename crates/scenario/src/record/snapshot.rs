@@ -90,8 +90,8 @@ pub struct ProposerState {
 /// The state of a learner.
 #[derive(Clone, Debug, Serialize)]
 pub struct LearnerState {
-    /// The votes that the learner has received, counted per ballot and value. Only the [`LATEST`] highest ballots are
-    /// included.
+    /// The votes that the learner has received, counted per ballot and value. Only the [`LATEST`] counts with the
+    /// highest ballots are included.
     pub counts: Vec<Count>,
     /// The number of counts that were omitted from `counts`.
     pub earlier: usize,
@@ -114,14 +114,14 @@ pub struct Count {
     pub ballots: Option<Vec<String>>,
 }
 
-/// A chosen value, with the ballot and time in which it was chosen.
+/// A chosen value, with its ballot and the time at which it was chosen.
 #[derive(Clone, Debug, Serialize)]
 pub struct Choice {
     /// The value's text.
     pub value: String,
     /// The ballot; empty if the protocol has none.
     pub ballot: String,
-    /// The time of the choice, in milliseconds.
+    /// The time at which the value was chosen, in milliseconds.
     pub at: u64,
 }
 
@@ -163,8 +163,8 @@ impl Violation {
 }
 
 impl Snapshot {
-    /// Takes a snapshot of `cluster`, which must have been created from `scenario`. `events` are its events so far, of
-    /// which only the first choice is needed.
+    /// Takes a snapshot of `cluster`, which must have been created from `scenario`. `events` are the cluster's events
+    /// so far, of which only the first `Chosen` is used.
     pub fn of<'a>(
         scenario: &Scenario,
         cluster: &Cluster,
@@ -195,7 +195,7 @@ impl Snapshot {
                 .collect(),
             log: LogState::of(&scenario.setup, cluster),
             in_flight: cluster.under_way().map(flight).collect(),
-            // With correct rules, later ballots can only choose the same value again, so report the first choice.
+            // With correct rules, later ballots can only choose the same value again, so report only the first time.
             chosen: events.into_iter().find_map(|event| match event.fact {
                 Fact::Chosen { vote, .. } => Some(Choice {
                     value: shapes.value(vote.value),
@@ -230,7 +230,7 @@ impl Shapes<'_> {
         place: Place,
         scenario: &Scenario,
     ) -> ProcessState {
-        // The simulator's process has the timer, because protocols have no clock.
+        // The retry timer is stored in the simulator's `Process`, not in the proposer, because protocols have no clock.
         let retries_at = process.retries_at().map(|at| at.0);
         ProcessState {
             name: self.name(id),

@@ -48,8 +48,8 @@ impl Scenario {
         id
     }
 
-    /// Resolves the late processes: one for whose name `joined` is true becomes present from the start, and the others
-    /// are removed. Servers that a membership change adds stay late.
+    /// Turns each late process into an ordinary one or removes it. If `joined` is true for its name, the process
+    /// becomes present from the start, and otherwise it is removed. Servers that a membership change adds stay late.
     pub fn settle(&mut self, joined: &dyn Fn(&str) -> bool) {
         self.settle_matching(&|_, _| true, joined);
     }
@@ -101,8 +101,8 @@ impl Scenario {
         }
     }
 
-    /// Switches membership changes and leases on or off, and drops the rules, commands and servers that need a disabled
-    /// extension.
+    /// Switches the Multi-Paxos extensions (membership changes and leases) on or off, and drops the rules, commands and
+    /// servers that need a disabled extension.
     pub fn set_extensions(&mut self, mut extensions: Extensions) {
         extensions.drop_unused_rules();
         self.setup.extensions = extensions;
@@ -146,8 +146,8 @@ impl Scenario {
         self.script.insert(place, (at, command));
     }
 
-    /// Maps the entry number of each `Cancel` command through `number`. If its entry no longer exists, a `Cancel` in
-    /// `asked` is removed, and one in the script becomes a no-op.
+    /// Maps the entry number of each `Cancel` command through `number`. If the entry to be canceled no longer exists, a
+    /// `Cancel` in `asked` is removed, and a `Cancel` in the script becomes a no-op.
     fn renumber(&mut self, number: &dyn Fn(u32) -> Option<u32>) {
         let renumber = |command: &mut Command| match command {
             Command::Cancel { entry: Some(entry) } => {
@@ -176,7 +176,7 @@ impl Scenario {
                 true => {
                     self.setup.late.remove(id);
                 }
-                // Only acceptors can be members of a quorum.
+                // Only acceptors can be members of a quorum, so remove the process from any custom quorums.
                 false => self
                     .setup
                     .uneven

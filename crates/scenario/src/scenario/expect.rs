@@ -16,7 +16,7 @@ pub struct Expect {
     /// The value that every running learner has learned. For Multi-Paxos, a value refers to slot 1 of every running
     /// replica, and [`Expected::Nothing`] to all slots.
     pub learned: Expected<Arc<str>>,
-    /// An invariant that is violated. Others may be violated too, since invariants depend on each other.
+    /// An invariant that is violated. Other invariants may be violated too, since they depend on each other.
     pub violation: Expected<Invariant>,
     /// Multi-Paxos only: the chosen command of each slot up to the last chosen one, with `None` for a gap.
     pub log: Option<Vec<Option<Arc<str>>>>,
@@ -47,8 +47,8 @@ impl fmt::Display for Missed {
 }
 
 impl Expect {
-    /// Returns the expectations that the cluster's final state does not meet. Any violated invariant counts as one,
-    /// unless a violation is expected.
+    /// Returns the expectations that the cluster's final state does not meet. Unless the scenario expects a violation,
+    /// any violated invariant also counts as an unmet expectation.
     pub fn missed(&self, cluster: &Cluster) -> Vec<Missed> {
         let mut missed = Vec::new();
         let mut miss = |text: String| missed.push(Missed(text));
@@ -138,8 +138,8 @@ impl Expect {
     /// Calls `miss` if the expectation about the learned value is not met.
     fn miss_learned(&self, cluster: &Cluster, miss: &mut impl FnMut(String)) {
         let learners = cluster.processes().filter(|(_, process)| process.up);
-        // This has one entry per running learner. If nothing may be learned, look at all slots of a Multi-Paxos
-        // replica.
+        // `learned` has one entry per running learner. For a Multi-Paxos replica it is the value of slot 1, or of any
+        // slot if the scenario expects nothing to be learned.
         let learned: Vec<Option<&str>> = learners
             .filter_map(|(_, process)| match (process.node.multi(), &self.learned) {
                 (Some(node), Expected::Nothing) => Some(

@@ -10,7 +10,7 @@ use crate::simulation::shorten;
 use super::json::{Json, Node, Position};
 use super::{ScenarioError, limits};
 
-/// A JSON value with its path from the root. The path is formatted only for an error.
+/// A JSON value with its path from the root. The path is turned into text only if there is an error to report.
 #[derive(Clone, Copy)]
 pub struct Field<'n> {
     text: &'n str,
@@ -256,7 +256,8 @@ impl<'n> Field<'n> {
     }
 }
 
-/// An item of a list. [`Item::of`] turns it into a [`Field`], whose path has to borrow the list's.
+/// An item of a list. It is not a [`Field`] yet, because a field's path borrows the path of its list. [`Item::of`]
+/// supplies the list.
 pub struct Item<'n> {
     text: &'n str,
     node: &'n Node<'n>,

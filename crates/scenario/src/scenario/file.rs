@@ -38,7 +38,7 @@ pub const PREPARE_TO: [(&str, PrepareTo); 2] =
     [("all", PrepareTo::All), ("majority", PrepareTo::Majority)];
 
 impl Scenario {
-    /// Creates a scenario with the automatic layout, and without a title, notes or expectations.
+    /// Creates a scenario with the automatic layout, and without a title, captions (`notes`) or expectations.
     pub fn new(setup: Setup, script: Vec<(Millis, Command)>) -> Self {
         Self {
             id: String::new(),
@@ -88,7 +88,7 @@ impl Scenario {
 
 fn read_bytes(bytes: &[u8]) -> Read<Scenario> {
     check_size(bytes.len(), limits::FILE)?;
-    // The input is untrusted, so its size was checked before decoding it.
+    // Decode only now that the size has been checked, because the input is untrusted.
     match std::str::from_utf8(bytes) {
         Ok(text) => read(text, Strictness::Complete),
         Err(error) => Err(ScenarioError(format!(
@@ -148,12 +148,12 @@ const FIELDS: [&str; 22] = [
 fn scenario(root: &Field, strictness: Strictness) -> Read<Scenario> {
     // Check the version first, because another version may have other fields or other meanings.
     root.peek("version")?.whole(1..=1)?;
-    // A file with this field has a user's JavaScript program, which another crate runs.
+    // Reject a file with this field: it holds a user's JavaScript program, which only another crate can run.
     if let Ok(program) = root.peek("program") {
         return program.wrong("needs the paxos command or the module paxos-playground/program");
     }
     let file = root.object(&FIELDS)?;
-    // Only editors use this field.
+    // Validate this field but ignore its value, which only text editors use.
     if let Some(schema) = file.get("$schema") {
         schema.text(limits::TEXT)?;
     }
@@ -212,7 +212,7 @@ pub(super) fn list<T>(
     Ok(all)
 }
 
-/// Reads the cluster's setup and the places of its processes.
+/// Reads the cluster's setup and the screen positions of its processes.
 fn setup(file: &Object, strictness: Strictness) -> Read<(Setup, Vec<Place>)> {
     let mut setup = Setup::default();
     if let Some(protocol) = file.get("protocol") {
@@ -286,7 +286,7 @@ fn setup(file: &Object, strictness: Strictness) -> Read<(Setup, Vec<Place>)> {
     Ok((setup, places))
 }
 
-/// Reads the processes into `setup`, and returns their places.
+/// Reads the processes into `setup`, and returns their screen positions.
 fn processes(list: &Field, strictness: Strictness, setup: &mut Setup) -> Read<Vec<Place>> {
     let mut places = Vec::new();
     let mut names = std::collections::BTreeSet::new();
@@ -301,8 +301,8 @@ fn processes(list: &Field, strictness: Strictness, setup: &mut Setup) -> Read<Ve
             );
         }
         let name = Arc::<str>::from(name);
-        // Compare names as a reader sees them, since names that look alike would make sentences ambiguous. Old share
-        // links may have such names, so only files are checked this way.
+        // Compare names as they look on screen, since names that look alike would make descriptions of events
+        // ambiguous. Old share links may have such names, so only files (`Complete`) are checked this way.
         let read = match strictness {
             Strictness::Complete => as_read(&name),
             _ => name.to_string(),
@@ -411,7 +411,8 @@ fn note(field: &Field, strictness: Strictness) -> Read<Note> {
     })
 }
 
-/// Reads the subject of a note. It need not exist: playing the scenario reports such a note as left out.
+/// Reads a process or message that a note refers to. It need not exist: if it does not, the note is reported as left
+/// out when the scenario is run.
 pub(super) fn subject(field: &Field) -> Read<Subject> {
     let name = |field: Field| field.text(limits::NAME).map(Arc::from);
     if field.as_text().is_some() {

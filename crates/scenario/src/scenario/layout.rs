@@ -1,7 +1,7 @@
 //! The automatic layout of processes in the drawing, for scenarios that give no coordinates.
 //!
-//! Proposers go on the left and learners on the right. Acceptors go between them on an arc, so that they form a convex
-//! polygon. The outline that is drawn around a quorum then never encloses another acceptor.
+//! Proposers go on the left and learners on the right. Up to 25 acceptors go between them on an arc, so that they form
+//! a convex polygon. The outline that is drawn around a quorum then encloses no other acceptor.
 
 use std::f64::consts::TAU;
 
@@ -28,7 +28,7 @@ const MAX_ON_ELLIPSE: usize = 25;
 /// The most proposers or learners in one column.
 const MAX_IN_COLUMN: usize = 10;
 
-/// Returns the automatic layout: a place for each process.
+/// Returns the automatic layout: a position for each process.
 pub fn tidy(processes: &[ProcessSpec]) -> Vec<Place> {
     let count = |wanted: fn(&ProcessSpec) -> bool| processes.iter().filter(|p| wanted(p)).count();
     let acceptors = count(|spec| spec.roles.acceptor);
@@ -97,8 +97,8 @@ fn in_rows(index: usize, count: usize) -> Place {
     place(PLANE_WIDTH * (0.19 + 0.62 * across), PLANE_HEIGHT * down)
 }
 
-/// Returns the sine of an angle given in full turns, accurate to far below a pixel. This Taylor series compiles to much
-/// less code than `f64::sin`.
+/// Returns the sine of an angle given in full turns. It uses a Taylor series, which compiles to much less code than
+/// `f64::sin` and whose error is far below a pixel.
 pub fn sine(turn: f64) -> f64 {
     // Drop the whole turns, which leaves an angle from -0.5 to 0.5.
     let part = turn - (turn + 0.5).floor();

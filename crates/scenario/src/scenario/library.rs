@@ -1,4 +1,4 @@
-//! The built-in scenarios, their groups in the page's menu, and the lessons that use them.
+//! The built-in scenarios, their groups in the web page's menu, and the lessons that use them.
 
 use super::Scenario;
 
@@ -95,7 +95,7 @@ pub const BUILT_IN: &[(&str, &str)] = library![
 /// The id of the scenario that the page opens on.
 pub const FIRST: &str = BUILT_IN[0].0;
 
-/// The id of the Multi-Paxos cluster that the sandbox starts with.
+/// The id of the Multi-Paxos cluster that the web page offers for free experiments.
 pub const LIVE: &str = "live-cluster";
 
 /// The title and size of each group of built-in scenarios. The groups divide [`BUILT_IN`] into consecutive ranges.
@@ -114,7 +114,7 @@ pub const GROUPS: &[(&str, usize)] = &[
 ];
 
 /// The lessons in teaching order. Each makes one point, and opens with a question that follows from the previous
-/// lesson.
+/// lesson. The web page shows the longer list in `COURSE`.
 pub const LESSONS: [Lesson; 12] = [
     Lesson {
         id: "hello",

@@ -1,8 +1,9 @@
 //! Limits on the size of scenario files and on the length of runs. They are far above what a person needs, and far
 //! below what would freeze the page or exhaust memory.
 //!
-//! The cost of playing a run is its *work*, measured in events ([`Cluster::work`](crate::simulation::Cluster::work)).
-//! An ordinary event costs 1. A slower operation, such as partitioning a thousand processes, costs proportionally more.
+//! The cost of simulating a run is its *work*, measured in events
+//! ([`Cluster::work`](crate::simulation::Cluster::work)). An ordinary event costs 1. A slower operation, such as
+//! partitioning a thousand processes, costs proportionally more.
 
 /// The maximum size of a scenario file, in bytes.
 pub const FILE: usize = 1_000_000;
@@ -10,7 +11,7 @@ pub const FILE: usize = 1_000_000;
 pub const KEPT: usize = 5_000_000;
 /// The maximum length of a scenario's id, in characters.
 pub const ID: usize = 60;
-/// The maximum length of the title of a scenario or note, in characters.
+/// The maximum length of the title of a scenario or of a note (one of its captions), in characters.
 pub const TITLE: usize = 120;
 /// The maximum length of a summary or of a note's text, in characters.
 pub const TEXT: usize = 2_000;
@@ -26,7 +27,8 @@ pub const SCRIPT: usize = 10_000;
 pub const NOTES: usize = 1_000;
 /// The maximum number of processes and messages that one note refers to.
 pub const ABOUT: usize = 20;
-/// The maximum work spent on playing a run ahead to find where its notes belong. It takes about 50 ms in a browser.
+/// The maximum work spent on simulating a run in advance, to find the points at which its notes are shown. That much
+/// takes about 50 ms in a browser.
 pub const STORY_EVENTS: u64 = 50_000;
 /// The maximum time or delay in a scenario file, in milliseconds: more than eleven days.
 pub const MILLIS: u32 = 1_000_000_000;
@@ -36,8 +38,7 @@ pub const LATEST: u64 = 1 << 53;
 pub const SEED: u64 = (1 << 53) - 1;
 /// The maximum ordinal of a message among those of its kind between two processes.
 pub const NTH: u32 = 1_000_000;
-/// The default limit on the work of one run. It also bounds memory, since all events are stored unless the command line
-/// only prints them.
+/// The default limit on the work of one run. It also bounds memory, since a run usually stores all of its events.
 pub const EVENTS: u64 = 1_000_000;
 /// The maximum total of in-flight messages, counted votes and waiting commands in a cluster at any one time.
 pub const KEPT_STATE: usize = 1_000_000;

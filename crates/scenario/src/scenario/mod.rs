@@ -1,4 +1,4 @@
-//! Scenarios: JSON files that describe a cluster, its layout on the stage, and a script of commands to run on it.
+//! Scenarios: JSON files that describe a cluster, its layout on the screen, and a script of commands to run on it.
 //!
 //! The built-in scenarios are such files too. [`Scenario::parse`] validates everything before anything runs. An error
 //! is one sentence that names the field by its path, with line and column. [`limits`] has the maximum sizes.
@@ -15,8 +15,8 @@
 //! | `rules` | `break` and `variants`, which list names of [single-decree](crate::protocol::single::Mutation) or [Multi-Paxos](crate::protocol::multi::Mutation) mutations; `nack`; `prepareTo`, which is `all` or `majority` | none; `true`; `all` |
 //! | `retry` | `timeout` in ms; `backoff`, which is `none`, `fixed` or `random` | 400 ms; `none` |
 //! | `heartbeat` | Multi-Paxos only: the interval of a leader's heartbeats in ms, which must be less than `retry.timeout`; a server that hears none for the timeout plus a random time starts an election | a server tries to lead only when it gets a command |
-//! | `workload` | Multi-Paxos only: every client keeps sending commands, each this many ms after the reply to its previous one | clients send only the commands that they are given |
-//! | `window` | Multi-Paxos only: allows membership changes, which take effect this many slots after their own | the acceptors are fixed |
+//! | `workload` | Multi-Paxos only: every client keeps sending commands, and waits this many ms after each reply | clients send only the commands that they are given |
+//! | `window` | Multi-Paxos only: allows membership changes, which take effect this many slots after the slot in which they are chosen | the acceptors are fixed |
 //! | `lease` | Multi-Paxos with `heartbeat` only: a leaseholder answers reads locally; `duration` and `clockError` in ms | reads go through the log |
 //! | `script` | commands, each with a time `at`, a kind `do` and that kind's arguments; `join` adds a `late` process, and `cancel` drops one `entry` of the script (counted from 0) or all remaining ones | none |
 //! | `asked` | commands that a user gave during a run: like `script`, and each comes `after` a number of events | none |
@@ -73,10 +73,10 @@ pub use played::Played;
 pub use quorums::read as read_quorum;
 pub use stops::{About, Beat, LeftOut, Story, Watch, reading};
 
-/// The id of a scenario that replays a user's trace after trace validation.
+/// The id of a scenario that replays a *trace*: a log of protocol events from the user's own implementation.
 pub const TRACE: &str = "judged-log";
 
-/// A cluster's setup and layout, a script of commands, and notes and expectations about the resulting run.
+/// A cluster's setup and layout, a script of commands, and captions and expectations for the resulting run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scenario {
     /// A short identifier, as in `?scenario=hello`.
@@ -87,12 +87,12 @@ pub struct Scenario {
     pub summary: String,
     /// The cluster's protocol, processes, quorums, network and rules.
     pub setup: Setup,
-    /// The place of each process in the drawing, in the order of `setup.processes`.
+    /// The screen position of each process, in the order of `setup.processes`.
     pub places: Vec<Place>,
     /// The scheduled commands, with their times.
     pub script: Vec<(Millis, Command)>,
-    /// The commands that a user gave during a recorded run, in order. Unlike the script's, each is also ordered among
-    /// the events of its millisecond.
+    /// The commands that a user gave during a recorded run, in order. Besides its time, each has the number of events
+    /// before it, which orders it within its millisecond.
     pub asked: Vec<Asked>,
     /// The captions that explain the run.
     pub notes: Vec<Note>,
@@ -125,7 +125,7 @@ impl Scenario {
             return;
         }
         self.notes.clear();
-        // Truncate the title, because one beyond the limit could not be parsed again.
+        // Truncate the title first, because the scenario could not be parsed again if the title exceeded the limit.
         let title = self.title.chars();
         self.title = title.take(limits::TITLE - CHANGED.len()).collect();
         self.title += CHANGED;

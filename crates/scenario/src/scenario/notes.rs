@@ -15,13 +15,13 @@ pub struct Note {
     pub title: String,
     /// The body of the note.
     pub text: String,
-    /// The processes and messages to highlight. If one does not exist, the note is left out
+    /// The processes and messages to highlight. If one of them does not exist, the note is not shown
     /// ([`Scenario::story`](super::Scenario::story)).
     pub about: Vec<Subject>,
 }
 
 /// A process or message that a note refers to. Processes are given by name, and are not checked to exist until the
-/// scenario is played.
+/// scenario is run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// The process with this name.

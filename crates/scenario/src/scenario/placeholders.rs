@@ -1,4 +1,5 @@
-//! Placeholders in notes, which keep a note correct when the user renames a process or changes its value.
+//! Placeholders in a scenario's *notes* (its captions), which keep a note correct when the user renames a process or
+//! changes the value that it proposes.
 //!
 //! In a note's title and text, `{P}` is the name of the process `P`, and `{P.value}` is the first value that the script
 //! has `P` propose. Anything else in braces is plain text.
@@ -15,7 +16,8 @@ use super::{Note, Scenario, Subject, limits};
 /// The suffix that makes a placeholder mean a process's proposed value.
 const VALUE_SUFFIX: &str = ".value";
 
-/// The most placeholders that are expanded in one text. Each may need a search through a thousand names.
+/// The most placeholders that are expanded in one text. The limit is needed because each may take a search through a
+/// thousand names.
 const MAX_REFERENCES: usize = 40;
 
 /// The meaning of a placeholder in braces.
@@ -85,7 +87,7 @@ impl Scenario {
     /// Renames a process, including in the notes that refer to it.
     ///
     /// # Errors
-    /// Fails without changing anything if the name is invalid, is already in use, or looks like a name that is.
+    /// Fails without changing anything if the name is invalid, or is or looks like the name of another process.
     pub fn rename(&mut self, id: ProcessId, name: &str) -> Result<(), SetupError> {
         let mut setup = self.setup.clone();
         let index = usize::from(id.0);

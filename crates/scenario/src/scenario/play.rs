@@ -1,4 +1,6 @@
-//! Plays a scenario to its end, or until it reaches a limit on work or memory.
+//! *Plays* a scenario: simulates it to its end, or until it reaches a limit on work or memory.
+//!
+//! *Work* is the cost of simulating: the number of events, plus a surcharge for expensive operations.
 
 use std::fmt;
 
@@ -9,7 +11,7 @@ use super::{Scenario, limits};
 /// Limits on playing a run. A run may be endless, so they stop it before it exhausts memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limit {
-    /// The maximum work, in events ([`Cluster::work`]).
+    /// The maximum work ([`Cluster::work`]). It is reached after at most this many events.
     pub events: u64,
     /// The maximum number of messages, votes and commands that the cluster stores ([`Cluster::kept`]).
     pub kept: usize,
@@ -29,9 +31,10 @@ pub struct Reached {
     pub limit: Limit,
     /// The number of events so far.
     pub events: u64,
-    /// The work so far, in events.
+    /// The work so far, which is at least `events`.
     pub work: u64,
-    /// The number of items that the cluster stores, if that reached its limit. If `None`, the work did.
+    /// The number of items that the cluster stores, if the run was stopped because of them. `None` means that it was
+    /// stopped because of its work.
     pub kept: Option<usize>,
     /// The time at which the run was stopped.
     pub at: Millis,
@@ -94,7 +97,7 @@ impl Meter {
     }
 
     /// Returns the run's progress if it has reached a limit and another step is due by `until`. Call this before each
-    /// step; a single step never takes long.
+    /// step, which is often enough because a single step is short.
     pub fn reached(&mut self, cluster: &Cluster, until: Millis) -> Option<Reached> {
         let next = cluster.next_due().filter(|&due| due <= until)?;
         // Counting the stored items visits every process, so do it only every 256 calls.

@@ -1,4 +1,5 @@
-//! [`Played`]: a scenario that was played to its end, with all of its events. Exports take this as their input.
+//! [`Played`]: a scenario that was *played* (simulated) to its end, with all of its events. Exported files are
+//! generated from it.
 
 use std::ops::RangeInclusive;
 
@@ -68,11 +69,12 @@ impl Played {
         // The sort is stable, so a new command precedes a recorded one at the same point.
         asked.sort_by_cached_key(|asked| (asked.at.0, asked.after));
         scenario.asked = asked;
-        // Remove the processes that are in the setup only because they joined on another branch of the run.
+        // Remove the processes that never join in this scenario. They are in the setup only because they joined on
+        // another branch of the user's run.
         scenario.settle_unscripted(&|_| false);
         let planned = std::mem::replace(&mut scenario.until, end);
         let mut played = Self::within(limit, scenario)?;
-        // The run has terminated, so the author's later end time gives the same events.
+        // If no step is pending, restore the scenario's later end time, which gives the same events.
         if played.cluster.next_due().is_none() && planned >= end {
             played.scenario.until = planned;
         }
@@ -88,8 +90,8 @@ impl Played {
         Self { part, ..self }
     }
 
-    /// Attaches an author's notes, which animations and the exported scenario include. Their title replaces the
-    /// scenario's.
+    /// Attaches an author's notes (captions), which animations and the exported scenario include. If the narration has
+    /// a title, it replaces the scenario's.
     pub fn narrated(mut self, mut narration: Option<Narration>) -> Self {
         if let Some(narration) = &mut narration {
             self.scenario.notes.clear();

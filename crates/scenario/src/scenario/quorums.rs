@@ -42,7 +42,8 @@ pub fn read(field: &Field, setup: &mut Setup) -> Read<()> {
     }
     let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
     let acceptors = acceptors.count() as u32;
-    // Every acceptor weighs at least 1. Adding what they weigh beyond that gives the total weight.
+    // `weights` lists only the acceptors that weigh more than 1. The total weight is the number of acceptors plus what
+    // those weigh beyond 1.
     let extra_weight: u32 = uneven
         .weights
         .iter()

@@ -1,4 +1,5 @@
-//! Replaces the value that a scenario's script proposes, and keeps the notes if they remain true.
+//! Replaces the value that a scenario's script proposes, and keeps the scenario's *notes* (captions) if they remain
+//! true.
 
 use std::sync::Arc;
 
@@ -44,7 +45,7 @@ impl Scenario {
         let (at, Command::Propose { value: old, .. }) = &self.script[index] else {
             return false;
         };
-        // If the value is unchanged, only its time matters.
+        // If the value is unchanged, the run changes only if the proposal has to move to time 0.
         if old == value {
             return *at == Millis(0);
         }

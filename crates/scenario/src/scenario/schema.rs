@@ -101,7 +101,8 @@ fn schema_commands_have_the_same_fields_as_the_code() {
             .keys()
             .map(String::as_str)
             .collect();
-        // Each command may also appear in `asked`, where it has the field `after`.
+        // Each command may also appear in `asked`, the list of recorded user commands, where it has the extra field
+        // `after`.
         let expected: BTreeSet<&str> = fields.iter().copied().chain(["after"]).collect();
         assert_eq!(
             (known, &form["additionalProperties"]),

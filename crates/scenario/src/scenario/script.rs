@@ -47,7 +47,7 @@ pub const FORMS: [(&str, &[&str]); 19] = [
     ("clock", &["at", "do", "process", "speed"]),
 ];
 
-/// Finds processes by their names.
+/// The context for parsing commands: the id of each process by its name, and how to validate proposed values.
 pub struct Names<'a> {
     processes: BTreeMap<&'a str, ProcessId>,
     /// Whether proposed values must be valid commands of a replicated log.
@@ -68,8 +68,8 @@ impl<'a> Names<'a> {
         }
     }
 
-    /// Like [`Names::of`], but validates the commands of a replicated log only in a scenario file. A saved run may
-    /// contain anything that the user typed.
+    /// Like [`Names::of`], but validates the commands of a replicated log only in a scenario file, because a saved run
+    /// may contain anything that the user typed.
     pub fn with_strictness(setup: &'a Setup, strictness: Strictness) -> Self {
         let names = Self::of(setup);
         Self {
@@ -98,12 +98,13 @@ pub fn entry(field: &Field, names: &Names, strictness: Strictness) -> Read<(Mill
     Ok((at, command(what, field, &entry, names)?))
 }
 
-/// Reads one entry of `asked`, the commands that a user gave during a run. It also has the number of events before it.
+/// Reads one entry of `asked`, the list of commands that a user gave during a run. Such an entry is like one of
+/// `script`, with an extra field `after`: the number of events before the command.
 pub fn entry_after(field: &Field, names: &Names, strictness: Strictness) -> Read<Asked> {
     let (entry, what) = form(field, &["after"])?;
     Ok(Asked {
         at: millis(&entry.need("at")?, strictness)?,
-        // `SEED` is the largest integer that every JSON parser reads exactly.
+        // `limits::SEED` is the largest integer that every JSON parser reads exactly, so it suits any large number.
         after: entry.need("after")?.whole(0..=limits::SEED)?,
         command: command(what, field, &entry, names)?,
     })
@@ -111,7 +112,7 @@ pub fn entry_after(field: &Field, names: &Names, strictness: Strictness) -> Read
 
 /// Reads an entry's kind, and checks that it has only that kind's fields and those in `more`.
 fn form<'a>(field: &'a Field<'a>, more: &[&'static str]) -> Read<(Object<'a>, &'static str)> {
-    // The allowed fields depend on the kind, so read that first.
+    // The allowed fields depend on the kind, so read `do` first.
     let what = field.peek("do")?;
     let form = what.as_text().and_then(|what| {
         let mut forms = FORMS.iter();
@@ -211,11 +212,13 @@ fn command(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Com
         }
         "clock" => Command::Clock {
             process: process()?,
+            // The speed is a percentage of real time.
             speed: entry.need("speed")?.small(0..=100)? as u8,
         },
+        // `entry` is an index into the script. Without it, all remaining entries are canceled.
         "cancel" => Command::Cancel {
             entry: match entry.get("entry") {
-                // The script in a saved session may have this many entries.
+                // The longest script, that of a saved session, has at most `limits::KEPT` entries.
                 Some(number) => Some(number.small(0..=limits::KEPT as u32)?),
                 None => None,
             },
@@ -229,7 +232,8 @@ fn command(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Com
 
 /// Reads a command that acts on a network link or on the whole network.
 fn of_network(what: &str, field: &Field, entry: &Object, names: &Names) -> Read<Command> {
-    // `heal` without any of these fields heals the whole network. With only some, `link` reports the missing ones.
+    // `heal` without any of these fields heals the whole network. If it has only some of them, the call to `link()`
+    // below fails and names a missing one.
     let names_a_link = || {
         let mut fields = ["from", "to", "oneWay"].iter();
         fields.any(|name| entry.get(name).is_some())

@@ -5,18 +5,18 @@ use crate::simulation::{Chance, DelayRange, Millis, NetworkChange};
 use super::fields::{Field, Object, Read};
 use super::limits;
 
-/// How strictly a scenario is validated.
+/// How strictly a scenario is validated, which depends on where it comes from.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Strictness {
     /// For a scenario file: the normal limits apply, and there must be an acceptor.
     Complete,
-    /// For a share link or saved session, whose cluster may be half built. Whatever the user did must be readable
-    /// again, so the limits are those of a session.
+    /// For a share link or saved session, whose cluster may be half built. Higher limits apply, because the parser must
+    /// accept whatever the user was able to do in a run.
     Unfinished,
 }
 
 impl Strictness {
-    /// Returns the maximum size of the scenario's JSON text.
+    /// Returns the maximum size of the scenario's JSON text, in bytes.
     pub fn bytes(self) -> usize {
         match self {
             Strictness::Complete => limits::FILE,
@@ -24,7 +24,8 @@ impl Strictness {
         }
     }
 
-    /// Returns the maximum number of entries in each of `script` and `asked`.
+    /// Returns the maximum number of commands. The limit applies separately to the script and to the list of commands
+    /// that a user gave during a recorded run.
     pub fn commands(self) -> usize {
         match self {
             Strictness::Complete => limits::SCRIPT,

@@ -1,5 +1,5 @@
-//! Guesses from a file's name and contents whether it is a user's JavaScript program. The command line and the page
-//! share this.
+//! Guesses from a file's name and contents whether it is a user's JavaScript program. The command line and the web page
+//! both use this module.
 
 use super::json::{self, Json};
 
@@ -25,7 +25,7 @@ fn has_program(text: &str) -> Option<bool> {
     }
 }
 
-/// Returns whether a text declares a handler such as `function propose(`. A plain-text trace may contain the same
+/// Returns whether a text declares a handler such as `function propose(`. A user's plain-text log may contain the same
 /// words, but not as declarations.
 fn declares_handler(text: &str) -> bool {
     let starts_with_handler = |rest: &str| {
@@ -42,7 +42,8 @@ fn declares_handler(text: &str) -> bool {
         .any(|keyword| text.split(keyword).skip(1).any(starts_with_handler))
 }
 
-/// Returns the reason, if any, why the editor refuses a file that would otherwise open as a program full of errors.
+/// Returns the reason, if any, why the program editor refuses a file. Such a file would otherwise open as a program
+/// full of errors.
 pub fn why_not_editable(name: &str, text: &str) -> Option<&'static str> {
     if text.contains('\0') {
         return Some("it is not a text file");

@@ -1,7 +1,7 @@
-//! Finds the *stops* of a scenario: the point in the run at which each note is shown. The API calls a stop a [`Beat`],
-//! and the list of stops a [`Story`].
+//! Finds the *stops* of a scenario: the points in its run at which its *notes* (captions) are shown. The API calls a
+//! stop a [`Beat`], and the list of stops a [`Story`].
 //!
-//! Only playing the scenario reveals when a value is chosen, or which message is an acceptor's second promise. A
+//! Only simulating the scenario reveals when a value is chosen, or which message is an acceptor's second promise. A
 //! [`Watch`] therefore observes each step. At the end it knows where each note belongs, and which notes refer to
 //! something that does not exist.
 
@@ -52,7 +52,7 @@ pub enum About {
     Message(MessageId),
 }
 
-/// A note that cannot be shown, with the reason for its author.
+/// A note that cannot be shown, with an explanation for the scenario's author.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftOut {
     /// The index of the note.
@@ -91,7 +91,8 @@ pub struct Watch<'s> {
     ahead: Vec<(Millis, usize)>,
     /// The point of each timed note that has come due, by the note's index.
     moments: Vec<Option<Moment>>,
-    /// The point at which each occasion first happened, in the order of [`Occasion::NAMES`].
+    /// The point at which each kind of event that can trigger a note first happened, in the order of
+    /// [`Occasion::NAMES`].
     occasions: [Option<Moment>; Occasion::NAMES.len()],
     /// The messages that notes refer to, sorted by key.
     wanted: Vec<ReferencedMessage>,
@@ -121,7 +122,7 @@ impl<'s> Watch<'s> {
         ahead.reverse();
         let subjects = notes.iter().flat_map(|note| &note.about);
         let mut keys: Vec<Key> = subjects.filter_map(|its| key(scenario, its)).collect();
-        // Sort the keys, because every message of the run is looked up among them.
+        // Sort the keys for binary search, because every message of the run is looked up among them.
         keys.sort_unstable();
         keys.dedup();
         let wanted = keys
@@ -180,10 +181,10 @@ impl<'s> Watch<'s> {
         *all.find(|(_, (_, occasion))| *occasion == wanted)?.0
     }
 
-    /// Finishes observing and returns the stops. `whole` says whether the run was played to its end, rather than cut
-    /// short by a limit.
+    /// Finishes observing and returns the stops. `whole` is false if the simulation was cut short by a limit.
     pub fn end(mut self, whole: bool) -> Story {
-        // Time keeps passing after the last step, up to the end of the scenario.
+        // Time keeps passing after the last step, so the remaining timed notes still come due, up to the end of the
+        // scenario.
         for (time, note) in std::mem::take(&mut self.ahead) {
             if whole && time <= self.scenario.until {
                 self.moments[note] = Some(Moment { time, ..self.now });
@@ -222,7 +223,8 @@ impl<'s> Watch<'s> {
                 }
             });
         };
-        // The note was written for a run without user commands, so it does not apply after the first one.
+        // The note was written for a run without user commands, so leave it out if a recorded user command (in `asked`)
+        // precedes it.
         let asked = self.scenario.asked.first();
         if asked.is_some_and(|its| its.at <= moment.time && its.after < moment.events) {
             return Err("a user command changed the run before the note was due".into());
@@ -299,10 +301,10 @@ pub fn reading(texts: &[impl AsRef<str>]) -> Duration {
 }
 
 impl Scenario {
-    /// Returns the stop of each note, by playing the scenario up to the last one.
+    /// Returns the stop of each note, by simulating the scenario up to its last note.
     pub fn story(&self) -> Story {
         let mut watch = Watch::new(self);
-        // Without notes, there is no need to play the run.
+        // Without notes, there is no need to simulate the run.
         if self.notes.is_empty() {
             return Story::default();
         }

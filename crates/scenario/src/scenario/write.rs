@@ -130,8 +130,8 @@ impl JsonWriter {
 impl Scenario {
     /// Returns the scenario as JSON, without the fields that have their default value.
     ///
-    /// [`Scenario::parse`] reads the result as the same scenario, with places rounded to hundredths, provided that it
-    /// is within the [`limits`](super::limits).
+    /// If the scenario is within the [`limits`](super::limits), [`Scenario::parse`] reads the result as the same
+    /// scenario, except that the coordinates of processes are rounded to hundredths.
     pub fn to_json(&self) -> String {
         self.to_json_with(&|_| ())
     }

@@ -2,8 +2,8 @@
 //!
 //! The bytes are those of the postcard format. An unsigned integer is a varint: seven bits per byte, lowest bits first.
 //! A signed integer is first zigzag-encoded (0, -1, 1, -2, … become 0, 1, 2, 3, …). Strings and lists start with their
-//! length, and an optional value with 0 or 1. The postcard crate with derived readers would add 12 KB to the page, so
-//! it is not used.
+//! length, and an optional value with 0 or 1. The format is implemented by hand, because the postcard crate with
+//! derived readers would add 12 KB to the web page.
 
 /// The base64url alphabet, whose characters need no escaping in a URL.
 const CHARACTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -48,7 +48,8 @@ pub fn from_base64url(text: &str) -> Option<Vec<u8>> {
             };
             bits = bits << 6 | six;
         }
-        // A single character is too short for a byte, and the unused bits of the last character must be zero.
+        // Reject a group of one character, which is too short for a byte, and a last character whose unused bits are
+        // not 0.
         let count = group.len() - 1;
         if count == 0 || bits & (0xff_ffff >> (8 * count)) != 0 {
             return None;
@@ -167,7 +168,7 @@ impl<'a> Reader<'a> {
         for place in 0..10 {
             let byte = self.byte();
             let bits = u64::from(byte & 0x7f);
-            // Ten bytes carry 70 bits, but only 64 fit.
+            // Ten bytes carry 70 bits but only 64 fit, so the tenth byte may hold only one bit.
             if place == 9 && bits > 1 {
                 break;
             }

@@ -7,10 +7,10 @@ use crate::simulation::{Command, Millis, Setup};
 /// The approximate number of characters of script to validate at once.
 const CHUNK_CHARACTERS: usize = 500_000;
 
-/// Validates a scenario with `script` as its script, in chunks.
+/// Validates a scenario with `script` as its script. The script is split into chunks that are parsed separately.
 ///
-/// A link stores each value once, but a file repeats it in every command that proposes it. A valid session could
-/// therefore exceed the size limit of a single file, and would be lost.
+/// A link stores each value once, but a file repeats it in every command that proposes it. Written as a single file, a
+/// valid saved session could therefore exceed the size limit and be rejected.
 pub fn check(mut scenario: Scenario, script: &[(Millis, Command)]) -> Result<(), ScenarioError> {
     let mut script = script.iter().peekable();
     loop {
@@ -26,7 +26,7 @@ pub fn check(mut scenario: Scenario, script: &[(Millis, Command)]) -> Result<(),
         if script.peek().is_none() {
             return Ok(());
         }
-        // The notes and expectations were validated with the first chunk.
+        // Leave out the scenario's notes and expectations from now on: they were validated with the first chunk.
         scenario = Scenario::new(scenario.setup, Vec::new());
     }
 }

@@ -1,5 +1,5 @@
-//! Encodes and decodes the commands in a share link, the URL that holds a run. Each is an opcode byte followed by its
-//! arguments.
+//! Encodes and decodes the commands in a share link, the URL that holds a run. A command is an opcode byte followed by
+//! its arguments.
 //!
 //! `Link` and `opcode::LINK` mean something else: a network link between two processes.
 
@@ -61,7 +61,7 @@ impl<'a> CommandContext<'a> {
     }
 }
 
-/// The number of valid script entry numbers. A scenario file allows those from 0 to `limits::KEPT` inclusive.
+/// How many script entry numbers are valid. A scenario file allows those from 0 to `limits::KEPT` inclusive.
 const ENTRY_NUMBERS: u32 = limits::KEPT as u32 + 1;
 
 /// Adds `by` to an entry number, wrapping around, so that a valid number stays valid and an invalid one stays invalid.

@@ -27,8 +27,7 @@ impl Version {
     }
 }
 
-/// The limits on a link's number of processes, its highest branch id and the work of replaying it, which is measured in
-/// events.
+/// The limits on a link's number of processes, its highest branch id and the cost of replaying it.
 pub(in super::super) struct LinkLimits {
     pub(super) processes: usize,
     pub(super) branch: BranchId,
@@ -45,7 +44,8 @@ impl LinkLimits {
         }
     }
 
-    /// Returns the limits for the links in a saved session, which together may cost `work` to replay.
+    /// Returns the limits for the links in a saved session. `work` is the most that replaying all of them may cost:
+    /// their number of events, plus a surcharge for expensive operations.
     pub(in super::super) fn of_sessions(work: u64) -> Self {
         Self {
             processes: limits::PROCESSES,

@@ -1,7 +1,7 @@
 //! Encodes and decodes an author's notes ([`Narration`]), which are the last part of a share link.
 //!
-//! An [`Anchor`] identifies the event that a note is attached to. A [`Subject`] is a process or message that it is
-//! about.
+//! A note is a caption that is shown during playback. An [`Anchor`] identifies the event that a note is attached to,
+//! and a [`Subject`] is a process or message that the note is about.
 
 use crate::protocol::Kind;
 use crate::scenario::{Anchor, EventNote, Narration, Subject};
@@ -19,7 +19,7 @@ pub fn write(out: &mut Writer, narration: &Narration) {
         out.text(&note.text);
         out.list(note.about.iter(), write_subject);
     });
-    // The flag is written only if it is set, so links from before it existed stay the same.
+    // The flag is written only if it is set, so that links without it are the same as in earlier releases.
     if narration.notes_only {
         out.byte(1);
     }

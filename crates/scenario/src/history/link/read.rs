@@ -1,8 +1,8 @@
 //! Decodes the payload of a share link into the inputs of a run: its scenario and the user's commands on each branch.
 //! `wire.rs` describes the layout.
 //!
-//! `library` is the built-in scenario with the link's id, which supplies what the link omits. After an error the
-//! [`Reader`] returns placeholders, and [`inputs`] rejects the link at the end.
+//! `library` is the built-in scenario with the link's id, which supplies what the link omits. A scenario's *notes* are
+//! its captions. After an error the [`Reader`] returns placeholders, and [`inputs`] rejects the link at the end.
 
 use std::sync::Arc;
 
@@ -49,7 +49,7 @@ pub fn inputs(
             "the link's cluster has more than {limit} processes"
         )));
     }
-    // The notes of a built-in scenario use its process names, which the link may have changed.
+    // The link may have renamed processes, so update their names in notes that come from the built-in scenario.
     let library_notes = library
         .as_ref()
         .is_some_and(|its| its.notes == scenario.notes);
@@ -79,7 +79,7 @@ pub fn inputs(
     let narration = from.has_more().then(|| narration::read(from));
     scenario.setup = setup;
     let script = (&*scenario.id, scenario.script.len());
-    // The built-in scenario has changed since this link was made, so its current notes describe a different run.
+    // If the built-in script has changed since this link was made, drop the notes: they describe a different run.
     if library_notes && OLD_SCRIPTS.contains(&script) {
         scenario.notes.clear();
     }
@@ -104,8 +104,8 @@ pub fn inputs(
     Ok((inputs, narration))
 }
 
-/// Reads the optional trailing parts: recorded user commands, the subjects of notes, and Multi-Paxos expectations. A
-/// link ends before the parts that it does not need.
+/// Reads the optional trailing parts: recorded user commands, the processes and messages that each note is about, and
+/// Multi-Paxos expectations. A link ends before the parts that it does not need.
 fn trailing_parts(from: &mut Reader, context: &CommandContext, scenario: &mut Scenario) {
     if !from.has_more() {
         return;
@@ -120,13 +120,13 @@ fn trailing_parts(from: &mut Reader, context: &CommandContext, scenario: &mut Sc
             scenario.expect.answered = from.option(Reader::flag);
         }
     } else if scenario.asked.is_empty() {
-        // Each run has exactly one encoding, and a trailing empty list would be a second one.
+        // The writer omits an empty list at the end. Reject one, so that each run has exactly one encoding.
         from.fail::<()>("scenario has unknown flags");
     }
 }
 
-/// If the link predates the renaming of a built-in scenario's values, puts the old values back into the scenario's
-/// notes and expectations.
+/// Some built-in scenarios have had their proposed values renamed. If the link still proposes the old values, puts them
+/// back into the scenario's notes and expectations.
 fn restore_old_values(scenario: &mut Scenario) {
     let renamed = RENAMED_VALUES.iter().filter(|(id, ..)| *id == scenario.id);
     for (_, new_text, old_text) in renamed.copied().collect::<Vec<_>>() {
@@ -179,15 +179,15 @@ fn asked(from: &mut Reader, context: &CommandContext) -> Vec<Asked> {
     })
 }
 
-/// Returns the default place of each process: its place in the built-in scenario, if it has the same index and name
-/// there, or else the automatic layout.
+/// Returns the default screen position of each process: its position in the built-in scenario, if it has the same index
+/// and name there, or else its position in the automatic layout.
 pub fn default_places(library: Option<&Scenario>, setup: &Setup) -> Vec<Place> {
     let mut places = tidy(&setup.processes);
     if let Some(library) = library {
         let known = library.setup.processes.iter().zip(&library.places);
         let all = setup.processes.iter().zip(&mut places);
         for ((spec, place), (known, usual)) in all.zip(known) {
-            // After a removal, a different process may have this index.
+            // Compare the names, because a different process has this index if an earlier one was removed.
             if spec.name == known.name {
                 *place = *usual;
             }
@@ -267,8 +267,8 @@ fn processes(from: &mut Reader, setup: &mut Setup) {
     }
 }
 
-/// Reads the processes that are not at their default place. Each has the number of processes to skip, then x and y in
-/// tenths.
+/// Reads the processes that are not at their default position, and updates `places`. Each entry has the number of
+/// processes to skip, then x and y in tenths of a unit.
 fn move_places(from: &mut Reader, places: &mut [Place]) {
     let mut rest = places.iter_mut();
     for _ in 0..from.count() {
@@ -358,7 +358,8 @@ fn uneven(from: &mut Reader, processes: usize) -> Uneven {
     }
 }
 
-/// Reads the branch that follows those in `before`. Appends the commands that it does not share with them to `given`.
+/// Reads the branch that follows the branches in `before`. Appends to `given` the commands that it does not share with
+/// an earlier branch.
 fn branch(
     from: &mut Reader,
     context: &CommandContext,
@@ -378,7 +379,7 @@ fn branch(
         branch.rename(from.text());
     }
     // A branch refers to an earlier one by their distance in the list, which usually fits into one byte. A distance of
-    // 0 means none.
+    // 0 refers to no branch.
     let back = |places: usize| {
         before
             .len()

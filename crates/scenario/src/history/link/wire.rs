@@ -123,8 +123,8 @@ pub fn next_name(name: &str) -> Option<String> {
     ))
 }
 
-/// Built-in scenarios whose script has changed, each with the old script's length. The current notes do not fit a link
-/// with such a script.
+/// Built-in scenarios whose script has changed, each with the old script's length. A link with such a script is opened
+/// without the scenario's current notes (its captions), which would not fit the run.
 pub const OLD_SCRIPTS: [(&str, usize); 1] = [("late-proposer", 2)];
 
 /// Values of built-in scenarios that were renamed: the scenario's id, the current text and the old text.

@@ -1,6 +1,7 @@
 //! Encodes a run as the payload of a share link. `wire.rs` describes the layout.
 //!
-//! `library` is the built-in scenario with the run's id, if there is one. A link omits texts and places that match it.
+//! `library` is the built-in scenario with the run's id, if there is one. A link omits the texts and process positions
+//! (`places`) that are the same as in that scenario. A scenario's *notes* are its captions.
 
 use std::sync::Arc;
 
@@ -20,7 +21,7 @@ use super::wire::{BACKOFFS, INVARIANTS, OCCASIONS, PROTOCOLS, is_version_one, ne
 
 pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     let scenario = &**run.scenario();
-    // Whatever matches the built-in scenario is omitted. Give its notes this run's process names before comparing.
+    // Put this run's process names into the built-in notes, so that renaming a process does not make the notes differ.
     let mut library = built_in(&scenario.id);
     if let Some(library) = &mut library {
         library.rename_in_notes(&scenario.setup);
@@ -67,8 +68,8 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     out.number(shown.unwrap_or(0) as u64);
     position(out, run.cursor(), end);
     out.option(run.cut(), |out, cut| position(out, cut, end));
-    // `own` says that the notes are not the built-in ones. `expects` says that the part with the expectations about the
-    // replicated log is written, which a narration also needs because it comes after that part.
+    // `own` is true if the notes are not the built-in ones. `expects` is true if the expectations about the replicated
+    // log must be written: because there are some, or because a narration follows them.
     let own = library.is_none_or(|library| library.notes != scenario.notes);
     let Expect { log, answered, .. } = &scenario.expect;
     let expects = log.is_some() || answered.is_some() || run.narration().is_some();
@@ -109,7 +110,7 @@ fn asked(out: &mut Writer, asked: &[Asked], context: &CommandContext) {
 
 /// Writes the id, and each of title, summary, notes, expectations and end time that differs from the built-in scenario.
 fn description(out: &mut Writer, scenario: &Scenario, library: Option<&Scenario>) {
-    // Yields the scenario if the field that `same` compares must be written.
+    // Returns the scenario if the field that `same` compares must be written, and `None` otherwise.
     let if_changed = |same: fn(&Scenario, &Scenario) -> bool| {
         let is_changed = library.is_none_or(|library| !same(library, scenario));
         is_changed.then_some(scenario)
@@ -201,7 +202,8 @@ fn processes(out: &mut Writer, scenario: &Scenario, usual: &[Place]) {
 }
 
 fn tenths(number: f64) -> u16 {
-    // The drawing area is 1,000 units wide, so a tenth is less than a pixel on common screens.
+    // Tenths are precise enough: the drawing area is 1,000 units wide, so a tenth is less than a pixel on common
+    // screens.
     (number * 10.0).round() as u16
 }
 
@@ -267,7 +269,8 @@ fn uneven(out: &mut Writer, uneven: &Uneven) {
     }
 }
 
-/// Writes the branch at `index`. It refers to an earlier branch by their distance in the list, or by 0 for none.
+/// Writes the branch at `index`. A reference to an earlier branch is written as their distance in the list, with 0 for
+/// no branch.
 fn branch(out: &mut Writer, branches: &[Branch], index: usize, context: &CommandContext) {
     let branch = &branches[index];
     let (before, commands) = (&branches[..index], &branch.commands);
@@ -283,8 +286,8 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, context: &Command
     let (mut shared_distance, mut shared_count) = (0, 0);
     for (place, other) in before.iter().enumerate() {
         let alike = commands.common_prefix_len(&other.commands, all_same);
-        // Refer to the earlier branch that shares the most commands. In a tie, the nearest has the smallest distance to
-        // encode.
+        // Refer to the earlier branch that shares the most commands. In a tie, prefer the nearest, whose distance takes
+        // the fewest bytes.
         if alike > 0 && alike >= shared_count {
             (shared_distance, shared_count) = (back(place), alike);
         }

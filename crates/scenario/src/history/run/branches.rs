@@ -41,8 +41,9 @@ impl<P: Protocol> Run<P> {
         true
     }
 
-    /// Restores a saved cut: undoes the command at step `at.steps` of the current branch, and then advances the clock
-    /// to `at.time` unless a step is due by then. Does nothing if that step is not a command.
+    /// Restores a cut from a share link or saved session: undoes the command at step `at.steps` of the current branch,
+    /// and then advances the clock to `at.time` unless a step is due by then. Does nothing if that step is not a
+    /// command.
     pub(super) fn cut_at(&mut self, at: Position) {
         let commands = &self.branch().commands;
         let next = commands.get(commands_before(commands, at.steps)).cloned();
@@ -95,7 +96,7 @@ impl<P: Protocol> Run<P> {
     pub fn switch(&mut self, id: BranchId) -> Result<(), BranchError> {
         let index = self.index(id)?;
         self.leave();
-        // An explicit switch ends the sequence of undo and redo.
+        // An explicit switch clears the redo stack.
         self.undone.clear();
         self.show(Bookmark {
             branch: id,
@@ -169,8 +170,8 @@ impl<P: Protocol> Run<P> {
             .get(self.commands_done().checked_sub(1)?)
     }
 
-    /// Saves the cursor in the current branch before leaving it, unless the branch is cut, which is only a temporary
-    /// view.
+    /// Remembers the cursor in the current branch, so that switching back returns to it. Does nothing while the branch
+    /// is cut, because a cut is only temporary.
     fn leave(&mut self) {
         if self.cut.is_none() {
             self.branch_mut().left_at = self.cursor;
@@ -182,7 +183,8 @@ impl<P: Protocol> Run<P> {
         self.leave();
         let at = self.cursor;
         let mut parent = self.branch();
-        // Up to its fork, a branch is identical to its parent, so fork from the ancestor that this position belongs to.
+        // Up to its fork, a branch is identical to its parent. So if the cursor is at or before the fork, go up to the
+        // ancestor that has this position after its own fork.
         while let Some(id) = parent.parent
             && at <= parent.fork
             && let Ok(index) = self.index(id)
@@ -206,8 +208,8 @@ impl<P: Protocol> Run<P> {
         self.shown = self.branches.len() - 1;
         self.cut = None;
         self.recording.truncate(at.steps);
-        // The cached texts of proposed values may include some from the abandoned future. `Run::record`, the caller,
-        // refills them from the cluster.
+        // The cached texts of proposed values may include some that were proposed after the cursor on the old branch.
+        // Clear them: `Run::record`, the caller, refills them from the cluster.
         self.values.clear();
     }
 
@@ -218,7 +220,7 @@ impl<P: Protocol> Run<P> {
             return;
         }
         let commands = &self.branch().commands;
-        // That branch has exactly the commands before the cursor, and more steps.
+        // A matching branch has exactly the commands before the cursor, and has steps beyond the cursor.
         let count = commands_before(commands, self.cursor.steps);
         let mut branches = self.branches.iter();
         let known = branches.find(|branch| {
@@ -265,7 +267,7 @@ impl<P: Protocol> Run<P> {
         }
         self.cut = bookmark.cut;
         self.on_events_changed();
-        // A run from a share link or file may name a position that is not on this branch.
+        // Clamp the cursor, because a share link or file may name a position that is not on this branch.
         self.move_cursor(self.nearest(bookmark.cursor));
     }
 }

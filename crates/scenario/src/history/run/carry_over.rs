@@ -12,8 +12,8 @@ use super::restore::{ReplayBudget, RunInputs};
 impl<P: Protocol> Run<P> {
     /// Returns this run with the protocol of `start`, or `None` if a branch cannot be replayed.
     ///
-    /// For each branch, `replays` has a run that began as `start` and repeated the branch's commands, and the indices
-    /// of the commands that were still possible.
+    /// `replays` has one pair per branch: a copy of `start` in which the branch's commands were repeated, and the
+    /// indices of those commands that were still possible.
     #[doc(hidden)]
     pub fn carried_over(&self, start: &Self, replays: &[(Self, Vec<usize>)]) -> Option<Self> {
         let branch = |(old, (new, followed)): (&Branch, &(Self, Vec<usize>))| {
@@ -31,8 +31,8 @@ impl<P: Protocol> Run<P> {
                 ..old.clone()
             }
         };
-        // A cut is the position from which undo hides the rest of a branch. It moves to the first of the hidden
-        // commands that is still possible.
+        // Maps a bookmark (a branch, a position and perhaps a cut) to the new run. A cut is the position from which
+        // undo hides the rest of a branch. It moves to the first of the hidden commands that is still possible.
         let moved = |bookmark: Bookmark| {
             let cut = bookmark.cut.and_then(|cut| {
                 let index = self.index(bookmark.branch).ok()?;

@@ -13,7 +13,8 @@ use crate::simulation::{Command, Refusal, Roles, SetupError, refusal};
 use super::Run;
 use super::restore::{ReplayBudget, RunInputs};
 
-/// The most work, in events, for replaying all branches when a process is added.
+/// The limit on the cost of replaying all branches when a process is added. The cost is the number of events, plus a
+/// surcharge for expensive operations.
 const MAX_REPLAY_WORK: u64 = 2_000_000;
 
 /// The reason why a process cannot join a run.
@@ -84,7 +85,7 @@ impl Run {
 
     /// Finds or creates an absent process with these roles, and moves it to `place`.
     fn find_or_add_absent(&mut self, roles: Roles, place: Place) -> Result<ProcessId, JoinError> {
-        // Reuse a process whose join was undone, but not one that the script is going to add.
+        // Reuse a process whose join was undone, but not a process that the script is going to add.
         let setup = &self.scenario.setup;
         let is_planned = |id| {
             self.cluster.planned().any(|(.., command)| matches!(command, Command::Reconfigure { change, .. } if change.add.contains(&id)))
@@ -114,10 +115,11 @@ impl Run {
             scenario: Arc::new(scenario),
             branches: self.branches.clone(),
             shown: self.branch().id(),
+            // If undo has hidden the end of the current branch, keep it hidden.
             cut: self.cut,
             cursor: self.cursor,
         };
-        // These commands were played before, so only the work limit can make the replay fail.
+        // These commands were executed before, so only `MAX_REPLAY_WORK` can make the replay fail.
         let again = Run::rebuild(inputs, &mut ReplayBudget::at_most(MAX_REPLAY_WORK));
         let again = again.map_err(|_| JoinError::TooLong)?;
         *self = Self {

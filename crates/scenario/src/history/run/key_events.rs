@@ -1,5 +1,5 @@
-//! Picks the *key events* of a run, such as proposals, choices, faults and violations, and writes their captions. They
-//! narrate a run that has no notes.
+//! Picks the *key events* of a run, such as proposals, chosen values, faults and violations, and writes their captions.
+//! Playback shows these captions if no author has written any for the run.
 //!
 //! A *stop* is a position at which playback pauses to show a caption. The *cursor* is the position that the user sees.
 
@@ -32,8 +32,8 @@ pub(super) enum Importance {
 pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
     Some(match fact {
         Fact::Violated { .. } => Importance::Violation,
-        // Only the first choice counts, of the run or of a slot. A replicated log chooses a value for every command, so
-        // its choices matter less.
+        // Only the first time that a value is chosen counts, per slot if there is a replicated log. A log chooses a
+        // value for every command, so those events rank lower.
         Fact::Chosen {
             before: None, slot, ..
         } => slot.map_or(Importance::Choice, |_| Importance::Command),
@@ -44,7 +44,7 @@ pub(super) fn importance<P: Protocol>(fact: &Fact<P>) -> Option<Importance> {
                 (Some(Milestone::Adopted), _) => Importance::Adoption,
                 (_, "ballot-started" | "suggested" | "proposed") => Importance::Proposal,
                 (_, "command-asked" | "narrated" | "handled") => Importance::Progress,
-                // The page's table already shows what each server knows about each slot.
+                // Skip other steps about a slot: the page's table already shows what each server knows about each slot.
                 _ if step.slot.is_some() => return None,
                 (Some(Milestone::Learned), _) => Importance::Learning,
                 // Any other step is a key event only if it completes a quorum.
@@ -95,7 +95,8 @@ impl<P: Protocol> Run<P> {
         let Fact::Violated { invariant } = events[index].fact else {
             return sentence(names, &events[index].fact);
         };
-        // The cause is the latest step, choice, crash or restart before the violation, in the same millisecond.
+        // The cause is the latest protocol step, chosen value, crash or restart before the violation, in the same
+        // millisecond.
         let earlier = (0..index).rev().map(|it| &events[it]);
         let mut facts = earlier
             .take_while(|it| it.at == events[index].at)
@@ -133,8 +134,8 @@ impl<P: Protocol> Run<P> {
         })
     }
 
-    /// Returns one caption for the events between step `steps` and the cursor: that of a violation of agreement, or
-    /// else of the latest key event, or else of the first notable event.
+    /// Returns one caption for the events between step `steps` and the cursor. It describes a violation of agreement,
+    /// or else the latest key event, or else the first event for which `is_notable` is true.
     #[doc(hidden)]
     pub fn caption_since(
         &self,
@@ -157,7 +158,7 @@ impl<P: Protocol> Run<P> {
                 *at,
             )
         };
-        // Once two values are chosen, a lost message explains nothing.
+        // Once two values are chosen, message losses no longer count as key events, because they explain nothing.
         let is_split = self.cluster().failure(Invariant::Agreement).is_some();
         let is_key = |fact: &Fact<P>| {
             importance(fact).is_some() && !(is_split && matches!(fact, Fact::Lost { .. }))
@@ -179,8 +180,7 @@ impl<P: Protocol> Run<P> {
             .max_by_key(String::len)
     }
 
-    /// Adds a stop for each of the most important recorded key events between the start and the end that `stops` gives
-    /// for playback.
+    /// Adds a stop for each of the most important recorded key events between `stops.start` and `stops.end`.
     #[doc(hidden)]
     pub fn with_key_events(&self, mut stops: Stops, names: &Names<P>) -> Stops {
         let mut found = Vec::new();

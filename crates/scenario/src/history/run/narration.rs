@@ -1,6 +1,6 @@
-//! The methods of [`Run`] for a [`Narration`]: an author's notes, each attached to an event instead of a time.
+//! The methods of [`Run`] for a [`Narration`]: an author's *notes* (captions), each attached to an event.
 //!
-//! They find each note's event on the current branch, which gives the *stops* at which playback pauses. The released
+//! These methods find each note's event on the current branch, which gives the *stops* at which playback pauses. The
 //! API calls a stop a `Beat`, and the list of stops a `Story`. A scenario's own notes are *timed* instead, and apply
 //! only to the run that its author saw. The *cursor* is the position that the user sees.
 
@@ -48,7 +48,8 @@ impl<P: Protocol> Run<P> {
 }
 
 impl<P: Protocol + 'static> Run<P> {
-    /// Returns the stops of the current branch. The first call after a change may play a copy of the run ahead.
+    /// Returns the stops of the current branch. The first call after a change may be slow, because it may simulate a
+    /// copy of the run beyond the recording.
     #[doc(hidden)]
     pub fn stops(&self) -> &Stops {
         self.stops.get_or_init(|| {
@@ -92,8 +93,8 @@ impl<P: Protocol + 'static> Run<P> {
         is_silent
     }
 
-    /// Returns the narration to edit. If the run has none, converts the timed notes of an unchanged lesson,
-    /// counterexample or trace.
+    /// Returns the narration to edit. If the run has none, creates one from the scenario's timed notes if they still
+    /// apply, or else an empty one.
     #[doc(hidden)]
     pub fn editable_narration(&self) -> Narration {
         if self.narration.is_some() || !self.has_own_notes() {
@@ -115,7 +116,8 @@ impl<P: Protocol + 'static> Run<P> {
         narration
     }
 
-    /// Creates a note on the main event of the last step before the cursor, with that event's sentence as its text.
+    /// Creates a note on the main event of the last step before the cursor. Its text is the sentence that describes the
+    /// event.
     #[doc(hidden)]
     pub fn note_here(&self) -> EventNote {
         let (events, names) = (self.events(), self.names());
@@ -141,7 +143,7 @@ impl<P: Protocol + 'static> Run<P> {
         EventNote::new(Some(anchor), text.chars().take(limits::TEXT).collect())
     }
 
-    /// Returns the subject by which a note refers to this message.
+    /// Returns how a note refers to this message: by its kind, the names of its sender and receiver, and its ordinal.
     #[doc(hidden)]
     pub fn subject_of(&self, envelope: &Envelope<P::Message>) -> Subject {
         let names = self.names();
@@ -153,8 +155,8 @@ impl<P: Protocol + 'static> Run<P> {
         }
     }
 
-    /// Returns a copy of the run that is played to the scenario's end, or until that has cost `work` more, measured in
-    /// events.
+    /// Returns a copy of the run that is simulated to the scenario's end, or until `work` more has been spent. Work
+    /// counts events, plus a surcharge for expensive operations.
     #[doc(hidden)]
     pub fn played_ahead(&self, work: u64) -> Self {
         let mut ahead = self.clone();
@@ -178,8 +180,8 @@ impl<P: Protocol + 'static> Run<P> {
 
     /// Returns a copy of the run whose cursor is where an exported figure of it should end.
     ///
-    /// That is the end of the scenario if the run terminates, has not started, or has neither user commands nor a
-    /// client workload. Otherwise it is as far as the run has been played, or its last note if that is later.
+    /// That is the end of the scenario if the run terminates, has not started, or has neither user commands nor clients
+    /// that keep sending requests. Otherwise it is the end of the recording, or the last note if that is later.
     #[doc(hidden)]
     pub fn completed(&self) -> Self {
         let ahead = self.played_ahead(limits::STORY_EVENTS);
@@ -188,7 +190,7 @@ impl<P: Protocol + 'static> Run<P> {
         if ends || is_untouched || self.is_fresh() {
             return ahead;
         }
-        // A note may be on an event that has not played yet.
+        // A note may be attached to an event that lies beyond the recording.
         let stops = self.stops();
         let last = stops.moments.iter().chain([&stops.end]).flatten().max();
         let mut run = self.clone();
@@ -200,11 +202,11 @@ impl<P: Protocol + 'static> Run<P> {
         Names::new(&self.scenario.setup, &self.cluster).knowing(&self.values)
     }
 
-    /// Finds the stops of a narration. Plays a copy of the run ahead if they may lie beyond the recording.
+    /// Finds the stops of a narration. If they may lie beyond the recording, simulates a copy of the run further.
     fn stops_of(&self, narration: &Narration) -> Stops {
         let events = narration.notes.iter().map(|note| &note.event);
         let mut anchors = events.chain([&narration.start, &narration.end]).flatten();
-        // Without notes, the stops are the key events, which may be anywhere up to the end.
+        // Without notes, the stops are the key events, which may be anywhere up to the end, so the whole run is needed.
         let needs_all = narration.notes.is_empty() && narration.end.is_none();
         if !needs_all && anchors.all(|anchor| self.find(anchor).is_some()) {
             return self.recorded_stops(narration);

@@ -25,7 +25,7 @@ impl Run {
     /// Like [`Run::under`], for a setup that differs from this run's only in its rules.
     pub(crate) fn with_setup(&self, setup: Setup) -> Result<Run, SetupError> {
         let mut scenario = Scenario::clone(&self.scenario);
-        // The notes and expectations describe the run with the original rules.
+        // Drop the scenario's captions and expectations, which describe the run with the original rules.
         scenario.forget_story();
         scenario.summary = "The same with other rules.".into();
         scenario.setup = setup;
@@ -46,8 +46,8 @@ impl Run {
 }
 
 impl<P: Protocol> Run<P> {
-    /// Plays up to the position `at` of a similar run, stopping early if the work, measured in events, reaches
-    /// `max_work`. While the runs agree this reaches the same position. Once they have diverged, it reaches the same
+    /// Advances to the position `at` of a similar run, but stops early once the run's replay cost (`work`) reaches
+    /// `max_work`. While the runs agree, this reaches the same position. Once they have diverged, it reaches the same
     /// time.
     #[doc(hidden)]
     pub fn reach(&mut self, at: Position, max_work: u64) {
@@ -61,11 +61,12 @@ impl<P: Protocol> Run<P> {
         }
     }
 
-    /// Plays up to the position `at` of a similar run and applies that run's command, unless it would be refused.
+    /// Advances to the position `at` of a similar run and applies that run's command, unless it would be refused.
     #[doc(hidden)]
     pub fn follow(&mut self, at: Position, command: Command, max_work: u64) {
         self.reach(at, max_work);
-        // A command about a message that has not been sent yet waits for that message.
+        // Also apply a command about a message that has not been sent yet: the cluster holds it until the message is
+        // sent.
         if matches!(
             self.cluster().check(&command),
             Ok(()) | Err(Refusal::MessageNotSent)

@@ -1,5 +1,5 @@
-//! Navigation between a run's *stops*: the positions at which playback pauses to show a note. The API calls a stop a
-//! [`Beat`], and the list of stops a [`Story`]. The *cursor* is the position that the user sees.
+//! Navigation between a run's *stops*: the positions at which playback pauses to show a *note* (a caption). The API
+//! calls a stop a [`Beat`], and the list of stops a [`Story`]. The *cursor* is the position that the user sees.
 //!
 //! A scenario's notes describe the run that its author saw, so they no longer apply after the user's first command. The
 //! notes of a *narration* are attached to events instead of times, and stay valid.
@@ -23,7 +23,7 @@ fn moment(beat: &Beat) -> Position {
 impl<P: Protocol + 'static> Run<P> {
     /// Returns the stops of the run's narration or else of its scenario, and the notes that have no stop.
     ///
-    /// The first call plays the scenario up to its last note.
+    /// The first call simulates the scenario up to its last note.
     pub fn story(&self) -> &Arc<Story> {
         &self.stops().story
     }
@@ -33,7 +33,7 @@ impl<P: Protocol + 'static> Run<P> {
         &self.story().beats
     }
 
-    /// Returns the number of events up to a stop, or `None` if the current branch has not been played that far.
+    /// Returns the number of events up to a stop, or `None` if the current branch is not recorded that far.
     pub fn events_before(&self, beat: &Beat) -> Option<usize> {
         (beat.steps <= self.end().steps).then(|| self.recording.events_at(beat.steps))
     }
@@ -62,8 +62,7 @@ impl<P: Protocol + 'static> Run<P> {
     /// Returns whether a user command before the cursor may have made the scenario's notes untrue. A narration follows
     /// the run's events, so it never becomes outdated.
     pub fn is_changed(&self) -> bool {
-        // A scenario that was saved from a run has the user's commands of that run in `asked`. They count as changes
-        // too.
+        // A scenario that was saved from a run stores that run's user commands in `asked`. They count as changes too.
         let asked = self.scenario.asked.first();
         let asked = asked.filter(|_| self.narration.is_none());
         self.is_changed_at(self.cursor)
@@ -87,7 +86,8 @@ impl<P: Protocol + 'static> Run<P> {
             .is_some_and(|at| at.steps < position.steps)
     }
 
-    /// Returns the position of the user's first command, from which on the timed notes no longer apply.
+    /// Returns the position of the user's first command, after which the scenario's notes no longer apply. Returns
+    /// `None` if there is no command, or if the run has a narration.
     fn first_change(&self) -> Option<Position> {
         let (at, _) = self.commands().next()?;
         self.narration.is_none().then_some(at)
@@ -102,8 +102,8 @@ impl<P: Protocol + 'static> Run<P> {
         due.is_none_or(|due| next.time < due).then_some(next.time)
     }
 
-    /// Plays toward the stop with index `beat`, but not past `time`. Takes no new step once [`Run::work`] reaches
-    /// `max_work`. Returns whether the stop was reached.
+    /// Advances toward the stop with index `beat`, but not past `time`. Takes no new step once the run's replay cost
+    /// ([`Run::work`]) reaches `max_work`. Returns whether the stop was reached.
     pub fn play_to_beat(&mut self, beat: usize, time: Millis, max_work: u64) -> bool {
         let Some(to) = self.beats().get(beat).map(moment) else {
             return false;
@@ -113,7 +113,7 @@ impl<P: Protocol + 'static> Run<P> {
                 return false;
             }
         }
-        // Other steps in the stop's millisecond come after the stop.
+        // Run only if the clock is behind, because any other steps in the stop's millisecond come after the stop.
         let time = time.min(to.time);
         if self.cursor.time < time {
             self.run_until(time);
@@ -141,7 +141,7 @@ impl<P: Protocol + 'static> Run<P> {
 
     /// Takes the next step if it is already recorded or the run's work is below `max_work`.
     fn step_within(&mut self, max_work: u64) -> bool {
-        // A recorded step adds no work to the session, so it is always allowed.
+        // Repeating a recorded step adds nothing to the replay cost, so it is always allowed.
         let new = self.cursor.steps == self.end().steps;
         !(new && self.work() >= max_work) && self.step()
     }

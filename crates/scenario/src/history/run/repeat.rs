@@ -46,9 +46,10 @@ impl<P: Protocol + 'static> Run<P> {
                 exclude(*entry, command);
             }
         }
-        // `scenario.asked` has the user's commands from the run that the scenario was saved from. Find how many have
-        // been given: those still pending have no entry number, so they are the longest tail of the list with which
-        // `unnumbered` begins. The rest of `unnumbered` are commands that were waiting for a message.
+        // `scenario.asked` has the user's commands from the run that the scenario was saved from. Find how many of them
+        // have been given. Those still pending have no entry number, so they are at the start of `unnumbered`, followed
+        // by commands that were waiting for a message. So look for the longest tail of `scenario.asked` with which
+        // `unnumbered` begins.
         let is_tail = |from: &usize| {
             let tail = &scenario.asked[*from..];
             tail.iter()
@@ -59,7 +60,8 @@ impl<P: Protocol + 'static> Run<P> {
         let asked = (0..count).find(is_tail).unwrap_or(count);
         let mut all: Vec<GivenCommand> = Vec::new();
         let mut add = |at: Millis, command: &Command| {
-            // In the other run all processes exist from the start, and canceled commands are already left out.
+            // Skip joins, because in the other run all processes exist from the start, and cancellations, because the
+            // canceled commands are already left out.
             if matches!(command, Command::Join { .. } | Command::Cancel { .. }) {
                 return;
             }
@@ -115,7 +117,8 @@ impl<P: Protocol + 'static> Run<P> {
                 skipped.push((given, None));
                 continue;
             }
-            // Steps that are due in this very millisecond come after the command, as they do after a script's command.
+            // Advance the clock only if no step is due in this very millisecond. Such steps must come after the
+            // command, as they do after a script's command.
             if !is_manual && self.next_due().is_none_or(|due| due > at) {
                 self.run_until(at);
             }
@@ -135,7 +138,8 @@ impl<P: Protocol + 'static> Run<P> {
                 false => Err(Refusal::UnknownProcess),
             };
             match checked {
-                // A command about a message that has not been sent yet waits for it, except in manual delivery.
+                // A command about a message that has not been sent yet is applied too, and waits for that message. In
+                // manual delivery it is skipped.
                 Ok(()) => self.apply(command),
                 Err(Refusal::MessageNotSent) if !is_manual => self.apply(command),
                 Err(why) => skipped.push((given, Some(why))),

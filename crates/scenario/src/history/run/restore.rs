@@ -9,7 +9,7 @@ use super::super::branch::{BRANCH_COST, Branch, BranchId};
 use super::super::position::Position;
 use super::Run;
 
-/// The inputs that determine a run: its scenario, the commands of its branches, and what the user is looking at.
+/// The inputs that determine a run: its scenario, the commands of its branches, and the branch and position shown.
 ///
 /// They are untrusted. [`Run::rebuild`] validates them by replaying them.
 #[derive(Clone)]
@@ -46,8 +46,8 @@ impl Run {
 }
 
 impl<P: Protocol> Run<P> {
-    /// Replays each branch from `start`, a new run, and charges the work to `budget`. A saved fork or cursor that is
-    /// not on its branch is moved to the nearest position that is.
+    /// Replays each branch from `start`, a new run, and charges the cost to `budget`. A saved fork or cursor that is
+    /// not on its branch is moved to the nearest position on that branch.
     pub(in super::super) fn rebuild_from(
         start: &Self,
         inputs: RunInputs,
@@ -69,8 +69,8 @@ impl<P: Protocol> Run<P> {
                 let why = "must have an earlier branch as its parent";
                 return Err(error(why.into()));
             }
-            // Replay each branch from the start, even what it shares with others: the input is untrusted, and only a
-            // replay shows that a branch is possible.
+            // Replay each branch from the start, even the part that it shares with other branches: the input is
+            // untrusted, and only a replay shows that a branch is possible.
             let run = budget.play(start, &branch).map_err(error)?;
             branch.fork = run.nearest(branch.fork);
             branch.left_at = run.nearest(branch.left_at);
@@ -97,8 +97,8 @@ impl<P: Protocol> Run<P> {
         Ok(run)
     }
 
-    /// Returns whether two runs have the same setup, script, narration and user commands. They may still differ in how
-    /// far they were played, in their cursors and in the names of branches.
+    /// Returns whether two runs have the same setup, script, author's captions (`narration`) and user commands. They
+    /// may still differ in how far they were simulated, in the position shown and in the names of branches.
     ///
     /// "Choice" means what the user chose to run, not a value that Paxos chose.
     pub fn is_same_choice(&self, other: &Self) -> bool {
@@ -115,8 +115,8 @@ impl<P: Protocol> Run<P> {
     }
 }
 
-/// The remaining and the total work for replaying untrusted runs, in events. One budget covers all of their branches
-/// together.
+/// A limit on the cost of replaying untrusted runs, and how much of it is left. The cost is the number of steps and
+/// events, plus a surcharge for expensive operations. One budget covers all branches of those runs together.
 pub(in super::super) struct ReplayBudget {
     left: u64,
     total: u64,
@@ -145,7 +145,7 @@ impl ReplayBudget {
         for recorded in branch.commands.range(0..branch.commands.len()) {
             self.advance_to(&mut run, recorded.at)?;
             let named = recorded.command.processes();
-            // The cluster assumes that a command names only processes of its setup.
+            // Check the ids here, because the cluster assumes that a command names only processes of its setup.
             if named.iter().any(|id| u64::from(id.0) >= size) {
                 return Err("names an unknown process".into());
             }

@@ -4,7 +4,7 @@ use super::*;
 use crate::checker::{Limits, check, search_on};
 use crate::question::LogQuestion;
 
-/// The number of threads can affect which of the shortest counterexamples is found.
+/// Tries several thread counts, because they can affect which of the shortest counterexamples is found.
 #[test]
 fn counterexample_replays_for_every_thread_count() {
     let question = LogQuestion {

@@ -86,7 +86,7 @@ fn ballots_are_limited_by_default_and_two_values_come_first() {
     let sentence = "left out: “4” from P, “5” from P and “6” from P, since there are 3 ballots for 6 proposals; \
      set ballots to 6 to include as many as possible";
     assert!(left.iter().any(|says| says == sentence), "{left:?}");
-    // Three proposals of one value come before the first proposal of another.
+    // A second value gets a ballot even if three proposals of the first value come before it.
     let mut alike = scenario("");
     for (name, value, at) in [("P", "a", 1), ("Q", "a", 2), ("E", "a", 3), ("P", "b", 4)] {
         let process = alike.setup.id_of(name).unwrap();

@@ -2,8 +2,8 @@
 //! checker found.
 //!
 //! A trace says only that an `Accept` with some value is sent. A simulated proposer derives that value from its own
-//! value and the promises that it receives, so both have to be reconstructed. [`Choice`] is the rule by which it picks
-//! among the reported votes: the highest, unless a rule is broken.
+//! value and the promises that it receives, so both have to be reconstructed. [`Choice`] is the rule by which the
+//! proposer picks among the reported votes: the highest, unless a rule is broken.
 
 use crate::base::{Ballot, ProcessId, Round, Value, Vote};
 use crate::protocol::single::{Acceptor, AcceptorStep};
@@ -56,7 +56,8 @@ pub(in crate::question) fn planned_accepts(model: &Model, trace: &[Action]) -> V
                 }
             }
             Action::Phase2a { ballot, value } => {
-                // A model has one proposer if the broken rule lets it count promises for its own older ballots.
+                // `has_one_proposer` means that a broken rule lets the proposer count promises for its own older
+                // ballots too.
                 let counts = |given: &&SentPromise| match model.has_one_proposer() {
                     true => given.ballot <= ballot,
                     false => given.ballot == ballot,
@@ -121,14 +122,14 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
             promises,
         }
     };
-    // Picks one promise from each acceptor whose reports all pass the filter.
+    // Picks one promise from each acceptor whose reported votes all pass the filter.
     let quorum = |pass: &dyn Fn(Option<Vote>) -> bool| {
         let acceptors = (0..model.acceptors).filter(|&acceptor| {
             promises_of(acceptor).next().is_some()
                 && promises_of(acceptor).all(|its| pass(its.vote))
         });
-        // If an acceptor has promised twice with different reports, both must pass, because the cluster decides which
-        // one arrives.
+        // If an acceptor has promised twice and reported different votes, both must pass, because the cluster decides
+        // which promise arrives.
         let first = acceptors.filter_map(|acceptor| promises_of(acceptor).next().copied());
         first.collect::<Vec<_>>()
     };
@@ -166,8 +167,8 @@ fn planned(model: &Model, ballot: u32, sent: u32, given: &[SentPromise]) -> Opti
             continue;
         };
         quorum.retain(|its| !same(its));
-        // A proposer keeps the first of equally ranked votes, so deliver the deciding promise first. A proposer that
-        // ignores ballots keeps the last.
+        // A proposer keeps the first of equally ranked votes, so deliver the deciding promise first. With `Choice::Any`
+        // it keeps the last vote instead, so deliver that promise last.
         match choice {
             Choice::Any => quorum.push(promise),
             _ => quorum.insert(0, promise),
@@ -262,7 +263,7 @@ mod tests {
         assert_eq!(plan_for(&model, 0), Some((1, vec![0, 1, 3])));
         model.mutations = Mutations::of([Mutation::LowestVote]);
         assert_eq!(plan_for(&model, 1), Some((0, vec![2, 1, 3])));
-        // A proposer that takes any vote takes the last.
+        // With `AnyVote` the proposer adopts the last reported vote, so the deciding promise comes last.
         model.mutations = Mutations::of([Mutation::AnyVote]);
         assert_eq!(plan_for(&model, 1), Some((0, vec![0, 1, 2])));
         // Two of the three promises report value 0.

@@ -1,8 +1,8 @@
 //! A small JSON parser and writer. Each value in the tree remembers its offset in the text, so that errors can name a
 //! line and column.
 //!
-//! The page also has to be small, and was larger with serde_json, even with a derived reader for only part of the
-//! format.
+//! It also keeps the web page small: serde_json made the page larger, even when only part of the format was read with
+//! it.
 
 mod read;
 

@@ -27,7 +27,7 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
         depth: 0,
         is_lenient: false,
     };
-    // Some editors start a file with a byte order mark.
+    // Skip the byte order mark with which some editors start a file.
     if text.starts_with('\u{feff}') {
         parser.at = '\u{feff}'.len_utf8();
     }
@@ -41,8 +41,8 @@ pub fn parse(text: &str) -> Result<Node<'_>, Problem> {
 
 /// Parses the JSON value at the start of a text, and returns it with its length in bytes.
 ///
-/// This lenient parser is for the traces of users' Paxos implementations, which loggers write and people edit. It
-/// allows comments, trailing commas, a field repeated with the same value, and any number of fields.
+/// This lenient parser is for logs from users' own Paxos implementations, which logging libraries write and people
+/// edit. It allows comments, trailing commas, a field repeated with the same value, and any number of fields.
 ///
 /// # Errors
 /// Fails with the offset and description of the first syntax error.
@@ -72,7 +72,7 @@ impl<'a> Parser<'a> {
 
     fn error<T>(&self, why: &'static str) -> Parsed<T> {
         let at = self.at;
-        // Recognize common mistakes, such as truncated input, whose cause is more helpful than the expected token.
+        // For a common mistake, such as truncated input, name the mistake instead of the expected token.
         let (before, rest) = self.text.as_bytes().split_at(at.min(self.text.len()));
         let why = match rest {
             [] => "unexpected end of input",
@@ -91,7 +91,7 @@ impl<'a> Parser<'a> {
 
     #[inline]
     fn space(&mut self) {
-        // Most generated JSON has no whitespace at all.
+        // Check one byte first, which is the fast path: most generated JSON has no whitespace at all.
         if self.peek().is_some_and(|byte| byte <= b' ' || byte == b'/') {
             self.skip_space();
         }
@@ -212,7 +212,8 @@ impl<'a> Parser<'a> {
                 return self.error("expected a colon");
             }
             let value = self.value()?;
-            // Reject a duplicate field, where most parsers silently take the last.
+            // Reject a duplicate field, although most parsers would silently take the last value. Only the first
+            // `FIELD_LIMIT` fields are compared.
             let mut first = fields.iter().take(FIELD_LIMIT);
             if first.any(|(other, known)| {
                 *other == name && !(self.is_lenient && known.json == value.json)
@@ -354,8 +355,8 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// The maximum number of fields in an object. It is more than a scenario needs, and keeps the quadratic search for
-/// duplicates fast.
+/// The maximum number of fields in an object for the strict parser. It is more than a scenario needs, and keeps the
+/// quadratic search for duplicates fast.
 const FIELD_LIMIT: usize = 64;
 
 #[cfg(test)]

@@ -24,8 +24,8 @@ impl Anchor {
     pub(crate) const FIELDS: [&str; 7] =
         ["event", "process", "kind", "from", "to", "ballot", "value"];
 
-    /// Creates an anchor with the fields of `fact` and an `nth` of 1, which identifies the first such event. `values`
-    /// has the text of each value.
+    /// Creates an anchor with the fields of the event `fact` and an `nth` of 1, which identifies the first such event.
+    /// `values` has the text of each value.
     pub(crate) fn for_event<P: Protocol>(
         fact: &Fact<P>,
         names: &Names<P>,
@@ -39,7 +39,7 @@ impl Anchor {
             | Fact::Held { envelope }
             | Fact::Released { envelope }
             | Fact::Delayed { envelope, .. } => (Some(envelope), None, None),
-            // Choosing or learning a value is the same event in any ballot.
+            // Leave out the ballot, so that choosing or learning a value counts as the same event in any ballot.
             Fact::Chosen { vote, .. } => (None, None, Some(vote.value)),
             Fact::Step { step, .. } => {
                 let step = P::summary(step);
@@ -60,8 +60,8 @@ impl Anchor {
             ballot.map(|ballot| names.whole_ballot(ballot)),
             value.map(|text| text.chars().take(MAX_VALUE_LENGTH).collect()),
         ];
-        // Only a step of a user's JavaScript program has a key. Such a step is identified by its handler, the sender of
-        // its message and its effects, which take the place of `kind`, `from` and `value`.
+        // `step_key` is `Some` only for a step of a user's JavaScript program. Such a step is identified by its
+        // handler, the sender of its message and its effects, which take the place of `kind`, `from` and `value`.
         if let Fact::Step { step, .. } = fact
             && let Some((handler, sender, effects)) = P::step_key(step)
         {

@@ -1,5 +1,5 @@
-//! Reads and writes the `narration` field of a scenario file: an author's notes, each attached to an event by an
-//! [`Anchor`].
+//! Reads and writes the `narration` field of a scenario file: an author's captions (`notes`), each attached to an event
+//! by an [`Anchor`].
 
 use crate::scenario::fields::{Field, Object, Read};
 use crate::scenario::file::{list, subject};

@@ -1,5 +1,5 @@
-//! [`Narration`]: an author's title and notes for a run, and the part of the run to show. Each note is attached to an
-//! event instead of a time, so it stays in place when the run changes.
+//! [`Narration`]: an author's title and *notes* (captions) for a run, and the part of the run to show. Each note is
+//! attached to an event instead of a time, so it follows that event when the run changes.
 
 mod anchor;
 mod json;
@@ -10,8 +10,8 @@ use super::Subject;
 
 pub use anchor::Anchor;
 
-/// An author's notes on a run. They replace the scenario's timed notes. If the list of notes is empty, playback stops
-/// at the run's most important events instead, such as proposals, choices and faults.
+/// An author's notes on a run. They replace the scenario's own notes. If the list of notes is empty, playback stops at
+/// the run's most important events instead, such as proposals, chosen values and faults.
 ///
 /// A scenario file stores this in its `narration` field, which [`Narration::parse`] reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,11 +21,11 @@ pub struct Narration {
     pub title: String,
     /// The notes. Notes on the same event are shown in this order.
     pub notes: Vec<EventNote>,
-    /// The first event that is shown, if the start is trimmed.
+    /// The first event that is shown, if the author has trimmed the start of the run.
     pub start: Option<Anchor>,
-    /// The last event that is shown, if the end is trimmed.
+    /// The last event that is shown, if the author has trimmed the end of the run.
     pub end: Option<Anchor>,
-    /// Whether an export shows only the notes. Otherwise it also shows automatic captions for the events between them.
+    /// Whether playback shows only the notes. Otherwise it also shows automatic captions for the events between them.
     pub notes_only: bool,
 }
 
