@@ -1,4 +1,4 @@
-//! Released items that the page no longer uses. `docs/upgrading.md` lists their replacements.
+//! Deprecated public items that the web page no longer uses. `docs/upgrading.md` lists their replacements.
 //!
 //! The *stage* is the picture of a cluster, and a *card* is a box on it that lists a process's state.
 
@@ -98,7 +98,7 @@ pub fn flights(
     .collect()
 }
 
-/// Returns whether a message is drawn small, with a label only when it is pointed at.
+/// Returns whether a message is drawn small, with a label only while the user points at it.
 #[deprecated(note = "`export::Film` draws the whole stage")]
 pub fn is_quiet(envelope: &Envelope) -> bool {
     matches!(&envelope.message, AnyMessage::Multi(it) if multi::is_quiet(it, envelope.to))
@@ -123,8 +123,8 @@ pub fn brief(names: &Names, message: &AnyMessage) -> String {
     Any::label(names, message, true).to_string()
 }
 
-/// Places the labels that cover neither each other nor the `taken` points. Equal messages from or to one process share
-/// a label.
+/// Places as many message labels as fit without covering each other or the `taken` points. Of several messages with the
+/// same content from or to one process, only one gets a label.
 #[deprecated(note = "`export::space_time_diagram` draws the whole diagram")]
 pub fn lines<'a>(
     strokes: impl Iterator<Item = &'a Stroke>,

@@ -1,4 +1,7 @@
-//! Layout of a Paxos run, and its export to other tools.
+//! Computes the pictures and texts that show a Paxos run, without a browser.
+//!
+//! - `view`: the layout of the cluster and of the space-time diagram, and the texts that explain them.
+//! - `export`: a run as an image, an animation or a file for another tool.
 //!
 //! The `paxos-playground` crate re-exports these modules at their stable paths.
 

@@ -8,7 +8,8 @@ use crate::protocol::ProtocolName;
 use crate::scenario::fields::quoted;
 use crate::scenario::{Played, ScenarioError};
 
-/// The size limit in bytes of a file that grows faster than its run, including the memory needed to write it.
+/// The size limit in bytes for formats whose files grow faster than linearly with the run. It includes the memory
+/// needed to write the file.
 pub(super) const MAX_BYTES: usize = 64 << 20;
 
 /// The name and description of a format.
@@ -97,7 +98,7 @@ impl Format {
     /// Returns the format with this name.
     ///
     /// # Errors
-    /// If the name is unknown. The error's message lists the valid names.
+    /// Fails if the name is unknown. The error's message lists the valid names.
     pub fn parse(name: &str) -> Result<Self, ExportError> {
         Self::named(name).ok_or_else(|| ExportError::Format(name.to_owned()))
     }
@@ -130,7 +131,8 @@ pub enum ExportError {
         /// The protocol of the run.
         protocol: ProtocolName,
     },
-    /// The cluster is too large for a model. The error names options of the command line.
+    /// No TLA+ model can be built, for example because the cluster is too large. The error names options of the command
+    /// line.
     Model(ModelError),
     /// The run is too long for this format.
     TooLong {

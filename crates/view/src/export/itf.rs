@@ -1,5 +1,5 @@
-//! Exports a run in the Informal Trace Format (ITF, ADR 015 of Apalache): a JSON list of the states of its TLA+
-//! specification.
+//! Exports a run in the Informal Trace Format (ITF), which the TLA+ tool Apalache defines in its ADR 015: a JSON list
+//! of the states that the run takes in the protocol's TLA+ specification.
 //!
 //! A ballot is written as its index among all ballots of the run in ascending order, and "no ballot" as `-1`. The
 //! trace's `#meta` lists the ballots, and each state's `#meta` describes the event that led to it.
@@ -50,14 +50,15 @@ fn trace(writer: &Writer, variables: &mut dyn Variables) -> Result<String, Expor
     };
     state(&mut text, &played.moment(0), "the start", variables);
     for (index, event) in played.events().iter().enumerate() {
-        // Most events change no variable of the specification: timers, lost messages, and crashes that lose no state.
+        // Skip events that change no variable of the specification, such as timers, lost messages, and crashes that
+        // lose no state.
         if !variables.apply(&played.events()[index..]) {
             continue;
         }
         text.push_str(",\n");
         let says = played.describe(&event.fact);
         state(&mut text, &played.moment(event.at.0), &says, variables);
-        // Every state lists all messages so far, so a trace grows quadratically with the run.
+        // Limit the size: every state lists all messages so far, so a trace grows quadratically with the run.
         if text.len() > MAX_BYTES {
             return Err(ExportError::TooLong {
                 format: "itf",

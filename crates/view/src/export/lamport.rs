@@ -2,8 +2,8 @@
 //! and `msgs`.
 //!
 //! Sending a message adds it to `msgs`, and an acceptor's step changes that acceptor's variables. Events are applied
-//! one at a time, because one step of the simulator can be several steps of the specification: a command can wait for a
-//! message and run as soon as that is sent.
+//! one at a time, because one step of the simulator can be several steps of the specification. That happens when a
+//! command waits for a message, and runs in the same step in which the message is sent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -104,7 +104,7 @@ impl State {
                 step: AnyStep::Single(single::Step::Acceptor(step)),
             } => {
                 // Run the acceptor's handler again on the specification's variables instead of copying the cluster's
-                // result, so that the two can be compared.
+                // state, so that comparing the two states is a real check.
                 let changed = self.change(*process, |acceptor| match *step {
                     AcceptorStep::Promised { ballot, .. }
                     | AcceptorStep::PromisedAgain { ballot, .. } => {
@@ -121,8 +121,8 @@ impl State {
                         | AcceptorStep::PromisedAgain { .. }
                         | AcceptorStep::Voted { .. }
                 );
-                // In the specification an acceptor changes and sends in one step; the cluster records
-                // two events.
+                // In the specification, an acceptor changes its state and sends in one step. The cluster records the
+                // sending as a later event, so add that message now.
                 let sent = sends.then(|| sent_next(rest, *process)).flatten();
                 sent.is_some_and(|message| self.msgs.insert(message)) || changed
             }
@@ -134,7 +134,8 @@ impl State {
         }
     }
 
-    /// Applies `how` to an acceptor, as the protocol's own type. Returns whether its variables changed.
+    /// Converts an acceptor's variables to the protocol's own `Acceptor` type, applies `how` to that, and stores the
+    /// result. Returns whether the variables changed.
     fn change(&mut self, who: ProcessId, how: impl FnOnce(&mut single::Acceptor)) -> bool {
         let Some(known) = self.acceptors.get_mut(&who) else {
             return false;
@@ -161,7 +162,7 @@ impl Acceptor {
 /// Returns the `Promise` or `Accepted` that an acceptor sent before its next step.
 fn sent_next(events: &[Event], who: ProcessId) -> Option<Message> {
     let facts = events.iter().map(|event| &event.fact);
-    // A message that follows the acceptor's next step belongs to that step.
+    // Stop at the acceptor's next step, because a message after it belongs to that step.
     let mut facts =
         facts.take_while(|fact| !matches!(fact, Fact::Step { process, step: AnyStep::Single(single::Step::Acceptor(_)) } if *process == who));
     facts.find_map(|fact| match fact {
@@ -181,7 +182,7 @@ mod tests {
     use crate::scenario::built_in;
     use crate::simulation::Millis;
 
-    /// Plays "Hello", and returns its events from the first promise of this acceptor on.
+    /// Runs the built-in scenario `hello`, and returns its events from the first promise of this acceptor on.
     fn promised(name: &str) -> (Cluster, ProcessId, Vec<Event>) {
         let hello = built_in("hello").unwrap();
         let id = hello.setup.id_of(name).unwrap();

@@ -3,7 +3,7 @@
 use crate::export::names::{one_line, put};
 use crate::view::element::Element;
 
-/// Returns the markup of an element, without the elements and attributes that only the page needs.
+/// Returns the markup of an element, without the elements and attributes that only the interactive web page needs.
 pub fn markup(element: &Element) -> String {
     let mut svg = String::new();
     write(&mut svg, element);

@@ -162,7 +162,7 @@ impl<P: Described> Diagram<'_, P> {
             | Fact::Cut { .. }
             | Fact::Healed { .. }
             | Fact::Partitioned { .. } => self.note_over_all(says()),
-            // Other events are left out, because a note for each step would hide the messages.
+            // Other events are left out, because a Mermaid note for each step would hide the messages.
             _ => {}
         }
     }
@@ -174,7 +174,7 @@ fn safe(text: &str) -> String {
     for c in one_line(text).chars() {
         match c {
             ' ' | '.' | ',' | '(' | ')' | '-' => safe.push(c),
-            // Mermaid uses these two characters internally to mark entities while it parses.
+            // Escape these two characters too, because Mermaid uses them internally to mark entities while it parses.
             'ﬂ' | '¶' => {
                 let _ = write!(safe, "#{};", u32::from(c));
             }

@@ -1,7 +1,9 @@
-//! Exports a finished run as a file for another tool: Mermaid, SVG, an HTML figure, ITF, ShiViz, TLA+ or a scenario.
+//! Exports a finished run as a file for another tool: a Mermaid diagram, SVG, an HTML figure, an ITF trace, a ShiViz
+//! log, a TLA+ specification or a scenario.
 //!
 //! Start with [`export`] and [`Format`]. Every format is text, written here without a drawing or parsing library, so
-//! that the page and the command line produce the same bytes. Text that users typed is escaped as each format requires.
+//! that the web page and the command line produce the same bytes. Text that users typed is escaped as each format
+//! requires.
 
 mod figure;
 mod film;
@@ -54,8 +56,8 @@ impl tla::Module {
 /// Exports a run in this format.
 ///
 /// # Errors
-/// If the format does not support the run's protocol, the model would be out of range, the run is too long for the
-/// format, or the run does not fit in a scenario file.
+/// Fails if the format does not support the run's protocol, the TLA+ model's bounds would be out of range, the run is
+/// too long for the format, or the run does not fit in a scenario file.
 pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, ExportError> {
     format.check(played)?;
     let stem = stem_of(played);
@@ -104,11 +106,11 @@ pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, Export
     }
 }
 
-/// Exports the cluster of a run as a TLA+ module and its TLC configuration, for the same query that `paxos check`
-/// answers.
+/// Exports the cluster of a run as a TLA+ module and a configuration for the model checker TLC, which check the same
+/// query as `paxos check`.
 ///
 /// # Errors
-/// If the protocol has no specification, or does not accept the query.
+/// Fails if the protocol has no specification, or does not accept the query.
 pub fn specification(played: &Played, query: &Query) -> Result<Vec<ExportFile>, ExportError> {
     let protocol = query.protocol_of(Some(played.scenario()))?;
     if let Some((model, vacuous)) = query.extension_model(Some(played.scenario()))? {
@@ -117,11 +119,10 @@ pub fn specification(played: &Played, query: &Query) -> Result<Vec<ExportFile>, 
     Ok(with_protocol!(protocol, P => P::module(played, &P::question(query)?))?.files())
 }
 
-/// Exports a single-decree Paxos cluster as a TLA+ module and its TLC configuration, for the same question that `paxos
-/// check` answers.
+/// Like `specification`, for single-decree Paxos and a query whose names are already resolved.
 ///
 /// # Errors
-/// If the run's protocol has no ballots, or the model would be out of range.
+/// Fails if the run's protocol has no ballots, or the model's bounds would be out of range.
 pub fn model(played: &Played, question: &Question) -> Result<Vec<ExportFile>, ExportError> {
     Format::Tla.check(played)?;
     let module = tla::write(played, question).map_err(ExportError::Model)?;
@@ -131,7 +132,7 @@ pub fn model(played: &Played, question: &Question) -> Result<Vec<ExportFile>, Ex
 /// Exports a Multi-Paxos cluster as a TLA+ module and its TLC configuration.
 ///
 /// # Errors
-/// If the model would be out of range.
+/// Fails if the model's bounds would be out of range.
 pub fn log_model(played: &Played, question: &LogQuestion) -> Result<Vec<ExportFile>, ExportError> {
     let module = tla::write_log(played, question).map_err(ExportError::Model)?;
     Ok(module.files())

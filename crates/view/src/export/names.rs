@@ -19,8 +19,8 @@ pub fn stem(id: &str) -> String {
     }
 }
 
-/// Returns a file name without extension for a run. A run with an author's notes is named after its title, because such
-/// runs often share an id.
+/// Returns a file name without extension for a run. A run that an author has captioned is named after its title,
+/// because such runs often share an id.
 pub fn stem_of(played: &Played) -> String {
     let words = played.title().split(|c: char| !c.is_ascii_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).take(8).collect();
@@ -40,8 +40,8 @@ fn is_device(stem: &str) -> bool {
     matches!(&*stem, "con" | "prn" | "aux" | "nul") || numbered("com") || numbered("lpt")
 }
 
-/// Appends these strings to a text. It is never inlined, because the JavaScript module is optimized for speed and would
-/// have hundreds of copies.
+/// Appends these strings to a text. This function is never inlined, because the WebAssembly build for JavaScript is
+/// optimized for speed and would contain hundreds of copies.
 #[inline(never)]
 pub fn put(text: &mut String, more: &[&str]) {
     more.iter().for_each(|more| text.push_str(more));
@@ -58,8 +58,8 @@ pub fn one_line(text: &str) -> String {
     text.chars().map(one).collect()
 }
 
-/// Escapes the characters of a user's text that are invisible or change the writing direction. The sentences of events
-/// are already escaped.
+/// Escapes the characters of a user's text that are invisible or change the writing direction. Descriptions of events
+/// do not need this, because they are already escaped.
 pub fn visible(text: &str) -> String {
     shorten(text, usize::MAX)
 }

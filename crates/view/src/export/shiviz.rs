@@ -1,7 +1,8 @@
-//! Exports a run as a log with vector clocks, from which ShiViz draws the happened-before relation.
+//! Exports a run as a log with vector clocks, from which the visualizer ShiViz draws the happened-before relation.
 //!
-//! The first line is the regular expression with which ShiViz parses the rest. The second would separate several runs,
-//! and is empty. Each event has two lines: the host with its clock, and a description.
+//! The first line is the regular expression with which ShiViz parses the rest. The second line is for a pattern that
+//! separates several runs, and is left empty. Each event has two lines: the host (its process) with its clock, and a
+//! description.
 
 use std::collections::VecDeque;
 use std::fmt::Write as _;
@@ -23,10 +24,11 @@ const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 type Clock = Vec<(ProcessId, u64)>;
 
 impl<P: Described> Transcript<'_, P> {
-    /// Returns a log for ShiViz. With a configuration, `paxos conform` can validate it.
+    /// Returns a log for ShiViz. If a configuration is given, it is included so that `paxos conform` can validate the
+    /// log.
     ///
     /// # Errors
-    /// If it would be too long.
+    /// Fails if the log would be too long.
     pub fn shiviz(&self, configuration: Option<Configuration>) -> Result<String, ExportError> {
         write(self, configuration)
     }
@@ -45,7 +47,8 @@ fn write<P: Described>(
     let mut log = format!("{PARSER}\n\n");
     // The total size of the clocks in `sent`, in bytes.
     let mut clock_bytes = 0;
-    // The format has no header, so the configuration that `paxos conform` needs is appended to the next events.
+    // The format has no header, so the configuration that `paxos conform` needs is appended to the description of the
+    // first event. Each membership change is likewise appended to the next event.
     let mut headers: VecDeque<String> = configuration.iter().map(Configuration::to_json).collect();
     for event in played.events {
         match &event.fact {
@@ -99,7 +102,8 @@ fn write<P: Described>(
             played.moment(event.at.0),
             header.unwrap_or_default()
         );
-        // Each event has a clock with up to one entry per process, so the log grows with events times processes.
+        // Limit the size: each event has a clock with up to one entry per process, so the log grows with events times
+        // processes.
         if log.len() + clock_bytes > MAX_BYTES {
             return Err(ExportError::TooLong {
                 format: "shiviz",
@@ -157,7 +161,7 @@ fn host(name: &str) -> String {
         _ => c.is_whitespace() || c.is_control(),
     };
     match INHERITED.contains(&name) {
-        // ShiViz uses host names as the keys of an object.
+        // ShiViz uses host names as the keys of a JavaScript object, so avoid a name that every object already has.
         true => format!("{name}_"),
         false => name.replace(bad, "_"),
     }

@@ -1,4 +1,4 @@
-//! The trait through which the TLA+ and ITF exports reach the code of each protocol.
+//! The trait through which the exporters for TLA+ and for ITF traces call the code that is specific to each protocol.
 
 use crate::checker::ModelError;
 use crate::protocol::multi::Multi;

@@ -1,5 +1,5 @@
-//! The font and the colors that all exported pictures share. They avoid CSS variables, which drawing programs do not
-//! support.
+//! The font and the colors that all exported pictures share. These style sheets avoid CSS variables, which drawing
+//! programs do not support.
 
 /// The light theme, with a color and a dash pattern for each proposer.
 pub const BASE: &str = "\

@@ -3,8 +3,8 @@
 use crate::scenario::{Occasion, Played};
 use crate::simulation::{Fact, Millis};
 
-/// Returns the time and sentence of each important event among the first `events`. Messages are left out, because there
-/// are too many for a screen reader.
+/// Returns the time and description of each important event among the first `events`. Events about messages are left
+/// out, because there are too many for a screen reader.
 pub fn key_sentences(played: &Played, events: usize) -> impl Iterator<Item = (Millis, String)> {
     let events = played.events().iter().take(events);
     let matters = events.filter(|event| {

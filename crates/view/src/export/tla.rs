@@ -1,9 +1,9 @@
 //! Exports a cluster as a TLA+ module, with a configuration for the model checker TLC. This file writes single-decree
-//! Paxos; `log` writes Multi-Paxos.
+//! Paxos, and the submodule `log` writes Multi-Paxos.
 //!
-//! The module has the same states as the model of `paxos check`: every message that was sent can be received at any
-//! time, any number of times, or never. Acceptors and values are strings, so TLC's error traces show the cluster's own
-//! names. A *mutation* is a broken rule or a safe variant of one.
+//! The TLA+ module has the same states as the model of `paxos check`: every message that was sent can be received at
+//! any time, any number of times, or never. Acceptors and values are strings, so TLC's error traces show the cluster's
+//! own names. A *mutation* is a broken rule or a safe variant of a rule.
 
 use std::fmt::Write as _;
 
@@ -47,8 +47,8 @@ pub fn write(played: &Played, question: &Question) -> Result<Module, ModelError>
     Ok(Module::of(name, &module(&model, &names), cfg, vacuous))
 }
 
-/// Returns an invariant's name in the module, and whether it constrains steps instead of states. TLC checks those as a
-/// `PROPERTY`.
+/// Returns an invariant's name in the module, and whether it constrains steps instead of states, in which case TLC
+/// checks it as a `PROPERTY`.
 fn definition(invariant: Invariant) -> Option<(&'static str, bool)> {
     Some(match invariant {
         Invariant::Agreement => ("Agreement", false),
@@ -69,8 +69,8 @@ fn definition(invariant: Invariant) -> Option<(&'static str, bool)> {
 }
 
 fn cfg(name: &str, model: &Model) -> String {
-    // Deadlock checking stays on, since old versions of TLC cannot turn it off here. There is no deadlock, because a
-    // Prepare can always be sent again.
+    // Deadlock checking stays on, since old versions of TLC cannot turn it off in a configuration file. It finds no
+    // deadlock, because a `Prepare` can always be sent again.
     let mut text = head_of_cfg(name);
     for invariant in Invariant::ALL {
         let Some((name, constrains_steps)) = definition(invariant) else {
@@ -103,7 +103,7 @@ fn module(model: &Model, names: &ModelNames) -> String {
     let mut say = |lines: &str| put(&mut text, &[lines, "\n"]);
     say("\\* A TLC model of single-decree Paxos for one cluster. A message, once sent, can be");
     say("\\* received at any time, any number of times, or never.");
-    // Each rule is a separate definition in the module, which a mutation replaces.
+    // List the mutations in the opening comment. `Definitions` has already replaced the rules that they change.
     for mutation in mutations.iter() {
         let what = match mutation.is_variant() {
             true => "Variant",

@@ -1,4 +1,4 @@
-//! A view of a run for the Mermaid and ShiViz exports, which works for any protocol.
+//! A read-only view of a run of any protocol, from which the Mermaid diagram and the ShiViz log are written.
 
 use std::ops::RangeInclusive;
 

@@ -1,4 +1,5 @@
-//! Parses the page's URL: its query parameters, and the link to a shared run in its fragment.
+//! Parses the web page's URL: its query parameters, and its fragment, which may hold a *share link* (a whole run,
+//! encoded as text).
 
 use crate::base::hundredths;
 use crate::goals::{GOALS, Goal};
@@ -20,9 +21,9 @@ pub const BETWEEN: char = '~';
 /// The controls that an embedded page shows around its picture of the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Controls {
-    /// The notes, the timeline and the sandbox's tools.
+    /// Captions, the timeline, and the tools for editing the cluster.
     Full,
-    /// The notes, playback, and the actions on existing processes and messages.
+    /// Captions, playback, and the actions on existing processes and messages.
     #[default]
     Minimal,
     /// No controls: the embedding page drives playback.
@@ -55,14 +56,14 @@ pub struct Wanted {
     pub theme: Option<&'static str>,
     /// The challenge to start.
     pub goal: Option<&'static Goal>,
-    /// The shared run from the URL's fragment, as a link.
+    /// The share link from the URL's fragment.
     pub link: Option<String>,
-    /// The single-decree rule to compare: the scenario is shown with and without it.
+    /// The single-decree rule to compare: the scenario is shown side by side with the rule intact and broken.
     pub compare: Option<Mutation>,
-    /// The rule to compare, of any protocol. `compare` holds only those of single-decree Paxos.
+    /// Like `compare`, but for a rule of any protocol.
     pub compare_any: Option<AnyMutation>,
-    /// Whether the page restores the saved session, and saves its own even if the user only watches. That is the case
-    /// if the URL requests nothing particular to open.
+    /// Whether the page restores the saved session, and saves the new session even if the user only watches. That is
+    /// the case if the URL requests nothing in particular to open.
     pub keeps: bool,
     /// The controls to show, if the page is embedded in another.
     pub embed: Option<Controls>,
@@ -70,7 +71,7 @@ pub struct Wanted {
     pub awaited: bool,
     /// The error message, if the URL names an unknown scenario.
     pub missing: Option<String>,
-    /// Whether the page is in a frame although its URL has no `embed` parameter.
+    /// Whether the page is in an iframe although its URL has no `embed` parameter.
     pub framed: bool,
     /// An error message for each invalid parameter.
     pub complaints: Vec<String>,
@@ -99,8 +100,8 @@ impl Wanted {
         }
     }
 
-    /// Adapts the settings to a page inside a frame. It uses no saved session, so that the embedding page cannot
-    /// influence the user's saved data.
+    /// Adapts the settings to a page inside an iframe. Such a page uses no saved session, so that the embedding page
+    /// cannot influence the user's saved data.
     pub fn in_frame(self) -> Self {
         Self {
             keeps: false,
@@ -111,7 +112,7 @@ impl Wanted {
 }
 
 /// Parses the parameters `scenario`, `goal`, `compare`, `autoplay`, `predict`, `present`, `speed`, `theme`, `embed` and
-/// `controls`. Others, such as tracking parameters, are ignored. An invalid value is reported in
+/// `controls`. Other parameters, such as those for tracking, are ignored. An invalid value is reported in
 /// [`Wanted::complaints`], and the default is used instead.
 pub fn read(parameters: Vec<(String, String)>) -> Wanted {
     let mut scenario = None;
@@ -135,8 +136,8 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
             "embed" => {
                 // `controls` may come before or after `embed`, so it is applied again at the end.
                 wanted.embed = Some(controls);
-                // `www/embed.js` sets this if its element contains a scenario, which it sends once the page is
-                // listening.
+                // `www/embed.js` uses the value `inline` if its HTML element contains a scenario, which it sends once
+                // the page is listening.
                 wanted.awaited = value == "inline";
             }
             "controls" => match Controls::ALL.iter().find(|(_, word)| *word == value) {
@@ -149,7 +150,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
         }
     }
     wanted.embed = wanted.embed.map(|_| controls);
-    // A URL that requests something must show that, and not an earlier session.
+    // If the URL requests something specific, show that instead of the saved session.
     wanted.keeps = wanted.embed.is_none()
         && scenario.is_none()
         && wanted.goal.is_none()
@@ -158,8 +159,8 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
         && !wanted.autoplay
         && !wanted.presents;
     if let Some(found) = scenario {
-        // A cluster with a client workload has nothing to show at its start, so it plays at once. An embed still waits
-        // for its reader.
+        // A cluster whose clients keep sending commands has nothing to show at its start, so it plays at once, unless
+        // the page is embedded, shows a comparison or has an `autoplay` parameter.
         let is_alone = wanted.embed.is_none() && wanted.compare_any.is_none();
         wanted.autoplay |= found.setup.workload.is_some() && !names_autoplay && is_alone;
         wanted.scenario = found;
@@ -167,7 +168,7 @@ pub fn read(parameters: Vec<(String, String)>) -> Wanted {
     wanted
 }
 
-/// Applies a parameter that does not depend on the others. `shown` is its value as error messages quote it.
+/// Applies a parameter that does not depend on other parameters. `shown` is its value as error messages quote it.
 fn read_setting(wanted: &mut Wanted, name: &str, value: &str, shown: &str) {
     match name {
         "theme" => match THEMES.iter().find(|theme| **theme == value) {

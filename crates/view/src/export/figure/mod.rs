@@ -31,10 +31,11 @@ const CONTROLS: &str = "<div class=\"bar\" role=\"group\" aria-label=\"Playback\
 <button aria-label=\"Next\"><svg viewBox=\"0 0 20 20\"><path d=\"M8 4l6 6-6 6\"/></svg></button>\
 <span class=\"rail\"><input type=\"range\" aria-label=\"Position\"></span><span class=\"count\"></span></div>";
 
-/// Exports a run as a self-contained HTML figure. With the URL of a `playground`, the figure links to the run there.
+/// Exports a run as a self-contained HTML figure. If `playground` has the URL of this project's web page, the figure
+/// gets a link that opens the run on that page.
 ///
 /// # Errors
-/// If the run has too many events, even after its author has trimmed it.
+/// Fails if the run has too many events, even after its author has trimmed it.
 pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, ExportError> {
     let script = Script::of("html", played, usize::MAX)?;
     let (link, note) = match playground.map(|playground| link(played, playground)) {
@@ -61,11 +62,11 @@ pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, E
     })
 }
 
-/// Exports the run of a user's JavaScript program as a figure, with its source code below it, and a link if the live
-/// run has a URL. Each of the `edits` has the indices of some new lines, and the lines that they replace.
+/// Exports the run of a user's JavaScript program as a figure, with the source code below it, and a link to `url` if
+/// there is one. Each of the `edits` has the indices of some new lines, and the lines that they replace.
 ///
 /// # Errors
-/// If the run is too long.
+/// Fails if the run is too long.
 pub fn figure_of_program<P: Described + 'static>(
     run: &Run<P>,
     source: &str,
@@ -94,12 +95,12 @@ pub fn figure_of_program<P: Described + 'static>(
 /// Returns the code as HTML, with its edits and the line numbers that captions refer to. The result has no line breaks,
 /// so that Markdown leaves it alone.
 fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
-    // Translucent, because the page around the figure may be light or dark.
+    // These highlights are translucent, because the page around the figure may be light or dark.
     const DELETED: &str = "background:#e5484d40;color:inherit";
     const ADDED: &str = "background:#30a46c40;color:inherit";
     let code = |line: &str| text(&line.replace('\t', "  "));
     let mut rows = Vec::new();
-    // The final `None` gives a place to lines that were deleted after the last line.
+    // The final `None` is one more iteration, for lines that were deleted from the end of the code.
     for (index, line) in source
         .trim_end()
         .lines()
@@ -131,7 +132,8 @@ fn listing(source: &str, edits: &[(Range<usize>, Vec<&str>)]) -> String {
 
 /// Returns the figure as a complete HTML file.
 fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
-    // If the author wants only notes, the opening caption stays until the first note, so it shows the title.
+    // If the author has turned off automatic captions (`notes_only`), the opening caption stays until the author's
+    // first caption, so use it to show the title.
     let stays = script.run.narration().is_some_and(|it| it.notes_only) && !title.trim().is_empty();
     let opening = [
         String::new(),
@@ -140,7 +142,8 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
     let title = text(title);
     let (mut stages, mut keyframes, mut recording) =
         (String::new(), Vec::new(), Recording::default());
-    // The controls and captions below use the times of the last recording for both layouts.
+    // The stage is recorded once per layout. The controls and captions below use the times of the last recording for
+    // both layouts.
     for (class, size) in LAYOUTS {
         recording = script.record(size, opening.clone(), 0);
         let ((width, height), body) = (
@@ -191,8 +194,8 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
          <div class=\"captions\"><slot></slot></div><span hidden>{remarks}</span>{CONTROLS}</section></template>\
          <b slot=\"title\" dir=\"auto\">{title}</b><ol>{captions}</ol><script>{controller}</script></div>"
     );
-    // Markdown leaves a line alone that starts with `<div`, so the figure is one such line. The parser of the site
-    // generator Hugo knows only an uppercase DOCTYPE.
+    // Markdown does not process a line that starts with `<div`, so the figure is one such line. DOCTYPE is in uppercase
+    // because the site generator Hugo recognizes no other form.
     format!(
         "<!DOCTYPE html><html lang=\"en\"><meta charset=\"utf-8\">\
          <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>{title}</title>\n{}\n",
@@ -202,7 +205,7 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
 
 /// Escapes a user's text for HTML. It also escapes `{`, some uses of which Hugo and Jekyll would treat as commands.
 fn text(text: &str) -> String {
-    // U+2068 and U+2069 are the bidirectional isolates that `visible` may have added before.
+    // First remove the bidirectional isolates (U+2068 and U+2069) that an earlier call of `visible` may have added.
     escape(&visible(&text.replace(['\u{2068}', '\u{2069}'], ""))).replace('{', "&#123;")
 }
 

@@ -63,7 +63,8 @@ fn lines(text: &str, room: f64, width: &dyn Fn(&str) -> f64) -> Vec<String> {
         }
         lines.push(line);
     }
-    // Each line closes the Unicode bidirectional isolates that it opens, so right-to-left text keeps its direction.
+    // Redo the Unicode bidirectional isolates for each line, so that right-to-left text keeps its direction after
+    // wrapping.
     lines.iter().map(|line| isolated(line)).collect()
 }
 

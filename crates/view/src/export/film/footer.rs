@@ -19,8 +19,8 @@ pub const STATUS_HEIGHT: f64 = 28.0;
 /// The font size of legends and warnings, in pixels.
 const FONT_SIZE: f64 = 11.5;
 
-/// Returns the CSS class that colors a text or column as plain, chosen or violating. The class `gives-way` is just the
-/// amber color.
+/// Returns the CSS class that colors a text or table column as plain, chosen or violating. Despite its name, the class
+/// `gives-way` only sets the amber color.
 pub fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Plain => "",

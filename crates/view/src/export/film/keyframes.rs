@@ -12,12 +12,13 @@ use super::piece::{FADE, FOREVER, Piece, Trip};
 /// Returns the markup of the pieces, and adds their keyframes to `rules`.
 ///
 /// An animated group has the class `k<n>`, where `rules[n]` has its keyframes and `n` is hexadecimal. It also has the
-/// class `f` if it moves smoothly, or `s` if it changes in steps. Its attributes show the last frame.
+/// class `f` if it moves smoothly, or `s` if it changes in steps. The group's static attributes hold its final state,
+/// so a viewer that does not animate shows the last frame.
 #[inline(never)]
 pub fn animate(pieces: &[Piece], duration: u32, rules: &mut Vec<String>) -> String {
     let mut body = String::new();
-    // Starts the tag of an animated group, and reuses an equal rule. `stays` says whether the group is visible in the
-    // last frame.
+    // Starts the tag of an animated group. If `rules` already has equal keyframes, they are reused. `stays` says
+    // whether the group is visible in the last frame.
     let mut open = |body: &mut String, class: &str, keys: Vec<(u32, String)>, stays: bool| {
         let rule = rule(keys, duration);
         let name = rules
@@ -89,7 +90,8 @@ fn moves(trip: &Trip) -> Vec<(u32, String)> {
     let (start, stays) = (trip.start(), trip.end == FOREVER);
     let mut keys = Vec::new();
     if start > 0 {
-        // Without a keyframe at 0, CSS would start from the group's attributes, which show the last frame.
+        // A message that stays to the end needs a keyframe that hides it at time 0. Otherwise CSS would start from the
+        // group's static attributes, in which it is visible.
         keys.extend(stays.then(|| opacity(0, false)));
         keys.extend([opacity(start, false), opacity(start + FADE, true)]);
     } else if !stays {

@@ -1,7 +1,7 @@
-//! Decides when each message of an animation shows its label, by the same rule as the page (`view::traffic`).
+//! Decides when each message of an animation shows its label, by the same rule as the web page (`view::traffic`).
 //!
 //! A [`Trip`] is a message's movement, and a [`Piece`] is a fragment of SVG with the times at which it is shown. The
-//! `w` and `h` of an [`Area`] are half sizes.
+//! `w` and `h` of an [`Area`] are half of its width and height.
 
 use std::ops::Range;
 
@@ -23,23 +23,23 @@ pub struct Candidate {
     pub half: (f64, f64),
     /// A number that all copies of a broadcast share. Only one label of a group is shown while messages move.
     pub group: usize,
-    /// The start times of the pauses in which the layout has room for this label.
+    /// The start times of the pauses in which this label has room to be shown.
     pub rests: Vec<u32>,
 }
 
 /// The obstacles and pauses of the whole animation, which decide when labels have room.
 pub struct Surroundings {
-    /// The areas that labels must not cover, each list with the time from which it applies.
+    /// The areas that labels must not cover, as a series of lists, each with the time from which it applies.
     pub taken: Vec<(u32, Vec<Area>)>,
     /// The pauses, during which no message moves.
     pub pauses: Vec<Range<u32>>,
-    /// The width and height of the stage, in pixels.
+    /// The width and height of the picture of the cluster, in pixels.
     pub size: (f64, f64),
     /// The length of the animation, in milliseconds.
     pub duration: u32,
 }
 
-/// Returns a piece for each label that is ever shown. It moves with its message.
+/// Returns a piece for each label that is ever shown. Each piece moves with its message.
 pub fn labels(messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Piece> {
     let mut times = Vec::from_iter((0..around.duration).step_by(INTERVAL));
     times.extend(around.taken.iter().map(|(at, _)| at));
@@ -64,7 +64,8 @@ pub fn labels(messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Pi
             // The label needs room along its whole movement during this interval.
             let label = Label {
                 area: first.with(&last),
-                // During a pause, the layout has already decided how many copies of a broadcast have room.
+                // During a pause, give each label a group of its own, because `rests` already says which copies of a
+                // broadcast have room.
                 group: pause.map_or(candidate.group, |_| index),
                 shown: pause.is_some() || spans[index].last().is_some_and(|it| it.end == from),
             };

@@ -2,9 +2,9 @@
 //! progress bar.
 //!
 //! A [`Film`] is exported either as one SVG that animates itself with CSS, or as a still SVG for each instant, from
-//! which a browser encodes a GIF or a video. `script` selects the events and captions, `recorder` assigns their times,
-//! and `stage` draws them. The result is a list of [`Piece`](piece::Piece)s: fragments of SVG with the times at which
-//! they are shown.
+//! which a browser encodes a GIF or a video. The module `script` selects the events and captions, `recorder` assigns
+//! their times, and `stage` draws them. The result is a list of [`Piece`](piece::Piece)s: fragments of SVG with the
+//! times at which they are shown.
 //!
 //! Times are milliseconds of the animation, not of the run, and lengths are pixels.
 
@@ -44,7 +44,7 @@ pub(super) use stage::Size;
 pub(super) use style::{DARK, STYLE, TABLE, TABLE_DARK};
 pub(super) use table::final_table;
 
-/// The width of the picture: that of an image in a README.
+/// The width of the picture, which suits an image in a README.
 const WIDTH: u32 = 960;
 /// The height of the picture, for an aspect ratio of 16:9.
 const HEIGHT: u32 = 540;
@@ -57,7 +57,7 @@ const SIZE: Size = Size::beside(WIDTH as f64, STAGE_HEIGHT);
 /// The position of the captions' first line, and their width.
 const CAPTION_AREA: ((f64, f64), f64) =
     ((MARGIN, STAGE_HEIGHT + 32.0), WIDTH as f64 - 2.0 * MARGIN);
-/// The first caption of a run that has no title and does not start with a note.
+/// The first caption of a run that has no title, unless the run's own captions start right away.
 pub(super) const DEFAULT_OPENING: &str = "The run begins.";
 const DESCRIPTION: &str = "An animation of the run's processes and their messages.";
 
@@ -72,10 +72,10 @@ pub struct Film {
 }
 
 impl Film {
-    /// Animates the first `events` events of a run. `format` is the name of the export in error messages.
+    /// Animates the first `events` events of a run. `format` names the output format in error messages.
     ///
     /// # Errors
-    /// If there are too many events.
+    /// Fails if there are too many events.
     pub fn of(format: &'static str, played: &Played, events: usize) -> Result<Self, ExportError> {
         let script = Script::of(format, played, events)?;
         let mut description = String::from(DESCRIPTION);
@@ -95,17 +95,17 @@ impl Film {
         Ok(Self::of_script(&script, played.title(), description))
     }
 
-    /// Animates all recorded events on the shown branch of a run, which may be of an
+    /// Animates all recorded events on the current branch of a run. The run may use a custom
     /// [`Actors`](crate::protocol::actor::Actors) protocol.
     ///
     /// # Errors
-    /// If it has too many events.
+    /// Fails if the run has too many events.
     pub fn of_run<P: Described>(run: &Run<P>) -> Result<Self, ExportError> {
         let script = Script::of_run("svg-animated", run)?;
         Ok(Self::of_script(&script, run.title(), DESCRIPTION.into()))
     }
 
-    /// Like [`Film::of_run`], but for the run of a user's JavaScript program, which may have an author's notes.
+    /// Like [`Film::of_run`], but for the run of a user's JavaScript program, which may have captions by an author.
     #[doc(hidden)]
     pub fn of_program<P: Described + 'static>(run: &Run<P>) -> Result<Self, ExportError> {
         let script = Script::of_program("svg-animated", run)?;
@@ -212,7 +212,7 @@ fn frame(recording: &Recording, at: u32) -> String {
 }
 
 /// Adds the captions below the stage: those for which the animation pauses (cues) and those shown while it runs
-/// (remarks). Each ends when the next begins, and a long one is shown in pages.
+/// (remarks). A caption ends at the latest when the next begins, and a long one is split into pages.
 fn add_captions(recording: &mut Recording, captions: &[Caption]) {
     let cues = recording
         .cues

@@ -15,7 +15,8 @@ pub const FOREVER: u32 = u32::MAX;
 /// The movement of a message. Times are in milliseconds of the animation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Trip {
-    /// The times and positions between which the message moves linearly, in order. It fades in at the first.
+    /// The times and positions between which the message moves linearly, in order. The message fades in at the first of
+    /// them.
     pub waypoints: Vec<(u32, Point)>,
     /// The time at which it starts to fade out.
     pub end: u32,
@@ -86,7 +87,7 @@ impl Piece {
 }
 
 /// The stationary parts of a picture, each with the spans in which it is shown. Markup that reappears is stored once.
-/// `K` is the painting order.
+/// Parts are painted in the order of their keys, `K`.
 pub struct Timeline<K>(BTreeMap<(K, String), Vec<Range<u32>>>);
 
 impl<K: Ord> Timeline<K> {

@@ -5,7 +5,7 @@
 //!
 //! All times in this file are milliseconds of the animation. The *stage* is the picture of the cluster. A *stop* (a
 //! [`Beat`] in the API) is a point where the animation pauses for a caption, while a *remark* is a caption that does
-//! not pause it. A message's *resting position* is the point on its way where its label can be read during a pause.
+//! not pause it. A message's *resting position* is the point on its path where its label can be read during a pause.
 
 use crate::base::ProcessId;
 use crate::history::{Caption, Run};
@@ -24,7 +24,7 @@ use super::stage::{Part, Size, Stage, message};
 
 /// The shortest time that a message takes from its sender to its receiver.
 pub const MIN_FLIGHT: u32 = 1_200;
-/// The longest time that a message moves without stopping. One that takes longer waits at its resting position.
+/// The longest time that a message moves without stopping. A message that takes longer waits at its resting position.
 pub const MAX_FLIGHT: u32 = 2_500;
 /// The time between two steps. It is short, so that the replies to one request arrive close together.
 const STEP_INTERVAL: u32 = 280;
@@ -32,7 +32,7 @@ const STEP_INTERVAL: u32 = 280;
 const DEPARTURE_INTERVAL: u32 = 80;
 /// The time that a message takes to its resting position, and again from there to its receiver.
 const HALF_FLIGHT: u32 = 700;
-/// The time that a message takes between two resting positions, when it makes room for others.
+/// The time that a message takes between two resting positions, when it makes room for other messages.
 const REPOSITION_TIME: u32 = 300;
 /// The shortest pause for a caption, however short its text is.
 const MIN_PAUSE: u32 = 900;
@@ -90,7 +90,7 @@ impl FlyingMessage {
         for &(from, until, place) in &self.pauses {
             let &(left, before) = waypoints.last().unwrap_or(&(self.since, self.way.start));
             if waypoints.len() > 1 {
-                // The message leaves its previous resting position only to make room for others.
+                // A message moves from its previous resting position to this one only to make room for other messages.
                 let leaves = from.saturating_sub(REPOSITION_TIME).max(left);
                 waypoints.push((leaves, before));
                 waypoints.push((from, place));
@@ -111,7 +111,7 @@ pub struct Cue {
     pub from: u32,
     /// The time at which all messages have reached their resting positions.
     pub rest: u32,
-    /// The time at which they move on.
+    /// The time at which the messages move on.
     pub until: u32,
 }
 
@@ -139,11 +139,12 @@ pub struct Recorder<'a, P: Described> {
     /// The current time of the animation.
     now: u32,
     parts: Timeline<Part>,
-    /// The areas that labels must not cover, each list with the time from which it applies.
+    /// The areas that labels must not cover, as a series of lists, each with the time from which it applies.
     taken: Vec<(u32, Vec<Area>)>,
     recording: Recording,
     flying: Vec<FlyingMessage>,
-    /// The finished pieces for markers, crosses and pointers, sorted by their start times.
+    /// The finished pieces, sorted by their start times: the markers of messages, the crosses of lost ones, and the
+    /// outlines around what a caption is about.
     finished: Vec<(u32, Piece)>,
     labels: Vec<(Candidate, Trip)>,
     /// For each group of labels, its text and the process that all its messages leave or reach.
@@ -151,7 +152,8 @@ pub struct Recorder<'a, P: Described> {
 }
 
 impl<'a, P: Described> Recorder<'a, P> {
-    /// Starts a recording on a stage of this size. The run's cursor must be at its end, which decides the layout.
+    /// Starts a recording on a stage of this size. The run must be positioned at its end, because the layout depends on
+    /// the final state.
     pub fn new(run: &'a Run<P>, size: Size, lead: u32) -> Self {
         Self {
             setup: &run.scenario().setup,
@@ -243,7 +245,7 @@ impl<'a, P: Described> Recorder<'a, P> {
             size: (self.stage.size.width, self.stage.size.height),
             duration: self.now + LAST_FRAME_TIME,
         };
-        // Tags and text on the stage are painted above the messages, and everything else below them.
+        // Paint the stage's text (the layers `Tags` and `Words`) above the messages, and everything else below them.
         let is_above =
             |(part, _): &(Part, Piece)| matches!(part, Part::Item(Layer::Tags | Layer::Words, _));
         let (above, below): (Vec<_>, Vec<_>) = self.parts.pieces().partition(is_above);
@@ -259,7 +261,8 @@ impl<'a, P: Described> Recorder<'a, P> {
         }
     }
 
-    /// Shows the stage at the run's current position from now on. Returns its messages if `wants_flights` is set.
+    /// Shows the stage at the run's current position from now on. Returns the messages in flight if `wants_flights` is
+    /// set.
     fn show(
         &mut self,
         run: &Run<P>,
@@ -287,7 +290,7 @@ impl<'a, P: Described> Recorder<'a, P> {
         let flights = ends.filter_map(|id| self.flying.iter().find(|flying| flying.id == id));
         let next = match events.first().map(|event| &event.fact) {
             None => self.now,
-            // Quiet messages, such as heartbeats, are too numerous to get the usual interval.
+            // Use a shorter interval for quiet messages, such as heartbeats, because there are so many of them.
             Some(Fact::Delivered(envelope)) if P::style_of(self.setup, envelope).is_quiet => {
                 self.now + DEPARTURE_INTERVAL
             }
@@ -352,7 +355,7 @@ impl<'a, P: Described> Recorder<'a, P> {
         self.add_piece(flying.since, Piece::moving(flying.marker, trip));
     }
 
-    /// Adds a finished piece. As on the page, a message that left later is painted over one that left earlier.
+    /// Adds a finished piece. As on the web page, a message that left later is painted over one that left earlier.
     #[inline(never)]
     fn add_piece(&mut self, start: u32, piece: Piece) {
         let after = self.finished.partition_point(|(other, _)| *other <= start);
@@ -396,7 +399,8 @@ impl<'a, P: Described> Recorder<'a, P> {
         }
     }
 
-    /// Returns a number that the copies of a broadcast share, as do equal replies to one process.
+    /// Returns the number of a message's label group. The copies of a broadcast form one group, as do replies with the
+    /// same label to one process.
     fn group_of(
         &mut self,
         Flight {

@@ -1,7 +1,8 @@
 //! Selects the part of a run that an animation shows, and its *stops*: the points where it pauses for a caption.
 //!
-//! The API calls the stops `beats`. *Key events*, such as proposals, choices and faults, are the stops of a run without
-//! notes. *Commentary* is an automatic caption about the latest event, shown between the stops.
+//! The API calls the stops `beats`. They come from *notes*, the captions that an author has written. In a run without
+//! notes, the stops are its *key events*, such as proposals, chosen values and faults. *Commentary* is an automatic
+//! caption about the latest event, shown between the stops.
 
 use std::sync::Arc;
 
@@ -19,7 +20,8 @@ use super::stage::Size;
 
 /// The most events in an animation. A longer one is tedious to watch, and browsers render it badly.
 const MAX_EVENTS: usize = 1_500;
-/// The length in bytes above which commentary takes longer to read than a message takes to arrive.
+/// The length in bytes above which commentary takes longer to read than a message takes to arrive, so that the
+/// animation may have to wait.
 const LONG_COMMENTARY: usize = 100;
 
 /// A recorded run and its stops.
@@ -73,7 +75,8 @@ impl<P: Described + 'static> Script<P> {
 }
 
 impl<P: Described> Script<P> {
-    /// Selects all recorded events of a run, with a stop at each timed note, or else at each key event.
+    /// Selects all recorded events of a run, with a stop at each of its scenario's notes that has a time, or else at
+    /// each key event.
     pub fn of_run(format: &'static str, run: &Run<P>) -> Result<Self, ExportError> {
         check_length(format, run.recorded().len())?;
         let mut run = run.clone();
@@ -91,8 +94,8 @@ impl<P: Described> Script<P> {
         Ok(Self { run, stops })
     }
 
-    /// Replays the run and records it on a stage of this size. Unless it starts with a note, the `opening` caption
-    /// comes first, and the picture pauses for `lead` milliseconds.
+    /// Replays the run and records it on a stage (the picture of the cluster) of this size. Unless the run starts with
+    /// a note, the `opening` caption comes first, and the picture pauses for `lead` milliseconds.
     pub fn record(&self, size: Size, opening: Caption, lead: u32) -> Recording {
         let has_opening = !self.opens_with_caption();
         let mut recorder = Recorder::new(&self.run, size, if has_opening { lead } else { 0 });
@@ -113,8 +116,8 @@ impl<P: Described> Script<P> {
             let text = commentary(&replay, &self.stops, passed);
             if let Some(new) = text.clone().filter(|_| text != previous) {
                 let has_fault = events.iter().any(|it| is_fault(&it.fact) && it.at.0 > 0);
-                // A lesson's notes explain everything important. Between an author's notes, the commentary may have to
-                // explain something, so long commentary gets time to be read.
+                // Wait for long commentary only if the run has a narration, whose notes may leave important events to
+                // the commentary. A scenario's own notes explain everything important.
                 let is_long = self.run.narration().is_some() && new.len() > LONG_COMMENTARY;
                 let caption = [String::new(), new];
                 let wait = if is_long {

@@ -26,13 +26,14 @@ use crate::view::style::Style;
 use super::footer::{self, LEGEND_HEIGHT, STATUS_HEIGHT};
 use super::table::{self, Grid};
 
-/// The step in which a timer's ring runs down, in percent. It is coarse, because each step is a separate piece.
+/// The step in which the ring that shows a timer's remaining time shrinks, in percent. It is coarse, because each step
+/// adds another SVG fragment to the animation.
 const RING_STEP: f64 = 25.0;
 
 /// The kind of a part of the picture, in painting order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
-    /// An item of the scene, with its layer and index.
+    /// An item of the stage's drawing (the *scene*), with its layer and index.
     Item(Layer, u16),
     /// The ring of a timer.
     Timer,
@@ -60,7 +61,8 @@ impl Size {
         }
     }
 
-    /// Returns a size with the table below the stage. With a table, the picture is as high as both need.
+    /// Returns a size with the table below the stage. If there is a table, `height` is ignored, and the picture becomes
+    /// as tall as stage and table need.
     pub const fn stacked(width: f64, height: f64) -> Self {
         Self {
             is_stacked: true,
@@ -96,8 +98,8 @@ pub struct Stage<'a, P: Described> {
     markup_cache: BTreeMap<Part, (Rc<Element>, String)>,
 }
 
-/// Returns whether a run, up to its cursor, needs a table: it has more to show than cards can, or cards do not fit on
-/// this stage.
+/// Returns whether a run, up to its cursor, needs a table: either it has more to show than cards can, or cards do not
+/// fit on this stage.
 fn needs_table<P: Described>(run: &Run<P>, stage: Frame) -> bool {
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let tabulator = P::tabulator(&scenario.setup).filter(|_| P::has_table(cluster));
@@ -126,8 +128,8 @@ fn truncates_names<P: Described>(run: &Run<P>, stage: Frame) -> bool {
 }
 
 impl<'a, P: Described> Stage<'a, P> {
-    /// Lays out the stage for a run whose cursor is at its end. The table gets its space from the start, so nothing
-    /// moves later.
+    /// Lays out the stage for a run whose cursor is at its end. If a table is needed at any point, it gets its space
+    /// from the start, so nothing moves later.
     pub fn new(run: &'a Run<P>, size: Size) -> Self {
         let (scenario, Size { width, height, .. }) = (&**run.scenario(), size);
         let footer =
@@ -161,7 +163,8 @@ impl<'a, P: Described> Stage<'a, P> {
                 let rest = width - table::width_for(&scenario.setup, tabulator.columns());
                 stage = Frame::new(rest.max(MIN_STAGE_WIDTH), stage.height);
                 if truncates_names(run, stage) {
-                    // Narrow the stage until it just counts as upright, because an upright stage has taller cards.
+                    // Make the stage just narrow enough to count as upright (portrait), where cards are taller and have
+                    // more room for a name.
                     stage = Frame::new((stage.height / UPRIGHT).ceil() - 1.0, stage.height);
                 }
                 Point {
@@ -193,7 +196,8 @@ impl<'a, P: Described> Stage<'a, P> {
     }
 
     /// Draws the stage at a run's cursor, for a caption about `subject`. If `wants_flights` is set, it also returns the
-    /// messages at their resting positions, which are the most expensive part to compute.
+    /// messages in flight, each at the position where it rests during a pause. They are the most expensive part to
+    /// compute.
     #[inline(never)]
     pub fn draw(
         &mut self,
@@ -220,7 +224,7 @@ impl<'a, P: Described> Stage<'a, P> {
                     markup(&item.drawing)
                 }
                 (None, Layer::Processes | Layer::Words) => grouped("small"),
-                // A nested `svg` clips the wall that marks a partition to the stage.
+                // Wrap the wall that marks a partition in a nested `svg`, which clips it to the stage.
                 (None, Layer::Boundary) if !item.drawing.children.is_empty() => {
                     let clip = Element::new("svg", &[])
                         .length("width", frame.width)
@@ -256,7 +260,7 @@ impl<'a, P: Described> Stage<'a, P> {
 
     /// Draws the table, the legend and the status line.
     fn annotations(&mut self, run: &Run<P>) -> Vec<(Part, String)> {
-        // These parts shorten their own texts, so use a frame that does not shorten them for a small stage.
+        // The table, legend and status line shorten their own texts, so pass a frame that leaves texts unshortened.
         let moment = &Moment::new(&self.scenario.setup, run.cluster(), Frame::UNMEASURED);
         let (mut backgrounds, mut others) = (Vec::new(), Vec::new());
         if let Some(Panel {
@@ -366,7 +370,8 @@ impl<'a, P: Described> Stage<'a, P> {
     }
 }
 
-/// Draws a message, centered on the origin. An animation pauses all messages alike, so none is drawn as held.
+/// Draws a message, centered on the origin. A message that the network holds looks like any other, because an animation
+/// pauses all of them alike.
 pub fn message(flight: &Flight<Style>, has_label: bool) -> String {
     let appearance = Appearance {
         is_held: false,

@@ -1,7 +1,8 @@
-//! The style sheets of an animation, in a light and a dark theme. The *stage* is its picture of the cluster.
+//! The style sheets of an animation, in a light and a dark theme. The *stage* is the animation's picture of the
+//! cluster.
 //!
-//! They avoid CSS variables, which drawing programs do not support. Instead, a class sets `color`, and other rules use
-//! `currentColor`.
+//! The sheets avoid CSS variables, which drawing programs do not support. Instead, a class sets `color`, and other
+//! rules use `currentColor`.
 
 /// The CSS rules that a table needs. The stage uses several of these classes too.
 macro_rules! table {
@@ -29,7 +30,7 @@ macro_rules! table {
 pub const TABLE: &str = table!(light);
 pub const TABLE_DARK: &str = table!(dark);
 
-/// The light theme: the page's colors for the classes of the scene and the table.
+/// The light theme: the web page's colors for the classes of the stage and the table.
 pub const STYLE: &str = concat!(table!(light), "\
 .process .doing,.bare .caption{font-size:12.5px}.small .who{font-size:12px}
 .outline{fill:#fff;stroke:#8d8f95;stroke-width:2}.detailed .outline{stroke:#d5d1c6;stroke-width:1}

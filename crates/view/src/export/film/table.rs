@@ -1,5 +1,5 @@
-//! Draws the ballot table or the replicated log as SVG, for exports. The table has a row per acceptor, and a column per
-//! ballot or slot.
+//! Draws a table of the acceptors' votes as SVG, for exported files. It has a row per acceptor, and a column per ballot
+//! or per slot of the replicated log.
 //!
 //! Lengths are pixels, and the `w` and `h` of an [`Area`] are half of its width and height.
 
@@ -66,7 +66,7 @@ impl Grid {
     /// Creates a grid in this area, whose columns are at least `column` wide.
     pub fn new(setup: &Setup, area: Area, column: f64) -> Self {
         let names = names_width(setup);
-        // Half a pixel absorbs rounding errors.
+        // Add half a pixel, so that a rounding error does not cost a column.
         let columns = ((2.0 * area.w - names - MARGIN + 0.5) / column).max(1.0) as usize;
         Self {
             area,
@@ -75,7 +75,8 @@ impl Grid {
         }
     }
 
-    /// Draws a table. Returns the backgrounds of the columns, and all other parts. Each part changes independently.
+    /// Draws a table. Returns the backgrounds of the columns, and all other parts. The parts are separate elements, so
+    /// that an animation can replace each one on its own.
     pub fn draw(&self, table: &Table, setup: &Setup) -> [Vec<Element>; 2] {
         let (Area { at, w, h }, hues) = (self.area, Hues(setup));
         let left_out = table.rows.len().saturating_sub(MOST_ROWS);
@@ -177,7 +178,7 @@ fn cell_area(cell: &Cell, at: Point, (column_width, row_height): (f64, f64)) -> 
     }
 }
 
-/// Draws the lines of the table's legend, the first centered on `at`.
+/// Draws the lines of the table's legend. The first line is centered on `at`.
 fn legends(hues: Hues, table: &Table, at: Point) -> Vec<Element> {
     let area = Area {
         at: ORIGIN,
@@ -242,7 +243,8 @@ fn phrase_line(hues: Hues, class: &str, at: Point, says: &Phrase) -> Element {
     line(&[class], at, FONT_SIZE, "").with(spans(Some(hues), says))
 }
 
-/// Draws a column's header: its title, and below it the proposed value, after the proposer's own if that was replaced.
+/// Draws a column's header: its title, and below it the proposed value. If the proposer gave up its own value for that
+/// one, its own value comes first, struck out.
 fn header(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
     let row = |y: f64| Point {
         y: at.y - h + y,

@@ -1,7 +1,7 @@
-//! Samples the frames of exports and of the page's picture of the cluster (the *stage*), and measures how often text
-//! covers text or a caption is missing.
+//! Samples the frames of exported animations and of the web page's picture of the cluster (the *stage*), and measures
+//! how often text covers text or a caption is missing.
 //!
-//! The `w` and `h` of an `Area` are half sizes. A *card* is a box that lists a process's state.
+//! The `w` and `h` of an `Area` are half of its width and height. A *card* is a box that lists a process's state.
 
 use roxmltree::{Document, Node};
 
@@ -170,8 +170,8 @@ fn assert_rare(faults: &[String], frames: usize) {
     assert!(faults.len() * 100 <= frames);
 }
 
-/// Returns the sizes of the page's stage beside or above a table: in a lesson and in the sandbox at 1366×650, in an
-/// embed of 680 px, and in a lesson and in the sandbox at 390×844.
+/// Returns five sizes that the web page's stage has when it shares the window with a table: in a lesson and in the
+/// sandbox on a 1366×650 screen, embedded at a width of 680 px, and in a lesson and in the sandbox on a 390×844 phone.
 fn canvases(scenario: &Scenario) -> [(Extent, Frame); 5] {
     let acceptors = scenario
         .setup
@@ -195,7 +195,8 @@ fn canvases(scenario: &Scenario) -> [(Extent, Frame); 5] {
     ]
 }
 
-/// Draws the scene at a run's cursor with the labels that the page shows, either paused or moving.
+/// Draws the stage at a run's current position, with the labels that the web page shows when paused (`is_still`) or
+/// playing.
 fn live_frame(run: &Run, (extent, size): (Extent, Frame), instant: f64, is_still: bool) -> String {
     let (scenario, cluster) = (run.scenario(), run.cluster());
     let layout = Layout::of(scenario, cluster, size, extent, View::default());

@@ -51,8 +51,8 @@ impl<'a> Log<'a> {
         };
         match *step {
             AcceptorStep::Promised { ballot, .. } | AcceptorStep::PromisedAgain { ballot, .. } => {
-                // A real promise omits the slots that the leader knows are chosen. The module's promise reports every
-                // slot, so start at slot 1.
+                // A real promise omits the slots that the leader already knows to be chosen. In the TLA+ module a
+                // promise reports every slot, so start at slot 1.
                 let promised = acceptor.on_prepare(ballot, 1, mutations);
                 let (AcceptorStep::Promised { votes, .. }
                 | AcceptorStep::PromisedAgain { votes, .. }) = promised
@@ -85,8 +85,8 @@ impl<'a> Log<'a> {
                 ..
             } => {
                 let mutations = self.writer.played.scenario().setup.log_mutations;
-                // With this rule broken a leader may use other promises for each slot, so it has no single quorum to
-                // record.
+                // With this rule broken, a leader may use different promises for each slot, so it has no single quorum
+                // to record.
                 if !mutations.has(Mutation::LeaderMixesViews) {
                     self.elected.insert(ballot, promised_by.clone());
                 }

@@ -21,7 +21,7 @@ pub trait Variables {
     /// Returns the names of the variables.
     fn names(&self) -> &'static [&'static str];
 
-    /// Applies the first of these events, and may look ahead at the others. Returns whether a variable changed.
+    /// Applies the first of these events, and may look ahead at the later ones. Returns whether a variable changed.
     fn apply(&mut self, events: &[Event]) -> bool;
 
     /// Writes each variable with its name.
@@ -132,7 +132,8 @@ impl<'a> Writer<'a> {
         number(text, place.map_or(-1, |place| place as i64));
     }
 
-    /// Writes a value. One whose text equals `NO_VALUE` gets as many quotation marks as it takes to make it unique.
+    /// Writes a value, or `NO_VALUE` for `None`. A real value with that same text is wrapped in quotation marks until
+    /// it is unique.
     #[inline(never)]
     pub fn value(&self, text: &mut String, value: Option<Value>) {
         let cluster = self.played.cluster();

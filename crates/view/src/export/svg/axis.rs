@@ -1,4 +1,5 @@
-//! The time axis of the exported space-time diagram, which maps each moment to a position in pixels.
+//! The time axis of the exported space-time diagram, which maps each *moment* to a position in pixels. A moment is a
+//! time plus a logical step, which orders the events within one millisecond.
 //!
 //! The scale adapts to the run. A message with the median delay is as wide as its label needs, so networks with delays
 //! of milliseconds and of minutes look alike. Idle periods are shortened (*cut*), and an axis that is too wide is
@@ -27,7 +28,7 @@ pub const MIN_WIDTH: f64 = 640.0;
 const MAX_UNWRAPPED_WIDTH: f64 = 6_000.0;
 /// The maximum height of all strips together.
 const MAX_TOTAL_HEIGHT: f64 = 24_000.0;
-/// If a strip is higher than this, the diagram stays in one strip.
+/// If a strip is taller than this, the diagram is not wrapped into several strips.
 const MAX_WRAPPED_HEIGHT: f64 = 1_500.0;
 
 /// A range of the axis, in pixels.
@@ -167,7 +168,7 @@ impl Axis {
                 to: width,
             }];
         }
-        // The number of messages in flight after each moment.
+        // `under_way` becomes the number of messages in flight after each moment.
         let mut under_way = vec![0_i64; self.places.len()];
         for &(start, end) in &moments.strokes {
             under_way[self.index(start)] += 1;
@@ -201,8 +202,8 @@ impl Axis {
         strips
     }
 
-    /// Returns the position and time of each tick: round times, the start, and the first time after each cut. The
-    /// [`instants`](Self::instants) are left out.
+    /// Returns the position and time of each tick: round times, the start, and the first time after each cut. Times
+    /// that are among the [`instants`](Self::instants) get no tick, because they have a label of their own.
     pub fn ticks(&self) -> Vec<(f64, u64)> {
         // Ticks are at least 80 pixels apart, so that their labels do not touch.
         let step = tick(80.0 / self.scale);
@@ -263,8 +264,8 @@ impl Axis {
     }
 }
 
-/// Returns the pixels per millisecond. A message with the median delay is as wide as its label, or wider if so many
-/// messages are in flight at once that their labels would not fit. `height` is that of a strip.
+/// Returns the pixels per millisecond. A message with the median delay is as wide as its label, or up to three times
+/// wider if so many messages are in flight at once that their labels would not fit. `height` is the height of a strip.
 fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
     // Measure only delivered messages, since lost ones end early. If none has arrived yet, measure all.
     let is_arrived = |stroke: &Stroke<M>| stroke.fate == Fate::Arrived && stroke.end > stroke.start;
@@ -276,7 +277,8 @@ fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
             delays.push(Moment { at, step: 0 });
         }
     }
-    // The delays are stored as `Moment`s to reuse that sort, since each instantiation of a sort adds code size.
+    // The delays are wrapped in `Moment`s to reuse the sort for that type, since sorting another type would add code
+    // size.
     delays.sort_unstable();
     let last = all.last().map_or(0, |moment| moment.at).max(1) as f64;
     // Use the median, so that a few slow messages do not make all others narrow.
@@ -284,10 +286,11 @@ fn scale<M>(strokes: &[Stroke<M>], all: &[Moment], height: f64) -> f64 {
         // Without messages, choose a scale at which no idle period is shortened.
         return MAX_IDLE_WIDTH / last;
     };
-    // Widen the messages of a high diagram, whose lines would otherwise be too steep.
+    // Widen the messages of a tall diagram, whose lines would otherwise be too steep.
     let by_message = MESSAGE_WIDTH * (height / MAX_WRAPPED_HEIGHT).clamp(1.0, 3.0) / median as f64;
     let between = all.windows(2).map(|pair| pair[1].at - pair[0].at);
-    // Count only busy time, because labels can be placed only where messages are.
+    // Count only busy time, which excludes gaps of more than twice the median delay, because labels can be placed only
+    // where messages are.
     let busy: u64 = between.filter(|&time| time <= 2 * median).sum();
     let by_label = delays.len() as f64 * LABEL_AREA / (busy.max(1) as f64 * height);
     by_message.max(by_label.min(3.0 * by_message))

@@ -1,8 +1,9 @@
 //! Exports the space-time diagram as a self-contained SVG file, with a light and a dark theme.
 //!
-//! The diagram has a horizontal *lane* for each process, and a line (a [`Stroke`]) for each message. A long run wraps
-//! into several *strips*, like lines of text. [`Strip`] draws each of them, as on the page. This module adds a time
-//! axis that adapts to the run, tooltips, a legend, and the ballot table or the replicated log. Lengths are pixels.
+//! The diagram has a horizontal *lane* for each process, a line (a [`Stroke`]) for each message, and a symbol (a
+//! `Mark`) for events such as crashes. A long run wraps into several *strips*, like lines of text. [`Strip`] draws
+//! each strip, as it does on the web page. This module adds a time axis that adapts to the run, tooltips, a legend, and
+//! a table of the acceptors' votes. Lengths are pixels.
 
 mod axis;
 mod legend;
@@ -48,8 +49,8 @@ const STRIP_GAP: f64 = 84.0;
 const LEGEND_ENTRY_WIDTH: f64 = 420.0;
 /// The most characters of a process name beside its lane.
 const MAX_NAME_LENGTH: usize = 22;
-/// A `Strip` needs a linear scale, so each event's time is replaced with its position on the axis, in this many units
-/// per pixel.
+/// A `Strip` needs a linear time scale, but the axis is not linear. So each event's time is replaced with its position
+/// on the axis, as an integer with this many units per pixel.
 const UNITS_PER_PIXEL: f64 = 100.0;
 
 #[inline(never)]
@@ -67,7 +68,7 @@ pub fn write(played: &Played) -> String {
     )
 }
 
-/// Returns the space-time diagram of the shown branch of a run, as an SVG file. The run may be of an
+/// Returns the space-time diagram of the current branch of a run, as an SVG file. The run may use a custom
 /// [`Actors`](crate::protocol::actor::Actors) protocol.
 pub fn space_time_diagram<P: Described>(run: &Run<P>) -> String {
     let (scenario, mut run) = (run.scenario(), run.clone());
@@ -170,7 +171,8 @@ fn named_lanes(setup: &Setup, scale: &TimeScale) -> Vec<Element> {
     parts
 }
 
-/// Adds the crosses, labels and marks of one of `strips` strips to `parts`. Returns the number of labeled messages.
+/// Adds a strip's labels, marks and the crosses of its lost messages to `parts`. `strips` is the total number of
+/// strips. Returns the number of labeled messages.
 fn annotate<P: Described>(
     parts: &mut Vec<Element>,
     strip: &Strip<P>,
@@ -266,7 +268,8 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// Returns the strips that a range of the axis touches, each with the left and right end of that range in it.
+    /// Returns the strips that a range of the axis touches, each with the x coordinates at which the range starts and
+    /// ends in that strip.
     fn parts(&self, Stretch { from, to }: Stretch) -> impl Iterator<Item = (&TimeScale, f64, f64)> {
         let parts = self.scales.iter().map(move |scale| {
             let left = scale.x(from * UNITS_PER_PIXEL).max(scale.left);
@@ -282,7 +285,7 @@ impl<'a> Sheet<'a> {
             .map(|scale| (stroke, segment(stroke, scale)))
             .peekable();
         match lines.peek().filter(|_| stroke.from == stroke.to) {
-            // A message to oneself has no length, so draw it as a circle.
+            // A message from a process to itself has no length, so draw it as a circle.
             Some((_, line)) => {
                 Element::circle(&strip::classes::<P>(setup, stroke), line.start, 5.0)
             }

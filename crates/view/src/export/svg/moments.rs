@@ -1,5 +1,6 @@
 //! Orders the events within one millisecond by causality, so that the space-time diagram can draw an effect to the
-//! right of its cause even if messages take no time. A *stroke* is a message's line.
+//! right of its cause even if messages take no time. A *stroke* is a message's line, and a *mark* is the symbol for an
+//! event such as a crash.
 
 use std::collections::BTreeMap;
 
@@ -39,7 +40,7 @@ impl Moments {
             let at = event.at.0;
             match &event.fact {
                 Fact::Sent(envelope) | Fact::Duplicated { envelope, .. } => {
-                    // The diagram adds a stroke for the same events, so the indices match.
+                    // The diagram adds a stroke for exactly these events too, so both lists have the same indices.
                     open.insert(envelope.id, moments.strokes.len());
                     let start = steps.now(at, envelope.from);
                     moments.strokes.push((start, start));
@@ -122,7 +123,7 @@ impl Steps {
             },
             false => now,
         };
-        // It cannot arrive before the receiver's earlier steps in this instant.
+        // The message cannot arrive before the receiver's earlier steps in this instant.
         let moment = now.max(after);
         if let Some(known) = self.of_process.get_mut(usize::from(envelope.to.0)) {
             *known = moment;

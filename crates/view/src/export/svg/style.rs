@@ -1,4 +1,5 @@
-//! The style sheets of the exported diagram, in a light and a dark theme. The classes are those of the page.
+//! The style sheets of the exported diagram, in a light and a dark theme. The CSS classes are the same as on the web
+//! page.
 
 pub const STYLE: &str = "\
 text{font-size:12px}.lane{font-size:13px;text-anchor:end}.soft{fill:#565e6d}.roles{text-anchor:end;fill:#565e6d}

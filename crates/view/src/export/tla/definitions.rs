@@ -83,7 +83,8 @@ impl Definitions {
             // is expressed by the quorum sizes.
             Mutation::PromiseAsVoteBallot | Mutation::CountsMessages => {}
             Mutation::Amnesia => self.crashes.push("Forget(a, NoBallot, NoBallot, NoValue)"),
-            // The remaining vote still implies a promise, as it does for the simulator's acceptors.
+            // Losing the promise only lowers it to the ballot of the remaining vote, which implies a promise, as it
+            // does for the simulator's acceptors.
             Mutation::AmnesiaPromise => {
                 self.crashes
                     .push("Forget(a, maxVBal[a], maxVBal[a], maxVal[a])");
@@ -100,7 +101,7 @@ impl Definitions {
             }
             Mutation::FirstVoteOnly => self.abstains.push(FIRST_VOTE),
             Mutation::OneVotePerBallot => self.abstains.push(ONE_PER_BALLOT),
-            // An acceptor that ignores promises does not require one either.
+            // Nothing to change: an acceptor that ignores its promise does not require a matching promise either.
             Mutation::StrictAccept if mutations.has(Mutation::AcceptIgnoresPromise) => {}
             Mutation::StrictAccept => self.may_vote = VOTES_WHERE_PROMISED,
             Mutation::KeepsHighestVote => {

@@ -7,7 +7,7 @@ use crate::question::ExtensionModel;
 
 use super::module::Module;
 
-/// Returns the module for a model. `vacuous` says why a passing run of TLC would prove nothing.
+/// Returns the module for a model. `vacuous` is the reason, if any, why a passing run of TLC would prove nothing.
 pub fn write(model: &ExtensionModel, vacuous: Option<String>) -> Result<Module, ModelError> {
     let (name, text, cfg) = match model {
         ExtensionModel::Lease(model) if model.breaks(ExtensionRule::ReadsBeforeRecovery) => {

@@ -1,5 +1,6 @@
-//! Exports a Multi-Paxos cluster, which has a replicated log, as a TLA+ module. It is `tests/tla/MultiPaxos.tla`, with
-//! this cluster's constants and the definitions that its *mutations* (broken rules and safe variants) change.
+//! Exports a Multi-Paxos cluster, which has a replicated log, as a TLA+ module. The result equals
+//! `tests/tla/MultiPaxos.tla`, except for this cluster's constants and the definitions that its *mutations* (broken
+//! rules and safe variants) change.
 //!
 //! If the property concerns replicas and clients, the module has those too, as `tests/tla/MultiPaxosExec.tla` does. The
 //! file `wanted.rs` writes the targets of searches: a state to reach, or the terminal states in which liveness is
@@ -49,7 +50,7 @@ fn definition(property: Property) -> &'static str {
         Property::ExactlyOnce => "ExactlyOnce",
         Property::AckedIsChosen => "AckedIsChosen",
         Property::RealTimeOrder => "RealTimeOrder",
-        // Only `Reach` has this definition. `All` is never listed itself, and a query cannot name `FreshReads` for this
+        // Only `Reach` really gets here. `cfg` never lists `All` itself, and a query cannot name `FreshReads` for this
         // model.
         Property::All | Property::Reach | Property::FreshReads => wanted::NAME,
     }
@@ -175,7 +176,7 @@ fn write_constants(
     let promises = match model.promise_sets.is_empty() {
         true => quorums(model.phase1, &model.promise_sets, acceptors),
         // A leader stops collecting promises at its first quorum. So instead of all supersets of the given sets, list
-        // only those that some last promise turns into a quorum.
+        // only those that become a quorum with their last promise.
         false => {
             let sets = model
                 .electorates()
@@ -189,8 +190,8 @@ fn write_constants(
         "VoteQuorums == {}\n",
         quorums(model.phase2, &model.vote_sets, acceptors)
     ));
-    // The search is for a leader that adopts a command other than its own in this slot, so each leader needs a command
-    // of its own there.
+    // If the search is for a leader that adopts a command other than its own in some slot, give each leader a command
+    // of its own for that slot.
     if let Some(slot) = model.contested_slot() {
         let own = (0..model.ballots as usize)
             .map(|ballot| format!("b = {ballot} -> \"{}\"", commands[ballot % commands.len()]));

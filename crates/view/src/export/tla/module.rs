@@ -1,5 +1,5 @@
-//! The parts that all exported TLA+ modules share: the frame of the file, names as TLA+ strings, quorums, and the start
-//! of the configuration.
+//! The parts that all exported TLA+ modules share: the first and last line of the file, names as TLA+ strings, quorums,
+//! and the start of the configuration for the model checker TLC.
 
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ pub struct Module {
     pub name: String,
     pub module: String,
     pub cfg: String,
-    /// Why a passing TLC run would prove nothing.
+    /// A warning, if a passing TLC run would prove nothing.
     pub warning: Option<String>,
 }
 
@@ -29,7 +29,7 @@ impl Module {
         let (dashes, end) = ("-".repeat(24), "=".repeat(64));
         let module = format!("{dashes} MODULE {name} {dashes}\n{body}{end}\n");
         Self {
-            // An empty fragment leaves an extra blank line.
+            // Remove the extra blank lines that empty parts of a template leave behind.
             module: module.replace("\n\n\n", "\n\n"),
             cfg,
             warning,
@@ -59,8 +59,8 @@ pub(super) fn head_of_cfg(name: &str) -> String {
     )
 }
 
-/// Replaces each `%name%` in a template, in the order of `parts`. A fragment may therefore contain later names. It is
-/// never inlined, to keep the page's download small.
+/// Replaces each `%name%` in a template with its fragment, in the order of `parts`. A fragment may therefore contain
+/// the names of later parts. This function is never inlined, to keep the web page's download small.
 #[inline(never)]
 pub(super) fn fill(text: &str, parts: &[(&str, &str)]) -> String {
     let parts = parts.iter();
@@ -100,7 +100,7 @@ pub(super) fn quorums(size: u32, sets: &Sets, acceptors: &[String]) -> String {
 }
 
 /// Ends the definition of `Next` and defines `Spec`. Each of the `crashes` is an action in which an acceptor `a` loses
-/// stored state. If `forgets` limits how often each acceptor may do so, these actions need a counter, so they become a
+/// stored state. If `forgets` limits how often each acceptor may do so, these actions need a counter, so they become
 /// part of `Spec` instead of `Next`.
 pub(super) fn specification(
     crashes: &[String],
@@ -162,12 +162,12 @@ pub(super) fn strings(letter: char, names: &[Arc<str>]) -> (Vec<String>, String)
     (strings, comments)
 }
 
-/// Returns whether a name can be a TLA+ string. TLC's parser allows only ASCII there, and no backtick. The delimiters
-/// of comments, modules and algorithms are also rejected, because tools that read a module line by line would misread
-/// them.
+/// Returns whether a name can be used as a TLA+ string. TLC's parser allows only ASCII in strings, and no backtick. The
+/// delimiters of comments, modules and algorithms are also rejected, because tools that read a module line by line
+/// would misread them.
 fn is_string(name: &str) -> bool {
     const DELIMITERS: [&str; 4] = ["(*", "*)", "--", "=="];
-    // Reject a user's value that has the same text as the module's "no value".
+    // Also reject a long name, and a user's value that has the same text as the module's "no value".
     let short = name.len() <= 40 && name != NO_VALUE;
     let fit = |c: char| (c.is_ascii_graphic() || c == ' ') && !matches!(c, '"' | '\\' | '`');
     short && name.chars().all(fit) && !DELIMITERS.iter().any(|sign| name.contains(sign))

@@ -11,8 +11,8 @@ use super::module::members;
 /// The name of the invariant.
 pub(super) const NAME: &str = "NotThere";
 
-/// Returns the definition of the invariant. Each condition is about a slot, numbered from 1, or about the single
-/// decree. Acceptors and values are strings of the module.
+/// Returns the definition of the invariant. Each entry of `wanted` has its slot, numbered from 1, or `None` for
+/// single-decree Paxos. `acceptors` and `values` are their names as TLA+ strings.
 pub(super) fn definition(
     wanted: &[(Option<u32>, &Wanted)],
     acceptors: &[String],
@@ -93,8 +93,9 @@ fn holds(term: Term, slot: Option<u32>, acceptors: &[String], values: &[String])
     }
 }
 
-/// Defines `Rests`: a terminal state, in which none of the `fair` processes, which must keep running, can take a step.
-/// Every run of a bounded model reaches one, so liveness can be checked there.
+/// Defines `Rests`, which is true in a terminal state: one in which none of the `fair` processes can take a step. Those
+/// are the processes that are assumed to keep running. Every run of a bounded model reaches such a state, so liveness
+/// can be checked in it.
 pub(super) fn terminal_state(
     fair: Fair,
     acceptors: &[String],

@@ -20,8 +20,8 @@ pub struct Band {
     pub end: u64,
 }
 
-/// Returns the phases of all ballots that these messages are about, in the order in which they began; `None` if there
-/// are more than `most`.
+/// Returns the phases of all ballots that these messages are about, in the order in which they began. Returns `None` if
+/// there are more than `most` phases.
 pub fn bands<'a>(mut strokes: impl Iterator<Item = &'a Stroke>, most: usize) -> Option<Vec<Band>> {
     phases::<Any>(&mut strokes, most)
 }
@@ -51,7 +51,7 @@ pub(crate) fn phases<'a, P: Described<Message: 'a>>(
             }),
         }
     }
-    // Promises can still arrive after phase 2 has begun, so end phase 1 there.
+    // Promises can still arrive after phase 2 has begun, so end phase 1 at the start of phase 2.
     for index in 0..bands.len() {
         let first = bands[index];
         let second = bands

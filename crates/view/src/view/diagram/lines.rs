@@ -19,7 +19,7 @@ pub fn nearest<'a, M>(
             end: to,
         } = segment(stroke, scale);
         let (dx, dy) = (to.x - from.x, to.y - from.y);
-        // A message to oneself is drawn as a point, and has no length to divide by.
+        // Avoid dividing by 0: a message from a process to itself has no length.
         let square = (dx * dx + dy * dy).max(1e-9);
         let share = within(
             ((at.x - from.x) * dx + (at.y - from.y) * dy) / square,

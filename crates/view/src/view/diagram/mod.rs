@@ -7,11 +7,11 @@
 //! | file | purpose |
 //! |---|---|
 //! | `strip` | draws the diagram as SVG elements |
-//! | `bands` | finds the time spans of each ballot's phases |
+//! | `bands` | finds the time span of each ballot's phase 1 and phase 2, which are shaded |
 //! | `space` | places labels so that they do not overlap |
-//! | `boxes` | tests rotated rectangles for intersection |
-//! | `lines` | finds the message nearest to the pointer |
-//! | `past` | finds the messages that happened before an event |
+//! | `boxes` | tests whether the rotated rectangles around labels intersect |
+//! | `lines` | finds the message whose line is nearest to the mouse pointer |
+//! | `past` | finds the messages that can have influenced an event |
 
 mod bands;
 mod boxes;
@@ -38,7 +38,8 @@ pub use lines::nearest;
 pub use past::past;
 pub(crate) use {boxes::OrientedBox, space::Space};
 
-/// The number of messages in a chunk. The page draws each chunk separately, so a new message redraws only the last.
+/// The number of messages in a chunk. The web page draws each chunk separately, so a new message redraws only the last
+/// chunk.
 const CHUNK_LEN: usize = 400;
 
 /// The state of a message.
@@ -69,8 +70,8 @@ pub struct Stroke<M = AnyMessage> {
     pub from: ProcessId,
     /// Its receiver.
     pub to: ProcessId,
-    /// The proposer of its ballot, which decides its color. Without a ballot, this is the first process that sent its
-    /// value, or else its sender.
+    /// The process whose color the line has: the proposer of the message's ballot. Without a ballot, it is the first
+    /// process that sent the message's value, or else the message's sender.
     pub proposer: ProcessId,
     /// Its kind.
     pub kind: Kind,
@@ -137,7 +138,8 @@ pub struct Mark {
 }
 
 impl Mark {
-    /// Returns whether this marks a cut, partition or heal, which reuse the signs of a crash and a restart.
+    /// Returns whether this marks a cut link, a partition or their healing. These reuse the signs of a crash and a
+    /// restart.
     fn is_of_network(&self) -> bool {
         self.process.is_none() && matches!(self.sign, Sign::Crash | Sign::Restart)
     }
@@ -228,8 +230,8 @@ impl<P: Described> Diagram<P> {
         &self.marks
     }
 
-    /// Returns the marks, including changes of the network. A cut or a partition is a `Crash` without a process, and a
-    /// heal is a `Restart` without one.
+    /// Returns the marks, including those for changes of the network. A cut link or a partition is a `Crash` without a
+    /// process, and healing is a `Restart` without a process.
     #[doc(hidden)]
     pub fn all_marks(&self) -> &[Mark] {
         &self.all_marks
@@ -240,7 +242,7 @@ impl<P: Described> Diagram<P> {
         let index = self.events;
         self.events += 1;
         let at = event.at.0;
-        // A `Chosen` event has no process, so its mark goes on the lane of the last voter.
+        // Remember the last voter: a `Chosen` event has no process, so its mark goes on that voter's lane.
         if let Fact::Step { process, step } = &event.fact
             && P::summary(step).milestone == Some(Milestone::Voted)
         {
@@ -264,7 +266,7 @@ impl<P: Described> Diagram<P> {
             }
             Fact::Delivered(envelope) => self.end(envelope.id, at, Fate::Arrived, index),
             Fact::Lost { envelope, why } => {
-                // A message that was lost when it was sent ends after a third of its delay.
+                // A message that is lost as it is sent would have no visible line, so draw a third of its delay.
                 let end = match why {
                     LossReason::CutWhenSent | LossReason::Chance => {
                         at + envelope.arrives.since(envelope.sent).0 / 3
@@ -298,7 +300,7 @@ impl<P: Described> Diagram<P> {
     /// Adds the stroke of a message that is sent at the time `at`, in the event `index`.
     fn begin(&mut self, envelope: &Envelope<P::Message>, at: u64, index: usize) {
         self.open.insert(envelope.id, self.strokes.len());
-        // A reply belongs to the proposer too, so that a filter shows both directions.
+        // Attribute a reply to the proposer too, so that a filter shows both directions.
         let proposer = match P::subject(&envelope.message) {
             (Some(ballot), _) => ballot.proposer,
             (None, Some(value)) => {
@@ -371,7 +373,7 @@ impl<P: Protocol + 'static> Diagram<P> {
             .nth(index)
             .unwrap_or_default();
         let ended = |stroke: &Stroke<_>| matches!(stroke.fate, Fate::Arrived | Fate::Lost);
-        // The page caches the path of such a chunk.
+        // The web page caches the SVG path of a settled chunk.
         chunk.len() == CHUNK_LEN && chunk.iter().all(ended)
     }
 
@@ -385,7 +387,7 @@ impl<P: Protocol + 'static> Diagram<P> {
             .filter(|mark| mark.process.is_none_or(here))
             .map(|mark| (distance(mark.at), mark.event));
         let ends = self.strokes.iter();
-        // A message that has not ended has no event to seek to.
+        // Skip messages that have not ended, because they have no final event to return.
         let ends = ends
             .filter(|stroke| {
                 !matches!(stroke.fate, Fate::Open | Fate::Held)
@@ -408,7 +410,7 @@ pub fn lane(id: ProcessId) -> f64 {
 pub fn path<'a, M: 'a>(strokes: impl Iterator<Item = &'a Stroke<M>>) -> String {
     let mut d = String::new();
     for stroke in strokes {
-        // A message to oneself takes no time, so its line has no length.
+        // A message from a process to itself takes no time, so its line has no length.
         let (_, down) = end_of(stroke);
         let _ = write!(
             d,
@@ -427,8 +429,8 @@ pub fn path<'a, M: 'a>(strokes: impl Iterator<Item = &'a Stroke<M>>) -> String {
 pub fn end_of<M>(stroke: &Stroke<M>) -> (f64, f64) {
     let (from, to) = (lane(stroke.from), lane(stroke.to));
     let share = match stroke.fate {
-        // Such a line covers 60% of the distance. For a multiple of five lanes it would end exactly on a third
-        // process's lane, as if that were the receiver, so it stops a little earlier.
+        // The line of a lost or held message covers 60% of the distance. If the distance is a multiple of five lanes,
+        // it would end exactly on a third process's lane, as if that were the receiver, so it stops a little earlier.
         Fate::Lost | Fate::Held if from != to && (to - from) % 5.0 == 0.0 => {
             0.6 - 0.35 / (to - from).abs()
         }

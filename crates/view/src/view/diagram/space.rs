@@ -1,5 +1,5 @@
-//! Places the labels of the space-time diagram: each beside its own message's line, over no other label or mark, and
-//! over few other lines. Lengths are pixels.
+//! Places the labels of the space-time diagram: each beside its own message's line, over no other label or *mark* (the
+//! symbol for an event such as a crash), and over few other lines. Lengths are pixels.
 //!
 //! A *strip* is a part of the diagram with a linear time scale, and has one horizontal *lane* per process.
 
@@ -47,7 +47,7 @@ pub struct Space {
     corners: [Point; 2],
     lines: Vec<Way>,
     columns: Vec<Column>,
-    /// The number of intersection tests that may still be made. After that, labels are omitted.
+    /// The number of intersection tests that may still be made. Once it is 0, no more labels are placed.
     budget: usize,
 }
 
@@ -92,7 +92,8 @@ impl Space {
         self.best(&places, Some(line))
     }
 
-    /// Reserves the best position for a label of this width beside a mark. Lines may pass behind it.
+    /// Reserves the best position for a label of this width beside a mark. Any number of lines may pass behind the
+    /// label.
     pub fn beside_mark(&mut self, at: Point, width: f64) -> Option<OrientedBox> {
         let sides = [
             (1.0, -1.0),
@@ -138,7 +139,7 @@ impl Space {
         let is_inside =
             x - wide >= low.x && x + wide <= far.x && y - high >= low.y && y + high <= far.y;
         is_inside.then_some(())?;
-        // A line may be in several columns.
+        // Collect the lines instead of counting them, because one line may appear in several columns.
         let mut behind = Vec::new();
         for column in self.columns(x - wide, x + wide) {
             let near = &self.columns[column];
@@ -161,8 +162,8 @@ impl Space {
     }
 }
 
-/// Returns the candidate boxes for a label of this half width beside a line, best first. A steep or short line has none
-/// along it.
+/// Returns the candidate boxes for a label of this half width beside a line, best first. They are horizontal if
+/// `is_level` is set. Otherwise they run along the line, and a steep or short line has none.
 fn places(line: &Way, half: f64, is_level: bool) -> Vec<OrientedBox> {
     let run = difference(line.end, line.start);
     let long = length(run.x, run.y).max(1e-9);

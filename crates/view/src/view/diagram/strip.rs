@@ -1,8 +1,8 @@
 //! Draws the space-time diagram as SVG elements: a horizontal *lane* for each process, a line ([`Stroke`]) for each
 //! message, and a symbol ([`Mark`]) for other important events.
 //!
-//! A *strip* is a part of the diagram with a linear time scale. The page, the comparison of two runs and the SVG export
-//! differ only in how they cut the diagram into strips.
+//! A *strip* is a part of the diagram with a linear time scale. The web page, its comparison of two runs and the
+//! exported SVG file all use this code, and differ only in how they cut the diagram into strips.
 
 use std::collections::BTreeSet;
 
@@ -22,13 +22,13 @@ use super::{Fate, Mark, Sign, Stroke, end_of, lane};
 
 /// The height of the space above the lanes for the names of the phases, in pixels.
 pub const HEADER: f64 = 16.0;
-/// The most phases that are shaded. With more, none are.
+/// The most phases that are shaded. If a strip has more, no phase is shaded.
 const MAX_PHASES: usize = 16;
 /// The font size of labels, in pixels.
 const FONT_SIZE: f64 = 11.5;
 /// The most characters of a value in a label.
 const MAX_VALUE_LENGTH: usize = 16;
-/// With more messages than this in view, the page labels none.
+/// If a strip has more messages than this, `Labels::Distinct` labels none of them. The same limit applies to marks.
 const MAX_LABELED: usize = 160;
 /// The most intersection tests that placing the labels of a whole diagram may take.
 pub(crate) const BUDGET: usize = 40_000_000;
@@ -38,9 +38,9 @@ pub(crate) const BUDGET: usize = 40_000_000;
 pub enum Labels {
     /// No message.
     None,
-    /// One copy of each broadcast, and one of the equal replies to a process.
+    /// One copy of each broadcast, and one of any replies to a process that have the same label.
     Distinct,
-    /// Every message that has room. The number is that of the strips, which share the `BUDGET`.
+    /// Every message that has room. The field is the number of strips, which share the `BUDGET`.
     All(usize),
 }
 
@@ -50,9 +50,9 @@ pub struct Strip<'a, P: Described> {
     pub names: Names<'a, P>,
     /// The mapping from times and lanes to pixels.
     pub scale: TimeScale,
-    /// The messages that are at least partly in it.
+    /// The messages that are at least partly in the strip.
     pub strokes: Vec<&'a Stroke<P::Message>>,
-    /// The marks in it, each with its event.
+    /// The marks in the strip, each with its event.
     pub marks: Vec<(Mark, &'a Fact<P>)>,
 }
 
@@ -87,7 +87,7 @@ impl<'a, P: Described> Strip<'a, P> {
     pub fn phases(&self) -> Element {
         let (scale, hues) = (self.scale, Hues(self.names.setup()));
         let bands = phases::<P>(&mut self.strokes.iter().copied(), MAX_PHASES).unwrap_or_default();
-        // The x coordinate where the previous name ends.
+        // The x coordinate where the previous band's name ends.
         let mut written = scale.left;
         Element::default().with_all(bands.iter().map(|band| {
             let [from, to] = [band.start, band.end]
@@ -112,7 +112,7 @@ impl<'a, P: Described> Strip<'a, P> {
         }))
     }
 
-    /// Draws a mark. One that concerns the whole cluster has a line through all lanes.
+    /// Draws a mark. A chosen value, or a mark that concerns the whole cluster, also gets a line through all lanes.
     pub fn mark(&self, mark: &Mark) -> Element {
         let (at, (class, data)) = (self.point(mark), mark.sign.drawn());
         let line = (mark.process.is_none() || mark.sign == Sign::Chosen).then(|| {
@@ -140,7 +140,7 @@ impl<'a, P: Described> Strip<'a, P> {
         Element::path(&["crosses"], &data)
     }
 
-    /// Draws the labels. Returns those of messages, and those of marks with the indices of their events.
+    /// Draws the labels. Returns the labels of messages, and the labels of marks with the indices of their events.
     pub fn labels(&self, labels: Labels) -> (Vec<Element>, Vec<(usize, Element)>) {
         let (strokes, budget) = match labels {
             Labels::All(strips) => (&self.strokes[..], BUDGET / strips),
@@ -149,7 +149,7 @@ impl<'a, P: Described> Strip<'a, P> {
         };
         let lines = strokes.iter().map(|it| segment(it, &self.scale)).collect();
         let mut space = Space::new(&self.scale, self.lanes(), lines, budget);
-        // With this many marks, their labels would be unreadable.
+        // Label no marks if there are so many that their labels would be unreadable.
         let marks = Some(&self.marks[..])
             .filter(|it| labels != Labels::Distinct || it.len() <= MAX_LABELED);
         let marks = marks.unwrap_or_default();
@@ -208,8 +208,8 @@ impl<'a, P: Described> Strip<'a, P> {
     }
 }
 
-/// Places the first of each message's `texts` that has room. If `with_repeats` is set, a second pass labels the
-/// messages that repeat an earlier label.
+/// Places a label for each message, using the first of its `texts` that has room. A message whose label repeats an
+/// earlier one is skipped, unless `with_repeats` is set: then a second pass labels those too.
 pub(crate) fn place_labels<'a, M>(
     strokes: &[&'a Stroke<M>],
     scale: &TimeScale,
@@ -217,7 +217,7 @@ pub(crate) fn place_labels<'a, M>(
     space: &mut Space,
     with_repeats: bool,
 ) -> Vec<(&'a Stroke<M>, OrientedBox, String)> {
-    // A message that spans two strips is labeled in the one with its middle.
+    // A message that spans two strips is labeled in the strip that contains its middle.
     let has_label = |(_, it): &(usize, &Stroke<M>)| {
         let middle = scale.x((it.start + it.end) as f64 / 2.0 + 0.25);
         it.from != it.to && (scale.left..scale.right).contains(&middle)
@@ -231,13 +231,15 @@ pub(crate) fn place_labels<'a, M>(
             let Some(full) = texts.first() else {
                 return false;
             };
-            // A message repeats a label if one with the same text has the same sender or the same receiver.
+            // A message repeats a label if an already labeled message has the same text, and the same sender or the
+            // same receiver.
             let keys = ["from", "to"].into_iter().zip([stroke.from, stroke.to]);
             let keys = Vec::from_iter(keys.map(|(end, id)| format!("{end} {} {full}", id.0)));
             if !is_repeat && keys.iter().any(|key| labeled.contains(key)) {
                 return true;
             }
-            // A horizontal label is easily mistaken for another line's, so only exports use it, as a last resort.
+            // A horizontal label is easily mistaken for another line's, so try one only as a last resort, and only
+            // `with_repeats`.
             let level = [false, true].into_iter().take(passes);
             let mut tries = level.flat_map(|it| texts.iter().map(move |text| (it, text)));
             let found = tries.find_map(|(is_level, text)| {
@@ -311,7 +313,8 @@ pub fn classes<P: Described>(setup: &Setup, stroke: &Stroke<P::Message>) -> [&'s
     ]
 }
 
-/// Draws messages along these lines. All with the same style share a path, because a DOM node for each would be slow.
+/// Draws messages along these lines. All messages with the same style share one SVG path, because a DOM node for each
+/// would be slow.
 pub fn strokes<P: Described>(
     setup: &Setup,
     lines: &mut dyn Iterator<Item = (&Stroke<P::Message>, Way)>,

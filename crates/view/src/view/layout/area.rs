@@ -33,7 +33,7 @@ impl Area {
         }
     }
 
-    /// Returns whether it lies entirely on a stage of this size.
+    /// Returns whether the rectangle lies entirely on a stage of this size.
     pub fn is_inside(&self, (width, height): (f64, f64)) -> bool {
         let Self { at, w, h } = *self;
         at.x >= w && at.y >= h && at.x + w <= width && at.y + h <= height

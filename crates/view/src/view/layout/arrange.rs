@@ -1,7 +1,8 @@
 //! The positions at which processes are shown, on the *plane*: the 1000 × 600 coordinate system of a scenario.
 //!
-//! A process that was never moved is shown where its state and its messages have the most room. That can differ from
-//! the default position that files and share links store ([`tidy`]), which does not change.
+//! Files and share links store a default position for each process ([`tidy`]), which must not change between releases.
+//! A process that is still at that position counts as never moved, and is instead shown where its state and its
+//! messages have the most room.
 
 use crate::scenario::{FIRST, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, tidy};
 use crate::simulation::{ProcessSpec, Roles};
@@ -14,7 +15,8 @@ const MAX_IN_COLUMN: usize = 9;
 /// The x coordinate of the acceptors, as a fraction of the plane's width: normally, without learners, and without
 /// proposers.
 pub(crate) const ACCEPTOR_X: [f64; 3] = [0.55, 0.83, 0.23];
-/// The positions of the acceptors in the first scenario's file, which share links rely on. They count as not moved.
+/// The acceptors' positions in the file of the first built-in scenario. They differ from the default, but cannot change
+/// because share links rely on them, so they count as not moved too.
 const FIRST_PLACES: [(f64, f64); 3] = [(420.0, 90.0), (600.0, 300.0), (420.0, 510.0)];
 
 /// Returns the position on the plane at which each process of a scenario is shown.
@@ -47,9 +49,9 @@ fn is_unmoved(scenario: &Scenario, place: Place, usual: Place) -> bool {
     place == usual || scenario.id == FIRST && FIRST_PLACES.contains(&(place.x, place.y))
 }
 
-/// Returns the default positions: up to nine acceptors evenly spaced on a vertical arc that bulges to the right, and
-/// all other processes where [`tidy`] puts them. If there are no proposers or no learners, the acceptors move to that
-/// side.
+/// Returns where unmoved processes are shown: up to nine acceptors evenly spaced on a vertical arc that bulges to the
+/// right, and all other processes where [`tidy`] puts them. If there are no proposers or no learners, the acceptors
+/// move toward the empty side.
 pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let mut places = tidy(processes);
     let is_acceptor = |spec: &&ProcessSpec| spec.roles.acceptor;
@@ -76,7 +78,7 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let acceptors = processes.iter().zip(&mut places);
     let acceptors = acceptors.filter(|(spec, _)| spec.roles.acceptor);
     for (index, (_, place)) in acceptors.enumerate() {
-        // This runs from -1 at the top to 1 at the bottom. The arc bends back by its square.
+        // `share` runs from -1 at the top to 1 at the bottom. Its square bends the ends of the arc to the left.
         let share = match count {
             1 => 0.0,
             _ => 2.0 * index as f64 / (count - 1) as f64 - 1.0,

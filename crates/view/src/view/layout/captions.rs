@@ -1,4 +1,5 @@
-//! Computes the space for the captions below a process that is drawn as a small shape, which its neighbors limit.
+//! Computes how much space there is for the captions below a process that is drawn as a small shape. Neighboring
+//! processes limit that space.
 //!
 //! Lengths are pixels. `figures` has the center and the outline of every process.
 
@@ -13,8 +14,8 @@ pub const CAPTION: f64 = 46.0;
 /// The approximate half width of the caption of a process that is in two quorums.
 const LONG_CAPTION: f64 = 54.0;
 
-/// Returns how many lines fit between a process and the next one below it. `in_both` selects the wider caption of a
-/// process that is in two quorums.
+/// Returns how many caption lines fit between a process and the next process below it. `in_both` selects the wider
+/// caption of a process that is in two quorums.
 pub fn lines(figures: &[(Point, Shape)], (at, shape): (Point, Shape), in_both: bool) -> usize {
     let top = at.y + shape.half_height() + FIRST - LINE;
     let reach = if in_both { LONG_CAPTION } else { CAPTION };
@@ -28,12 +29,12 @@ pub fn lines(figures: &[(Point, Shape)], (at, shape): (Point, Shape), in_both: b
     ((end - top) / LINE + 0.2) as usize
 }
 
-/// Returns how many lines fit between a process and the bottom of the stage.
+/// Returns how many caption lines fit between a process and `bottom`, the lower edge of the picture.
 pub fn lines_above(bottom: f64, (at, shape): (Point, Shape)) -> usize {
     ((bottom - at.y - shape.half_height() - FIRST + LINE) / LINE) as usize
 }
 
-/// The number of caption lines for which [`reach`] computes the room to the sides. No process has more.
+/// The number of caption lines for which [`reach`] computes the room to the sides. No process has more lines.
 pub const SIDES: usize = 5;
 /// The number of caption lines that a neighbor is assumed to have.
 const NEIGHBOR_LINES: usize = 2;

@@ -69,18 +69,19 @@ pub const MOST: usize = 16;
 const GAP: f64 = 8.0;
 /// The width in pixels below which a stage uses the layout for phones.
 pub const NARROW: f64 = 640.0;
-/// The ratio of height to width above which a narrow stage is upright, so that it has its proposers at the top. It is
-/// below 1, because three cards do not fit side by side there.
+/// The ratio of height to width above which a narrow stage is *upright*: it has its proposers at the top instead of the
+/// left. The ratio is below 1, because three cards do not fit side by side on a narrow stage.
 pub(crate) const UPRIGHT: f64 = 0.7;
-/// The margin above and below a card, for quorum outlines, their labels, and a proposer's planned actions.
+/// The margin above and below a card. It holds the outline around a quorum, that outline's label, and the list of a
+/// proposer's scripted actions.
 const OUTLINE_MARGIN: f64 = 26.0;
-/// The margin above and below a learner, which has no outline.
+/// The margin above and below a learner, which is never inside a quorum's outline.
 const LEARNER_MARGIN: f64 = 6.0;
 /// The size of the stage on which cards have their natural size.
 const NATURAL_STAGE: (f64, f64) = (1040.0, 470.0);
 /// The largest magnification.
 const MAX_SCALE: f64 = 1.6;
-/// The smallest magnification. With it, five acceptors fit in a blog's column on a phone.
+/// The smallest magnification. It lets five acceptors fit in a blog's column on a phone.
 const MIN_SCALE: f64 = 0.88;
 /// The gap that messages need between an acceptor and another role: horizontally, and vertically on an upright stage.
 const MESSAGE_GAP: (f64, f64) = (170.0, 56.0);
@@ -88,7 +89,7 @@ const MESSAGE_GAP: (f64, f64) = (170.0, 56.0);
 const MESSAGE_GAP_SHARES: [f64; 4] = [1.0, 0.75, 0.5, 0.0];
 /// The size of the sandbox's stage on which cards have their natural size.
 const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
-/// On a narrower canvas all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
+/// On a canvas narrower than this, all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
 const NARROW_CANVAS: f64 = 480.0;
 /// The half width and the height of the caption below a learner.
 const CAPTION_SIZE: (f64, f64) = (64.0, 22.0);
@@ -242,7 +243,8 @@ pub(crate) fn cards_with(
 /// The roles and the position of each process, and the extra rows of their cards.
 type Nodes<'a> = (&'a [(Roles, Point)], ExtraRows);
 
-/// Like [`cards`], for the sandbox. Its margins depend only on its size, so adding a process moves no other.
+/// Like [`cards`], for the canvas. The margins depend only on the canvas's size, so adding a process moves no other
+/// process.
 pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Cards>, Edge) {
     let (width, height) = size;
     let scale = scale(size, NATURAL_CANVAS);
@@ -311,7 +313,7 @@ fn best_fitting(
     let fitting = |gap_share: f64, (form, scale): (Form, f64)| {
         let cards = Cards { form, scale };
         let edge = edge_of(cards)?;
-        // Tall cards truncate values, which a wider gap does not justify.
+        // Tall cards truncate values, so do not pick them just to get a wider gap, unless the stage is upright.
         let is_suitable = form != Form::Tall || is_upright(size) || gap_share == 0.0;
         (is_suitable && fits(cards, edge, size, nodes, gap_share)).then_some((cards, edge))
     };
@@ -385,8 +387,8 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
             if area.grown(cards.form.gap()).covers(other) > 0.0 {
                 return false;
             }
-            // Proposers and learners have their own columns on either side of the acceptors, or rows on an upright
-            // stage.
+            // Measure the gap horizontally, since proposers and learners stand in columns beside the acceptors, or
+            // vertically on an upright stage.
             let apart = match upright {
                 true => (area.at.y - other.at.y).abs() - area.h - other.h,
                 false => (area.at.x - other.at.x).abs() - area.w - other.w,
@@ -396,7 +398,8 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
             } else {
                 MESSAGE_GAP.0
             };
-            // A learner's caption counts toward its width, but does not obstruct messages.
+            // A learner's width includes its caption, which does not obstruct messages, so count the caption as free
+            // space.
             let learns = |roles: &Roles| *roles == Roles::LEARNER;
             let spare = if !upright && (learns(roles) || learns(others)) {
                 CAPTION_SIZE.0

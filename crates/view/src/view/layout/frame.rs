@@ -214,7 +214,8 @@ impl Frame {
         }
     }
 
-    /// Lays out the stage for the sandbox: it spans the whole plane, wherever these processes are.
+    /// Lays out the stage for the sandbox, where the user edits the cluster. It spans the whole plane, wherever these
+    /// processes are.
     pub fn canvas(self, processes: &[ProcessSpec]) -> Self {
         let few = if processes.len() > MOST {
             &[]
@@ -236,8 +237,8 @@ impl Frame {
     /// Lays out the stage for the servers and clients of a replicated log. It spans the whole plane.
     pub fn for_log(self, processes: &[ProcessSpec]) -> Self {
         let (mut edge, largest) = ring::room(self.height);
-        // A stage that is higher than wide gets larger top and bottom margins, which scales the ring instead of
-        // stretching it.
+        // If the stage is taller than wide, enlarge the top and bottom margins, so that the ring is not stretched
+        // vertically.
         let [top, right, bottom, left] = edge;
         let spare = (self.height - top - bottom - (self.width - left - right)).max(0.0);
         (edge[0], edge[2]) = (top + spare / 2.0, bottom + spare / 2.0);
@@ -255,7 +256,7 @@ impl Frame {
         }
     }
 
-    /// Returns whether it was laid out for a replicated log, by [`Frame::for_log`].
+    /// Returns whether the stage was laid out for a replicated log, by [`Frame::for_log`].
     pub fn is_log(&self) -> bool {
         self.has_ring()
     }
@@ -278,7 +279,8 @@ impl Frame {
             ..Self::new(self.width, self.height)
         };
         let points: Vec<Point> = places.iter().map(|&place| whole.point(place)).collect();
-        // `apart` leaves room for captions between processes that are above each other, and `bare` does not.
+        // Compute two sizes at which no processes touch: `apart` leaves room for captions between processes that are
+        // above each other, and `bare` does not.
         let (mut apart, mut bare): (f64, f64) = (1.0, 1.0);
         for (index, one) in points.iter().enumerate() {
             for other in &points[..index] {
@@ -288,7 +290,7 @@ impl Frame {
                 bare = bare.min((across / MIN_DISTANCE_X).max(down / MIN_DISTANCE_X));
             }
         }
-        // A large crowd omits its captions.
+        // A large crowd has no room for captions, so it uses `bare`.
         let apart = match places.len() > LARGE_CROWD && apart < MIN_CAPTIONED_SIZE {
             true => within(bare, MIN_CROWD_SIZE, MIN_SIZE),
             false => apart.max(MIN_SIZE),
@@ -326,7 +328,7 @@ impl Frame {
         } else {
             (1.0, 135.0)
         };
-        // A low stage has less room for a column of processes.
+        // A stage of small height has less room for a column of processes.
         let low = match self.compact() {
             true => 1.0,
             false => height / 330.0 * self.view.scale,
@@ -343,7 +345,8 @@ impl Frame {
         })
     }
 
-    /// Gives the cards extra rows. Call this before [`Frame::of`] or [`Frame::canvas`].
+    /// Gives the cards extra rows, for the variables of a user's program. Call this before [`Frame::of`] or
+    /// [`Frame::canvas`].
     pub(crate) fn with_rows(self, extra_rows: ExtraRows) -> Self {
         Self { extra_rows, ..self }
     }
@@ -366,7 +369,7 @@ impl Frame {
 
     /// Returns whether there is room for captions below the shapes.
     pub fn has_captions(&self) -> bool {
-        // In a small cluster, the size already leaves room for captions.
+        // A small cluster keeps its captions down to `MIN_SIZE`, because `showing` has already left room for them.
         self.cards.is_some()
             || self.size()
                 > if self.processes <= MAX_SMALL_CLUSTER {

@@ -1,4 +1,5 @@
-//! Finds a free position for a process that the user adds to the picture of the cluster (the *stage*), or drops there.
+//! Finds a free position for a process that the user adds to the picture of the cluster (the *stage*), or drags onto
+//! another process.
 
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::Roles;
@@ -8,7 +9,7 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, length};
 
 /// Returns a position for a new process with these roles: on the left for a proposer, in the middle for an acceptor, on
-/// the right for a learner, and clear of the `taken` positions and their captions.
+/// the right for a learner, and as clear of the `taken` positions as possible.
 pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
     const AMPLE_DISTANCE: f64 = 150.0;
     // Processes whose centers are closer than this many pixels touch.
@@ -28,11 +29,12 @@ pub fn free_place(frame: Frame, roles: Roles, taken: &[Place]) -> Place {
         let here = frame.point(place);
         let distance = |&other: &Place| {
             let there = frame.point(other);
-            // Cards, the boxes that list a process's state, are about twice as wide as they are high.
+            // Cards, the boxes that list a process's state, are about twice as wide as they are high, so horizontal
+            // distance counts half.
             let across = if frame.cards().is_some() { 0.5 } else { 1.0 };
             length((here.x - there.x) * across, here.y - there.y)
         };
-        // On an empty stage, every position is far enough from the others.
+        // With no other process, the distance is the maximum, so every position is far enough.
         let nearest = taken.iter().map(distance).fold(f64::MAX, f64::min);
         let home = frame.point(Place { x: wanted, ..place });
         let aside = length(here.x - home.x, here.y - home.y);
@@ -64,7 +66,8 @@ pub fn landing(frame: Frame, (at, shape): (Point, Shape), others: &[(Point, Shap
             .iter()
             .all(|&other| area.covers(&Area::around(other)) == 0.0)
     };
-    // Test only the pixel at the center (`w` and `h` are half sizes), and then search outward in eight directions.
+    // The process is moved only if its center pixel is on another process (`w` and `h` are half sizes). Then search
+    // outward in eight directions.
     if !is_clear(Area { at, w: 0.5, h: 0.5 }) {
         for step in 1..40 {
             let far = STEP * f64::from(step);

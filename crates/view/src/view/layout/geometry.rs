@@ -22,8 +22,8 @@ impl fmt::Display for Point {
     }
 }
 
-/// Clamps a number to the range from `low` to `high`. Unlike `f64::clamp`, it does not panic if `low > high`;
-/// formatting that panic's message would add 20 KB to the page.
+/// Clamps a number to the range from `low` to `high`. Unlike `f64::clamp`, it does not panic if `low > high`. The code
+/// that formats that panic's message would add 20 KB to the web page.
 pub fn within(number: f64, low: f64, high: f64) -> f64 {
     number.min(high).max(low)
 }
@@ -146,7 +146,7 @@ pub fn hull_path(points: &[Point], room: f64) -> String {
         return String::new();
     };
     let radius = hundredths(room);
-    // An arc that ends where it begins is not drawn at all, so a circle takes two of them.
+    // A single point becomes a circle. That takes two arcs, because SVG does not draw an arc that ends where it begins.
     if hull.len() == 1 {
         let (x, y) = (first.x, first.y);
         return format!(

@@ -1,5 +1,5 @@
-//! Presentation mode, which the API calls a lecture: the magnification for a projector, and the strip that shows the
-//! progress of the whole run.
+//! Presentation mode, which the API calls a lecture: the magnification of the page for a projector, and the *strip*, a
+//! bar that shows the progress of the whole run.
 
 use crate::base::Ballot;
 
@@ -10,7 +10,7 @@ use crate::view::geometry::within;
 /// The window size in pixels for which presentation mode is laid out. A larger window shows the same, magnified.
 /// `style.css` has the same numbers.
 pub const LAYOUT: (f64, f64) = (1_040.0, 585.0);
-/// The most phases that the strip shows. With more, it shows none.
+/// The most phases of ballots that the strip shows. If the run has more, it shows none.
 const MAX_PHASES: usize = 12;
 
 /// Returns the magnification for a window of this size, which is at least 1.
@@ -32,7 +32,7 @@ pub struct Phase {
 }
 
 /// Returns the content of the progress strip up to `now`: the phases, and the position at which a value was first
-/// chosen. The strip ends at `end`. Both are times in milliseconds.
+/// chosen. The strip ends at `end`. `now` and `end` are times in milliseconds.
 pub fn strip<P: Described>(diagram: &Diagram<P>, now: f64, end: f64) -> (Vec<Phase>, Option<f64>) {
     let part = |time: f64| within(time / end.max(1.0), 0.0, 1.0);
     let begun = diagram.strokes().iter();

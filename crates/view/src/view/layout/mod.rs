@@ -3,19 +3,19 @@
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `geometry` | points, outlines, the paths of messages and convex hulls |
-//! | `area` | rectangles and their overlap |
-//! | `letters` | estimates of the width of text |
+//! | `geometry` | points, the outlines of processes, the straight paths of messages, and convex hulls |
+//! | `area` | axis-aligned rectangles, and how much they overlap |
+//! | `letters` | estimates of the width of text, without a browser to measure it |
 //! | `frame` | the mapping from a scenario's coordinates to the stage, with zoom and the size of processes |
-//! | `arrange` | the default positions of single-decree processes |
+//! | `arrange` | the default positions of the processes of single-decree Paxos |
 //! | `ring` | the default positions and sizes of Multi-Paxos servers, which stand in a circle, and their clients |
-//! | `seats` | the positions in that circle if its membership changes |
-//! | `free_place` | a free position for a new or dropped process |
+//! | `seats` | the positions in that circle when servers are added or removed |
+//! | `free_place` | an unoccupied position for a process that the user adds or drags |
 //! | `cards` | the form and size of the processes' cards |
-//! | `face` | the text and shapes on one card |
+//! | `face` | the text and shapes inside one process's card or outline |
 //! | `captions` | the space for text below a process that has no card |
-//! | `lecture` | the magnification and the progress strip of presentation mode |
-//! | `note_place` | the position of a floating note; the page no longer uses it, but it is released API |
+//! | `lecture` | presentation mode: how much the page is magnified, and its progress bar |
+//! | `note_place` | the position of a caption that floats over the stage; unused by the page, but still public API |
 
 pub mod area;
 pub mod arrange;

@@ -1,5 +1,5 @@
-//! Finds a position for a floating note on the *stage*, the picture of a cluster. The page does not use this module; it
-//! remains because it is released API.
+//! Finds a position for a *note*, a caption that floats over the *stage*, the picture of a cluster. The web page does
+//! not use this module; it remains because it is public API.
 //!
 //! Each position has a cost, and the lowest wins. Lengths are pixels, and the `w` and `h` of an [`Area`] are half
 //! sizes.
@@ -18,7 +18,7 @@ use crate::view::wall::{Split, Wall};
 
 /// The narrowest stage on which a note floats. On a narrower one, it goes above the stage.
 pub const NARROWEST: f64 = 1_000.0;
-/// The extra height of the last note, for the button that continues.
+/// The extra height of a scenario's last note, for the button that leads on from it.
 const BUTTON_HEIGHT: f64 = 58.0;
 /// The extra height of a lesson's last note, for its summary.
 const SUMMARY_HEIGHT: f64 = 58.0;
@@ -32,7 +32,7 @@ const GAP: f64 = 12.0;
 const OUTLINE: f64 = 10.0;
 /// The font size of the note's text.
 const FONT_SIZE: f64 = 21.0;
-/// The width of the note's serif font, relative to the measured font.
+/// The width of the note's serif font, relative to the font for which text widths are estimated.
 const SERIF: f64 = 0.96;
 /// The height of a line of text.
 const LINE: f64 = 30.0;
@@ -40,13 +40,14 @@ const LINE: f64 = 30.0;
 const TITLE_FONT_SIZE: f64 = 13.0;
 /// The height of a line of the title.
 const TITLE_LINE: f64 = 22.0;
-/// The width of the rule at the note's side, including its gap to the text.
+/// The width of the vertical line at the note's side, including its gap to the text.
 const MARGIN: f64 = 16.0;
 /// The cost of displacing a message.
 const MOVE_COST: f64 = 1_500.0;
-/// The cost of each thing that is crossed by the line from the note to its subject.
+/// The cost of each process or text that is crossed by the line from the note to its *subject*: a process or message
+/// that the note is about.
 const CROSSING_COST: f64 = 90.0;
-/// The cost of overlapping an outline.
+/// The cost of overlapping the outline of a quorum or a partition.
 const OUTLINE_COST: f64 = 150.0;
 /// The cost of covering something that cannot move. Each covered square pixel adds 1.
 const COVER_COST: f64 = 10_000.0;
@@ -115,8 +116,8 @@ impl NoteText {
 /// Places a note and the paused messages so that they do not overlap.
 ///
 /// `rest` lays out the messages, avoiding the areas that it is given. `figures` has the center and outline of each
-/// process, and `written` has the areas with text. The note also tries to avoid the `outlines` of quorums and
-/// partitions, which would make it hard to read.
+/// process, and `written` has the areas that hold text. The note also tries to avoid the `outlines` of quorums and
+/// partitions, because they would make the note hard to read.
 pub fn around_note(
     rest: impl Fn(&[Area]) -> Vec<Flight>,
     frame: Frame,
@@ -172,7 +173,7 @@ pub fn around_note(
     };
     let area = note_place(size, text, others);
     let mut written = written.to_vec();
-    // Keep messages far enough away that the line to them is visible.
+    // Keep messages far enough away that the line from the note to a message is visible.
     written.push(area.grown(GAP));
     // Laying out the messages again may move all of them, so do that only if the note covers one.
     let after = match movable
@@ -252,7 +253,7 @@ fn note_place((width, height): (f64, f64), text: &NoteText, others: Others) -> A
                 x += step;
             }
             y += step;
-            // Test at the end of the loop, so that a note that is higher than the stage is still tried once, at the
+            // Test at the end of the loop, so that a note that is taller than the stage is still tried once, at the
             // top.
             if y + h + GAP > height {
                 break;

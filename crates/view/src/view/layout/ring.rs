@@ -9,10 +9,10 @@ use crate::simulation::{ProcessSpec, Roles};
 use crate::view::cards::Edge;
 use crate::view::geometry::{Point, Shape, within};
 
-/// The margins of the stage, for the leader's crown, the timers and the captions, and the largest server size for which
-/// they suffice.
+/// The margins of the stage, and the largest server size for which they suffice. The margins hold the crown that marks
+/// the leader, the rings that show timers, and the captions.
 const ROOMY: (Edge, f64) = ([52.0, 54.0, 68.0, 54.0], 1.1);
-/// Like `ROOMY`, for a stage that is lower than `COMPACT_HEIGHT` pixels, as in a comparison.
+/// Like `ROOMY`, for a stage that is less than `COMPACT_HEIGHT` pixels tall, as when two runs are compared.
 const COMPACT: (Edge, f64) = ([38.0, 38.0, 42.0, 38.0], 0.7);
 const COMPACT_HEIGHT: f64 = 240.0;
 /// The width and height in pixels that a full-size server needs, with its captions.
@@ -39,7 +39,8 @@ pub(crate) struct Ring {
 }
 
 impl Ring {
-    /// Returns the sizes at which none of these processes touches another of its kind.
+    /// Returns the sizes, at most `largest`, at which no server touches another server and no client another client.
+    /// Minimum sizes apply, so very crowded processes may still touch.
     pub(crate) fn of(nodes: &[(Roles, Point)], largest: f64) -> Self {
         let size = |clients: bool, (wide, high): (f64, f64)| {
             let kind = || {
@@ -141,8 +142,8 @@ pub fn in_ring(processes: &[ProcessSpec]) -> Vec<Place> {
 /// Returns a ring with a gap on its left, so that a client's messages pass between the nearest servers.
 fn open_to_the_left(count: usize) -> Vec<Place> {
     let place = |index: usize| {
-        // The first server is on the right, beside the table of the replicated log. An even number of servers is
-        // rotated by half a step, so that none is at the far left.
+        // The first server is on the right, beside the table that shows the replicated log. With an even number of
+        // servers, rotate the ring by half the angle between two of them, so that no server is at the far left.
         let turn = (index as f64 - ((count + 1) % 2) as f64 / 2.0) / count as f64;
         Place {
             x: (PLANE_WIDTH * (1.0 + sine(turn + 0.25))).round(),

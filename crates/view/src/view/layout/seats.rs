@@ -1,6 +1,7 @@
-//! Positions the Multi-Paxos servers, which are drawn in a ring, if their membership changes.
+//! Positions the Multi-Paxos servers, which are drawn in a ring, when servers are added or removed.
 //!
-//! A *seat* is a position in the ring. A replacement takes its predecessor's seat, so the other servers do not move.
+//! A *seat* is a position in the ring. A server that replaces another takes its predecessor's seat, so the other
+//! servers do not move.
 
 use crate::base::ProcessId;
 use crate::scenario::{Place, Scenario, tidy};
@@ -11,7 +12,8 @@ use crate::view::description::Described;
 use crate::view::frame::Frame;
 use crate::view::ring::in_ring;
 
-/// The fraction of the distance to the ring's center at which a replacement waits while its predecessor is still there.
+/// A replacement waits between the seat and the ring's center until its predecessor has left. This is its fraction of
+/// the way to the center.
 const WAITING_SHARE: f64 = 0.58;
 
 /// Returns the original owner of the seat that this process has or waits for.

@@ -1,5 +1,5 @@
-//! The outline of a message's *marker*, the small symbol that it has without a label, as SVG path data for drawing many
-//! markers as one path.
+//! The outline of a message's *marker*: the small symbol that stands for a message whose label is not shown. The
+//! outline is SVG path data, so that many markers can be drawn as one path.
 
 use crate::protocol::Kind;
 

@@ -5,13 +5,13 @@
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `flights` | the path, label and position of each message in flight |
-//! | `pose` | the positions of messages while playback is paused |
-//! | `traffic` | which moving messages have room for their labels |
-//! | `marker` | the shape of a marker as SVG path data |
-//! | `pace` | the playback speed |
+//! | `flights` | computes the path, label and position of each message in flight |
+//! | `pose` | moves messages along their lines while playback is paused, so that they do not overlap |
+//! | `traffic` | chooses which moving messages have room for their labels |
+//! | `marker` | gives the shape of a marker as SVG path data |
+//! | `pace` | chooses a playback speed at which the messages can be followed |
 //!
-//! `pose` and `traffic` work on rectangles, and know no protocol.
+//! `pose` and `traffic` work only on rectangles, so they do not depend on the protocol.
 
 pub mod flights;
 pub mod marker;

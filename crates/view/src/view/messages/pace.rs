@@ -11,20 +11,20 @@ use crate::view::geometry::within;
 const DEFAULT_SPEED: f64 = 0.04;
 /// The shortest time for which a message is shown in flight, in real milliseconds, so that its label can be read.
 pub const SHORTEST_FLIGHT: f64 = 800.0;
-/// The longest time for which a message is shown in flight, in real milliseconds, unless a faster one slows playback
-/// down.
+/// The longest time for which a message is shown in flight, in real milliseconds. It takes longer if a faster message,
+/// or a large number of messages, slows playback down.
 pub const LONGEST_FLIGHT: f64 = 2_500.0;
-/// The most arrivals per real second, as far as the default speed allows. More would be impossible to follow, and each
-/// redraws the picture.
+/// The most message arrivals per real second. More would be impossible to follow, and each redraws the picture. This
+/// limit never slows playback below the default speed.
 const MAX_ARRIVALS: f64 = 40.0;
 /// The longest wait for the next event while no message is in flight, in real milliseconds.
 const LONGEST_WAIT: f64 = 800.0;
 
-/// Returns the playback speed until the next event or the next pause for a note, in virtual milliseconds per real
+/// Returns the playback speed until the next event or the next pause for a caption, in virtual milliseconds per real
 /// millisecond.
 ///
-/// The fastest message in flight decides. The speed never decreases as its delay grows, so a slower message is never
-/// shown for less time than it would be alone.
+/// The message in flight with the shortest delay decides. A longer delay never gives a lower speed, so the other
+/// messages are shown for at least as long as each would be alone.
 pub fn pace<P: Described + 'static>(run: &Run<P>) -> f64 {
     pace_until(run, &|| run.next_beat().or(run.next_due()))
 }
@@ -34,7 +34,7 @@ pub fn pace<P: Described + 'static>(run: &Run<P>) -> f64 {
 #[doc(hidden)]
 pub fn pace_until<P: Protocol>(run: &Run<P>, next: &dyn Fn() -> Option<Millis>) -> f64 {
     let cluster = run.cluster();
-    // A message to oneself arrives at once, and is not animated.
+    // Ignore messages from a process to itself, which arrive at once and are not animated.
     let flights = cluster.in_flight().filter(|its| !its.is_own());
     let delays = flights.map(|its| its.arrives.since(its.since).0);
     let delays = delays.filter(|&delay| delay > 0);
@@ -52,7 +52,7 @@ pub fn pace_until<P: Protocol>(run: &Run<P>, next: &dyn Fn() -> Option<Millis>) 
         }
         None => {
             let wait = next().map_or(0, |next| next.since(cluster.now()).0);
-            // Leave time to watch the election timers run down.
+            // If the cluster has heartbeats, wait longer, so that the user can watch its election timers run down.
             let longest = match run.scenario().setup.heartbeat {
                 Some(_) => LONGEST_FLIGHT,
                 None => LONGEST_WAIT,

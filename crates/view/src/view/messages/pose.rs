@@ -1,9 +1,9 @@
 //! Finds the *resting positions* of messages: where they are shown while playback is paused.
 //!
-//! A message never leaves its *link*, the line from its sender to its receiver. It slides along it just far enough to
-//! clear the processes and the other messages. Every message first gets a *marker*: a small symbol without text. Each
-//! broadcast then gets one label, and a label for every copy if all of them fit. The `w` and `h` of an [`Area`] are
-//! half sizes.
+//! A message never leaves its *link*, the line from its sender to its receiver. It slides along that line just far
+//! enough to clear the processes and the other messages. Every message first gets a *marker*: a small symbol without
+//! text. Then, as far as there is room, one copy of each broadcast gets a label. The other copies get labels too if all
+//! of them fit. The `w` and `h` of an [`Area`] are half sizes.
 
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Way, within};
@@ -15,9 +15,11 @@ pub struct Resting {
     pub way: Way,
     /// Half the width and half the height of its label, in pixels.
     pub half: (f64, f64),
-    /// A number that equal messages share. One label can stand for all of them.
+    /// A number that the copies of a broadcast share, as do identical replies to one process. One label can stand for
+    /// all of them.
     pub alike: usize,
-    /// Whether it is held. Held messages are placed first, so that they stay put while others come and go.
+    /// Whether the network holds the message. Held messages are placed first, so that they stay put while other
+    /// messages come and go.
     pub held: bool,
     /// The fraction of its link that it has traveled, from 0 to 1.
     pub share: f64,
@@ -38,8 +40,8 @@ pub const SHIFT: f64 = 4.0;
 
 /// Half the size of a marker, in pixels.
 pub const SIGN: f64 = 8.0;
-/// The fraction of its link at which a message that has just been sent rests. The copies of a broadcast have fanned out
-/// by there.
+/// The fraction of its link at which a message that has just been sent rests. At that distance, the copies of a
+/// broadcast are well apart.
 const INITIAL_SHARE: f64 = 0.4;
 /// The number of positions tried on a link.
 const STEPS: i32 = 32;
@@ -94,8 +96,9 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
 }
 
 impl Layout<'_> {
-    /// Moves a message to the nearest free position, and returns whether there is one. If there is none, a label stays
-    /// as it was, and a marker takes the position where it covers the least.
+    /// Moves a message to the nearest free position, with its label if `labelled` is set, and returns whether there is
+    /// such a position. If there is none, a request for a label changes nothing, and a marker takes the position where
+    /// it covers the least.
     fn place(&mut self, index: usize, labelled: bool) -> bool {
         let message = &self.messages[index];
         let (w, h) = if labelled { message.half } else { (SIGN, SIGN) };

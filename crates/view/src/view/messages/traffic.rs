@@ -6,7 +6,7 @@ use crate::view::area::Area;
 /// The clearance in pixels that a label needs to appear. It is larger than `CLEARANCE_TO_STAY`, so that labels do not
 /// flicker at the edge of an obstacle.
 const CLEARANCE_TO_APPEAR: f64 = 8.0;
-/// The clearance in pixels that a label needs to stay, which keeps two outlines apart.
+/// The clearance in pixels that a label needs to stay visible. It keeps the borders of two labels from touching.
 const CLEARANCE_TO_STAY: f64 = 4.0;
 
 /// The label of a message at its current position.
@@ -16,12 +16,13 @@ pub struct Label {
     pub area: Area,
     /// A number that all copies of a broadcast share.
     pub group: usize,
-    /// Whether it is shown: in the previous frame before [`choose`], and in this one after it.
+    /// Input and output of [`choose`]: the caller sets it to whether the label was shown in the previous frame, and
+    /// `choose` sets it to whether it is shown in this frame.
     pub shown: bool,
 }
 
-/// Shows at most one label per group, and none that leaves a picture of this size or covers a `taken` area or another
-/// label. Labels that are already shown have priority.
+/// Decides which labels are shown. At most one per group is, and none that sticks out of a picture of this size, or
+/// covers a `taken` area or another label. Labels that are already shown have priority.
 pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     let mut chosen: Vec<(usize, Label)> = Vec::new();
     for (was_shown, clearance) in [(true, CLEARANCE_TO_STAY), (false, CLEARANCE_TO_APPEAR)] {

@@ -19,19 +19,20 @@ use crate::view::style::{Style, Weight};
 use crate::view::table::{Table, Tone};
 use crate::view::thread::Thread;
 
-/// A cluster at one moment, and from whose point of view it is shown.
+/// A cluster at one moment, and the point of view from which it is shown.
 pub struct Moment<'a, P: Protocol> {
     /// The processes and their roles.
     pub setup: &'a Setup,
-    /// The cluster, or what the viewer knows of it.
+    /// The cluster, or what the process `viewer` knows of it.
     pub cluster: &'a Cluster<P>,
     /// The names of processes, ballots and values.
     pub names: Names<'a, P>,
     /// The process whose point of view is shown, or `None` to show everything.
     pub viewer: Option<ProcessId>,
-    /// The ballot of the latest key event, such as a proposal or a choice. Its quorum is outlined.
+    /// The ballot of the latest important event, such as a proposal or a chosen value. The acceptors of its quorum are
+    /// outlined.
     pub key_ballot: Option<Ballot>,
-    /// The number of rows that cards have in addition to those of Paxos.
+    /// The number of rows that cards need in addition to the usual ones, for the variables of a user's program.
     pub extra_rows: ExtraRows,
 }
 
@@ -61,7 +62,8 @@ pub struct Placement<'a> {
     pub frame: Frame,
     /// The center and outline of each process.
     pub figures: &'a [(Point, Shape)],
-    /// The processes and messages that the caption is about. If there are any, only annotations about them are drawn.
+    /// The processes and messages that the caption is about. If there are any, annotations such as quorum outlines are
+    /// drawn only for them.
     pub subject: &'a [About],
 }
 
@@ -88,7 +90,7 @@ pub fn power_switch<P: Protocol>(
     }
 }
 
-/// Follows the events of a run, and builds a table of it.
+/// Follows the events of a run, and builds the table of its ballots or slots.
 pub trait Tabulator<P: Protocol> {
     /// Records the next event.
     fn record(&mut self, _: &Event<P>) {}
@@ -103,15 +105,16 @@ pub trait Tabulator<P: Protocol> {
     fn table(&self, moment: &Moment<P>, most: usize) -> Table;
 }
 
-/// A protocol that describes its nodes, messages and steps. The defaulted methods add optional annotations.
+/// A protocol that describes its nodes, messages and steps for drawing. The methods with a default implementation are
+/// optional extras.
 pub trait Described: Protocol {
     /// Returns the names of a cluster's processes, ballots and values.
     fn names<'a>(setup: &'a Setup, cluster: &'a Cluster<Self>) -> Names<'a, Self> {
         Names::of_protocol(setup, cluster)
     }
 
-    /// Describes a process. If it is drawn as a card, the result may depend only on the process, the quorums and the
-    /// script.
+    /// Describes a process. If it is drawn as a card, the result must depend only on the process, the quorums and the
+    /// script, because cards are cached.
     fn describe_node(moment: &Moment<Self>, id: ProcessId, process: &Process<Self>) -> Node;
 
     /// Returns the state of a process as lines of text, for screen readers and for processes without a card.
@@ -139,7 +142,8 @@ pub trait Described: Protocol {
     /// Returns the label of a message, in full or in brief.
     fn label(names: &Names<Self>, message: &Self::Message, is_brief: bool) -> Phrase;
 
-    /// Returns the label to use if even the brief one does not fit. By default, that is the `kind` of its style.
+    /// Returns the label to use if even the brief label does not fit. With `None`, the `kind` of the message's style is
+    /// used.
     fn message_name(_: &Self::Message) -> Option<String> {
         None
     }
@@ -149,7 +153,7 @@ pub trait Described: Protocol {
         Weight::Notable
     }
 
-    /// Returns the process that ran pseudocode in an event, and the ids of those lines.
+    /// Returns the process that acted in an event, and the ids of the pseudocode lines that it executed.
     fn lines_run(_: &Fact<Self>) -> Option<(ProcessId, &'static [&'static str])> {
         None
     }
@@ -186,7 +190,8 @@ pub trait Described: Protocol {
         None
     }
 
-    /// Returns the layer below the processes: the quorum outlines, and the areas that have text.
+    /// Returns what is drawn beneath the processes: the outlines around quorums. The result also lists the areas that
+    /// hold text, which message labels must avoid.
     fn floor<'a>(moment: &Moment<Self>, placement: Placement<'a>) -> Floor<'a> {
         Floor::without_quorums(moment.cluster, placement.frame, placement.figures)
     }

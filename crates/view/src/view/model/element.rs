@@ -1,5 +1,5 @@
-//! An SVG element as data. Pictures are drawn as these, and then converted to DOM nodes by the page or to text by the
-//! exports.
+//! An SVG element as data. The drawing code produces these elements. The web page converts them to DOM nodes, and the
+//! exporters to text.
 
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Shape, px};
@@ -15,7 +15,7 @@ pub struct Element {
     pub text: String,
     /// The children.
     pub children: Vec<Element>,
-    /// Whether exports omit it, because it serves the pointer or needs an id.
+    /// Whether exported files omit the element, because it only serves mouse interaction or needs an id.
     pub is_page_only: bool,
 }
 
@@ -123,7 +123,7 @@ impl Element {
         children.into_iter().fold(self, Self::with)
     }
 
-    /// Excludes the element from exports.
+    /// Excludes the element from exported files.
     pub fn page_only(mut self) -> Self {
         self.is_page_only = true;
         self

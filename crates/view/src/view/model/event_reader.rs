@@ -1,4 +1,5 @@
-//! Reads the events of a run incrementally, for summaries that follow its *cursor*: the position that the user sees.
+//! Reads the events of a run incrementally. It serves summaries, such as a table, that must match the run up to its
+//! *cursor*: the position that the user sees.
 
 use crate::history::{Events, LineId, Run};
 use crate::protocol::{Any, Protocol};
@@ -15,8 +16,8 @@ impl<P: Protocol> Default for EventReader<P> {
 }
 
 impl<P: Protocol + 'static> EventReader<P> {
-    /// Returns whether the summary must start over, and the unread events before the run's cursor. It starts over
-    /// unless the branch is the same and still has the last event that was read.
+    /// Returns whether the summary must start over, and the events before the run's cursor that it has not seen. It
+    /// must start over, from the first event, unless the branch is the same and still has the last event that was read.
     pub fn read<'a>(&mut self, run: &'a Run<P>) -> (bool, Events<'a, P>) {
         let (branch, events) = (run.line_id(), run.events());
         let known = self

@@ -1,15 +1,18 @@
-//! The data in which a protocol describes itself to the drawing code, which knows no protocol.
+//! The types through which a protocol tells the drawing code what to draw, so that the drawing code depends on no
+//! protocol.
 //!
 //! | file | purpose |
 //! |---|---|
 //! | `description` | the `Described` trait, which each protocol implements, and its inputs |
-//! | `node` | the description of a process: its role, fields and badges |
-//! | `style` | the look of a message, and the prominence of a step |
-//! | `table` | the content of the ballot table or the replicated log |
-//! | `profile` | the roles, settings, pseudocode and legend that the page offers for a protocol |
+//! | `node` | what is shown of a process: its role, its state as named fields, and conditions such as being the leader |
+//! | `style` | the look of a message, and how prominent a process's step is in the event list |
+//! | `table` | the content of the table of the acceptors' votes, per ballot or per slot of the replicated log |
+//! | `profile` | the roles, settings, pseudocode and legend that the web page offers for a protocol |
 //! | `hues` | the color of each proposer and ballot |
 //! | `element` | an SVG element as data, which is the output of the drawing code |
-//! | `event_reader` | incremental reading of a run's events |
+//! | `event_reader` | returns only the events of a run that are new since the last call |
+//!
+//! The `#[doc(hidden)]` modules are public only for the other crates of this workspace, and are not stable API.
 
 #[doc(hidden)]
 pub mod description;

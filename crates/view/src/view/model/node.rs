@@ -1,4 +1,5 @@
-//! A process as its protocol describes it to the drawing code: a role, named fields and badges.
+//! A process as its protocol describes it to the drawing code: a role, named fields, and *badges*, which are conditions
+//! that change its look.
 
 use std::borrow::Cow;
 
@@ -6,7 +7,8 @@ use crate::base::{Phrase, phrase};
 
 use crate::view::face::parts::Tint;
 
-/// The description of a process. A list of phrases holds alternatives, and the layout takes the first that fits.
+/// The description of a process. Each list of phrases holds alternative texts, of which the layout takes the first that
+/// fits.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Node {
     /// Its current role, such as `leader`, if roles change during a run.

@@ -1,5 +1,5 @@
-//! The static description of a protocol for the page: its roles, settings, pseudocode and legend. None of it depends on
-//! the state of a run.
+//! The static description of a protocol for the web page: its roles, settings, pseudocode and legend. None of it
+//! depends on the state of a run.
 //!
 //! The *sandbox* is the page's mode for editing a cluster freely, and the *stage* is the picture of that cluster.
 
@@ -14,11 +14,12 @@ pub type CodeLine = (&'static str, u8, &'static str);
 /// The profile of a built-in protocol.
 #[derive(Clone, Copy)]
 pub struct Profile {
-    /// Its label on the protocol switch. Protocols with the same label share a sandbox.
+    /// The protocol's label on the switch between sandboxes. Protocols with the same label share a sandbox.
     pub sandbox: &'static str,
-    /// The built-in scenario that its sandbox starts with. Without one, it starts with the first lesson's cluster.
+    /// The id of the built-in scenario that the protocol's sandbox starts with. `None` means the first lesson's
+    /// cluster.
     pub starter: Option<&'static str>,
-    /// A lesson in which breaking a rule changes the outcome.
+    /// The id of a lesson in which breaking a rule changes the outcome.
     pub example: &'static str,
     /// The arrangement of processes until the user moves them.
     pub arrangement: Arrangement,
@@ -32,7 +33,8 @@ pub struct Profile {
     pub settings: fn(&Setup) -> Vec<Setting>,
     /// The symbols on its stage, with their meanings.
     pub legend: fn(&Setup) -> Vec<(Symbol, &'static str)>,
-    /// The pseudocode of each role. A rule names the line that it changes.
+    /// The pseudocode of each role. A rule that the user can break refers to the line that it changes by that line's
+    /// id.
     pub code: &'static [(&'static str, &'static [CodeLine])],
     /// The pseudocode of membership changes and of leases.
     pub extensions: [&'static [CodeLine]; 2],
@@ -40,7 +42,7 @@ pub struct Profile {
     pub bounds: &'static [Bound],
     /// The description of its liveness property.
     pub liveness: &'static str,
-    /// The retry policy that replaces "none" when a lesson's cluster becomes the user's own.
+    /// The retry policy that a lesson's cluster gets when the user edits its members, if it had none.
     pub backoff: Backoff,
     /// The explanation shown when a change of the acceptors starts a new run.
     pub why_fixed: &'static str,
@@ -75,7 +77,8 @@ pub struct Input {
     pub missing: &'static str,
     /// Checks the syntax of a text. The error is a sentence.
     pub check: fn(&str) -> Result<(), String>,
-    /// Whether a process takes one input after another. Otherwise it has one value, which it keeps across edits.
+    /// Whether a process accepts one input after another, as a server of a replicated log does. Otherwise it has a
+    /// single value, which it keeps when the cluster is edited.
     pub is_sequence: bool,
 }
 
@@ -95,7 +98,7 @@ pub enum Symbol {
     Countdown(&'static str),
     /// A circle, with its CSS class and radius.
     Circle(&'static str, u8),
-    /// A message, and whether it is filled with its color, as answers are.
+    /// A message's outline, and whether it is filled with its color, as replies are.
     Message(Outline, bool),
 }
 

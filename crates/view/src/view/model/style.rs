@@ -40,7 +40,8 @@ pub struct Style {
     pub hue: usize,
     /// Whether it is filled with that color.
     pub is_filled: bool,
-    /// Whether it answers another message. Equal answers to one process share a label, as a broadcast does.
+    /// Whether it is a reply to another message. Replies with the same content to one process form a group, like the
+    /// copies of a broadcast, so that one label can stand for all of them.
     pub is_answer: bool,
     /// Whether it is drawn small and without a label.
     pub is_quiet: bool,
@@ -49,8 +50,8 @@ pub struct Style {
 }
 
 impl Style {
-    /// Returns the look of a message in a user's protocol. It has its sender's color, and is hollow if that is a
-    /// proposer.
+    /// Returns the look of a message in a protocol that the user wrote. The message has its sender's color, and is
+    /// hollow if the sender is a proposer.
     pub fn of_sender(setup: &Setup, from: ProcessId) -> Self {
         let is_answer = !setup.spec(from).roles.proposer;
         Self {
@@ -65,7 +66,7 @@ impl Style {
     }
 }
 
-/// The prominence of a step in the event list.
+/// How prominent a process's step is in the event list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Weight {
     /// It has no row.

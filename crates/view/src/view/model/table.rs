@@ -12,7 +12,7 @@ pub struct Table {
     pub columns: Vec<Column>,
     /// The rows, from the top.
     pub rows: Vec<Row>,
-    /// The marks in its cells, with their meanings.
+    /// The marks that appear in the table's cells, with their meanings.
     pub legend: &'static [(Mark, &'static str)],
     /// The explanation of the highlighted vote (see [`Cell::is_source`]).
     pub source: Option<String>,
@@ -25,13 +25,13 @@ pub struct Column {
     pub key: usize,
     /// Its name.
     pub title: Phrase,
-    /// The value that its proposer wants or proposes.
+    /// The value that the ballot's proposer proposes, or intends to propose.
     pub value: Option<String>,
     /// The proposer's own value, if it adopted another.
     pub displaced: Option<String>,
     /// Its progress, such as "1 of 3 votes".
     pub summary: String,
-    /// Whether it chose a value.
+    /// The column's emphasis: whether a value is chosen in it, or safety is violated.
     pub tone: Tone,
 }
 
@@ -69,7 +69,8 @@ pub struct Cell {
     pub text: String,
     /// A second line, for rows that have room.
     pub detail: Phrase,
-    /// Whether this vote explains a ballot's value: a proposer adopted it or should have, or it broke a promise.
+    /// Whether this vote is highlighted because it explains a ballot's value: a proposer adopted it or should have, or
+    /// the acceptor cast it against its promise.
     pub is_source: bool,
     /// The index of the event in which the acceptor promised or voted, or reported an adopted or ignored vote.
     pub event: Option<usize>,

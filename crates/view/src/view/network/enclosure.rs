@@ -8,7 +8,7 @@ use crate::view::face::round::{TIMER_GAP, caption_area};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way, length, within};
 
-/// The distance from the boundary to what it encloses, and to everything else.
+/// The distance from the boundary to what it encloses, and to the processes outside it.
 const MARGIN: f64 = 7.0;
 /// The minimum distance from the boundary to the edge of the stage.
 const EDGE: f64 = 4.0;
@@ -48,9 +48,9 @@ pub(crate) fn enclosure(
     around(one, other, frame).or_else(|| around(other, one, frame))
 }
 
-/// Returns the path around `inside`: each member has a rounded box, and corridors join those through the middle of the
-/// ring. Returns `None` if `inside` has more servers than `outside`, or if the path would touch a process of the other
-/// side.
+/// Returns the path around `inside`: each member gets a rounded box, and corridors join those boxes through the middle
+/// of the ring. Returns `None` if `inside` has more servers than `outside`, or if the path would touch a process of the
+/// other side.
 fn around(inside: &[(Point, Shape)], outside: &[(Point, Shape)], frame: Frame) -> Option<String> {
     let is_server = |(_, shape): &&(Point, Shape)| matches!(shape, Shape::Circle(_));
     let servers = |side: &[(Point, Shape)]| side.iter().filter(is_server).count();

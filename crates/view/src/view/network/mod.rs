@@ -2,9 +2,9 @@
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `barriers` | which roles have links, and the bar across a cut link |
-//! | `wall` | the sides of a partition, and the wall between them |
-//! | `enclosure` | a closed wall around one side of a ring of servers, if no straight one fits |
+//! | `barriers` | decides which pairs of roles are connected by a link, and draws a bar across a link that is cut |
+//! | `wall` | finds the sides of a partition, and draws a thick line (a *wall*) between them |
+//! | `enclosure` | draws a closed wall around one side's Multi-Paxos servers, if no straight wall can separate them |
 
 pub mod barriers;
 pub(super) mod enclosure;

@@ -26,7 +26,8 @@ const ENCLOSURE_THICKNESS: f64 = 7.0;
 const GAP: f64 = 1.5;
 /// The number of directions that are tried for a straight wall, including horizontal and vertical.
 const DIRECTIONS: u32 = 12;
-/// The factor by which the room for a slanted wall is discounted, so that horizontal and vertical walls are preferred.
+/// The factor by which the room for a slanted wall is multiplied when walls are compared, so that horizontal and
+/// vertical walls are preferred.
 const SLANT_DISCOUNT: f64 = 0.7;
 
 /// The number of rectangles that approximate a wall's area.
@@ -35,7 +36,7 @@ const PIECES: u32 = 12;
 /// The sides of a network partition, and the wall between them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Split {
-    /// The groups of processes between which no message can pass. A network without a partition has one.
+    /// The groups of processes between which no message can pass. A network without a partition has a single group.
     pub sides: Vec<Vec<ProcessId>>,
     /// The straight wall, if there are two sides and there is room for it.
     pub wall: Option<Wall>,
@@ -75,8 +76,9 @@ impl Split {
         side.is_some_and(|side| !side.contains(&other))
     }
 
-    /// Returns the path and thickness of the wall, if the network is split. Where no straight wall fits, it
-    /// encloses one side of a ring. Failing that, it winds halfway between the nearest processes of different sides.
+    /// Returns the SVG path and thickness of the wall, if the network is split. If no straight wall fits and the
+    /// servers form a ring, the wall encloses one side. Failing that, it winds halfway between the nearest processes of
+    /// different sides.
     pub fn path(
         &self,
         figure: &dyn Fn(ProcessId) -> (Point, Shape),
@@ -164,7 +166,8 @@ impl Wall {
     }
 }
 
-/// Returns a straight wall that avoids all captions. It may cross a caption only if no enclosure fits either.
+/// Returns a straight wall that avoids all captions. If there is no such wall, and no closed wall around one side fits
+/// either, returns a straight wall that crosses captions.
 fn straight_wall(one: &[(Point, Shape)], other: &[(Point, Shape)], frame: Frame) -> Option<Wall> {
     let size = (frame.width, frame.height);
     let with_captions = |side: &[(Point, Shape)]| {
@@ -182,7 +185,8 @@ fn straight_wall(one: &[(Point, Shape)], other: &[(Point, Shape)], frame: Frame)
     })
 }
 
-/// Returns the edge between two cells of the Voronoi diagram of these sites, if they are neighbors, cut off at `far`.
+/// Returns the edge between the cells of `one` and `other` in the Voronoi diagram of `sites`, if those cells are
+/// neighbors. The edge extends at most `far` in each direction.
 fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Option<[Point; 2]> {
     let middle = Way {
         start: one,
@@ -217,7 +221,8 @@ fn border(one: Point, other: Point, sites: &[(usize, Point)], far: f64) -> Optio
 fn sides<P: Protocol>(cluster: &Cluster<P>, ids: &[ProcessId]) -> Vec<Vec<ProcessId>> {
     // A network link that still works in one direction keeps its ends on the same side.
     let is_open = |a, b| !(cluster.is_cut(a, b) && cluster.is_cut(b, a));
-    // A client forwards nothing, so it does not connect two sides. One that reaches every server belongs to neither.
+    // A client forwards nothing, so it does not connect two sides. A client that still reaches every server belongs to
+    // no side.
     let is_client = |id| cluster.roles(id).client;
     let joined = |a, b| is_open(a, b) && (!is_client(a) || is_client(b));
     let (clients, mut left): (Vec<ProcessId>, Vec<ProcessId>) =

@@ -1,8 +1,8 @@
-//! Implements `Described`, through which the drawing code sees a protocol, for the built-in protocols by dispatching to
-//! `single` or `multi`.
+//! Implements `Described` for the built-in protocols, by dispatching to the modules `single` and `multi`. The drawing
+//! code sees a protocol only through that trait.
 //!
-//! Ids such as `P9` and `A1` name lines of the pseudocode in their `steps.rs`. A *thread* is the line that is drawn
-//! from a vote to the proposer that adopts it ("gives way").
+//! Ids such as `P9` and `A1` name lines of the pseudocode in those modules' `steps.rs`. A *thread* is the line that is
+//! drawn from a vote to the proposer that adopts it, which the code calls "giving way".
 
 use crate::base::{Ballot, Phrase, ProcessId, Value, phrase};
 use crate::protocol::{Any, AnyMessage, AnyStep, Invariant, Kind, Unfinished};
@@ -38,7 +38,8 @@ impl Described for Any {
             let (roles, planned) = (cluster.roles(id), cluster.planned_value(id));
             let planned = planned.map(|text| &**text);
             let mut node = single::node(names, cluster.quorums(), roles, process, planned);
-            // One process cannot see how many replies another has counted.
+            // Hide the progress bar when the process is seen from another's point of view, which cannot know how many
+            // replies it has counted.
             node.meter.take_if(|_| moment.is_remote(id));
             node
         })
@@ -143,8 +144,8 @@ impl Described for Any {
 
     fn floor<'a>(moment: &Moment<Self>, it: Placement<'a>) -> Floor<'a> {
         let Moment { cluster, names, .. } = moment;
-        // Outline no quorum for a replicated log (drawn as a ring), which has a quorum in every slot and shows them in
-        // its table. A thread also replaces the outlines while it is drawn.
+        // No quorum is outlined for a replicated log (drawn as a ring), because it has a quorum in every slot and its
+        // table shows them. Nor is one outlined while a thread is drawn.
         let all = match it.frame.has_ring() || has_threads(moment, it) {
             true => Vec::new(),
             false if it.subject.is_empty() => single::quorums::around(cluster, moment.key_ballot),
@@ -197,7 +198,8 @@ impl Described for Any {
                 ("✗ Two values are chosen".into(), Tone::Violation)
             }
             (.., Some((invariant, _))) => {
-                // A longer sentence would be cut on a phone.
+                // A sentence longer than 48 bytes would be cut off on a phone, so show only the invariant's name
+                // instead.
                 let text = match invariant.violation().trim_end_matches('.') {
                     text if text.len() <= 48 => format!("✗ {text}"),
                     _ => format!("✗ Invariant violated: {}", invariant.name()),

@@ -1,12 +1,13 @@
-//! The description of each protocol: how its processes, messages and steps are shown.
+//! Tells the drawing code how the processes, messages and steps of each protocol are shown, by implementing the trait
+//! `Described`.
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `single` | single-decree Paxos and first-vote-wins |
-//! | `multi` | Multi-Paxos |
-//! | `any` | the `Described` implementation that dispatches to those two |
-//! | `actor` | the `Described` implementation for a user's own protocol |
-//! | `registry` | the `Profile` of each built-in protocol |
+//! | `single` | the texts and tables for single-decree Paxos, and for a simpler protocol in which an acceptor's first vote is final |
+//! | `multi` | the texts and tables for Multi-Paxos |
+//! | `any` | implements `Described` for the built-in protocols, by calling `single` or `multi` |
+//! | `actor` | implements `Described` for a protocol that the user wrote |
+//! | `registry` | looks up a built-in protocol's `Profile`: the roles, settings and pseudocode that the web page offers |
 
 mod actor;
 mod any;

@@ -5,7 +5,7 @@ use crate::view::profile::Profile;
 
 use super::{multi, single};
 
-/// The protocols that the sandbox can switch between.
+/// The protocols between which the user can switch in the *sandbox*, the page's mode for editing a cluster freely.
 pub const SANDBOXES: [ProtocolName; 2] = [ProtocolName::Paxos, ProtocolName::MultiPaxos];
 
 /// Returns the profile of a protocol.

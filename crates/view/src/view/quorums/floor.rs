@@ -1,5 +1,5 @@
 //! The *floor* of the *stage*, the picture of a cluster: the quorum outlines that are drawn behind the processes at one
-//! moment, and the areas that text already occupies.
+//! moment. It also lists the areas that captions and the outlines' labels occupy, so that nothing is drawn over them.
 //!
 //! A *card* is a box that lists a process's state, and Multi-Paxos servers stand in a *ring*. The `w` and `h` of an
 //! [`Area`] are half sizes.
@@ -36,7 +36,8 @@ pub struct Floor<'a> {
 }
 
 impl<'a> Floor<'a> {
-    /// Outlines all quorums, except for Multi-Paxos. The page itself outlines only one.
+    /// Outlines all quorums, unless the cluster runs Multi-Paxos. The web page does not use this, and outlines only one
+    /// quorum.
     pub fn new(
         cluster: &Cluster,
         names: &Names,
@@ -83,7 +84,7 @@ impl<'a> Floor<'a> {
         }
     }
 
-    /// Outlines at most one quorum. The crowns of Multi-Paxos leaders count as text too.
+    /// Outlines at most one quorum. The crowns that mark Multi-Paxos leaders are added to `written`, like text.
     pub(crate) fn with_quorum(
         cluster: &Cluster,
         names: &Names,
@@ -116,8 +117,8 @@ impl<'a> Floor<'a> {
         floor
     }
 
-    /// Adds a labeled outline around the processes that made a decision. The label avoids the processes that are
-    /// `shared` with another outline.
+    /// Adds a labeled outline around a group of processes. If possible, the label goes beside a member that is not in
+    /// `shared`, the processes that another outline also encloses.
     #[doc(hidden)]
     pub fn mark(
         &mut self,
@@ -150,7 +151,7 @@ pub(crate) fn taken(figures: &[(Point, Shape)], written: &[Area]) -> Vec<Area> {
     nodes.chain(written.iter().copied()).collect()
 }
 
-/// Returns the area of the first two caption lines below a process. It seldom has more.
+/// Returns the area of the first two caption lines below a process, which seldom has more.
 fn captions_of(&(at, shape): &(Point, Shape)) -> Area {
     let y = at.y + shape.half_height() + CAPTIONS * 0.8;
     Area {

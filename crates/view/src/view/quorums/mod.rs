@@ -2,10 +2,10 @@
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `partial_quorums` | the acceptors that have promised or voted in a ballot |
-//! | `outlines` | the outline around such a group, and its label |
-//! | `floor` | all outlines of one moment, and the areas that have text |
-//! | `thread` | the line from a reported vote to the proposer that adopts it |
+//! | `partial_quorums` | a group of acceptors that have promised or voted in a ballot, and how many more it needs |
+//! | `outlines` | draws the outline around such a group, and places its label |
+//! | `floor` | collects the outlines that are drawn behind the processes, and notes where their labels and the processes' captions are, so that messages can avoid them |
+//! | `thread` | draws a labeled line from an acceptor to the proposer that adopts its vote |
 
 pub mod floor;
 pub mod outlines;

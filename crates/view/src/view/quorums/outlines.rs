@@ -14,7 +14,8 @@ use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 
 /// The gap between the members of a quorum and its outline.
 const PADDING: f64 = 9.0;
-/// Half the width of the band that joins two groups of members, passing the processes that are not members.
+/// Half the width of the band that joins two separate groups of a quorum's members. The band runs past the processes
+/// that are not members.
 const BAND: f64 = 6.0;
 /// The radius of a card's corners, as its outline follows them.
 const CORNER: f64 = 14.0;
@@ -95,8 +96,8 @@ pub fn outlines(
     (drawn, tags)
 }
 
-/// Returns the outline of one quorum, and its label if that has room. The path's parts overlap, and their union is one
-/// shape.
+/// Returns the outline of one quorum, and its label if there is room. The outline's path consists of overlapping parts,
+/// whose union is one shape.
 pub(crate) fn outline(
     tag: Tag,
     (quorum, kind): (&PartialQuorum, OutlineKind),
@@ -105,7 +106,7 @@ pub(crate) fn outline(
     taken: &[Area],
 ) -> (Option<Outline>, Option<Tag>) {
     if !(1..=MAX_MEMBERS).contains(&quorum.members.len()) {
-        // An outline around this many members would be unreadable, so show the count at the proposer instead.
+        // An outline around more than `MAX_MEMBERS` would be unreadable, so show only the label, above the proposer.
         let has_count = !quorum.chosen && !quorum.members.is_empty();
         let at = has_count.then(|| above_proposer(quorum, figures, tag.area.w, frame));
         return (None, at.map(|at| tag.at(at)));
@@ -127,8 +128,8 @@ pub(crate) fn outline(
     (Some(outline), free.filter(|_| kind != OutlineKind::Chosen))
 }
 
-/// Returns a band between the nearest members of two groups. Its middle part moves sideways as little as it must to
-/// pass the `others`.
+/// Returns a band between the nearest members of two groups. Its middle part is shifted sideways just far enough to
+/// avoid the `others`.
 fn band(one: &[(Point, Shape)], other: &[(Point, Shape)], others: &[Area], frame: Frame) -> String {
     let long = |way: &Way| length(way.end.x - way.start.x, way.end.y - way.start.y);
     let ways = one
@@ -252,8 +253,8 @@ pub fn islands(members: &[ProcessId], figures: &[(Point, Shape)]) -> Vec<Vec<(Po
     islands
 }
 
-/// Returns whether a line separates a rectangle from the convex hull of some others. It tries only a few slopes, so a
-/// close case counts as inside.
+/// Returns whether a straight line separates the rectangle `other` from the convex hull of the rectangles in `hull`. It
+/// tries only a few slopes, so a close case counts as inside.
 fn is_outside(other: &Area, hull: &[Area]) -> bool {
     let separates = |(dx, dy): (f64, f64)| {
         let middle = |area: &Area| (area.at.x - other.at.x) * dx + (area.at.y - other.at.y) * dy;

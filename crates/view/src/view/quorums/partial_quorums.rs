@@ -35,7 +35,7 @@ pub struct PartialQuorum {
 }
 
 impl PartialQuorum {
-    /// Returns whether the two share a member. Their outlines can overlap even if they do not.
+    /// Returns whether two groups share a member. Their outlines on screen can overlap even if they share none.
     pub fn meets(&self, other: &Self) -> bool {
         self.members
             .iter()

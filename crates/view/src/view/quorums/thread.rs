@@ -1,5 +1,5 @@
 //! A *thread*: the labeled line from an acceptor to a proposer that adopts its vote. It shows why the proposer must
-//! propose a value other than its own: an acceptor that promised its ballot had already voted.
+//! propose a value other than its own: an acceptor that promised the proposer's ballot had already voted.
 //!
 //! The `w` and `h` of an [`Area`] are half sizes.
 
@@ -60,8 +60,8 @@ fn nearest_free(home: Area, taken: &[Area], frame: Frame) -> Area {
         .unwrap_or(home)
 }
 
-/// Returns a line for each proposer that adopts a vote, or none if processes are too small to show their state on
-/// cards. The labels avoid the `taken` areas, and are placed before messages are.
+/// Returns a line for each proposer that adopts a vote. Returns none unless processes are drawn as *cards*, boxes that
+/// are large enough to show the vote. The labels avoid the `taken` areas, and are placed before messages are.
 pub fn threads(
     names: &Names,
     cluster: &Cluster,

@@ -42,7 +42,8 @@ impl Timer {
     }
 }
 
-/// Draws the quorum outlines. Their fill is painted over their stroke, which hides the lines between a path's parts.
+/// Draws the quorum outlines. Each path consists of overlapping parts, so its fill is painted over its stroke, which
+/// hides the inner lines.
 #[inline(never)]
 pub fn outlines(hues: Hues, floor: &Floor) -> Element {
     Element::default().with_all(floor.outlines.iter().map(|outline| {

@@ -38,7 +38,7 @@ pub struct DrawOptions {
     pub is_chooser: bool,
     /// Whether it is drawn from another process's point of view.
     pub is_remote: bool,
-    /// Whether it is dimmed, because the current note is about other processes.
+    /// Whether it is dimmed, because the current caption is about other processes.
     pub is_dim: bool,
     /// The number of caption lines that fit below it.
     pub room: usize,
@@ -59,7 +59,7 @@ pub struct Figure<'a> {
 }
 
 impl Figure<'_> {
-    /// Draws the process. The caption lines are returned separately, because they are painted over messages.
+    /// Draws the process. The text of its caption lines is returned separately, because it is painted over messages.
     pub fn draw(&self) -> (Element, Vec<Element>) {
         let (plates, lines): (Vec<_>, _) = self.caption().unzip();
         let parts = [self.outline(), self.inner_text()];
@@ -67,7 +67,7 @@ impl Figure<'_> {
     }
 
     /// Draws the shape. An acceptor's ring and disc show its promise and its vote, and a proposer has a bar for its
-    /// quorum.
+    /// progress toward a quorum.
     fn outline(&self) -> Element {
         let class = |color| tint(self.hues, self.id, color);
         let (ring, disc) = self.node.emblem.unwrap_or((Tint::Nobody, Tint::Nobody));
@@ -112,7 +112,8 @@ impl Figure<'_> {
             shorten_name(&self.spec.name, fits),
             2.0 * self.options.shape.half_width(),
         );
-        // Small shapes are close together, so shorten a word further. A numbered name would no longer be recognizable.
+        // Small shapes are close together, so shorten the name further if it is a plain word. A name with a number is
+        // left alone, because it would no longer be recognizable.
         let is_word = self.spec.name.chars().all(char::is_alphabetic)
             && self.spec.name.chars().count() > MIN_NAME_LENGTH;
         match self.frame.is_small() && is_word && bold_width(&name, 12.0) > room {
@@ -121,12 +122,12 @@ impl Figure<'_> {
         }
     }
 
-    /// Returns how many characters of this width fit in its shape.
+    /// Returns how many characters of this width fit in the process's shape.
     fn room_inside(&self, margin: f64, character: f64) -> usize {
         ((2.0 * self.options.shape.half_width() - margin) / character) as usize
     }
 
-    /// Returns its activity, or else its roles.
+    /// Returns the process's *activity*, such as "prepare 1.P", or else its roles.
     fn activity(&self) -> Phrase {
         let activity = self.node.activity.first().cloned();
         activity.unwrap_or_else(|| Phrase(vec![self.role_names().into()]))
@@ -171,9 +172,9 @@ impl Figure<'_> {
         texts.with_all(x.filter(|_| self.options.is_chooser).map(mark))
     }
 
-    /// Returns the accessible name: the visible text in order, followed by the roles, which only color and shape show,
-    /// and by the text that did not fit. If there is no room for captions, the state is left to the panel that opens on
-    /// selection.
+    /// Returns the name for screen readers: the visible text in order, then the roles, which only color and shape show,
+    /// and then the text that did not fit. If there is no room for captions, the state is omitted, and appears only in
+    /// the panel that opens when the process is selected.
     pub fn label(&self) -> String {
         let mut parts = vec![self.shown_name()];
         let mut whole = Vec::new();
@@ -236,13 +237,14 @@ impl Figure<'_> {
     /// Returns the caption lines that fit, shortened to their width.
     fn shown_lines(&self) -> Vec<Phrase> {
         let mut lines = self.all_lines();
-        // Keep the last lines, which matter most, since the ring and the disc show the rest. The first line of a
+        // Keep the last lines, which matter most, since an acceptor's ring and disc show the rest. The first line of a
         // crashed process says "down", and is always kept.
         let first = usize::from(!self.is_up);
         let room = self.options.room.max(first);
         lines.drain(first..first + lines.len().saturating_sub(room));
         for (line, reach) in lines.iter_mut().zip(self.options.reach) {
-            // A proposer's line has a bold value, and its neighbors' lines are as long, so measure it more exactly.
+            // The rough estimate is too low for a proposer's line, which has a bold value and equally long neighbors.
+            // So measure that line more exactly too.
             let is_proposer = !self.spec.roles.acceptor && self.spec.roles.proposer;
             let has_value = is_proposer && line.0.iter().any(|it| matches!(it, Token::Value(_)));
             let is_wide = |line: &Phrase| {
@@ -255,8 +257,8 @@ impl Figure<'_> {
                 line.0.truncate(end.unwrap_or(line.0.len()));
             }
             if is_wide(line) {
-                // Then keep only the ballot or value of an acceptor or a proposer, and drop any other line. An
-                // acceptor's ring still distinguishes a promise from a vote.
+                // If it is still too wide, keep only the ballot or value of an acceptor or a proposer, and drop any
+                // other line. An acceptor's ring still distinguishes a promise from a vote.
                 let circle = matches!(self.options.shape, Shape::Circle(_));
                 *line = if circle || has_value {
                     main_token(line)

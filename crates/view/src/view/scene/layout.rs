@@ -15,8 +15,8 @@ use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 use crate::view::seats::{places, ring_frame, waiting};
 
-/// The height in pixels below which an upright stage, as on a phone, gives proposers no extra rows, which would leave
-/// no room for the labels of messages.
+/// An upright (portrait) stage that is less than this many pixels tall, as on a phone, gives proposers no extra rows,
+/// because those would leave no room for the labels of messages.
 const MIN_HEIGHT_FOR_PROPOSER_ROWS: f64 = 450.0;
 
 /// The part of the plane that a stage with cards spans.
@@ -24,7 +24,7 @@ const MIN_HEIGHT_FOR_PROPOSER_ROWS: f64 = 450.0;
 pub enum Extent {
     /// The part that the processes occupy.
     Processes,
-    /// The whole plane, so that adding a process moves no other.
+    /// The whole plane, so that adding a process moves no other process.
     Plane,
 }
 
@@ -55,8 +55,9 @@ impl Layout {
                     true => size.with_rows(extra).canvas(processes),
                     false => size.with_rows(extra).of(processes, &places),
                 };
-                // On a low stage, cards may fit only with the other extent, or with fewer rows. Try both extents for
-                // each number of rows, from the most rows down. The whole plane is the sandbox's *canvas*.
+                // On a stage of small height, cards may fit only with the other extent, or with fewer rows. Try both
+                // extents for each number of rows, from the most rows down. `Frame::canvas` is the layout for the whole
+                // plane.
                 let is_canvas = extent == Extent::Plane;
                 let fewer = |extra: &ExtraRows| {
                     (*extra != ExtraRows::NONE).then(|| ExtraRows {
@@ -94,7 +95,8 @@ impl Layout {
             }
         };
         let mut figures: Vec<_> = (0..).map(ProcessId).zip(&places).map(figure).collect();
-        // A replacement server waits inside the ring while its predecessor is still there. Keep it clear of the others.
+        // A Multi-Paxos server that replaces another waits inside the ring of servers until its predecessor has left.
+        // Keep it clear of the other processes.
         for index in waiting(scenario, cluster)
             .into_iter()
             .map(|id| usize::from(id.0))
@@ -117,7 +119,8 @@ impl Layout {
         }
     }
 
-    /// Returns the input for a scene, with a caption about `subject`.
+    /// Returns the positions in the form that the drawing code takes. `subject` lists what the current caption is
+    /// about.
     pub fn placement<'a>(&'a self, subject: &'a [About]) -> Placement<'a> {
         Placement {
             frame: self.frame,

@@ -1,4 +1,4 @@
-//! Draws a message, centered on the origin. The page or the animation then moves it.
+//! Draws a message, centered on the origin. The web page or the exported animation then moves it.
 //!
 //! A message shows either its *label* or only a small *marker*, whose half size is [`SIGN`]. `w` and `h` are always
 //! half sizes.
@@ -60,7 +60,7 @@ impl Appearance {
         Element::new("g", &classes)
     }
 
-    /// Draws the message for an export: with its label if it has one, and otherwise as a marker.
+    /// Draws the message for an exported picture: with its label if it has one, and otherwise as a marker.
     pub fn draw(&self, way: Way) -> Element {
         let (mut parts, mut headings) = (self.parts(), self.headings(way));
         let part = parts.pop().zip(headings.pop()).map(|(mut part, heading)| {

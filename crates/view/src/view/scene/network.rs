@@ -9,8 +9,8 @@ use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, Way};
 use crate::view::wall::{Split, Wall};
 
-/// The number of links from which they are no longer clickable, and can be reached only through the panel of a selected
-/// process.
+/// With this many links or more, links are no longer clickable. They can then be reached only through the panel of a
+/// selected process.
 const MAX_CLICKABLE_LINKS: usize = 80;
 
 /// With more links than this, only the cut ones or those of the selected process are drawn. A path of a million lines
@@ -61,11 +61,11 @@ pub struct Network {
     pub figures: Vec<(Point, Shape)>,
     /// The processes that are drawn.
     pub ids: Vec<ProcessId>,
-    /// The process whose links are drawn even if the others' are not.
+    /// The selected process, whose links are drawn even if other links are hidden.
     pub inspected: Option<ProcessId>,
     /// The selected link.
     pub link: Option<(ProcessId, ProcessId)>,
-    /// The pairs of roles that exchange messages, if those are not the ones of Paxos.
+    /// The pairs of roles that exchange messages. An empty list means those of Paxos.
     pub roles: Vec<[Roles; 2]>,
 }
 
@@ -100,12 +100,12 @@ impl Network {
     ) -> Vec<(ProcessId, ProcessId)> {
         let roles = |id: ProcessId| setup.spec(id).roles;
         let many = has_too_many_links(setup);
-        // Every client has a link to every server, and those would hide the cluster. They are drawn during a partition,
-        // to show the client's side.
+        // Every client has a link to every server, and drawing all of those would hide the cluster. They are drawn only
+        // during a partition, to show which side each client is on.
         let clients = self.ids.iter().filter(|&&id| roles(id).client).count();
         let shows_clients = split.sides.len() > 1 && clients <= MAX_LINKED_CLIENTS;
-        // Normally all links are drawn except the clients'. For those, or if there are too many, draw the links of the
-        // inspected process, or else the selected and the cut ones.
+        // Normally all links are drawn except the clients'. For clients' links, or if there are too many links, draw
+        // only those of the inspected process, or else the selected and the cut ones.
         let is_drawn = |from, to| match self.inspected {
             _ if !many && (shows_clients || !roles(from).client && !roles(to).client) => true,
             Some(id) if many || roles(id).client => id == from || id == to,
@@ -120,7 +120,7 @@ impl Network {
             let others = self.ids[index + 1..].iter();
             let others =
                 others.filter(|&&to| is_linked(roles(from), roles(to)) && is_drawn(from, to));
-            // A partition of a large cluster can cut more links than can be drawn.
+            // Stop at `MAX_LINKS`, because a partition of a large cluster can cut more links than can be drawn.
             pairs.extend(others.map(|&to| (from, to)).take(MAX_LINKS - pairs.len()));
         }
         pairs
@@ -142,7 +142,7 @@ impl Network {
             let data = format!("M{start}L{end}");
             match (is_cut(from, to), is_cut(to, from)) {
                 (false, false) => whole += &data,
-                // The partition's boundary already shows that this link is cut.
+                // Draw nothing, because the partition's boundary already shows that this link is cut.
                 _ if split.parts(from, to) => {}
                 (there, back) => {
                     severed += &data;

@@ -17,10 +17,11 @@ use crate::view::node::Badge;
 use super::crowd::Figure;
 use super::text;
 
-/// Draws the process as a button, and returns it with the text that is painted over messages.
+/// Draws the process as a button. Returns that drawing, and separately the text that is painted over messages, which is
+/// only text that has no card behind it.
 ///
-/// A card's text is a sibling of the button, because the button's accessible name already has that content. Only text
-/// without a card behind it goes in the second element.
+/// A card's text is a sibling of the button instead of a child, because the button's accessible name already has that
+/// content.
 #[inline(never)]
 pub fn draw(figure: &Figure) -> [Element; 2] {
     let Figure {

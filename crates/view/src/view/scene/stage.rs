@@ -1,7 +1,7 @@
 //! Builds the *scene*, the drawing of the cluster at one moment, and reuses the parts that have not changed since the
-//! previous one.
+//! previous scene.
 //!
-//! The *stage* is the area in which it is drawn. A *card* is a box that lists a process's state, and Multi-Paxos
+//! The *stage* is the area in which the scene is drawn. A *card* is a box that lists a process's state, and Multi-Paxos
 //! servers stand in a *ring* instead.
 
 use std::rc::Rc;
@@ -29,7 +29,7 @@ use super::crowd::{DrawOptions, Figure};
 use super::network::{Network, has_too_many_links};
 use super::process;
 
-/// The layers of a scene, from the bottom up. Timers and messages are painted below the last two.
+/// The layers of a scene, from the bottom up. Timers and messages are painted between `Processes` and `Tags`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
     /// The outlines of quorums.
@@ -38,13 +38,13 @@ pub enum Layer {
     Boundary,
     /// The network links.
     Links,
-    /// The lines from adopted votes, which pass behind cards.
+    /// The lines from a vote to the proposer that adopts it (*threads*), which pass behind cards.
     Threads,
     /// The processes.
     Processes,
     /// The labels of quorums.
     Tags,
-    /// The labels of the lines from adopted votes, and the captions of processes that have no card.
+    /// The labels of threads, and the captions of processes that have no card.
     Words,
 }
 
@@ -82,7 +82,7 @@ pub struct Scene {
     pub timers: Vec<Timer>,
     /// The areas that have text, which messages keep clear of.
     pub written: Vec<Area>,
-    /// Whether two values are chosen.
+    /// Whether two different values are chosen, which violates agreement.
     pub is_split: bool,
     /// The members of the quorum that is outlined.
     pub outlined: Vec<ProcessId>,
@@ -108,16 +108,16 @@ impl Scene {
     }
 }
 
-/// The user's selection, and the subject of the current note.
+/// The user's selection, and what the current caption is about.
 #[derive(Clone, Copy, Default)]
 pub struct Focus<'a> {
-    /// The process whose details the user has opened.
+    /// The process whose details panel the user has opened.
     pub inspected: Option<ProcessId>,
     /// Further selected processes.
     pub picked: &'a [ProcessId],
     /// The selected network link.
     pub link: Option<(ProcessId, ProcessId)>,
-    /// The things to highlight. If there are any, all other processes are dimmed.
+    /// The processes and messages to highlight. If there are any, all other processes are dimmed.
     pub spotlight: &'a [About],
 }
 
@@ -126,7 +126,7 @@ enum Source<P: Described> {
     /// Its state, and the value that the script will have it propose. In a large cluster, comparing these is faster
     /// than describing each process.
     State(Process<P>, Option<Arc<str>>),
-    /// Its description. That of a Multi-Paxos server also depends on the other servers.
+    /// Its description. Multi-Paxos servers need this key, because their description also depends on the other servers.
     Description(Node),
 }
 
@@ -138,7 +138,7 @@ type DrawnNetwork = ([Rc<Element>; 2], Option<Wall>);
 
 /// Builds the scenes of one scenario.
 pub struct Stage<P: Described> {
-    /// The frame and the values that all cached drawings are for.
+    /// The frame and the texts of the proposed values for which all cached drawings were made.
     shared: Option<(Frame, Vec<Arc<str>>)>,
     processes: Vec<Option<CachedProcess<P>>>,
     network: Option<CachedNetwork>,
@@ -158,7 +158,7 @@ impl<P: Described> Stage<P> {
     /// Builds the scene of a moment.
     pub fn scene(&mut self, moment: &Moment<P>, placement: Placement, focus: Focus) -> Scene {
         let Placement { frame, figures, .. } = placement;
-        // The cache key of a ring's process is its description, which already has the values as text. So skip the list
+        // In a ring, a process's cache key is its description, which already has the values as text. So skip the list
         // of values, which for a replicated log is too long to compare.
         let values = if frame.has_ring() {
             &[]
@@ -182,8 +182,7 @@ impl<P: Described> Stage<P> {
         let floor = P::floor(moment, placement);
         let taken = floor.taken();
         let threads = P::threads(moment, placement, &taken);
-        // A thread is the line from an adopted vote. If its label has no room, leave the label out, since the ballot
-        // table shows the same.
+        // If a thread's label has no room, leave the label out, since the table of ballots shows the same information.
         let mut labeled = threads.clone();
         labeled.retain(|thread| taken.iter().all(|it| thread.area.covers(it) == 0.0));
         let hues = Hues(moment.setup);
@@ -317,8 +316,8 @@ fn options(
         .partial_quorums
         .iter()
         .find(|quorum| quorum.chosen && floor.outlines.is_empty());
-    // Finding the room for captions compares each process with all others, so do it only where captions are drawn that
-    // way.
+    // Finding the room for captions compares each process with all others, so do it only for the small shapes that need
+    // it: not for cards or a ring.
     let (room, reach) = match frame.has_captions() && frame.cards().is_none() && !frame.has_ring() {
         true => (
             captions::lines(floor.figures, figure, false)
@@ -350,12 +349,12 @@ fn timers<P: Described>(moment: &Moment<P>, placement: Placement, ids: &[Process
             .map(|due| Countdown {
                 kind: "timeout",
                 due: due.0 as f64,
-                // The first timeout is at most twice `retry.timeout`.
+                // A full ring stands for twice `retry.timeout`, which is the longest that a first timeout can be.
                 full: 2.0 * moment.setup.retry.timeout.0 as f64,
             });
         for countdown in timeout.into_iter().chain(P::countdown(moment, id)) {
-            // The timeout ring is outside the server's circle. Any other is inside it, at 76% of its radius
-            // (`around.w`).
+            // The timeout ring is outside the server's circle. Any other ring is inside the circle, at 76% of its
+            // radius (`around.w`).
             let area = around.grown(match countdown.kind {
                 "timeout" => TIMER_GAP,
                 _ => -0.24 * around.w,

@@ -44,7 +44,8 @@ pub fn spans(hues: Option<Hues>, phrase: &Phrase) -> Element {
     Element::default().with_all(phrase.0.iter().map(span))
 }
 
-/// Draws a `text` element followed by a space, so that words do not run together in the drawing's text content.
+/// Draws a `text` element followed by a space, so that words do not run together when the drawing is read as plain
+/// text.
 #[inline(never)]
 pub fn line(class: &str, at: Point, content: Element) -> Element {
     let mut text = Element::new("text", &[class]);

@@ -24,8 +24,8 @@ pub struct Act<M = AnyMessage> {
     pub chooses: bool,
 }
 
-/// The most actions for which [`Act::chooses`] is computed, since each has to be simulated. With more, or for a user's
-/// own protocol, it is always false.
+/// The most actions for which [`Act::chooses`] is computed, since each has to be simulated. With more actions, or for a
+/// protocol that the user wrote, `chooses` is always false.
 const MAX_SIMULATED: usize = 40;
 
 /// Returns all possible next actions of a run in manual delivery.
@@ -113,8 +113,8 @@ fn describe<'a, P: Described + 'static>(
     sentences.join(" ")
 }
 
-/// A filter for the messages that the user holds back while all others are delivered: those from one sender, optionally
-/// only of one kind or to one receiver.
+/// A filter for the messages that the user holds back while all others are delivered. It matches the messages from one
+/// sender, optionally only those of one kind or to one receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HeldBack {
     /// The sender.

@@ -1,7 +1,8 @@
-//! The automatic captions that describe a run before and between its notes.
+//! *Commentary*: generated captions that describe a run before and between its *notes*, the captions that an author
+//! wrote.
 //!
 //! A *stop* (a `beat` in the API) is a position at which playback pauses for a caption. *Key events* are the most
-//! important ones, such as proposals, choices and faults.
+//! important events, such as proposals, chosen values and faults.
 
 use crate::history::{Run, Stops};
 use crate::simulation::Fact;
@@ -9,7 +10,8 @@ use crate::simulation::Fact;
 use crate::view::description::Described;
 use crate::view::style::Weight;
 
-/// Returns the caption for the position that is shown, if the run has moved on from the last of the `passed` stops.
+/// Returns the commentary for the run's current position, or `None` if nothing worth describing has happened since the
+/// last stop. `passed` is the number of stops that playback has reached.
 pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> Option<String> {
     let has_notes = match run.narration() {
         Some(narration) if narration.notes_only && run.has_notes() => return None,
@@ -17,9 +19,9 @@ pub fn commentary<P: Described>(run: &Run<P>, stops: &Stops, passed: usize) -> O
         None => !run.scenario().notes.is_empty(),
     };
     let (passed, ahead) = stops.story.beats.split_at_checked(passed)?;
-    // Decide whether any notable step may replace the current caption. It may replace a note, which describes a state
-    // that the next step can end. But a key event's sentence stays true, and the last note is the conclusion, so only
-    // another key event replaces those.
+    // `expires` says whether any notable step may replace the current caption, or only a key event. Any such step
+    // replaces the opening, and a note, whose description of the state may soon be outdated. But the caption of a key
+    // event stays true, and the last note is the conclusion, so only a key event replaces those.
     let expires = passed.is_empty() || has_notes && !ahead.is_empty();
     let is_notable = |fact: &Fact<P>| match fact {
         Fact::Step { step, .. } => expires && P::weight(step) == Weight::Notable,

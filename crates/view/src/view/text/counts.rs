@@ -37,7 +37,7 @@ impl Counts {
                 Fact::Sent(envelope) => {
                     counts.sent[envelope.message.kind() as usize] += 1;
                     counts.bytes += bytes(cluster, &envelope.message);
-                    // A message to oneself does not cross the network, so it adds no delay.
+                    // A message from a process to itself does not cross the network, so it adds no delay.
                     let step = u32::from(!envelope.is_own());
                     let chain = known[usize::from(envelope.from.0)] + step;
                     set(&mut chains, envelope.id.0, chain);
@@ -80,8 +80,9 @@ fn set(chains: &mut Vec<u32>, id: u64, chain: u32) {
     chains[index] = chain;
 }
 
-/// Returns the size of a message in a plain encoding: one byte for its kind, ten for a ballot (eight for the round, two
-/// for the proposer), one that says whether a vote follows, and for a value, four for its length plus its UTF-8 text.
+/// Returns the size of a message in a simple hypothetical encoding: one byte for its kind, ten for a ballot (eight for
+/// the round, two for the proposer), and four plus its UTF-8 text for a value. A promise has one more byte that says
+/// whether a vote follows.
 fn bytes(cluster: &Cluster, message: &AnyMessage) -> u64 {
     const BALLOT: u64 = 10;
     let text = |value: Value| 4 + cluster.text(value).len() as u64;

@@ -7,8 +7,8 @@ use crate::simulation::{Command, Event, Fact, LossReason, MessageId, Millis, Nam
 use crate::view::description::Described;
 use crate::view::style::Weight;
 
-/// Returns whether an event has a row. Sending, delivery, a sent heartbeat and a waiting script command have none,
-/// because the rows of their effects describe them.
+/// Returns whether an event has a row. Sending, delivery, a step that its protocol hides (such as sending a heartbeat)
+/// and a waiting script command have none, because the rows of their effects describe them.
 pub fn has_row<P: Described + 'static>(fact: &Fact<P>) -> bool {
     match fact {
         Fact::Step { step, .. } => P::weight(step) != Weight::Hidden,
@@ -19,8 +19,8 @@ pub fn has_row<P: Described + 'static>(fact: &Fact<P>) -> bool {
     }
 }
 
-/// Returns the sentence for an event. If the user dropped a message, it says so instead of using the wording for the
-/// script's drops.
+/// Returns the text of an event's row. A message that the user dropped gets its own wording, to tell it apart from one
+/// that the script dropped.
 pub fn sentence<P: Described + 'static>(
     names: &Names<P>,
     run: &Run<P>,
@@ -39,9 +39,10 @@ pub fn sentence<P: Described + 'static>(
 
 fn user_dropped<P: Described + 'static>(run: &Run<P>, event: &Event<P>, id: MessageId) -> bool {
     let message = Selector::Id(id);
-    // In manual delivery (`is_in_hand`), an action takes one unit of time, and its event comes at the end of that.
+    // In manual delivery (`is_in_hand`), an action takes one unit of time, so its event is recorded one unit after the
+    // command.
     let takes = Millis(u64::from(run.cluster().is_in_hand()));
-    // These are only the user's commands. Those of the script are in the scenario.
+    // `commands` has only the user's commands, not the script's.
     run.commands().any(|(at, command)| {
         at.time.after(takes) == event.at && *command == Command::Drop { message }
     })

@@ -1,16 +1,17 @@
-//! The sentences, labels and counts that the page shows about a run.
+//! The sentences, labels and counts that the web page shows about a run. A *note* is a caption that a lesson's author
+//! wrote for one point of the run.
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `events` | the rows of the event list |
-//! | `acts` | the possible actions in manual delivery, and their outcomes |
-//! | `commentary` | the automatic captions before and between a run's notes |
-//! | `narration` | a lesson's caption after the user has changed its run |
-//! | `counts` | the numbers of messages, bytes and message delays |
-//! | `pseudocode` | each protocol's pseudocode, and the lines that an event ran |
-//! | `terms` | the model checker's errors in the page's words |
-//! | `title` | the titles of the document and of branches, and the list of changed rules |
-//! | `wrong_line` | the event at which a validated trace violates Paxos |
+//! | `events` | which events get a row in the event list, and its text |
+//! | `acts` | in manual delivery, where the user picks each message that arrives: the possible actions and their effects |
+//! | `commentary` | generated captions about the latest event, which are shown while no note is |
+//! | `narration` | the caption that replaces a lesson's notes once the user has intervened: what they did, and what followed |
+//! | `counts` | the cost of a run: its messages, their bytes, and the message delays until a value is chosen |
+//! | `pseudocode` | each protocol's pseudocode, and the lines that an event executed |
+//! | `terms` | rewords the model checker's errors, by replacing option names with the page's labels |
+//! | `title` | the titles of the browser tab and of a run's branches, and the list of broken or varied protocol rules |
+//! | `wrong_line` | finds the event at which a trace from the user's own implementation violates Paxos |
 
 pub mod acts;
 #[doc(hidden)]

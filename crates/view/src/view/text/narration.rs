@@ -1,4 +1,5 @@
-//! The caption of a lesson after the user has changed its run: what they did, and what followed from it.
+//! The caption that replaces a lesson's own captions once the user has given a command, which may have made them
+//! untrue. It says what the user did, and what followed from it.
 
 use crate::history::Run;
 use crate::simulation::{Command, Event, Fact, Names};
@@ -13,7 +14,8 @@ const MAX_SEARCHED: usize = 400;
 #[doc(hidden)]
 pub const PRESS_PLAY: &str = "Press Play to continue.";
 
-/// Returns the user's last change, the first loss after it, and the outcome or else the latest event.
+/// Returns the caption: the user's last command, the first message loss after it, and the outcome or else the latest
+/// step.
 pub fn narrate<P: Described + 'static>(run: &Run<P>) -> String {
     let names = Names::new(&run.scenario().setup, run.cluster());
     let done = run
@@ -71,7 +73,7 @@ fn action<P: Described + 'static>(names: &Names<P>, command: &Command) -> String
             crate::simulation::shorten_value(value)
         ),
         Command::Partition { .. } => "You partitioned the network. ".into(),
-        // The sentence of the loss already says that the user dropped the message.
+        // Say nothing here, because the description of the lost message already says that the user dropped it.
         Command::Drop { .. } => String::new(),
         _ => format!("Your move: {}. ", names.command(command)),
     }

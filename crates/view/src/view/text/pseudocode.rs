@@ -1,4 +1,4 @@
-//! The pseudocode of each protocol, line by line, and which lines an event has run.
+//! The pseudocode of each protocol, line by line, and which lines an event has executed.
 
 use crate::base::ProcessId;
 use crate::protocol::{Any, Mutation, ProtocolName};
@@ -49,7 +49,8 @@ pub fn of_extensions() -> [Vec<Line>; 2] {
     })
 }
 
-/// Returns the process that ran pseudocode in an event, and the ids of those lines. Returns `None` if it ran none.
+/// Returns the process that acted in an event, and the ids of the pseudocode lines that it executed. Returns `None` if
+/// the event corresponds to no line.
 pub fn ran(fact: &Fact) -> Option<(ProcessId, &'static [&'static str])> {
     Any::lines_run(fact).filter(|(_, lines)| !lines.is_empty())
 }

@@ -1,4 +1,4 @@
-//! Rewords the model checker's errors for the page, by replacing option names with the page's labels.
+//! Rewords the model checker's errors for the web page, by replacing option names with the labels of the page's form.
 
 /// Each field that an error can start with, and the page's term for it.
 const TERMS: [(&str, &str); 8] = [

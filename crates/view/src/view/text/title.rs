@@ -1,4 +1,5 @@
-//! The titles of a run: that of the document, that of its branch, and the list of its changed rules.
+//! The titles of a run: the title of the browser tab, the title of a branch, and the list of protocol rules that are
+//! broken or replaced with a safe variant.
 
 use crate::history::{Branch, Session};
 use crate::simulation::Setup;

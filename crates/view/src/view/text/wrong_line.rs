@@ -1,5 +1,6 @@
-//! Finds the first line that violates Paxos in a *trace*, the file of events from a user's own implementation. It looks
-//! in the run that replays the trace after validation, whose first note explains the violation.
+//! Finds the first line that violates Paxos in a *trace*, the file of events from a user's own implementation. After
+//! validation, the trace is replayed as a run whose first *note* (caption) explains the violation. This module looks
+//! for the event just before that note.
 
 use crate::base::ProcessId;
 use crate::history::Run;

@@ -119,7 +119,7 @@ impl Rails {
     }
 
     /// Returns the start and end of a message's line in the run `side`, which is 0 or 1. `same` is the number of events
-    /// that the runs share, and `known` is the sender's y coordinate in the trunk, in lanes.
+    /// that the runs share, and `known` is the sender's y coordinate in the trunk, measured in lanes.
     pub fn ends<M>(
         &self,
         side: usize,
@@ -146,7 +146,7 @@ impl Rails {
     }
 
     /// Returns the SVG path data of the curve that joins a process's lane in the trunk to its lane in the future
-    /// `side`, which is 0 or 1. `known` is its y coordinate in the trunk, in lanes.
+    /// `side`, which is 0 or 1. `known` is the process's y coordinate in the trunk, measured in lanes.
     pub fn branching(&self, side: usize, known: f64, id: ProcessId) -> String {
         let Some(futures) = &self.futures else {
             return String::new();

@@ -24,7 +24,7 @@ pub(super) fn steps(model: &LogModel) -> String {
     } else {
         r"\A other \in votes : its.bal >= other.bal"
     };
-    // This condition limits the slots in which a reported vote must be adopted.
+    // This prefix of the condition `binds` limits the slots in which a reported vote must be adopted.
     let slots = if has(Mutation::OwnValueAlways) {
         r"FALSE /\ "
     } else if has(Mutation::LeaderReadsOneSlot) {
@@ -55,7 +55,8 @@ pub(super) fn steps(model: &LogModel) -> String {
         true => WITHOUT_PHASE_1,
         false => "    /\\ MaySend(b, s, v)\n",
     };
-    // With replicas, `execution` defines `vars`, `Init` and `Next`, so these become `InitLog` and `NextLog`.
+    // With replicas, `execution` defines `vars`, `Init` and `Next` itself. The definitions here are then named
+    // `InitLog` and `NextLog`, and `vars` is omitted.
     let (log, vars) = match model.executes() {
         true => ("Log", ""),
         false => ("", "vars == <<maxBal, vote, view, msgs>>\n"),
@@ -135,7 +136,7 @@ fn may_vote(model: &LogModel) -> String {
 pub(super) fn crashes(model: &LogModel) -> Vec<String> {
     let all = [
         (Mutation::Amnesia, "NoBallot, NoVotes"),
-        // The remaining votes still imply a promise.
+        // Losing the promise only lowers it to the highest remaining vote, because a vote implies a promise.
         (Mutation::AmnesiaPromise, "Highest(vote[a]), vote[a]"),
         (Mutation::AmnesiaVote, "maxBal[a], NoVotes"),
     ];

@@ -20,7 +20,7 @@ use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
 const LABEL_GAP: f64 = 3.0;
 /// The font size of a slot's label.
 const LABEL_FONT_SIZE: f64 = 12.0;
-/// The width of the arrow from a displaced value to the current one.
+/// The width of the arrow from a proposer's own value to the value that it has adopted instead.
 const ARROW_WIDTH: f64 = 15.0;
 /// The width below which a slot has its label and its value on separate lines.
 const MIN_ONE_LINE_WIDTH: f64 = 70.0;
@@ -113,16 +113,16 @@ pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) ->
         writer.count_hidden(corner, hidden);
     }
     for (index, (field, area)) in node.fields.iter().zip(slots).enumerate() {
-        // An acceptor's two fields look alike, as do a program's variables, so their names must be shown even if that
-        // shortens their values.
+        // Always show the names of an acceptor's two fields and of a program's variables, even if that shortens their
+        // values, because the values alone look alike.
         writer.field(
             area,
             field,
             spec.roles.acceptor && index < 2 || field.is_variable(),
         );
     }
-    // Place the bar that shows the progress toward a quorum. The last slot of an acceptor's card ends close to its
-    // lower edge, so there the bar is thinner and lower.
+    // Place the bar that shows the progress toward a quorum. On an acceptor's card the last slot ends close to the
+    // lower edge, so the bar is thinner and lower.
     let (thick, edge) = if spec.roles.acceptor {
         (1.5, 3.5)
     } else {
@@ -296,7 +296,7 @@ impl Writer {
         let first = slot(0.0, 0.0, wide);
         match plan.next {
             (0.0, step) => column(first, 2 + more, step).collect(),
-            // The first two slots share a line, and each further one has its own.
+            // In the flat form, the first two slots share a line, and each further slot has its own.
             (step, _) => [first, slot(step, 0.0, wide - 10.0)]
                 .into_iter()
                 .chain(column(slot(0.0, 26.0, wide + step - 10.0), more, 26.0))
@@ -315,8 +315,8 @@ impl Writer {
         self.text(Point { x, y }, anchor, LABEL_FONT_SIZE, "label", says);
     }
 
-    /// Adds a proposer's heading: its name, and its activity or else the number of `hidden` variables. Returns the
-    /// areas of its `more` slots.
+    /// Adds a proposer's heading: its name, and what it is doing (its *activity*) or else the number of `hidden`
+    /// variables. Returns the areas of its `more` slots.
     fn heading(
         &mut self,
         corner: Point,
@@ -337,7 +337,8 @@ impl Writer {
             0 => phrase!["proposer"],
             count => phrase![format!("+{count} more")],
         });
-        // The activity leaves room for the name, or for most of the line if the name is longer.
+        // Reserve room for the name, but at most 70% of the line. Then take the first activity text that fits in the
+        // rest.
         let needed = bold_width(&spec.name, size).min(0.7 * room).max(2.0 * size);
         let mut texts = node.activity.iter().cloned().chain(idle);
         let doing = texts.find(|doing| phrase_width(doing, 12.5) < room - needed);
@@ -370,7 +371,7 @@ impl Writer {
 
     /// Adds a field in a slot. Its name is left out if it does not fit, unless `requires_name` is set.
     fn field(&mut self, area: Area, field: &Field, requires_name: bool) {
-        // A user's program may have fewer variables than its card has rows.
+        // Skip an unused row: a user's program may have fewer variables than its card has rows.
         if field.name.is_empty() {
             return;
         }
@@ -450,7 +451,7 @@ impl Writer {
     fn name_and_value(&mut self, area: Area, reach: f64, field: &Field, requires_name: bool) {
         let size = self.font_size;
         let line = |x| baseline(area, size, x, 0.0);
-        // A long name leaves room for a few letters of the value.
+        // Shorten a long name enough to leave room for a few letters of the value.
         let mut name = fitting_label(&field.name, 2.0 * reach - 48.0);
         // A truncated ballot would look like another ballot, and a truncated `null` would be unreadable, so shorten the
         // name instead.
@@ -478,7 +479,7 @@ impl Writer {
         self.text(line(reach), Anchor::End, size, "says", says);
     }
 
-    /// Returns the first text of a field that fits, or else the last one, shortened.
+    /// Returns the first of a field's alternative texts that fits, or else the last one, shortened.
     fn value(&self, field: &Field, room: f64) -> Phrase {
         let Some(shortest) = field.texts.last() else {
             return phrase!["–"];
@@ -489,7 +490,8 @@ impl Writer {
             .unwrap_or_else(|| phrase![Token::Value(self.fitting(&shortest.to_string(), room))])
     }
 
-    /// Shortens a text to fit. A text that already has an ellipsis keeps its end, which distinguishes it from others.
+    /// Shortens a text to fit. If the text already has an ellipsis, its end is kept, because the end distinguishes it
+    /// from similar values.
     fn fitting(&self, text: &str, room: f64) -> String {
         let end = text.split_once('…').map_or("", |(_, end)| end);
         let ends = end.char_indices().map(|(at, _)| format!("…{}", &end[at..]));

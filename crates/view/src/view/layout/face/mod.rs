@@ -1,13 +1,13 @@
-//! Lays out the content (the *face*) of a process's card, the box that shows it in the picture of the cluster: its
-//! name, its fields and its progress toward a quorum. Text that does not fit is shortened.
+//! Lays out the content (the *face*) of a process's card, the box that shows the process in the picture of the cluster.
+//! The content is its name, its fields and its progress toward a quorum. Text that does not fit is shortened.
 //!
 //! Lengths are pixels from the card's center, before the card is magnified as a whole.
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `parts` | the result of the layout: a [`Face`] and its parts |
-//! | `card` | the cards of acceptors and proposers, and the diamonds of learners |
-//! | `round` | Multi-Paxos servers, which are round, and their clients |
+//! | `parts` | the result of the layout: a [`Face`], with its texts, boxes and progress bar |
+//! | `card` | lays out the cards of acceptors and proposers, and the diamonds of learners |
+//! | `round` | lays out Multi-Paxos servers, which are circles, and their clients |
 
 pub(crate) mod card;
 pub(crate) mod parts;

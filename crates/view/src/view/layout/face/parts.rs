@@ -1,5 +1,5 @@
 //! The parts of a laid-out card, the box that shows a process's state: texts, slots (the boxes behind its fields), a
-//! quorum meter and an acceptor's badge.
+//! bar for the progress toward a quorum, and the circle around an acceptor's name.
 
 use crate::base::{Ballot, Phrase, Vote};
 use crate::view::area::Area;
@@ -43,8 +43,8 @@ pub struct Text {
     pub anchor: Anchor,
     /// Its font size, in pixels.
     pub size: f64,
-    /// Its CSS class: `who` for the name, `doing` for the activity, `label` for a field's name, `says` for its value,
-    /// `old` for a replaced value, or `caption`.
+    /// Its CSS class: `who` for the process's name, `doing` for what the process is doing, `label` for a field's name,
+    /// `says` for a field's value, `old` for a replaced value, or `caption` for text below the process.
     pub kind: &'static str,
     /// Its content.
     pub says: Phrase,
@@ -88,7 +88,8 @@ pub struct Meter {
     pub need: u16,
 }
 
-/// The circle around an acceptor's name. Its ring has the color of the promise, and the disc inside that of the vote.
+/// The circle around an acceptor's name. Its ring has the color of the acceptor's promise, and the disc inside has the
+/// color of its vote.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Badge {
     /// Its center.

@@ -20,7 +20,8 @@ const FONT_SIZE: f64 = 12.5;
 /// The height of a caption line, in pixels.
 const LINE: f64 = 15.0;
 
-/// Lays out the name inside an outline of this shape, and as much of the activity and the first field as fits below it.
+/// Lays out the name inside an outline of this shape. Below it go what the process is doing (its *activity*) and its
+/// first field, as far as they fit.
 pub fn server_or_client(node: &Node, name: &str, shape: Shape) -> Face {
     let (w, h) = (shape.half_width(), shape.half_height());
     let origin = Point { x: 0.0, y: 0.0 };
@@ -61,8 +62,8 @@ pub fn server_or_client(node: &Node, name: &str, shape: Shape) -> Face {
     let field = node.fields.first();
     let detail = field.and_then(|field| fitting(&field.texts));
     let max_lines = (2.0 * area.h / LINE) as usize;
-    // Omit the activity in favor of the first field. A client (a box) does so whenever it has a field, which is its
-    // command. A process with a fault does so if only one line fits.
+    // Sometimes the activity is omitted in favor of the first field: for a client (a box) whenever it has a field,
+    // which is its command, and for a process with a fault if only one line fits.
     let omits_activity = matches!(shape, Shape::Box(..)) && field.is_some()
         || node.has(node::Badge::Fault) && max_lines < 2 && detail.is_some();
     let lines = fitting(&node.activity)
@@ -88,8 +89,9 @@ pub fn crown_area(&(at, shape): &(Point, Shape)) -> Area {
 
 /// Returns the area for the captions below a process. It shrinks with the process, down to zero height.
 pub fn caption_area(&(at, shape): &(Point, Shape)) -> Area {
-    // These are the half width, the number of lines, and the distance from the outline. A circle gets one line from a
-    // radius of 13 and two from 19, below its timer's arc. A box gets a line per 26 pixels of half width.
+    // These are the half width, the number of lines, and the distance from the outline. A circle has room for one line
+    // from a radius of 13 and for two from 19, below the arc of its timer. A box gets one line per 26 pixels of half
+    // width.
     let (w, lines, gap) = match shape {
         Shape::Circle(radius) => (
             (2.0 * radius).min(54.0),

@@ -26,11 +26,13 @@ const GAP: f64 = 12.0;
 const FONT_SIZE: f64 = 13.0;
 /// Half the height of a label, in pixels.
 pub const HALF_HEIGHT: f64 = 13.0;
-/// The largest fraction of the stage's width that a label may take: normally, and on an upright stage, as on a phone.
+/// The largest fraction of the stage's width that a label may take: normally, and on an upright (portrait) stage, as on
+/// a phone.
 const MAX_WIDTH_SHARE: (f64, f64) = (0.22, 0.6);
 /// The number of characters to which names and values are shortened if a label is too wide.
 const SHORT_LENGTH: usize = 5;
-/// With more messages than this, only one of each group of equal messages has a label.
+/// If more messages than this are in flight, only one message of each group has a label. A *group* is the copies of a
+/// broadcast, or identical replies to one process.
 pub const CROWD: usize = 60;
 
 /// A message in flight, as drawn on the stage.
@@ -61,20 +63,20 @@ impl<M> Flight<M> {
         Area { at, w, h }
     }
 
-    /// Returns a number that the copies of a broadcast share, as do equal replies to one process.
+    /// Returns a number that identifies the message's group.
     pub fn group(&self) -> usize {
         Rc::as_ptr(&self.label) as usize
     }
 
-    /// Returns whether another message is always at the same position, as pipelined messages are on a network link with
-    /// a fixed delay.
+    /// Returns whether this message and `other` are always at the same position. That happens to messages that are sent
+    /// together on a network link with a fixed delay.
     pub fn travels_with(&self, other: &Self) -> bool {
         let trip = |it: &Envelope<M>| (it.from, it.to, it.since, it.arrives, it.held);
         trip(&self.envelope) == trip(&other.envelope)
     }
 
-    /// Returns its position during playback, at a time in virtual milliseconds. If it was shown at a resting position,
-    /// `from` has that time and position, and the path leads through it.
+    /// Returns the message's position during playback, at a time in virtual milliseconds. If it was shown at a resting
+    /// position during a pause, `from` has that time and position, and its path leads through that position.
     pub fn at(&self, instant: f64, from: Option<(f64, Point)>) -> Point {
         let Some((since, start)) = from else {
             return self.way.at(share_of(&self.envelope, instant));
@@ -114,7 +116,8 @@ pub(crate) fn lay_out<P: Described>(
     envelopes.retain(|its| placement.is_on_stage(its.from) && placement.is_on_stage(its.to));
     envelopes.retain(|its| P::is_drawn(cluster, its));
     let crowded = envelopes.len() > CROWD;
-    // The groups of equal messages, with their labels. Requests are grouped by sender, and replies by receiver.
+    // Each group found so far: its process, its message and its label. Requests are grouped by sender, and replies by
+    // receiver.
     let mut known: Vec<(ProcessId, &P::Message, Rc<Phrase>)> = Vec::new();
     let mut alike = Vec::with_capacity(envelopes.len());
     let mut flights = Vec::with_capacity(envelopes.len());
@@ -135,7 +138,8 @@ pub(crate) fn lay_out<P: Described>(
         });
         let label = known[group].2.clone();
         alike.push(group);
-        // With many messages, one label stands for its whole group. Quiet messages, such as heartbeats, never have one.
+        // With many messages, one label stands for its whole group. Quiet messages, such as heartbeats, never have a
+        // label.
         let labelled = !(crowded && before.is_some() || style.is_quiet);
         let way = way(envelope, figure, frame);
         flights.push(Flight {
@@ -233,7 +237,8 @@ fn way<M>(
     frame: Frame,
 ) -> Way {
     if envelope.is_own() {
-        // A message to oneself waits above its process, or beside it if the process is at the top of the stage.
+        // A message from a process to itself is shown above that process, or beside it if the process is at the top of
+        // the stage.
         let (Point { x, y }, shape) = figure(envelope.from);
         let (above, aside) = (
             y - shape.half_height() - SELF_MESSAGE_OFFSET,

@@ -1,7 +1,7 @@
-//! The messages in flight, as drawn in the picture of a cluster: each one's label, its path, and its position during a
-//! pause.
+//! The messages in flight, as drawn in the picture of a cluster: each message's label, its path, and its position
+//! during a pause.
 //!
-//! The file `layout` computes them, and this one adds the deprecated functions.
+//! The submodule `layout` computes these. This file re-exports its items, and two deprecated functions.
 
 pub(crate) mod layout;
 

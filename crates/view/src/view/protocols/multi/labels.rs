@@ -4,8 +4,8 @@ use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::{HasKind as _, multi};
 use crate::simulation::Names;
 
-/// Returns whether a message is drawn small and without a label. That applies to heartbeats and grants, which never
-/// stop, and to the many votes that are not sent to the leader.
+/// Returns whether a message is drawn small and without a label. That applies to heartbeats and lease grants, which
+/// never stop, and to the many votes that are sent to servers other than the leader.
 pub fn is_quiet(message: &multi::Message, to: ProcessId) -> bool {
     use multi::Message as M;
     match message {

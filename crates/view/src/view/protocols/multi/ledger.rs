@@ -62,7 +62,7 @@ pub struct Ledger {
     /// Whether any reply says only "done", which the verdict cannot check.
     pub has_bare_replies: bool,
     /// If the replies are not linearizable: the index in `operations` of the first reply that no order explains,
-    /// followed by those that it conflicts with.
+    /// followed by the indices of the operations that it conflicts with.
     pub conflict: Vec<usize>,
 }
 
@@ -82,7 +82,8 @@ impl Default for Ledger {
 }
 
 impl Ledger {
-    /// Follows a run to the position that is shown. Going forward reads only the new events; anything else starts over.
+    /// Updates the ledger to the run's current position. If the run has only moved forward, this reads just the new
+    /// events. Otherwise it starts over.
     pub fn update(&mut self, run: &Run) {
         let ((starts_over, events), cluster) = (self.reader.read(run), run.cluster());
         if starts_over {
@@ -225,9 +226,9 @@ fn conflict(cluster: &Cluster, all: &[&multi::Operation], wrong: usize) -> Vec<u
     conflicting(&Vec::from_iter(all.iter().map(span)), wrong)
 }
 
-/// Returns the index of a wrong reply, followed by the operations that constrain its result: the last operation on its
-/// key that ended before it began, and the writes to that key that overlap it. Each entry of `all` is a request with
-/// the logical times of its start and its reply.
+/// Returns the index of a wrong reply, followed by the indices of the operations that constrain its result: the last
+/// operation on its key that ended before it began, and the writes to that key that overlap it. Each entry of `all` is
+/// a request with the logical times of its start and its reply.
 #[doc(hidden)]
 pub fn conflicting(all: &[(Option<Request>, Range<u32>)], wrong: usize) -> Vec<usize> {
     let key = |index: usize| all[index].0.as_ref().map(Request::key);
@@ -242,8 +243,8 @@ pub fn conflicting(all: &[(Option<Request>, Range<u32>)], wrong: usize) -> Vec<u
     [wrong].into_iter().chain(last).chain(overlapping).collect()
 }
 
-/// Returns the range of milliseconds that the clients' timeline shows. It advances in steps, so that its bars do not
-/// scroll continuously.
+/// Returns the range of milliseconds that the timeline of the clients' operations shows. The range advances in jumps,
+/// so that the timeline does not scroll continuously.
 pub fn window(run: &Run) -> Range<u64> {
     window_of(run)
 }
@@ -252,10 +253,12 @@ pub fn window(run: &Run) -> Range<u64> {
 #[doc(hidden)]
 pub fn window_of<P: Protocol + 'static>(run: &Run<P>) -> Range<u64> {
     let (timeout, until) = (run.scenario().setup.retry.timeout, run.scenario().until);
-    // The window is four steps wide. In manual delivery (`is_in_hand`), time counts the user's actions.
+    // `step` is the size of a jump, and the window is four of them wide. In manual delivery (`is_in_hand`), time counts
+    // the user's actions.
     let step = match run.cluster().is_in_hand() {
         true => 20,
-        // A counterexample sets its timeout beyond its end, so scale by the run's length instead.
+        // A counterexample about leases has a timeout that is longer than the whole run, so scale by the run's length
+        // instead.
         false if timeout > until && run.scenario().setup.extensions.lease.is_some() => {
             until.0 / 4 + 1
         }

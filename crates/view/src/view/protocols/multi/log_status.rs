@@ -11,8 +11,8 @@ pub fn chosen_slots(cluster: &Cluster) -> String {
     progress((1..=slots_in_use(cluster)).map(|slot| (slot, cluster.chosen_in(slot).is_some())))
 }
 
-/// Names both commands of the first slot in which two are chosen. The servers may no longer show both, because later
-/// votes overwrite earlier ones.
+/// Returns a sentence that names both commands of the first slot in which two are chosen. The servers may no longer
+/// show both, because later votes overwrite earlier ones.
 #[doc(hidden)]
 pub fn conflicting_commands(cluster: &Cluster, names: &Names) -> Option<String> {
     // Without a violation there is no need to look at every slot.
@@ -36,8 +36,8 @@ pub fn leader(cluster: &Cluster) -> Option<ProcessId> {
     Some(leaders.max_by_key(|(_, status)| status.ballot)?.0)
 }
 
-/// Returns a sentence that says which server leads. This changes less often than the log, so it suits a cluster that
-/// never stops.
+/// Returns a sentence that says which server leads. It changes less often than the list of chosen slots, so it suits a
+/// cluster that never stops.
 pub fn leadership(cluster: &Cluster, names: &Names) -> String {
     if let Some(id) = leader(cluster) {
         return format!("{} is the leader.", names.name(id));
@@ -49,7 +49,8 @@ pub fn leadership(cluster: &Cluster, names: &Names) -> String {
     }
 }
 
-/// Explains why the first leader or candidate that cannot reach a quorum makes no progress. Empty if there is none.
+/// Returns a sentence about the first leader or candidate that cannot reach a quorum, or an empty string if there is
+/// none.
 pub fn minorities(cluster: &Cluster, names: &Names) -> String {
     let explain = |(id, status): (ProcessId, Status)| {
         let (have, need) = shortfall(cluster, id, status.role)?;

@@ -47,12 +47,12 @@ pub struct Row {
     pub id: ProcessId,
     /// Whether it is running.
     pub up: bool,
-    /// The ballot in which it leads or is a candidate, and whether it has a quorum of promises. This is `None` once it
-    /// has heard of a higher ballot.
+    /// The ballot in which the server leads or is a candidate, and whether it has a quorum of promises. This is `None`
+    /// for any other server, and once it has heard of a higher ballot.
     pub leads: Option<(Ballot, bool)>,
     /// The ballot that it has promised, which covers all slots.
     pub promised: Option<Ballot>,
-    /// Its state of each slot that is shown.
+    /// The server's state in each slot that is shown.
     pub cells: Vec<Cell>,
     /// The keys and values of its store.
     pub numbers: Vec<(String, i64)>,
@@ -111,7 +111,7 @@ impl State {
     }
 }
 
-/// A small label in the table for the messages in flight that have the same kind, ballot and sender.
+/// A *chip*: a small label in the table that stands for the messages in flight with the same kind, ballot and sender.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chip {
     /// The id of the first of these messages.
@@ -165,11 +165,11 @@ impl LogTable {
 
     /// Builds the table of the newest slots, with every [`Row::numbers`] empty.
     ///
-    /// The first column shows an older slot instead if one matters more: the first with two chosen commands, or else
-    /// the first that is not chosen, because all later slots wait for it.
+    /// The first column shows an older slot instead if one matters more: the first slot with two chosen commands, or
+    /// else the first slot that is not chosen, because all later slots wait for it.
     pub fn newest(cluster: &Cluster, most: usize) -> Option<Self> {
-        // A table of at most four columns has no room for the next, empty slot, unless a new set of acceptors starts
-        // there.
+        // Add a column for the next, empty slot only if the table has more than four columns, or if a new set of
+        // acceptors starts in that slot.
         let used = slots_in_use(cluster);
         let starts_configuration = cluster
             .membership()
@@ -237,7 +237,7 @@ impl LogTable {
         if cluster.has_conflict_in(self.slots[place].slot) {
             return row.cells[place].vote.is_some();
         }
-        // This is the command that a server knows to be chosen. A mere vote may differ without a violation.
+        // Compare only commands that a server knows to be chosen, because mere votes may differ without a violation.
         let decided = |cell: &Cell| Some(cell.vote.filter(|_| cell.state != State::Voted)?.value);
         let Some(command) = decided(&row.cells[place]) else {
             return false;
@@ -267,7 +267,7 @@ impl LogTable {
     }
 }
 
-/// Returns at most `most` slots that end with `last`. A short log is padded to four.
+/// Returns at most `most` consecutive slots that end with `last`. A short log is padded to four slots.
 fn ending(last: u32, most: usize) -> Vec<u32> {
     let most = u32::try_from(most.max(1)).unwrap_or(u32::MAX);
     let last = last.max(most.min(4));
@@ -361,7 +361,8 @@ fn cell(node: &Node, slot: u32) -> Cell {
 }
 
 /// Returns each replica's store, given the commands that it has executed. One replica's commands are usually a prefix
-/// of another's, so each command is applied only once for all of them.
+/// of another's, so the replicas are processed from shortest to longest, and each continues from the previous store if
+/// it can.
 fn numbers(values: &[Arc<str>], done: &[&[Value]]) -> Vec<Vec<(String, i64)>> {
     let mut by_length: Vec<usize> = (0..done.len()).collect();
     by_length.sort_by_cached_key(|place| done[*place].len() as u64);

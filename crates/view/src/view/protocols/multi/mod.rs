@@ -2,15 +2,15 @@
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `server` | the role, ballot and status of a server or client |
-//! | `nodes` | that status as a `Node` to draw |
-//! | `labels` | the labels of messages |
-//! | `steps` | the pseudocode, and the lines that each step runs |
-//! | `profile` | the roles, settings and legend that the page offers |
-//! | `log_table` | the replicated log as a table of servers and slots |
-//! | `table` | that table in the generic form that exports draw |
-//! | `log_status` | the sentences of the status line |
-//! | `ledger` | the clients' operations and the replicas' stores |
+//! | `server` | works out a server's or client's current role, its ballot and what it is waiting for |
+//! | `nodes` | converts that status to a `Node`, the protocol-independent form in which a process is drawn |
+//! | `labels` | the text that is shown on each kind of message |
+//! | `steps` | the pseudocode, and which of its lines each step of a process executes |
+//! | `profile` | the roles, settings and legend that the web page offers |
+//! | `log_table` | the replicated log as a table, with a row per server and a column per slot |
+//! | `table` | converts that table to the protocol-independent `Table` that is drawn in exported pictures |
+//! | `log_status` | the status line: who leads, which slots are chosen, and what prevents progress |
+//! | `ledger` | tracks the clients' commands and replies, and each replica's key-value store |
 
 mod labels;
 pub mod ledger;

@@ -10,7 +10,8 @@ use crate::view::geometry::{Point, Shape};
 use crate::view::node::{Badge, Countdown, Field, Node};
 use crate::view::server::{Role, Status, lease_ring};
 
-/// Describes a process, as `viewer` knows it if there is one. `None` unless it runs Multi-Paxos.
+/// Describes a process, as the process `viewer` knows it if one is given. Returns `None` unless the process runs
+/// Multi-Paxos.
 pub fn node(
     names: &Names,
     cluster: &Cluster,
@@ -20,7 +21,7 @@ pub fn node(
     let status = Status::of(cluster, id, viewer)?;
     let mut node = of_status(names, &status);
     let leader = cluster.process(id)?.node.multi()?.leader.as_ref();
-    // For a candidate, prefer listing the acceptors that have promised to merely counting them.
+    // For a candidate, list the acceptors that have promised. The mere count remains as a shorter alternative.
     if let Some(Phase::Preparing { promised_by, .. }) = leader.map(|its| its.phase())
         && status.role == Role::Candidate
         && !status.has_fault()
@@ -79,7 +80,7 @@ pub fn lines(names: &Names, node: &multi::Node) -> Vec<Phrase> {
     lines
 }
 
-/// Returns the countdown of a server's own lease, or else of the lease that it has granted to another.
+/// Returns the countdown of a server's own lease, or else of the lease that it has granted to another server.
 pub fn countdown(cluster: &Cluster, id: ProcessId) -> Option<Countdown> {
     let ring = lease_ring(cluster, id)?;
     Some(Countdown {
@@ -89,8 +90,8 @@ pub fn countdown(cluster: &Cluster, id: ProcessId) -> Option<Countdown> {
     })
 }
 
-/// Returns whether a former member no longer takes part, so that it need not be drawn. It may still take part under a
-/// broken rule, or while it believes that it leads.
+/// Returns whether a former member no longer takes part, so that it need not be drawn. It may still take part if a rule
+/// about membership changes or leases is broken, or while it believes that it leads.
 pub fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
     let is_idle = |status: Status| matches!(status.role, Role::Removed | Role::Down);
     cluster.is_retired(id)
@@ -98,7 +99,7 @@ pub fn has_left(cluster: &Cluster, id: ProcessId) -> bool {
         && Status::of(cluster, id, None).is_some_and(is_idle)
 }
 
-/// Returns the areas of the leaders' crowns.
+/// Returns the areas of the crowns that are drawn above leaders.
 pub fn crowns(cluster: &Cluster, figures: &[(Point, Shape)]) -> Vec<Area> {
     let leads = |id| Status::of(cluster, id, None).is_some_and(|it| it.role == Role::Leader);
     let leaders = cluster.processes().filter(|&(id, _)| leads(id));

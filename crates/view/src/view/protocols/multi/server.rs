@@ -10,8 +10,8 @@ use crate::simulation::{Cluster, Names, Process};
 
 pub use crate::view::face::round::{CROWN, TIMER_GAP, caption_area, crown_area};
 
-/// The caption of a leader that cannot reach a quorum. The no-break space keeps it from being shortened to its first
-/// word.
+/// The caption of a leader that cannot reach a quorum. It has a no-break space, because captions are shortened by
+/// cutting at an ordinary space.
 const NO_QUORUM: &str = "no\u{a0}quorum";
 const SLOW_CLOCK: &str = "slow\u{a0}clock";
 const DISK_LOST: &str = "disk\u{a0}lost";
@@ -77,10 +77,11 @@ pub struct Status {
 }
 
 impl Status {
-    /// Returns the status of a process, as `viewer` knows it if there is one. `None` unless it runs Multi-Paxos.
+    /// Returns the status of a process, as `viewer` knows it if there is one. Returns `None` unless the process runs
+    /// Multi-Paxos.
     pub fn of(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
         let mut status = Self::by_protocol(cluster, id, viewer)?;
-        // No process can tell that its clock is slow.
+        // No process can tell that a clock is slow, so show that only if there is no viewer.
         if cluster.clock_speed(id) < 100 && viewer.is_none() {
             status.waits = match status.is_stale() {
                 true => format!("{SLOW_CLOCK}, {NO_QUORUM}"),
@@ -90,7 +91,7 @@ impl Status {
         Some(status)
     }
 
-    /// Like [`Status::of`], but without the faults of clocks.
+    /// Like [`Status::of`], but does not report a slow clock.
     fn by_protocol(cluster: &Cluster, id: ProcessId, viewer: Option<ProcessId>) -> Option<Self> {
         let process = cluster.process(id)?;
         let node = process.node.multi()?;
@@ -131,7 +132,7 @@ impl Status {
                 let promises = count(quorums.promises().count(promised_by), "promises");
                 return status(Role::Candidate, Some(*ballot), promises);
             }
-            // A leader cannot tell that it has lost its quorum, so this is not shown from its own point of view.
+            // A leader cannot tell that it has lost its quorum, so show that only if there is no viewer.
             Some(Phase::Leading { ballot, .. })
                 if viewer.is_none() && shortfall(cluster, id, Role::Leader).is_some() =>
             {

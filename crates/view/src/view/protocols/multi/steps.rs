@@ -1,4 +1,5 @@
-//! The pseudocode of Multi-Paxos, the lines that each step runs, and each step's prominence in the event list.
+//! The pseudocode of Multi-Paxos, the lines that each step of a process executes, and each step's prominence in the
+//! event list.
 
 use crate::protocol::multi::{
     AcceptorStep, ClientStep, LeaderStep, LeaseStep, MemberStep, ReplicaStep, Source, Step,

@@ -1,4 +1,5 @@
-//! Converts the newest slots of the replicated log to the generic `Table` that exports draw.
+//! Converts the newest slots of the replicated log to the protocol-independent `Table` that is drawn in exported
+//! pictures.
 
 use crate::base::phrase;
 use crate::protocol::Any;

@@ -1,6 +1,7 @@
 //! The ballot table: what each acceptor did in each ballot, including the earlier votes that it no longer stores.
 //!
-//! Each column is an [`Attempt`]. One vote may be highlighted as the [`Source`] of a ballot's value or of a violation.
+//! Each column is an [`Attempt`]: one proposer's use of a ballot. One vote may be highlighted as the [`Source`] of a
+//! ballot's value or of a violation.
 
 use crate::base::{Ballot, ProcessId, ProcessSet, Value, Vote, phrase, shorten};
 use crate::protocol::{Any, Invariant, StepSummary};
@@ -15,7 +16,7 @@ const LEGEND: [(Mark, &str); 3] = [
     (Mark::Pale, "earlier vote"),
 ];
 
-/// The length of a common prefix from which two values could look alike in a cell.
+/// If two values share a prefix of at least this many characters, they could look alike in a cell.
 const MIN_SHARED_PREFIX: usize = 5;
 
 /// One use of a ballot. With a broken rule, a ballot can be used twice.
@@ -29,9 +30,9 @@ struct Attempt {
     highest: Option<(ProcessId, Vote)>,
     promised_by: ProcessSet,
     voted_by: ProcessSet,
-    /// The index of the event of each acceptor's first promise and first vote.
+    /// Each acceptor's first promise and first vote in this attempt, as the index of the event.
     events: Vec<(ProcessId, usize)>,
-    /// The first acceptor that voted in it after promising a higher ballot, and that ballot.
+    /// The first acceptor that voted in this attempt after promising a higher ballot, and that higher ballot.
     breach: Option<(ProcessId, Ballot)>,
     /// The acceptors that have since lost their promise for this ballot in a crash.
     promise_lost_by: ProcessSet,
@@ -44,9 +45,9 @@ struct Attempt {
 /// The vote that the table highlights, because it explains a ballot's value or a violation.
 struct Source {
     acceptor: ProcessId,
-    /// The index of its attempt.
+    /// The index of the attempt in which the vote was cast.
     attempt: usize,
-    /// The index of the event in which it was reported.
+    /// The index of the event in which the acceptor reported the vote with a promise.
     report: Option<usize>,
     reason: String,
 }
@@ -178,7 +179,8 @@ impl Ballots {
             .rposition(|it| it.voted_by.contains(acceptor) && events(it).last() < Some(&promised))
     }
 
-    /// Returns the vote that a promise to an attempt left out, unless the attempt proposes that value anyway.
+    /// Returns the earlier vote that an acceptor failed to report in its promise to `attempt`, unless the attempt
+    /// proposes that vote's value anyway.
     fn omission(&self, attempt: &Attempt, names: &Names) -> Option<Source> {
         let (acceptor, index) = attempt.omitted?;
         let (voted, ballot) = (&self.attempts[index], names.ballot_text(attempt.ballot));
@@ -196,7 +198,8 @@ impl Ballots {
     /// Returns the reported vote that an attempt adopted or ignored.
     fn source_of(&self, attempt: &Attempt, names: &Names) -> Option<Source> {
         let (acceptor, vote) = attempt.source()?;
-        // With a broken rule, an acceptor can report a higher ballot than it voted in.
+        // Compare ballots with `<=`, because with a broken rule an acceptor can report a higher ballot than it voted
+        // in.
         let was_cast = |it: &Attempt| {
             it.proposal == Some(vote.value)
                 && it.ballot <= vote.ballot
@@ -280,7 +283,7 @@ impl Tabulator<Any> for Ballots {
                 .or_else(|| self.source_of(&all[index], &moment.names))
         });
         let source = source.or_else(|| self.breach(&moment.names));
-        // The important columns stay in view, and the newest ballots fill the rest.
+        // The columns in `pinned` get priority, and the newest ballots fill the rest.
         let newest = all.len().checked_sub(1);
         let pinned = [
             chosen,
@@ -352,7 +355,8 @@ fn distinct_end<'a>(text: &str, others: impl Iterator<Item = &'a str>) -> Option
     if shared < MIN_SHARED_PREFIX || letters.len() <= MIN_SHARED_PREFIX + 2 {
         return None;
     }
-    // The text resumes at the start of the word that differs, if that is near.
+    // Start at the beginning of the word that differs, if that is near. Otherwise start two characters before the
+    // difference.
     let near = shared + 1 - MIN_SHARED_PREFIX..shared.min(letters.len() - 1);
     let gap = near.rev().find(|&it| !letters[it].is_alphanumeric());
     let start = gap.map_or(shared - 2, |it| it + 1);

@@ -1,13 +1,14 @@
-//! Describes single-decree Paxos to the drawing code, as well as first-vote-wins, which has the same roles.
+//! Describes single-decree Paxos to the drawing code. It also covers first-vote-wins, a simpler protocol with the same
+//! roles in which an acceptor's first vote is final.
 //!
 //! | file | purpose |
 //! |---|---|
-//! | `nodes` | the fields of proposers, acceptors and learners |
-//! | `labels` | the labels of messages |
-//! | `steps` | the pseudocode, and the lines that each step runs |
-//! | `profile` | the roles, settings and legend that the page offers |
-//! | `quorums` | the quorums that are forming, and the votes that proposers adopt |
-//! | `ballots` | the ballot table |
+//! | `nodes` | the state that is shown for each proposer, acceptor and learner |
+//! | `labels` | the text that is shown on each kind of message |
+//! | `steps` | the pseudocode, and which of its lines each step of a process executes |
+//! | `profile` | the roles, settings and legend that the web page offers |
+//! | `quorums` | finds the quorums that are forming, and the votes that proposers adopt |
+//! | `ballots` | the table of each acceptor's promise and vote in each ballot |
 
 mod ballots;
 mod labels;

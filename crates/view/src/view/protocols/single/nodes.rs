@@ -10,7 +10,7 @@ use crate::simulation::{Names, Process};
 use crate::view::face::parts::Tint;
 use crate::view::node::{Badge, Field, Node};
 
-/// Describes a process. `planned` is the value that the scenario's script will tell it to propose.
+/// Describes a process. `planned` is the value that the scenario's script will tell the process to propose.
 pub fn node(
     names: &Names,
     quorums: &Quorums,
@@ -68,7 +68,7 @@ pub fn node(
     node
 }
 
-/// Returns a ballot in full, and with only the initial of a long name.
+/// Returns two texts for a ballot: the full one, and one in which a long proposer name is cut to its initial.
 fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
     let name = names.name(ballot.proposer);
     let initial =
@@ -98,7 +98,7 @@ fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
     let displaced = own.filter(|own| proposed.is_some_and(|value| value != *own));
     let tint = displaced.map_or(Tint::Own, |_| Tint::GivesWay);
     let text = |value: Value| names.value_text(value);
-    // A value that the script has not yet told it to propose has no color.
+    // A value that is only `planned` is shown without a color.
     let content = proposed.or(own).map(|value| (tint, text(value)));
     let content = content.or(planned.map(|text| (Tint::Nobody, shorten(text, 24))));
     Field {
@@ -110,8 +110,8 @@ fn proposal(names: &Names, process: &Process, planned: Option<&str>) -> Field {
     }
 }
 
-/// Returns the state of a process as lines of text. From another process's point of view, its count of replies is left
-/// out.
+/// Returns the state of a process as lines of text. If it is seen from another process's point of view (`is_remote`),
+/// its count of replies is left out.
 pub fn lines(names: &Names, quorums: &Quorums, process: &Process, is_remote: bool) -> Vec<Phrase> {
     let mut lines = Vec::new();
     let is_done = matches!(phase(process), Some(Phase::Done { .. }));

@@ -1,5 +1,5 @@
-//! The roles, settings, pseudocode and legend that the page offers for single-decree Paxos, and for first-vote-wins, a
-//! simpler protocol without ballots.
+//! The roles, settings, pseudocode and legend that the web page offers for single-decree Paxos, and for
+//! first-vote-wins, a simpler protocol without ballots.
 
 use crate::simulation::{Backoff, Roles};
 use crate::view::profile::{Arrangement, Bound, Input, Profile, Setting, Symbol};

@@ -28,7 +28,8 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
             Some(&Phase::Accepting { ballot, .. }) if voters(cluster, ballot).is_empty() => {
                 match promises(cluster, ballot) {
                     quorum if quorum.missing() == 0 => quorum,
-                    // An acceptor has since replaced or lost its promise. Do not show the proposer as waiting for it.
+                    // An acceptor has since replaced or lost its promise, so the promises no longer add up to a quorum.
+                    // Show nothing, because the proposer is not waiting for more.
                     _ => continue,
                 }
             }
@@ -37,7 +38,8 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
             }
             _ => continue,
         };
-        // A ballot may have chosen a value already, while its proposer still waits for the votes.
+        // Skip a ballot that is already listed: it may have chosen a value while its proposer still waits for the
+        // votes.
         let known = all.iter().any(|other| other.ballot == quorum.ballot);
         if !quorum.members.is_empty() && !known {
             all.push(quorum);
@@ -46,7 +48,8 @@ pub fn partial_quorums(cluster: &Cluster) -> Vec<PartialQuorum> {
     all
 }
 
-/// Like [`partial_quorums`], but if `ballot` has chosen the same value again, its quorum replaces the first.
+/// Like [`partial_quorums`], but if `ballot` has chosen the same value again, its quorum replaces the quorum that first
+/// chose that value.
 pub fn around(cluster: &Cluster, ballot: Option<Ballot>) -> Vec<PartialQuorum> {
     let mut all = partial_quorums(cluster);
     if let Some(first) = all.first_mut().filter(|it| it.chosen)
@@ -61,9 +64,10 @@ pub fn around(cluster: &Cluster, ballot: Option<Ballot>) -> Vec<PartialQuorum> {
     all
 }
 
-/// Returns the one quorum to outline. If the caption has a `subject`, only quorums within it are candidates.
+/// Returns the one quorum to outline. `subject` lists what the current caption is about. If it is not empty, a quorum
+/// is a candidate only if all its members are in that list.
 ///
-/// The first choice is the quorum of `key_ballot`, the ballot of the latest important event, unless agreement is
+/// The first preference is the quorum of `key_ballot`, the ballot of the latest important event, unless agreement is
 /// violated. Next is the last quorum that has chosen a value, and then the only candidate, if there is just one.
 pub fn marked<'a>(
     all: &'a [PartialQuorum],
@@ -160,8 +164,8 @@ fn promised(cluster: &Cluster, ballot: Ballot) -> Vec<ProcessId> {
         .collect()
 }
 
-/// Returns the acceptors that have voted in one of these ballots and belong to the quorum of a higher one. The higher
-/// ballot learns of the vote through them, which is why Paxos is safe.
+/// Returns the acceptors that have voted in one of these ballots and belong to the quorum of a higher ballot. The
+/// higher ballot's proposer learns of the earlier vote through them, which is why Paxos is safe.
 pub fn in_both(cluster: &Cluster, partial_quorums: &[PartialQuorum]) -> Vec<ProcessId> {
     let voted = |id: ProcessId, below: Ballot| {
         partial_quorums.iter().any(|other| {
@@ -192,7 +196,7 @@ pub struct GivesWay {
     pub vote: Vote,
 }
 
-/// Returns the proposers that have adopted a value other than their own, until an acceptor votes in their ballot.
+/// Returns the proposers that have adopted a value other than their own, and in whose ballot no acceptor has voted yet.
 pub fn gives_way(cluster: &Cluster) -> Vec<GivesWay> {
     let found = cluster.processes().filter_map(|(proposer, process)| {
         let role = process.node.proposer()?;

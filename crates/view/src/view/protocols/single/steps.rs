@@ -1,5 +1,5 @@
-//! The pseudocode of single-decree Paxos and of first-vote-wins (`naive`), the lines that each step runs, and each
-//! step's prominence in the event list.
+//! The pseudocode of single-decree Paxos and of first-vote-wins (`naive`), a simpler protocol without ballots. This
+//! file also says which lines each step of a process executes, and how prominent the step is in the event list.
 
 use crate::protocol::naive;
 use crate::protocol::single::{AcceptorStep, LearnerStep, ProposerStep, Step, ValueSource};
@@ -86,7 +86,7 @@ fn proposer(step: &ProposerStep) -> &'static [&'static str] {
         ProposerStep::PromiseCounted { .. } | ProposerStep::PromiseIgnored { .. } => &["P4"],
         ProposerStep::PromiseQuorum { source, .. } => match source {
             ValueSource::Adopted { .. } => &["P4", "P5", "P6"],
-            // P5 was not followed: no vote was reported, or its rule is broken.
+            // Leave out P5, which adopts a vote: either no vote was reported, or the rule to adopt one is broken.
             _ => &["P4", "P6"],
         },
         ProposerStep::VoteCounted { .. } | ProposerStep::VoteIgnored { .. } => &["P7"],
