@@ -63,7 +63,7 @@ impl<T: Clone> SharedList<T> {
         };
         // If a clone shares the last chunk, it still needs the entries that are cut off, so copy instead of truncating.
         match Arc::get_mut(last) {
-            Some(is_unseen) => is_unseen.truncate(rest),
+            Some(chunk) => chunk.truncate(rest),
             None => *last = Arc::new(last[..rest].to_vec()),
         }
     }

@@ -118,9 +118,9 @@ impl Scenario {
         model: &Model,
         trace: &[Action],
         invariant: Invariant,
-        mentions_it: &ModelNames,
+        names: &ModelNames,
     ) -> Result<Scenario, ReplayError> {
-        let mut scenario = counterexample(model, trace, invariant, mentions_it)?;
+        let mut scenario = counterexample(model, trace, invariant, names)?;
         self.place(&mut scenario);
         Ok(scenario)
     }
