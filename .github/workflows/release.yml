@@ -5,9 +5,15 @@ name: Release
 on:
   push:
     tags: ["v*"]
+  # A rehearsal: it builds everything, and drafts nothing.
+  workflow_dispatch:
 
 permissions:
   contents: read
+
+env:
+  # The version that the lints, size budgets and benchmarks were last checked with. A newer Clippy could fail a release.
+  RUSTUP_TOOLCHAIN: 1.95.0
 
 defaults:
   run:
@@ -23,8 +29,9 @@ jobs:
           # script/test and the installation from Git read the history.
           fetch-depth: 0
           persist-credentials: false
-      - run: script/release notes "$GITHUB_REF_NAME"
-      - run: rustup update stable
+      - if: github.ref_type == 'tag'
+        run: script/release notes "$GITHUB_REF_NAME"
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --component clippy,rustfmt
       - run: script/test
       - run: script/release site
       - run: script/test-install
@@ -36,6 +43,7 @@ jobs:
 
   command:
     strategy:
+      fail-fast: false
       matrix:
         # script/third-party/notices.mjs lists the same platforms.
         # On Linux, the container's older glibc lets the binary run on more systems than the runner's would.
@@ -52,7 +60,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - run: rustup update stable --no-self-update
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --profile minimal
       - run: script/release command
       - uses: actions/upload-artifact@v7
         with:
@@ -61,6 +69,7 @@ jobs:
           if-no-files-found: error
 
   draft:
+    if: github.ref_type == 'tag'
     needs: [site, command]
     runs-on: ubuntu-latest
     timeout-minutes: 10
