@@ -117,9 +117,14 @@ fn commands_exit_as_documented() {
         folder.join("trace.jsonl"),
     )
     .unwrap();
-    let raft = "examples/programs/raft.js";
-    fs::create_dir_all(folder.join("examples/programs")).unwrap();
-    fs::copy(raft, folder.join(raft)).unwrap();
+    // The README's commands name these files of the checkout.
+    for file in [
+        "examples/programs/raft.js",
+        "crates/ui/samples/hidden-vote.jsonl",
+    ] {
+        fs::create_dir_all(folder.join(file).parent().unwrap()).unwrap();
+        fs::copy(file, folder.join(file)).unwrap();
+    }
     let binaries = Path::new(env!("CARGO_BIN_EXE_paxos")).parent().unwrap();
     let path = format!("{}:{}", binaries.display(), env::var("PATH").unwrap());
     let blocks = pages().into_iter().flat_map(|page| read(&page).blocks);
