@@ -50,6 +50,7 @@ fn the_json_describes_the_checked_model() {
     ] {
         assert_eq!(about[field], value, "{field}");
     }
+    // The JSON numbers ballots from 0, whereas the text numbers them from 1.
     let second = serde_json::json!(
         {"ballot": 1, "proposer": "A·1", "standsFor": "A", "proposes": "b"});
     assert_eq!(about["proposals"][1], second);
@@ -109,8 +110,8 @@ fn the_model_has_no_more_ballots_or_values_than_the_scenario_has_proposals() {
     assert_eq!(about["added"], serde_json::json!([]));
 }
 
-/// The default must fall because, with a ballot for each proposal, the search would take an hour, or be refused because
-/// a state is too wide to encode.
+/// With many acceptors and a ballot for each proposal, the search would take an hour, or be refused because a state
+/// needs more bits than the checker's encoding has. So the default number of ballots must fall.
 #[test]
 fn the_default_number_of_ballots_falls_as_acceptors_are_added() {
     // Returns a scenario with five proposals. `rest` holds further JSON fields.

@@ -65,6 +65,7 @@ fn a_stalled_run_does_not_stretch_the_slider() {
     user.step();
     user.crash("A");
     user.crash("B");
+    // The run may last a minute or more, but the slider ends about `STALL` (2,000 ms) after the last command.
     assert!(user.run().scenario().until >= Millis(60_000));
     assert!(
         (1_000..=3_000).contains(&user.page.forecast().end.0),

@@ -11,7 +11,8 @@ use paxos_ui::state::{
 use crate::user::User;
 
 /// Simulates a reload, in which the page starts from its saved session and the browser's history entry. `wanted` holds
-/// the URL's parameters, which must no longer describe what is shown.
+/// the URL's parameters. The function first asserts its precondition: the page must be in a state in which a reload
+/// restores the session rather than opening the URL again.
 fn reload(user: &mut User, wanted: &Wanted) {
     assert!(
         user.page
@@ -24,6 +25,7 @@ fn reload(user: &mut User, wanted: &Wanted) {
         scenario: user.page.scenario().id.clone(),
         challenge: String::new(),
     };
+    // The closure says whether the user prefers reduced motion.
     user.page = Rc::new(Page::reloaded(wanted, session, Some(&entry), || false));
 }
 

@@ -21,6 +21,8 @@ struct Answer {
 /// or `patience`.
 #[wasm_bindgen(js_name = duel)]
 pub fn try_duel(model: &str, acceptors: u32) -> Result<JsValue, JsError> {
+    // `model` names the retry policy. In `duel`, both proposers may retry at any time. In `one-leader`, only the first
+    // may retry. In `patience`, a proposer starts a ballot only while the other is idle.
     let patience = Patience::of_model(model);
     let patience = patience.ok_or_else(|| {
         let known = Patience::MODELS.map(|(name, _)| name).join(", ");
@@ -34,6 +36,7 @@ pub fn try_duel(model: &str, acceptors: u32) -> Result<JsValue, JsError> {
     let found = duel(acceptors, patience);
     let played = play_duel(&found, acceptors);
     to_js(&Answer {
+        // The last argument is the search's duration in seconds, which is not measured here.
         result: DuelReport::of(&found, acceptors, patience, 0.0),
         round: played.as_ref().and_then(|(_, rounds)| {
             let (begin, end) = rounds.last()?;

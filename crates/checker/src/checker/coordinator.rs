@@ -19,7 +19,8 @@
 //! index there, and the owner stores the number of its parent. The coordinator asks for one state per round until it
 //! reaches the initial state, which has number 0, and then reconstructs the steps between them.
 //!
-//! A *terminal* state has no step that must be taken. It is *stuck* if nothing is chosen in it.
+//! A step is *optional* if it is a fault, or if its process is allowed to stop. A state is *terminal* if it has only
+//! optional steps, so that a run may end there. It is *stuck* if nothing is chosen in it.
 
 use crate::protocol::Invariant;
 
@@ -50,7 +51,7 @@ pub(super) struct Coordinator<S: Space> {
     depth: u32,
     /// The size of each level that is completely known.
     levels: Vec<u64>,
-    /// The numbers of states and steps at the start of the current level.
+    /// The counts of states and steps at the start of the current level.
     level: Level,
     /// Whether the last order told the workers to start a new level.
     began: bool,
@@ -167,8 +168,8 @@ impl<S: Space> Coordinator<S> {
     }
 
     /// If a worker reports a violation, starts fetching the path to it and returns `true`. `in_received` selects
-    /// violations in inserted states rather than by this round's steps. Of several violations, the one whose packed
-    /// state is the lowest integer is taken, so that the order of the workers does not matter.
+    /// violations in inserted states rather than by this round's steps. Of several violations, the one whose key (its
+    /// state, encoded as an integer) is the lowest is taken, so that the order of the workers does not matter.
     fn fetch_violation(&mut self, statuses: &[Status<S::Key>], in_received: bool) -> bool {
         let statuses = statuses
             .iter()
@@ -217,6 +218,7 @@ impl<S: Space> Coordinator<S> {
                     self.end(verdict_for_path(&self.space, path, invariant))
                 }
                 PathEnd::Terminal => {
+                    // Only the final state matters, so accept any last step that leads to it.
                     let trace = actions_along(&self.space, path, &|_, _| true);
                     self.end(Verdict::Found { trace });
                 }

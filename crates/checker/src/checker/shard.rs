@@ -34,7 +34,8 @@ pub(super) struct Shard<K> {
     slots: Vec<u32>,
     pub(super) generated: u64,
     pub(super) violation: Option<Violation<K>>,
-    /// The number of this shard's first *stuck* state: nothing is chosen in it, and it has no step that must be taken.
+    /// The number of this shard's first *stuck* state: nothing is chosen in it, and its only steps, if any, are faults
+    /// or steps of processes that are allowed to stop.
     pub(super) stuck: Option<u32>,
     /// Whether the shard has run out of memory or state numbers.
     pub(super) full: bool,

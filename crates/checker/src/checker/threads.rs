@@ -237,8 +237,9 @@ impl<S: Space + Send> Search<S::Action> for Threads<S> {
     }
 
     fn stuck(&self) -> Option<Vec<S::Action>> {
-        // A state is *stuck* if nothing is chosen in it and it has no step that must be taken. Each shard knows its own
-        // first stuck state, so take the one among those with the shortest path.
+        // A state is *stuck* if nothing is chosen in it and its only steps, if any, are faults or steps of processes
+        // that are allowed to stop. Each shard knows its own first stuck state, so take the one among those with the
+        // shortest path.
         let firsts = self.shards.iter().filter_map(|shard| shard.stuck);
         let paths = firsts.map(|first| self.path_to(first as usize));
         let path = paths.min_by_key(|path| (path.len(), path.first().copied()))?;

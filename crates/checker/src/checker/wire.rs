@@ -31,7 +31,8 @@ pub(super) struct Status<K> {
     pub(super) bytes: u64,
     /// Whether the worker has run out of memory or state numbers.
     pub(super) full: bool,
-    /// The number of the worker's first *stuck* state: nothing is chosen in it, and it has no step that must be taken.
+    /// The number of the worker's first *stuck* state: nothing is chosen in it, and its only steps, if any, are faults
+    /// or steps of processes that are allowed to stop.
     pub(super) stuck: Option<u64>,
     /// The violation or target state that the worker found.
     pub(super) violation: Option<Violation<K>>,

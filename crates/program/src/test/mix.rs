@@ -28,7 +28,8 @@ pub struct Mix {
     pub length: usize,
     /// The chance that the focus can reach only a bare majority.
     pub bare: u8,
-    /// The chance that a command follows a notable step. This array and the next two are indexed by [`Signal`].
+    /// The chance that a process gets a client's command right after its own notable step. This array and the next two
+    /// are indexed by [`Signal`].
     pub command: [u8; 4],
     /// The chance that the focus's majority is drawn again after a notable step.
     pub redraw: [u8; 4],
@@ -36,7 +37,8 @@ pub struct Mix {
     pub isolate: [u8; 4],
     /// The chance that some of the focus's messages arrive before it is isolated.
     pub partial: u8,
-    /// The chance that the next majority leaves out the process with the newest information.
+    /// The chance that the next majority leaves out the last process that received a message just before the focus was
+    /// isolated, or else the isolated process itself.
     pub shun: u8,
     /// The chance that another process becomes the focus when no message is queued.
     pub take_over: u8,
@@ -49,7 +51,8 @@ pub struct Mix {
     pub hold: u8,
     /// The chance that a message arrives twice.
     pub duplicate: u8,
-    /// The chances that an old message arrives after a notable step of its recipient, and after any other step.
+    /// The chances that an old message arrives after a notable step of its recipient, and after any other step. The
+    /// message may have been held back, or may have arrived before.
     pub stale: [u8; 2],
     /// The chance that the messages held back from earlier leaders arrive before another process takes over.
     pub release: u8,
@@ -129,8 +132,10 @@ const RETRYING: Mix = Mix {
     ..STRIKE
 };
 
-/// A write reaches only a minority in its last phase, and later commands finish with different majorities. A leaderless
-/// register is vulnerable in that phase, so this mix isolates a server then, not when it receives a command.
+/// A write reaches only a minority in its last phase, and later commands finish with different majorities. In a
+/// leaderless register such as ABD (Attiya, Bar-Noy and Dolev), a server first queries a majority and then writes to
+/// one, and an unfinished write can make later reads disagree. So this mix isolates a server when it enters another
+/// phase, not when it receives a command.
 const UNFINISHED_WRITES: Mix = Mix {
     length: 120,
     command: [0; 4],
@@ -166,8 +171,8 @@ impl Mix {
             6 => return RETRYING,
             _ => return Self::at_random(random),
         };
-        // Only a program without commands gets extra duplicates. For a replicated log, the run's limited steps are
-        // better spent on changes of leader.
+        // Besides the duplicates that `STALE` may get above, add more only for a program without commands. For a
+        // replicated log, the run's limited steps are better spent on changes of leader.
         if !has_log && random.percent(25) {
             mix.duplicate = 30;
         }

@@ -155,8 +155,8 @@ impl PosedReconfiguration {
         model.validate()?;
 
         let majority = model.old.count_ones() / 2 + 1;
-        // This single-decree model only supplies names and the common part of the description. The change is its last
-        // value.
+        // This single-decree model is not checked. It only supplies names, and the fields of `About` that all protocols
+        // share. It has one value for each command, and a last one that stands for the membership change.
         let cluster = Model {
             protocol: EXTENDED,
             phase1: majority,

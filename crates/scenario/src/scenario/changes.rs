@@ -60,8 +60,9 @@ impl Scenario {
             let joins = Command::Join { process };
             scenario.commands().all(|(_, command)| *command != joins)
         };
-        // A server that joined through a membership change was never one of the initial acceptors, so it must not
-        // become present from the start.
+        // A late acceptor (a *server*) can join only through a membership change, so it must not become one of the
+        // initial acceptors. Treat it as not joined, which removes it unless a membership change in this scenario adds
+        // it.
         let servers = self
             .setup
             .processes
@@ -171,7 +172,8 @@ impl Scenario {
             && let Some(spec) = self.setup.processes.get_mut(usize::from(id.0))
         {
             spec.roles = roles;
-            // Acceptors define the quorums, so they must be present from the start.
+            // Acceptors define the quorums, so make a process with that role present from the start. An acceptor can be
+            // late only if it joins through a membership change.
             match roles.acceptor {
                 true => {
                     self.setup.late.remove(id);
@@ -330,6 +332,7 @@ mod tests {
         assert_eq!(unscripted.setup.late.iter().collect::<Vec<_>>(), [late]);
     }
 
+    /// "Never late" applies to `set_roles`. An acceptor that a membership change adds is late.
     #[test]
     fn late_processes_are_renumbered_and_acceptors_are_never_late() {
         let (mut hello, late, stranger) = with_late_processes();

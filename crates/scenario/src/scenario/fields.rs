@@ -278,7 +278,7 @@ impl<'n> Item<'n> {
     }
 }
 
-/// An object whose field names have been checked.
+/// A JSON object. Its field names have been checked, except in the temporary one that `Field::peek` creates.
 pub struct Object<'a> {
     field: &'a Field<'a>,
     fields: &'a [(std::borrow::Cow<'a, str>, Node<'a>)],

@@ -52,7 +52,8 @@ impl<P: Protocol> Process<P> {
         timers.find_map(|&(name, (at, _))| (name == TimerName::RETRY).then_some(Millis(at)))
     }
 
-    /// Crashes the process, which erases its volatile state and the `lost` parts of its durable state.
+    /// Crashes the process, which erases `retries`, the protocol's volatile state and the `lost` parts of its durable
+    /// state. The caller cancels the timers, which also clears `backs_off`.
     pub(super) fn crash(&mut self, config: &P::Config, lost: Amnesia) {
         self.up = false;
         // The backoff is volatile, so it starts over.
@@ -65,8 +66,9 @@ impl<P: Protocol> Process<P> {
 }
 
 impl<P: Protocol> Process<P> {
-    /// Returns whether the process is up and has something to retry or a timer of its own, so that a `timeout` command
-    /// makes sense.
+    /// Returns whether the process is up and a `timeout` command makes sense for it: its node has something to retry,
+    /// or has set a timer itself, as a user's program can. This asks the protocol, because `timers` has only the timers
+    /// that the simulator is running.
     #[doc(hidden)]
     pub fn may_retry(&self) -> bool {
         self.up && (P::unfinished(&self.node).is_some() || P::has_timer(&self.node))

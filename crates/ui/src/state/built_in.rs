@@ -2,7 +2,8 @@
 //! users' programs.
 //!
 //! A *run* is a scenario plus the user's commands. A *narration* is a set of notes that was added to a run, by a user
-//! or automatically. An *embed* is this page inside a frame of another site, the *host page*.
+//! or automatically. An *embed* is this page inside a frame of another site, the *host page*. Its *author* is the
+//! person who recorded the embedded run.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -41,7 +42,8 @@ impl Page {
         None
     }
 
-    /// Returns whether an action waits for a worker. Built-in protocols never do.
+    /// Returns whether an action waits for the Web Worker that executes a user's program. With built-in protocols, none
+    /// does.
     pub fn is_stalled(&self) -> bool {
         false
     }
@@ -99,12 +101,13 @@ impl Page {
         Run::new(scenario).map_err(|error| error.to_string())
     }
 
-    /// Returns, for each of two compared runs, the items that differ from the other run.
+    /// Returns, for each of two compared runs, the processes and messages that differ from those of the other run.
     pub(super) fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
         differing(runs)
     }
 
-    /// Returns the current outcome of the shown run, as one side of a comparison.
+    /// Returns the outcome so far of the shown run, as one side of a comparison: whether a value is chosen, whether an
+    /// invariant is violated, and a summary in words.
     pub(super) fn standing_as(&self, side: &Side) -> Standing {
         side.standing(self.session.borrow().run().events().len())
     }
@@ -128,8 +131,9 @@ impl Page {
         shown
     }
 
-    /// Prepares the run that an embed has just opened: narrates it if needed, and makes sure that restarting it repeats
-    /// the author's commands. Outside an embed, this only clears `authored`, the saved copy of the author's run.
+    /// Prepares the run that an embed has just opened: makes sure that restarting it repeats the author's commands, and
+    /// generates notes if the embed has minimal controls, no narration, and more to show than an endless stream of
+    /// client commands. Outside an embed, this only clears `authored`, the saved copy of the author's run.
     pub(super) fn narrate_embed(&mut self) {
         let scenario = self.scenario();
         let is_live = scenario.setup.workload.is_some() && scenario.commands().next().is_none();

@@ -119,7 +119,8 @@ pub fn specification(played: &Played, query: &Query) -> Result<Vec<ExportFile>, 
     Ok(with_protocol!(protocol, P => P::module(played, &P::question(query)?))?.files())
 }
 
-/// Like `specification`, for single-decree Paxos and a query whose names are already resolved.
+/// Like `specification`, but only for single-decree Paxos. It takes a `Question`, which has typed rules and properties
+/// where a `Query` has their names as strings.
 ///
 /// # Errors
 /// Fails if the run's protocol has no ballots, or the model's bounds would be out of range.

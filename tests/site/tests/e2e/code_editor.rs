@@ -274,8 +274,8 @@ fn a_link_carries_the_code_and_overwrites_nothing() {
         wait_for_text(&page, ".cm-content", markup).await;
         // The code appears before the rest of the page, so wait for the result too.
         wait_for_text(&page, ".result", "<img src=x>").await;
-        // The shared run's script crashes a process, but its author had not ticked “Add a crash” for the check, so that
-        // box must not be ticked here either.
+        // The shared run is the example's own, whose script crashes a process. But “Add a crash” was not ticked for the
+        // check when the link was made, so that box must not be ticked here either.
         assert!(
             !page
                 .eval::<bool>("return document.querySelector('.result input').checked")
@@ -328,6 +328,7 @@ fn redo_works_after_undoing_everything_and_reloading() {
     });
 }
 
+/// The second use changes nothing, so it must not add a step to the undo history.
 #[test]
 fn one_undo_reverts_a_solution_that_was_used_twice() {
     browser_test(async |page| {

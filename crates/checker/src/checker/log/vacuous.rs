@@ -13,6 +13,7 @@ impl LogModel {
     /// would be meaningful.
     #[cold]
     pub fn vacuous(&self) -> Option<String> {
+        // `Reach` searches for a given state, so there is no property that could pass vacuously.
         if self.property == Property::Reach {
             return None;
         }
@@ -92,8 +93,8 @@ impl LogModel {
         rules.find(threatens).map(Mutation::name)
     }
 
-    /// Returns whether `property` is the one that the model checks, or would be checked as a part of `all` with larger
-    /// bounds.
+    /// Returns whether `property` is the one that the model checks, or is one of the invariants that `all` can include.
+    /// Unlike `checks`, this ignores that `all` leaves out some invariants when the bounds are small.
     fn covers(&self, property: Property) -> bool {
         let is_invariant = property == Property::Agreement || property.is_about_execution();
         property == self.property || self.property == Property::All && is_invariant
@@ -111,9 +112,10 @@ impl LogModel {
     /// this takes the other broken rules into account.
     fn breaks(&self, rule: Mutation) -> Option<(Property, u32, u32)> {
         match rule {
-            // Answering the client early lets its next command take an open slot below the answered one. With
-            // `GapGetsCommand`, the second leader fills that gap with the command. Otherwise a third leader must adopt
-            // the command from a deposed one.
+            // The client gets the reply to command X while a lower slot is still empty, and then sends command Y.
+            // Real-time order is violated if Y is chosen in that lower slot. With `GapGetsCommand`, the second leader
+            // fills the gap with Y, so two ballots are enough. Otherwise a deposed leader must propose Y there, and a
+            // third leader must adopt it.
             Mutation::AckWhenChosen => {
                 let fills_gaps = self.mutations.has(Mutation::GapGetsCommand);
                 Some((Property::RealTimeOrder, if fills_gaps { 2 } else { 3 }, 2))

@@ -3,6 +3,9 @@
 //! A trace has the logged steps of a user's Paxos implementation, usually one JSON or logfmt object per line. It may
 //! also be the output of the model checker TLC, an ITF (Informal Trace Format) file, an export for the log visualizer
 //! ShiViz, or a shorthand such as `A: p1 a1x`, which the docs call lecture notation.
+//!
+//! A trace's *header* describes the cluster, for example its acceptors. An *unrelated* line is other output in the same
+//! log, which is neither a step nor a header.
 
 use std::fmt;
 
@@ -100,7 +103,7 @@ enum Kind {
 #[derive(Debug, Default)]
 pub struct Reader {
     records: Records,
-    /// The number of lines read so far, in all files.
+    /// The number of lines read so far, in all files. If a file is a JSON array on one line, its items count as lines.
     line: u32,
     /// The number of bytes read so far.
     size: u64,
@@ -112,7 +115,8 @@ pub struct Reader {
     /// The error for a line that ends too early. It is held back, and dropped if that line turns out to be the last of
     /// its file.
     cut: Option<LineError>,
-    /// Whether the current file has had a line with content.
+    /// Whether `record` has been called for the current file. Comments and the lines of an unfinished block do not
+    /// count.
     has_begun: bool,
 }
 
@@ -137,7 +141,7 @@ impl Reader {
         self.records.builder.declarations.option(field, text)
     }
 
-    /// Returns the number of lines read so far.
+    /// Returns the number of lines read so far. If a file is a JSON array on one line, its items count as lines.
     pub fn lines(&self) -> u32 {
         self.line
     }
@@ -375,7 +379,8 @@ impl Reader {
             });
         }
         let Some(block) = &mut self.block else {
-            // If the whole trace is a JSON array on one line, positions count its items instead of lines.
+            // If the whole trace is a JSON array on one line, the locations in messages count its items instead of
+            // lines.
             let is_array = !self.has_begun
                 && text.starts_with('[')
                 && text[1..].trim_start().starts_with('{')
@@ -439,6 +444,7 @@ impl Reader {
             Kind::Shorthand => shorthand::read,
             Kind::Shiviz => shiviz::read,
         };
+        // Each of these formats holds a whole run, so it cannot be combined with other input.
         self.records.check_alone(true).map_err(|why| (*line, why))?;
         read(&mut self.records.builder, *line, text)
     }

@@ -4,6 +4,9 @@
 //! passes each step to the [`Monitor`], which checks the invariants.
 //!
 //! A *step* records what one handler did, and why.
+//!
+//! *Looks* count the entries that the observer examines or moves, from which the simulator estimates how long a run
+//! takes to replay. `Seen::looks` has those for the vote or promise first, and then those for the acceptor's new state.
 
 use crate::base::{Ballot, ProcessId, Quorums, Round, Value, Vote};
 use crate::protocol::{Choice, InvariantSet, Nodes, Seen};
@@ -33,7 +36,8 @@ impl Choices {
         Some([self.votes.learned()?, self.second?])
     }
 
-    /// Counts a vote. Returns the choice that it completes, if any, and how many tallies had to be shifted to count it.
+    /// Counts a vote. Returns the choice that it completes, if any, and the cost in looks: the number of tallies that
+    /// were shifted in their sorted list to make room for a new one.
     pub(in crate::protocol) fn saw_vote(
         &mut self,
         voter: ProcessId,
@@ -59,7 +63,8 @@ impl Choices {
         if !complete {
             return (None, moved);
         }
-        // Prefer an earlier choice of a different value, because that is the violation that the event has to name.
+        // `before` is an earlier choice to report with this one. Prefer one of a different value, because the two
+        // together show that agreement is violated.
         let same = first.is_some_and(|first| first.value == value);
         let before = if same { self.second.or(first) } else { first };
         if first.is_some() && !same {
@@ -209,7 +214,9 @@ impl Observer {
         }
     }
 
-    /// Checks an acceptor's new state, and adds any violations to `seen`.
+    /// Checks an acceptor's new state, and adds any violations to `seen`. Then removes those of invariants that do not
+    /// apply under the run's safe variants. If there is no monitor or the node is not an acceptor, clears all
+    /// violations instead.
     pub(super) fn saw_acceptor(
         &mut self,
         config: &Config,

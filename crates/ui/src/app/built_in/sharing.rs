@@ -12,8 +12,9 @@ use crate::app::state::{Dispatch, Page};
 use crate::history::{Run, Session};
 use crate::scenario::{Narration, Scenario, built_in};
 
-/// Draws nothing. In the build for users' programs, this offers to open a counterexample before sharing. Here that is
-/// not needed, because the model checker's panel opens counterexamples itself.
+/// Draws nothing. The page has a second build, for users' programs, whose function of this name offers to open a
+/// counterexample before sharing. The built-in protocols need no such hint, because the model checker's panel opens
+/// counterexamples itself.
 pub fn sharing_hint(_: &Page, _: &Dispatch) -> Html {
     Html::default()
 }
@@ -55,8 +56,9 @@ pub fn playground_url(page: &Page) -> String {
     }
 }
 
-/// Returns the name and text of a file that reopens this run. It is a scenario file if that format can hold the run,
-/// and otherwise a session file with only this run.
+/// Returns the name and text of a file that reopens this run. `scenario` is the same run as a scenario, if it can be
+/// converted. The result is a scenario file if that format can hold the run, and otherwise a session file with only
+/// this run.
 pub fn file_of_run(name: &str, scenario: Option<Scenario>, run: Run) -> (String, String) {
     let text = scenario.map(|scenario| to_json(&scenario, &run));
     // Test the file, so that the user is never given one that does not open.

@@ -48,9 +48,10 @@ pub(super) struct Outcome {
     stuck: Vec<String>,
     /// The cluster that was checked.
     pub(super) setup: Setup,
-    /// How many of the checked scenario's commands can invalidate a result (see the function `hazards`). If the user
-    /// adds another, the result is out of date.
+    /// The number of commands that not every model covers, such as lost disks, that the scenario had when it was
+    /// checked (see the function `hazards`). If the user adds another, the result is out of date.
     pub(super) hazards: usize,
+    /// The bound on the number of ballots, or 0 if the report has none.
     ballots: f64,
     /// The number of slots, if the protocol has a replicated log.
     slots: Option<f64>,
@@ -150,8 +151,9 @@ impl Outcome {
         }
     }
 
-    /// Explains why a passing result does not apply to the shown run, if that is so. The checker does not see manual
-    /// deliveries, or anything that the user did after the check.
+    /// Explains why a passing result does not apply to the shown run, if that is so. The user may have changed the
+    /// cluster or its faults since the check. Or the run, for example one in which the user delivers each message by
+    /// hand, may reach a violation that is outside the checked model or its bounds.
     pub(super) fn contradiction(&self, page: &Page) -> Option<String> {
         if self.name() != "holds" {
             return None;

@@ -55,8 +55,8 @@ pub fn set_url(id: &str, is_new: bool) {
     history().map(|it| write(&it, &JsValue::NULL, "", Some(&url)));
 }
 
-/// Stores a document that is not saved in the browser's current history entry, so that a reload and the Back button
-/// return to it.
+/// Stores an unsaved document in the browser's current history entry, so that a reload and the Back button return to
+/// it.
 pub fn remember(document: &Document) {
     let state = object([
         ("id", (&document.id).into()),
@@ -124,7 +124,8 @@ fn requested(catalog: &Catalog, is_embedded: bool) -> Result<Document, String> {
     })
 }
 
-/// Opens what the URL names, or else the first example.
+/// Opens what the URL names. If that fails, opens the first example with a warning, except in an embed, which shows
+/// only the error.
 fn follow(catalog: &Catalog, is_embedded: bool, autoplays: bool, dispatch: &Dispatch) {
     let (document, error) = match requested(catalog, is_embedded) {
         Ok(document) => (document, None),

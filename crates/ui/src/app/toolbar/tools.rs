@@ -19,7 +19,7 @@ pub fn zoom(page: &Page, by: f64) -> Action {
     ))
 }
 
-/// Returns the action that toggles manual delivery.
+/// Returns the action that toggles manual delivery, in which no message arrives until the user delivers it.
 pub fn toggle_manual_delivery(page: &Page) -> Action {
     Action::Delivery(match page.is_manual() {
         true => DeliveryAction::Timed,
@@ -27,7 +27,8 @@ pub fn toggle_manual_delivery(page: &Page) -> Action {
     })
 }
 
-/// Draws the tools that are always visible: the palette and the partition tool.
+/// Draws the palette and the partition tool, which are always visible, and the chaos switch if the page shows it beside
+/// them.
 pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
     let is_partitioning = page.stage.tool == Tool::Partition;
     let toggle = {
@@ -38,7 +39,8 @@ pub fn build_tools(page: &Page, dispatch: &Dispatch, svg: &NodeRef) -> Html {
             Tool::Partition
         };
         Callback::from(move |event: MouseEvent| {
-            // A keyboard user, whose click has `detail` 0, cannot draw a line, so focus the buttons that pick a side.
+            // With a pointer, the user partitions the network by drawing a line across it. A keyboard user, whose click
+            // has `detail` 0, cannot do that, so focus the buttons that pick each process's side.
             if event.detail() == 0 {
                 focus_soon(".sides button");
             }

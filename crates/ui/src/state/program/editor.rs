@@ -1,7 +1,8 @@
 //! The reducer for the code editor's actions, and the methods that give the editor what it displays.
 //!
 //! A *document* is a program with its runs. The *settled* code is the code as of the last pause in typing. Runs and
-//! checks use that version. A *famous bug* is an example from the catalog with a known bug that can be toggled.
+//! checks use that version. A *famous bug* is an example from the catalog with a known bug that can be toggled. A
+//! *pair* is two examples that run the same script side by side.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -25,7 +26,7 @@ use crate::view::address::Wanted;
 pub struct Marks {
     /// The first line of the function that the last step has run.
     pub handler: Option<u32>,
-    /// The `send` call that produced the step's message, or the selected message.
+    /// The `send` call that produced the selected message, or else the message that the last step received.
     pub cause: Option<u32>,
     /// The step's own calls of `send` and `learn`.
     pub calls: Vec<u32>,
@@ -95,8 +96,8 @@ impl Page {
         };
         (document.runs, document.branch) = (Vec::from_iter(run), 0);
         (document.order, document.drafts) = Default::default();
-        // Name the catalog entry only if that gives the link's reader extra controls: for an exercise, a famous bug or
-        // a pair of examples.
+        // `answers` is the id of the catalog entry that the code belongs to. Set it only if that gives the link's
+        // reader extra controls: for an exercise, a famous bug or a pair.
         let has_controls =
             |it: &&Entry| it.is_exercise() || it.reference.is_some() || self.shown_pair().is_some();
         document.answers = self
@@ -179,8 +180,9 @@ impl Page {
     }
 
     pub(in crate::state) fn reduce_code(&mut self, action: CodeAction) {
-        // A counterexample fires no timer beyond its script, so it cannot demonstrate a passing answer that uses
-        // timers. In that case the Run button starts the code's default run instead.
+        // In a run with manual delivery, such as a counterexample, only the script or the user fires timers. Such a run
+        // cannot show that code which relies on timers works, even though the code has passed its checks. In that case
+        // the Run button starts the code's default run instead.
         let needs_usual_run = matches!(action, CodeAction::Run)
             && self.is_manual()
             && self.program().uses_timers()
@@ -218,6 +220,7 @@ impl Page {
                 let mut scenario = Scenario::new(self.scenario().setup.clone(), Vec::new());
                 (scenario.setup.network, scenario.places) =
                     (Default::default(), self.scenario().places.clone());
+                // Keep the old run, even if the user has given no command in it.
                 self.begin_keeping_if(scenario, None, true);
             }
             CodeAction::Seek(steps) => self.seek_step(steps),
@@ -239,6 +242,7 @@ impl Page {
             }
             CodeAction::Progress(job, json) => self.on_progress(job, &json),
             CodeAction::Finished(job, result) => self.on_finished(job, result),
+            // The worker's replies are handled before an action gets here.
             CodeAction::Answered(_) => {}
         }
     }
@@ -284,7 +288,8 @@ impl Page {
         editor.runner.remote.forget_failures();
         (editor.settled, editor.is_typing, editor.problem) =
             (editor.document.source.clone(), false, None);
-        // The document was opened with this code as its last passing version, so restore that.
+        // Checks may have replaced or cleared `passed`, the last version that passed, since the document was opened. If
+        // the code is back at the version that `passed` held then, record it as passing again.
         if editor.origin.passed.as_ref() == Some(&editor.settled) {
             Rc::make_mut(&mut editor.document).passed = Some(editor.settled.clone());
         }

@@ -125,7 +125,8 @@ impl Page {
         differing(runs)
     }
 
-    /// Returns the current outcome of the shown run, as one side of a comparison.
+    /// Returns the outcome so far of the shown run, as one side of a comparison: whether a value is chosen, whether an
+    /// invariant is violated, and a summary in words.
     pub(in crate::state) fn standing_as(&self, _: &Side) -> Standing {
         let outcome = outcome(self.session.borrow().run().cluster());
         let nothing = match self.program().takes_requests() {

@@ -84,7 +84,8 @@ pub fn places<P: Described>(scenario: &Scenario, cluster: &Cluster<P>) -> Vec<Pl
     places
 }
 
-/// Lays out a picture of this size for a ring, whose servers are as large as its number of seats allows.
+/// Returns the frame `size` with the margins and the server size for a ring. The more seats the ring has, the smaller
+/// each server is drawn.
 pub fn ring_frame<P: Described>(size: Frame, scenario: &Scenario, cluster: &Cluster<P>) -> Frame {
     match cluster.membership() {
         Some(_) => size.for_log(&seats(scenario, cluster).1),

@@ -19,6 +19,7 @@ impl<A: Actor> Described for Actors<A> {
             let texts = text.map(|text| vec![phrase![Token::Value(shorten(&text, MAX_LENGTH))]]);
             Field::new(name, texts.map(|texts| (Tint::Own, texts)))
         };
+        // A node is a pair of the process's id and its actor.
         let fields = process.node.1.fields(&moment.names);
         Node {
             fields: fields.into_iter().map(field).collect(),

@@ -28,7 +28,7 @@ const CAPTION_PADDING: f64 = 8.0;
 /// The fewest characters to which a name is shortened.
 const MIN_NAME_LENGTH: usize = 3;
 
-/// Everything that the drawing of a process depends on, besides its description.
+/// Everything that the drawing of a process depends on, besides its identity and state, which are in `Figure`.
 #[derive(Clone, Copy, PartialEq)]
 pub struct DrawOptions {
     pub at: Point,
@@ -36,9 +36,10 @@ pub struct DrawOptions {
     pub is_selected: bool,
     /// Whether it gets a check mark, because its vote helped to choose the value.
     pub is_chooser: bool,
-    /// Whether it is drawn from another process's point of view.
+    /// Whether the picture shows only what another process knows about this one. The `process` module then gives it a
+    /// CSS class that fades it.
     pub is_remote: bool,
-    /// Whether it is dimmed, because the current caption is about other processes.
+    /// Whether it is dimmed, because the current note on the run is about other processes or messages.
     pub is_dim: bool,
     /// The number of caption lines that fit below it.
     pub room: usize,
@@ -96,6 +97,7 @@ impl Figure<'_> {
 
     fn shown_name(&self) -> String {
         let fits = match self.options.shape {
+            // The most characters to show. Shapes are smaller on a narrow (compact) stage.
             Shape::Box(..) if !self.frame.compact() => 11,
             Shape::Box(..) => 8,
             _ => 6,
@@ -243,8 +245,8 @@ impl Figure<'_> {
         let room = self.options.room.max(first);
         lines.drain(first..first + lines.len().saturating_sub(room));
         for (line, reach) in lines.iter_mut().zip(self.options.reach) {
-            // The rough estimate is too low for a proposer's line, which has a bold value and equally long neighbors.
-            // So measure that line more exactly too.
+            // `width` only estimates, and is too low for a proposer's line, whose value is bold. The proposers beside
+            // it have equally long lines, which leave no spare room. So measure that line more exactly too.
             let is_proposer = !self.spec.roles.acceptor && self.spec.roles.proposer;
             let has_value = is_proposer && line.0.iter().any(|it| matches!(it, Token::Value(_)));
             let is_wide = |line: &Phrase| {
@@ -285,7 +287,8 @@ impl Figure<'_> {
             .flatten()
             .zip(0..)
             .map(move |(words, row)| {
-                // In a column without room for captions, "down" goes beside the process.
+                // If no line fits below the process, "down" goes beside it. The exception is an upright stage, where
+                // the processes of one role form a row rather than a column, and so have neighbors at their sides.
                 let at = match self.options.room {
                     0 if !self.frame.upright() => Point {
                         x: shape.half_width() + width(&words) / 2.0,

@@ -1,6 +1,9 @@
 //! Tests the invariant monitor on fixed schedules, and against a direct translation of Lamport's `SafeAt`.
 //!
 //! A *mutation* is a switch that deliberately breaks one rule of the protocol, or replaces it with a safe variant.
+//!
+//! A proposal (a ballot with a value) is *open* if it is not chosen but still can be, and *closed* if it can no longer
+//! get a quorum. A ballot is *undecided* if an `Accept` for any value may still be sent in it.
 
 use super::*;
 use crate::base::Round;
@@ -171,7 +174,8 @@ fn a_value_that_comes_later_is_not_safe_below_a_higher_accept() {
     let unsafe_ = only(Invariant::AcceptIsSafe);
     assert_eq!(world.clone().send(4, WORLD, None), unsafe_);
     assert_eq!(world.clone().send(4, HELLO, None), SAFE);
-    // The `Accept` for WORLD in ballot 2 is not the highest overall, but still makes HELLO unsafe in ballot 1.
+    // Unlike `SafeAt`, the monitor also compares an `Accept` with those already sent in higher ballots. So the one for
+    // WORLD in ballot 2 makes HELLO unsafe in ballot 1, although the highest `Accept` is for HELLO.
     let mut both = world.clone();
     assert_eq!(both.send(2, WORLD, None), unsafe_);
     assert_eq!(both.clone().send(1, HELLO, None), unsafe_, "below WORLD");
@@ -363,7 +367,8 @@ fn monitor_agrees_with_safe_at_on_random_schedules() {
     assert!(safe > 10_000 && unsafe_ > 10_000, "{safe} {unsafe_}");
 }
 
-/// The limit holds even while every ballot is still undecided for a proposer that has not started.
+/// `World::send` always reports round 1 as the lowest undecided ballot, as if a proposer had not started yet. The
+/// monitor therefore cannot discard any `Accept` as obsolete, and only `MAX_UNVOTED` limits their number.
 #[test]
 fn number_of_retained_accepts_without_votes_is_limited() {
     let mut world = World::new();
@@ -376,7 +381,8 @@ fn number_of_retained_accepts_without_votes_is_limited() {
     assert_eq!(world.monitor.remembered(), MAX_UNVOTED);
 }
 
-/// Only the highest `Accept` without votes is retained for each value, and a decreased promise reopens it.
+/// Only the highest `Accept` without votes is retained for each value, and it becomes open again if a promise
+/// decreases.
 #[test]
 fn only_the_highest_unvoted_accept_per_value_is_retained() {
     let mut world = World::new();
