@@ -451,8 +451,9 @@ fn built_in_notes_follow_renamed_processes_and_changed_values() {
             let text = scenario.filled_in(&note.title) + ". " + &scenario.filled_in(&note.text);
             assert!(!text.contains(['{', '}']), "{id}: {text}");
             for name in &names {
-                // No old name may remain. "A" is exempt where it could be the English article: at the start of a
-                // sentence, or if it is never between two spaces.
+                // No old name may remain. "A" is exempt if it is never between two spaces, because it is then probably
+                // the English article. If a sentence or clause starts with "A " (`first`), no name is checked in this
+                // text.
                 let is_article = **name == *"A" && !text.contains(" A ");
                 let first =
                     text.starts_with("A ") || text.contains(". A ") || text.contains(": A ");

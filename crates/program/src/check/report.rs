@@ -26,7 +26,8 @@ pub struct Report {
     pub distinct: u64,
     /// The number of transitions, summed over all searches.
     pub generated: u64,
-    /// The number of states on the longest path that the last search has taken.
+    /// The number of states on the longest path that the last search has taken. If that search only repeated an
+    /// unfinished one with fewer retries, this and `within` describe the unfinished one.
     pub depth: u32,
     /// For an incomplete check, the number of steps up to which the last search has tried every run, if that is known.
     pub within: Option<u32>,
@@ -48,8 +49,9 @@ pub struct Report {
     pub cause: Option<String>,
     /// Always `None`. The field exists because the built-in checkers' reports have it.
     stuck: Option<()>,
-    /// Why the search ended early, if it did: `stopped`, `max-states`, `max-memory`, `max-calls`, `growth`, `recovery`,
-    /// `unsupported` or `shortening`.
+    /// Why the search ended early, if it did: `stopped`, `max-states`, `max-memory`, `max-calls`, `growth` (the state
+    /// grows without bound), `recovery` (too many orders of retries to try), `unsupported` (the program's state cannot
+    /// be stored) or `shortening` (the search did not find a shortest version of a random run's counterexample).
     pub limit: Option<&'static str>,
     /// The reason for `limit`, as a clause.
     #[serde(rename = "limitSays")]
@@ -149,7 +151,7 @@ impl Check {
         self.confirm()?;
         let (mut report, search) = (self.report_without_violation(seconds), &self.search);
         let limit = report.limit;
-        // Prefer the search's counterexample, unless a random run has violated another property that outranks it.
+        // Prefer the search's counterexample, unless it violates only liveness and a random run has violated safety.
         let shortest = self
             .shortest
             .clone()
@@ -286,7 +288,8 @@ impl Check {
 }
 
 impl Exhaustive {
-    /// Returns the number of proposals of the current stage, or of the first stage while termination is checked.
+    /// Returns the number of proposals of the current stage (one of the check's exhaustive searches), or of the first
+    /// stage while termination is checked.
     pub(super) fn proposals(&self) -> u32 {
         match self.stage {
             Stage::Safety(proposals)
@@ -331,7 +334,8 @@ impl Exhaustive {
                 )
             }
         });
-        // Claim no search as passed while other assignments of values to proposers remain to be tried.
+        // A program that inspects its values is searched once for each assignment of values to proposers. Claim no
+        // search as passed while some of those remain to be tried.
         covered.filter(|_| !self.has_permutations_left()).collect()
     }
 

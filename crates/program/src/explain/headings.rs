@@ -16,9 +16,11 @@ pub const DECISION: &str = "A value is learned";
 pub const LEADER: &str = "A new leader";
 pub const COMMIT: &str = "A value is committed";
 pub const ANSWER: &str = "A client is answered";
-/// The heading of a note that the web page adds to a check's counterexample, and that `explain` leaves in place.
+/// The heading of the note that marks where the failing retries start in a violation of progress. The web page adds
+/// this note, and `explain`, which rewrites the other generated notes, leaves it in place.
 pub const RETRIES: &str = "The retries start";
-/// The heading of another note that the web page adds, like [`RETRIES`], and that `explain` leaves in place.
+/// The heading that the web page uses instead of [`RETRIES`] if a client's command needs more than one round trip,
+/// which the option `steadyState` forbids. `explain` leaves this note in place too.
 pub const SLOW: &str = "Too many round trips";
 pub const VIOLATION: &str = "The violation";
 const HEADINGS: [&str; 16] = [

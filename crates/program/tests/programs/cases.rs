@@ -1,12 +1,13 @@
-//! Runs the cases in the JSON files of `tests/programs`: programs with their expected verdicts or errors. The
-//! JavaScript module's tests use the same cases.
+//! Runs the cases in the JSON files of `tests/programs` at the repository's root: programs with their expected verdicts
+//! or errors. The JavaScript module's tests use the same cases.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::{PAXOS, check, edited, playback, sample, test};
 
-/// A program (its source, a sample file or edits of Paxos), and the expected result of its check.
+/// A program, and the expected result of its check. The program is the lines of `source`, or else a `file` in
+/// `tests/programs/samples`, or else the example `paxos.js` with each `(old, new)` replacement in `edits` applied.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Case {

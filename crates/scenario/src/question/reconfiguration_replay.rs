@@ -73,7 +73,8 @@ pub(super) fn replay(
     // Get a value chosen in the slot `contested`, without any vote from the acceptors in `promisers`. With their
     // promises, the second leader then gets another value chosen in that slot.
     let (contested, promisers) = if rule == ExtensionRule::TakesEffectAtOnce {
-        // The second leader hears of the change in slot 2 before it hears of slot 1.
+        // The second leader hears of the change in slot 2 before it hears of slot 1. Under this broken rule, it then
+        // uses the new configuration for slot 1 too.
         script.propose(first, "set x 1");
         script.command(reconfigure);
         elect(&mut script, first, &old);
@@ -81,7 +82,8 @@ pub(super) fn replay(
         script.deliver(Kind::Accepted, None, second, Some(2));
         (1, &new)
     } else {
-        // The change is proposed in slot 1, so this is the first slot of the new configuration.
+        // The change is proposed in slot 1 and takes effect `alpha` slots later, so this is the first slot of the new
+        // configuration.
         let contested = 1 + model.alpha;
         script.command(reconfigure);
         (1..contested).for_each(|number| script.propose(first, &format!("set x {number}")));

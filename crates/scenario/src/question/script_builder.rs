@@ -104,7 +104,8 @@ impl ScriptBuilder {
             .run_before(self.cluster.now().after(time), &mut Vec::new());
     }
 
-    /// Delivers the held messages of a kind, one step each. `None` stands for any sender or any slot.
+    /// Delivers the held messages of a kind one by one, and waits for `STEP` after each, so that it arrives. `None`
+    /// stands for any sender or any slot.
     pub(super) fn deliver(
         &mut self,
         kind: Kind,

@@ -107,8 +107,8 @@ impl Page {
             (Mode::Rewinding, _) => {
                 let instant = shown + passed * self.time.pace.get();
                 self.time.instant.set(instant.max(0.0));
-                // Update the run whenever the displayed time goes back past an event, and when it reaches the note that
-                // is the target.
+                // The pace is negative while rewinding. Update the run whenever the displayed time goes back past an
+                // event, and when it reaches the note that is the target.
                 (instant <= now.max(note)).then_some(DUE)
             }
             (Mode::Stepping, None) => Some(FINISH_STEP),

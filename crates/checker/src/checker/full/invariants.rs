@@ -69,7 +69,8 @@ impl<K: Key> Full<K> {
                 continue;
             }
             // Proposers in the model never abandon a ballot, so a ballot without a value may still get any proposer's
-            // value. The exception is a single proposer that owns all ballots: it has abandoned the lower ones.
+            // value. So may a ballot with a value, if a broken rule lets ballots be reused (`shared`). The exception is
+            // a single proposer that owns all ballots: it has abandoned the lower ones.
             let is_open = (sent == 0 || shared) && !self.model.has_one_proposer();
             let may_send = match is_open {
                 true => self.own_values,
@@ -166,7 +167,8 @@ impl<K: Key> Full<K> {
     /// Returns whether every vote is for a value that was proposed in its ballot, and every proposed value is some
     /// proposer's own value.
     fn is_valid(&self, state: K) -> bool {
-        // This is at most 64 bits, because a model with more would not fit the widest key.
+        // `field` reads at most 64 bits. That is enough, because a model with a greater `width` would not fit the
+        // widest key, which has 256 bits.
         let width = self.model.ballots * self.model.values;
         let mut voted = 0;
         for acceptor in 0..self.model.acceptors {

@@ -37,7 +37,8 @@ pub(super) fn index(ballot: Ballot) -> u32 {
     ballot.round.0 - 1
 }
 
-/// Groups the acceptors by their limit on storage losses. Those in one group are interchangeable.
+/// Groups the acceptors by how often each may lose its stored state (`Model::forgets`). Those in one group are
+/// interchangeable.
 #[cold]
 pub(in crate::checker) fn acceptor_groups(model: &Model) -> Vec<Vec<u32>> {
     let budget = |acceptor: u32| {

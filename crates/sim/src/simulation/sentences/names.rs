@@ -1,4 +1,6 @@
 //! The display names of a run's processes, ballots, values and messages.
+//!
+//! A *token* is a piece of a sentence that records what it is, such as a process's name or a ballot.
 
 use std::sync::Arc;
 
@@ -20,7 +22,8 @@ pub fn shorten_value(value: &str) -> String {
 pub struct Names<'a, P: Protocol = Any> {
     setup: &'a Setup,
     pub(super) cluster: &'a Cluster<P>,
-    /// The same cluster, if it runs a built-in protocol. Only then can the results of replies be looked up.
+    /// The same cluster, if it runs a built-in protocol. Only then can `result_text` look up the result that a server's
+    /// reply to a client carries.
     pub(super) built_in: Option<&'a Cluster>,
     values: &'a [Arc<str>],
     /// The maximum number of characters of a value.
@@ -83,9 +86,9 @@ impl<P: Protocol> Vocabulary for Names<'_, P> {
         let servers = self.setup.ids().filter(|id| by.is_none_or(|by| by == *id));
         let mut results = servers.filter_map(|id| cluster.result(id, command, after));
         let result = results.next()?;
-        // If this command is not the last one that the server had executed, the same text was proposed twice, and the
-        // reply repeats the earlier result. Say so, except for a read that the leader answers from its own state, which
-        // is never in the log.
+        // The server had executed `after` commands when it replied. If this command is not the last of them, the same
+        // text was proposed twice, and the reply repeats the earlier result. Say so, except for a read that the leader
+        // answers from its own state, which is never in the log.
         let replica = by.and_then(|by| cluster.process(by)?.node.multi()?.replica.as_ref());
         let latest = replica.and_then(|its| its.done().get(after.checked_sub(1)? as usize));
         let is_repeat = latest.is_some_and(|latest| *latest != command);

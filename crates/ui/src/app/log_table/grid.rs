@@ -70,7 +70,7 @@ pub(super) struct EntryProps {
     pub(super) sign: (&'static str, &'static str),
     pub(super) title: Option<String>,
     pub(super) words: String,
-    /// Text after `words` that is hidden, except from screen readers.
+    /// The " #n" suffix that distinguishes equal commands. It follows `words`, and only screen readers get it.
     #[prop_or_default]
     pub(super) number: String,
     pub(super) ballot: String,

@@ -1,4 +1,6 @@
-//! Tracks which panel is open beside the picture of the cluster. Only one is open at a time, so that it has room.
+//! Tracks which panel is open beside the picture of the cluster. `OpenPanel` holds at most one, so that it has room. In
+//! the sandbox, the panel with the tabs is tracked separately (`Page::panels`), and can be open beside the model
+//! checker.
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -31,7 +33,7 @@ pub fn restore_panels(page: &mut Page) {
 /// A panel beside the picture of the cluster.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Panel {
-    /// The panel with the tabs Events, Rules, Messages and State.
+    /// The panel with the tabs Events, Rules, Messages and State. The sandbox uses `page.panels.details` instead.
     Details,
     /// The model checker.
     Check,

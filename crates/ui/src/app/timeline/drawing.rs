@@ -16,7 +16,8 @@ use crate::view::element::Element;
 use crate::view::geometry::px;
 use crate::view::time_scale::TimeScale;
 
-/// The maximum number of unsettled chunks that are drawn. They have messages still in flight, so they cannot be cached.
+/// The maximum number of unsettled chunks that are drawn. Such a chunk is not full yet, or has a message that has
+/// neither arrived nor been lost, so it cannot be cached.
 const MAX_UNSETTLED_CHUNKS: usize = 50;
 
 /// A cache for the diagram's message lines, which are drawn in chunks. A chunk is *settled* once it can no longer

@@ -19,13 +19,14 @@ pub(super) type Task = Pin<Box<dyn Future<Output = Option<Loaded>>>>;
 /// The queues, from the most urgent one to the least.
 #[derive(Default)]
 pub(super) struct Runner {
-    /// The connection to the worker, which records the step that is missing.
+    /// The connection to the worker. When a run needs a step (the result of a handler) that the worker has not computed
+    /// yet, this records it as *missing*.
     pub remote: Rc<Remote>,
     /// A task that replaces the shown run, or computes steps for the first queued action.
     pub urgent: RefCell<Option<Task>>,
     /// The actions that have not been applied yet, oldest first.
     pub actions: RefCell<VecDeque<Action>>,
-    /// A task that opens another run of the document.
+    /// A task that opens another run of the document, which is the program together with its saved runs.
     pub background: RefCell<Option<Task>>,
     /// A task that computes the shown run's future steps, so that the time slider can show where the run ends.
     pub forecast: RefCell<Option<Task>>,
@@ -36,7 +37,8 @@ pub(super) struct Runner {
 }
 
 impl Runner {
-    /// Requests the missing step from the worker. Returns `false` if no step is missing.
+    /// Requests the missing step from the worker, unless that is still busy with an earlier request. Returns `false` if
+    /// no step is missing.
     pub fn request_missing(&self) -> bool {
         let Some(request) = self.remote.take_missing() else {
             return false;

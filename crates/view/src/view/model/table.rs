@@ -72,7 +72,8 @@ pub struct Cell {
     /// Whether this vote is highlighted because it explains a ballot's value: a proposer adopted it or should have, or
     /// the acceptor cast it against its promise.
     pub is_source: bool,
-    /// The index of the event in which the acceptor promised or voted, or reported an adopted or ignored vote.
+    /// The index, among the run's events, of the one in which the acceptor promised or voted. For a highlighted vote
+    /// that the acceptor reported in a later promise, it is the event of that report.
     pub event: Option<usize>,
 }
 

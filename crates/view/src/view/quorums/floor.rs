@@ -23,7 +23,7 @@ pub struct Floor<'a> {
     pub figures: &'a [(Point, Shape)],
     /// The groups of acceptors that have promised or voted in a ballot.
     pub partial_quorums: Vec<PartialQuorum>,
-    /// The acceptors that are in two quorums; see [`in_both`].
+    /// The acceptors that have voted in one ballot and are in the quorum of a higher one; see [`in_both`].
     pub in_both: Vec<ProcessId>,
     /// The areas that have text, which messages avoid.
     pub written: Vec<Area>,
@@ -36,8 +36,8 @@ pub struct Floor<'a> {
 }
 
 impl<'a> Floor<'a> {
-    /// Outlines all quorums, unless the cluster runs Multi-Paxos. The web page does not use this, and outlines only one
-    /// quorum.
+    /// Outlines all quorums, unless the processes stand in a ring, as Multi-Paxos servers do. Only the public API
+    /// offers this: the project's own pictures of the built-in protocols use `with_quorum`, which outlines at most one.
     pub fn new(
         cluster: &Cluster,
         names: &Names,

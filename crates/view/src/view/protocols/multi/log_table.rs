@@ -10,9 +10,10 @@ use crate::simulation::{Cluster, Envelope, MessageId};
 /// The table of a replicated log at one moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LogTable {
-    /// The columns, one per slot. If there are too many, only the last ones are included.
+    /// The columns, one per slot. If there are too many, only the last ones are included, except that `newest` may show
+    /// an older slot in the first column.
     pub slots: Vec<Column>,
-    /// The rows, one per server.
+    /// The rows, one per server, except for the servers that left the cluster before the first slot shown.
     pub rows: Vec<Row>,
     /// The clients.
     pub clients: Vec<Client>,
@@ -60,7 +61,7 @@ pub struct Row {
     pub executed: Option<u32>,
     /// The first slot that it does not know to be chosen, if it knows that a later one is.
     pub waits_for: Option<u32>,
-    /// The messages in flight that concern no slot: requests to it and replies from it.
+    /// The messages in flight between servers that concern no slot: requests to it and replies from it.
     pub messages: Vec<Chip>,
 }
 
@@ -257,7 +258,8 @@ impl LogTable {
                 .is_some_and(|first| first != command)
     }
 
-    /// Returns one or two sentences that say which slots are chosen.
+    /// Returns one or two sentences that say which slots are chosen. They are right only if the columns are consecutive
+    /// and start at slot 1.
     pub fn says(&self) -> String {
         progress(
             self.slots
@@ -274,7 +276,7 @@ fn ending(last: u32, most: usize) -> Vec<u32> {
     (last.saturating_sub(most) + 1..=last).collect()
 }
 
-/// Describes a log, given each slot and whether it is chosen.
+/// Describes a log, given each slot from slot 1 on, in order, and whether it is chosen.
 pub(super) fn progress(slots: impl Iterator<Item = (u32, bool)>) -> String {
     let (mut slots, mut whole) = (slots.peekable(), 0);
     while slots.next_if(|(_, is_chosen)| *is_chosen).is_some() {
