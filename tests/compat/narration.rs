@@ -1,6 +1,5 @@
-//! Checks that the share links, sessions and program files that release `03d36b2c` wrote still open with their
-//! narration, which is the notes that a user attached to a run. `tests/site` covers the links and storage of that
-//! release's code editor.
+//! Checks that released share links, sessions and program files still open with their narration, which is the notes
+//! that a user attached to a run. `crates/ui-programs` and `tests/site` cover the links and storage of the code editor.
 
 use std::process::Command;
 
@@ -12,18 +11,24 @@ use crate::fixtures::{folder, json, json_lines, strings};
 use crate::matching::assert_compatible;
 use crate::stored::attributes;
 
-const RELEASE: &str = "03d36b2c";
+const RELEASES: [&str; 2] = ["03d36b2c", "971cde02"];
 
+/// Returns the narrated runs of the built-in protocols in this file of each release.
 fn narrated_cases(file: &str) -> Vec<Value> {
-    let mut cases = json(RELEASE, file).as_array().unwrap().clone();
-    cases.retain(|case| case.get("narration").is_some());
+    let mut cases = RELEASES
+        .map(|release| json(release, file).as_array().unwrap().clone())
+        .concat();
+    cases.retain(|case| case.get("narration").is_some() && case.get("editor").is_none());
     cases
 }
 
 /// Compares a run's state, title and narration with the recorded case, and round-trips the narration through JSON.
 fn assert_narrated(case: &Value, run: &Run) {
     let name = case["name"].as_str().unwrap();
-    assert_compatible(&case["expect"], &attributes(run), name);
+    let mut expected = case["expect"].clone();
+    // This attribute describes the page, not the run.
+    expected.as_object_mut().unwrap().remove("data-ready");
+    assert_compatible(&expected, &attributes(run), name);
     assert_eq!(case["title"], run.title(), "{name}");
     let played = run.played().unwrap();
     let file = played.narration().unwrap().to_json(played.scenario());
@@ -38,7 +43,7 @@ fn assert_narrated(case: &Value, run: &Run) {
 #[test]
 fn links_keep_their_notes_and_can_be_shared_again() {
     let cases = narrated_cases("page-links.json");
-    assert_eq!(cases.len(), 3);
+    assert_eq!(cases.len(), 4);
     for case in cases {
         let run = Run::from_link(&case["fragment"].as_str().unwrap()[1..]).unwrap();
         assert_narrated(&case, &run);
@@ -48,24 +53,26 @@ fn links_keep_their_notes_and_can_be_shared_again() {
 
 #[test]
 fn a_session_keeps_its_notes_and_can_be_saved_again() {
-    let [case] = &narrated_cases("page-storage.json")[..] else {
-        panic!("the release recorded one session");
-    };
-    let session =
-        Session::restore(case["localStorage"]["paxos-session"].as_str().unwrap()).unwrap();
-    for session in [Session::restore(&session.save()).unwrap(), session] {
-        assert_eq!(case["runs"], session.runs().len());
-        assert_narrated(case, session.run());
+    let cases = narrated_cases("page-storage.json");
+    assert_eq!(cases.len(), 2);
+    for case in cases {
+        let saved = case["localStorage"]["paxos-session"].as_str().unwrap();
+        let stored: Value = serde_json::from_str(saved).unwrap();
+        let session = Session::restore(saved).unwrap();
+        for session in [Session::restore(&session.save()).unwrap(), session] {
+            assert_eq!(
+                session.runs().len(),
+                stored["runs"].as_array().unwrap().len()
+            );
+            assert_narrated(&case, session.run());
+        }
     }
 }
 
-/// Runs `paxos` in the folder of the release's files, and returns its exit status and output.
+/// Runs `paxos`, and returns its exit status and output.
 fn paxos(args: &[&str]) -> (Option<i32>, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos"));
-    let output = command
-        .args(args)
-        .current_dir(folder(RELEASE).join("files"));
-    let output = output.output().unwrap();
+    let output = command.args(args).output().unwrap();
     (
         output.status.code(),
         String::from_utf8(output.stdout).unwrap(),
@@ -91,21 +98,46 @@ fn captions(figure: &str) -> Vec<String> {
     list.root_element().children().map(text).collect()
 }
 
-#[test]
-fn files_give_the_same_runs_verdicts_and_captions() {
-    let cases = json(RELEASE, "files/expected.json");
-    assert_eq!(cases.as_array().unwrap().len(), 2);
-    for case in cases.as_array().unwrap() {
-        let file = case["file"].as_str().unwrap();
+/// Asserts the recorded runs and verdicts of a release's files. Returns the recorded and current captions of each.
+fn replay_files(release: &str) -> Vec<[Vec<String>; 2]> {
+    let replay = |case: &Value| {
+        let path = folder(release)
+            .join("files")
+            .join(case["file"].as_str().unwrap());
+        let file = path.to_str().unwrap();
         for command in ["run", "check"] {
             if let Some(expected) = case.get(command) {
                 assert_compatible(expected, &summary(command, file), file);
             }
         }
         let (_, figure) = paxos(&["export", file, "--as", "html"]);
-        assert_eq!(
+        [
+            strings(&case["captions"]).map(String::from).collect(),
             captions(&figure),
-            Vec::from_iter(strings(&case["captions"]))
-        );
+        ]
+    };
+    let cases = json(release, "files/expected.json");
+    cases.as_array().unwrap().iter().map(replay).collect()
+}
+
+#[test]
+fn files_give_the_same_runs_verdicts_and_captions() {
+    let files = replay_files("03d36b2c");
+    assert_eq!(files.len(), 2);
+    for [recorded, current] in files {
+        assert_eq!(current, recorded);
+    }
+}
+
+/// This release recorded only the lines of the notes, without their titles or the generated captions.
+#[test]
+fn files_with_timers_clients_or_no_commentary_give_the_same_runs_and_notes() {
+    let files = replay_files("971cde02");
+    assert_eq!(files.len(), 4);
+    for [notes, captions] in files {
+        for note in notes {
+            let is_shown = captions.iter().any(|caption| caption.contains(&note));
+            assert!(is_shown, "{note} in {captions:#?}");
+        }
     }
 }

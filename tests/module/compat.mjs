@@ -82,7 +82,7 @@ for (const release of ['1fe3534', '3deb79d', '1187049']) {
   });
 }
 
-for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c']) {
+for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c', '971cde02']) {
   test(`the element keeps the attributes and methods of ${release}`, () => {
     const { attributes, methods } = JSON.parse(readFileSync(join(fixtures, release, 'element.json'), 'utf8'));
     for (const name of attributes) assert.ok(Element.observedAttributes.includes(name), name);
@@ -90,15 +90,19 @@ for (const release of ['1fe3534', '3deb79d', '1187049', '03d36b2c']) {
   });
 }
 
-test('the program file of 03d36b2c gives the same run and verdict', async () => {
-  const read = file => readFileSync(join(fixtures, '03d36b2c/files', file), 'utf8');
-  const [
-    {
-      file,
-      run: { status: _ran, ...run },
-      check: { status: _checked, ...verdict },
-    },
-  ] = JSON.parse(read('expected.json'));
-  assertCompatible(run, (await runProgram(read(file))).end, 'runProgram()');
-  assertCompatible(verdict, await checkProgram(read(file)), 'checkProgram()');
-});
+for (const [release, count] of [
+  ['03d36b2c', 1],
+  ['971cde02', 3],
+]) {
+  test(`the program files of ${release} give the same runs and verdicts`, async () => {
+    const read = file => readFileSync(join(fixtures, release, 'files', file), 'utf8');
+    const withoutExitStatus = ({ status: _status, ...fields }) => fields;
+    const cases = JSON.parse(read('expected.json')).filter(({ file }) => 'program' in JSON.parse(read(file)));
+    assert.equal(cases.length, count);
+    for (const { file, run, check: verdict } of cases) {
+      assertCompatible(withoutExitStatus(run), (await runProgram(read(file))).end, `runProgram(${file})`);
+      if (verdict)
+        assertCompatible(withoutExitStatus(verdict), await checkProgram(read(file)), `checkProgram(${file})`);
+    }
+  });
+}

@@ -7,6 +7,7 @@ extern crate paxos_ui_programs as paxos_ui;
 mod counterexamples;
 mod course;
 mod documents;
+mod documents_v2;
 mod editing;
 #[path = "../../../../tests/page/flows.rs"]
 mod flows;

@@ -1,5 +1,5 @@
 //! Tests that the code editor keeps typed code when storage is full or another tab changes it, and that the editor
-//! opens the share links and browser storage that release `03d36b2c` wrote. `crates/ui-programs` tests the runs and
+//! opens the share links and browser storage that earlier releases wrote. `crates/ui-programs` tests the runs and
 //! captions that those contain.
 
 use serde_json::Value;
@@ -9,7 +9,11 @@ use crate::code_editor::{edit, open, open_from_menu, text, wait_for_text};
 
 const LINKS: &str = include_str!("../../../compat/03d36b2c/page-links.json");
 const STORAGE: &str = include_str!("../../../compat/03d36b2c/page-storage.json");
+const LINKS_V2: &str = include_str!("../../../compat/971cde02/page-links.json");
+const STORAGE_V2: &str = include_str!("../../../compat/971cde02/page-storage.json");
 
+/// A script that copies its argument into local storage.
+const STORE: &str = "Object.assign(localStorage, arguments[0]); return null";
 /// A script that fills local storage completely.
 const FILL_STORAGE: &str = "for (let size = 1 << 20, key = 0; size >= 1;) {
         try { localStorage.setItem(key++, 'x'.repeat(size)); } catch { size >>= 1; }
@@ -73,8 +77,8 @@ fn title_changed_in_another_tab_survives_an_edit() {
     });
 }
 
-/// Asserts that the editor's title, code and verdict match a recorded case.
-async fn assert_editor(page: &Page, expected: &Value) {
+/// Asserts that the editor's title and code match a recorded case.
+async fn assert_document(page: &Page, expected: &Value) {
     let shown = "return {
         title: document.title.replace(' – Paxos Playground', ''),
         code: String(document.querySelector('.cm-content').cmTile.root.view.state.doc),
@@ -82,11 +86,26 @@ async fn assert_editor(page: &Page, expected: &Value) {
     for (field, value) in page.eval::<Value>(shown).await.as_object().unwrap() {
         assert_eq!(*value, expected[field], "{field}");
     }
+}
+
+/// Asserts that the editor's title, code and verdict match a recorded case.
+async fn assert_editor(page: &Page, expected: &Value) {
+    assert_document(page, expected).await;
     page.wait_until("the check gives the recorded verdict", async |page| {
         let verdict = "return document.querySelector('.result').dataset.verdict";
         page.eval::<Value>(verdict).await == expected["verdict"]
     })
     .await;
+}
+
+/// Opens the menu of programs, and asserts that it has these entries.
+async fn assert_menu(page: &Page, entries: &Value) {
+    page.eval::<()>("document.querySelector('.opens-scenarios').click(); return null")
+        .await;
+    for entry in entries.as_array().unwrap() {
+        let entry = entry.as_str().unwrap().replace(" ✓", "✓");
+        wait_for_text(page, ".shelf li", &entry).await;
+    }
 }
 
 #[test]
@@ -114,18 +133,48 @@ fn released_storage_restores_programs_and_exercises() {
         let page = open(page, "first-vote").await;
         let cases: Vec<Value> = serde_json::from_str(STORAGE).unwrap();
         let case = &cases[0];
-        let store = "Object.assign(localStorage, arguments[0]); return null";
-        page.eval_with::<()>(store, vec![case["localStorage"].clone()])
+        page.eval_with::<()>(STORE, vec![case["localStorage"].clone()])
             .await;
         page.open(case["query"].as_str().unwrap()).await;
         assert_editor(&page, &case["editor"]).await;
-        page.eval::<()>("document.querySelector('.opens-scenarios').click(); return null")
-            .await;
-        for entry in case["menu"].as_array().unwrap() {
-            let entry = entry.as_str().unwrap().replace(" ✓", "✓");
-            wait_for_text(&page, ".shelf li", &entry).await;
-        }
+        assert_menu(&page, &case["menu"]).await;
         page.open(case["exercise"]["query"].as_str().unwrap()).await;
         assert_editor(&page, &case["exercise"]).await;
+    });
+}
+
+#[test]
+fn released_v2_links_and_storage_open_where_they_were_left() {
+    browser_test(async |page| {
+        let page = open(page, "first-vote").await;
+        let cases =
+            [STORAGE_V2, LINKS_V2].map(|json| serde_json::from_str::<Vec<Value>>(json).unwrap());
+        for case in cases.concat() {
+            page.clear_storage().await;
+            page.eval_with::<()>(STORE, vec![case["localStorage"].clone()])
+                .await;
+            let url = ["query", "fragment"].map(|key| case[key].as_str().unwrap_or(""));
+            page.open(&url.concat()).await;
+            let attributes = "return Object.fromEntries(Object.keys(arguments[0])
+                .map(name => [name, document.documentElement.getAttribute(name)]))";
+            let expected = &case["expect"];
+            page.wait_until(&format!("the page has {expected}"), async |page| {
+                page.eval_with::<Value>(attributes, vec![expected.clone()])
+                    .await
+                    == *expected
+            })
+            .await;
+            match case.get("editor") {
+                Some(editor) => assert_document(&page, editor).await,
+                None => assert!(
+                    page.title()
+                        .await
+                        .starts_with(case["title"].as_str().unwrap())
+                ),
+            }
+            if let Some(menu) = case.get("menu") {
+                assert_menu(&page, menu).await;
+            }
+        }
     });
 }
