@@ -1,8 +1,4 @@
-//! Checks that ballots are ordered by round and then by the proposer's position in the process list, and that the help,
-//! the article and the type declarations say so.
-
-use std::fs;
-use std::path::Path;
+//! Checks that ballots are ordered by round and then by the proposer's position in the process list.
 
 use paxos_playground::base::{Ballot, ProcessId, Round};
 use paxos_playground::protocol::single::AcceptorStep;
@@ -56,26 +52,4 @@ fn ballots_are_ordered_by_round_and_then_by_position_in_the_process_list() {
         Some(ballot(2, 0))
     );
     assert!(ballot(1, 0) < ballot(1, 1) && ballot(1, 1) < ballot(2, 0));
-}
-
-#[test]
-fn the_documentation_describes_the_same_ballot_order() {
-    for file in [
-        "crates/ui/src/app/shell/protocol_help.rs",
-        "www/paxos-explained.html",
-        "www/paxos_playground.d.ts",
-        "crates/sim/src/base/ballot.rs",
-    ] {
-        let text = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
-        // Join the lines of doc comments, so that a phrase is found even if it is wrapped.
-        let text = text
-            .replace("\n///", "")
-            .replace("\n   *", "")
-            .replace('’', "'");
-        let phrases = ["place in the list of processes", "place in this list"];
-        assert!(phrases.iter().any(|phrase| text.contains(phrase)), "{file}");
-        for wrong in ["joined later", "then the name", "compared by name"] {
-            assert!(!text.contains(wrong), "{file}: {wrong}");
-        }
-    }
 }

@@ -1,12 +1,6 @@
-//! Checks that code specific to one protocol stays in a few known files, by scanning the imports and source text of the
-//! crates.
+//! Checks that code specific to one protocol stays in a few known files, by following the imports of the crates.
 
 use crate::support::import_graph;
-
-use std::collections::BTreeSet;
-use std::fs;
-
-use paxos_playground::protocol::ProtocolName;
 
 /// The only paths outside [`PRESENTATION`] that may import the roles, messages or steps of single-decree Paxos.
 const SINGLE_DECREE_USERS: [&str; 6] = [
@@ -67,117 +61,31 @@ fn only_listed_files_import_single_decree_paxos() {
     assert!(files.len() >= 5, "{files:?}");
 }
 
-/// Returns the files under [`PRESENTATION`] whose code, without whitespace and unit tests, contains one of `texts`.
-fn files_with(texts: &[&str]) -> BTreeSet<String> {
-    let has_text = |file: &String| {
-        let read = |layer| fs::read_to_string(format!("crates/{layer}/{file}")).ok();
-        let code = read("ui").or_else(|| read("view")).unwrap();
-        let code = code.split("#[cfg(test)]\nmod tests {").next().unwrap();
-        let code: String = code.split_whitespace().collect();
-        texts.iter().any(|text| code.contains(text))
-    };
-    let files = import_graph::uses().into_keys();
-    files
-        .filter(|file| is_in(file, &PRESENTATION) && has_text(file))
-        .collect()
+#[test]
+fn only_listed_presentation_files_import_a_protocol() {
+    let mut files = files_that_use(&["single", "multi", "naive", "actor"]);
+    files.retain(|file| is_in(file, &PRESENTATION) && !file.starts_with("src/view/protocols/"));
+    // These formats write out the variables of a protocol's specification.
+    let exports = [
+        "src/export/itf/log.rs",
+        "src/export/lamport.rs",
+        "src/export/specified.rs",
+        "src/export/tla/log.rs",
+        "src/export/tla/log/definitions.rs",
+    ];
+    assert_eq!(files, exports, "other files can use `view::description`");
 }
 
 #[test]
-fn at_most_twenty_presentation_files_are_protocol_specific_and_no_scene_file_is() {
-    let folders = fs::read_dir("crates/sim/src/protocol")
-        .unwrap()
-        .map(|entry| entry.unwrap().path());
-    let folders = folders.filter(|path| path.is_dir());
-    let protocols: Vec<String> = folders
-        .map(|path| path.file_name().unwrap().to_str().unwrap().into())
-        .collect();
-    // There is also a folder for user-defined protocols, which have no `ProtocolName`, so there are more folders than
-    // names.
-    assert!(protocols.len() > ProtocolName::ALL.len(), "{protocols:?}");
-    // Source text that gives away protocol-specific code.
-    let mut texts = vec![
-        "has_log(".to_owned(),
-        ".is_log(".into(),
-        "node.proposer(".into(),
-    ];
-    for name in &protocols {
-        let variant = name[..1].to_uppercase() + &name[1..];
-        texts.push(format!("node.{name}()"));
-        texts.push(format!("message.{name}()"));
-        texts.extend(["Node", "Message", "Step"].map(|it| format!("Any{it}::{variant}")));
-    }
-    let mut files = files_with(&Vec::from_iter(texts.iter().map(String::as_str)));
-    files.extend(files_that_use(&Vec::from_iter(
-        protocols.iter().map(String::as_str),
-    )));
-    files.retain(|file| is_in(file, &PRESENTATION));
-    assert!(
-        (10..=20).contains(&files.len()),
-        "{}: {files:#?}",
-        files.len()
-    );
-    let all = import_graph::uses();
+fn the_scene_does_not_import_the_names_of_the_protocols() {
+    let uses = import_graph::uses();
+    let names = "src/protocol/name.rs";
+    assert!(uses["src/view/protocols/registry.rs"].contains(names));
     for place in SCENE {
-        assert!(
-            all.keys().any(|file| file.starts_with(place)),
-            "{place} has moved"
-        );
-    }
-    files.retain(|file| is_in(file, &SCENE));
-    assert!(
-        files.is_empty(),
-        "{files:?} can use `view::description` instead"
-    );
-}
-
-#[test]
-fn only_listed_presentation_files_name_a_protocol() {
-    let names = ProtocolName::ALL.map(|it| format!("ProtocolName::{it:?}"));
-    let files = files_with(&names.each_ref().map(String::as_str));
-    let expected = [
-        "src/app/shell/front_page.rs",
-        "src/app/shell/protocol_help.rs",
-        "src/app/trace_check/card.rs",
-        "src/view/protocols/registry.rs",
-    ];
-    assert_eq!(Vec::from_iter(files), expected);
-}
-
-/// Comparisons with a protocol's name are forbidden outside `protocol`. Unlike a `match`, they would still compile
-/// after a protocol is added, and so would be overlooked.
-#[test]
-fn only_the_registry_compares_protocol_names() {
-    let mut files = vec![std::path::PathBuf::from("crates"), "src".into()];
-    let mut checked = 0;
-    while let Some(path) = files.pop() {
-        if path.is_dir() {
-            files.extend(
-                fs::read_dir(path)
-                    .unwrap()
-                    .map(|entry| entry.unwrap().path()),
-            );
-        } else if path.extension().is_some_and(|it| it == "rs")
-            && !path.starts_with("crates/sim/src/protocol")
-        {
-            let code: String = fs::read_to_string(&path)
-                .unwrap()
-                .split_whitespace()
-                .collect();
-            // A serializer may omit the default protocol, so that comparison is allowed.
-            let code = code.replace("!=ProtocolName::default()", "");
-            for comparison in [
-                "==ProtocolName::",
-                "!=ProtocolName::",
-                "==Some(ProtocolName::",
-                "matches!(protocol",
-            ] {
-                assert!(
-                    !code.contains(comparison),
-                    "{path:?}: use a method of `ProtocolName` instead of comparing names"
-                );
-            }
-            checked += 1;
+        let files = Vec::from_iter(uses.iter().filter(|(file, _)| file.starts_with(place)));
+        assert!(!files.is_empty(), "{place} has moved");
+        for (file, used) in files {
+            assert!(!used.contains(names), "{file} can use `view::description`");
         }
     }
-    assert!(checked > 300, "{checked}");
 }

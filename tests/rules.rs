@@ -14,7 +14,7 @@ use paxos_playground::protocol::single::{
 };
 use paxos_playground::protocol::{AnyStep, single};
 use paxos_playground::scenario::{Place, built_in};
-use paxos_playground::simulation::{Cluster, Envelope, Fact, Millis, Roles};
+use paxos_playground::simulation::{Cluster, Envelope, Fact, Millis, Names, Roles};
 use support::play::transcript;
 use support::schedule::Schedule;
 use support::test_cluster::TestCluster;
@@ -330,7 +330,7 @@ fn the_sentence_of_a_refused_or_ignored_message_gives_the_reason() {
             }
         }
     }
-    assert!(seen.len() >= 9, "{seen:?}");
+    assert_eq!(seen.len(), 12, "every reason must occur: {seen:?}");
 }
 
 /// Returns the explanation that the event list's sentence for this event must contain, if it needs one. Besides refused
@@ -359,11 +359,15 @@ fn reason(fact: &Fact) -> Option<&'static str> {
                 Ignored::OtherBallot { current: Some(_) } => ": it has moved on to ",
                 Ignored::OtherBallot { current: None } => ": it has no active ballot",
                 Ignored::Repeated => ": it has already counted that acceptor",
-                // The wording depends on the kind of message, so require only that some reason is given.
-                Ignored::PhaseOver => ": ",
-                // These do not occur with correct rules. The last two have other wordings, so they would fail the test.
+                Ignored::PhaseOver => match step {
+                    ProposerStep::PromiseIgnored { .. } => ": it already had a quorum",
+                    ProposerStep::VoteIgnored { .. } => {
+                        ": it already knows that its value is chosen"
+                    }
+                    _ => ": it knows that ballot’s value is chosen",
+                },
                 Ignored::NotAnAcceptor | Ignored::OtherValue | Ignored::PhaseToCome => {
-                    ": the sender is not an acceptor"
+                    panic!("{why:?} cannot occur with correct rules")
                 }
             },
             ProposerStep::PromiseQuorum {
@@ -375,6 +379,36 @@ fn reason(fact: &Fact) -> Option<&'static str> {
         },
         _ => return None,
     })
+}
+
+#[test]
+fn a_vote_that_the_proposer_never_asked_for_is_ignored_with_its_reason() {
+    let sim = TestCluster::new("P proposer, A acceptor, B acceptor, C acceptor");
+    let quorums = majority_of_three();
+    let [a, b, _] = ABC;
+    let mut proposer = Proposer::new(P);
+    proposer.propose(OWN);
+    let too_early = proposer.on_accepted(a, n(1), OWN, &quorums);
+    for acceptor in [a, b] {
+        proposer.on_promise(acceptor, n(1), None, &quorums, Mutations::NONE);
+    }
+    let wrong_sender = proposer.on_accepted(P, n(1), OWN, &quorums);
+    let wrong_value = proposer.on_accepted(a, n(1), Value(1), &quorums);
+    for (step, reason) in [
+        (too_early, "another proposer sent that Accept"),
+        (wrong_sender, "the sender is not an acceptor"),
+        (
+            wrong_value,
+            "it is for another proposer’s value in the same ballot",
+        ),
+    ] {
+        let step = AnyStep::Single(single::Step::Proposer(step));
+        let sentence = Names::new(&sim.setup, &sim.cluster).fact(&Fact::Step { process: P, step });
+        assert_eq!(
+            sentence.to_string(),
+            format!("P ignores a vote in 1.P: {reason}")
+        );
+    }
 }
 
 #[test]

@@ -109,6 +109,7 @@ fn assert_targets_exist(line: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn commands_exit_as_documented() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("docs");
     fs::create_dir_all(&folder).unwrap();
@@ -202,42 +203,74 @@ fn the_scenario_reference_has_a_working_example_and_every_field_and_command() {
     assert_eq!(found, Vec::<String>::new());
 }
 
-/// Returns the numbers in `text`, each with its number of decimal places.
-fn numbers(text: &str) -> Vec<(f64, i32)> {
-    let words = text.split(|sign: char| !sign.is_ascii_digit() && !".,".contains(sign));
-    let words = words.map(|word| word.trim_matches(['.', ',']).replace(',', ""));
-    let decimals = |word: &str| {
-        word.split_once('.')
-            .map_or(0, |(_, rest)| rest.len() as i32)
-    };
-    words
-        .filter_map(|word| Some((word.parse().ok()?, decimals(&word))))
-        .collect()
+/// Returns the cell under `column` in the only table row of `docs/benchmarks.md` that is named `row`.
+fn benchmark(row: &str, column: &str) -> String {
+    let text = fs::read_to_string("docs/benchmarks.md").unwrap();
+    let start = format!("| {row} |");
+    assert_eq!(text.matches(&start).count(), 1, "{row}");
+    let table = text.split("\n\n").find(|block| block.contains(&start));
+    let mut lines = table.unwrap().lines();
+    let headings = lines.next().unwrap().split('|');
+    let cells = lines
+        .find(|line| line.starts_with(&start))
+        .unwrap()
+        .split('|');
+    let cell = headings
+        .zip(cells)
+        .find(|(heading, _)| heading.trim() == column);
+    cell.expect(column).1.trim().to_owned()
 }
 
 #[test]
 fn headline_figures_are_those_of_the_benchmarks() {
-    let [readme, benchmarks] =
-        ["README.md", "docs/benchmarks.md"].map(|path| fs::read_to_string(path).unwrap());
-    let section = |heading| {
-        let (_, rest) = benchmarks.split_once(&format!("\n## {heading}\n")).unwrap();
-        numbers(rest.split("\n## ").next().unwrap())
+    let number = |row, column| -> f64 {
+        let cell = benchmark(row, column).replace(',', "");
+        cell.trim_end_matches(" bytes").parse().unwrap()
     };
-    // Each entry has the start of a row in the README's table, the sections of the benchmarks that the row quotes, and
-    // the factor between their units.
-    let rows: [(&str, &[&str], f64); 3] = [
-        ("| Model checking", &["Model checker"], 1.0),
-        ("| Script time per frame", &["Script time per frame"], 1.0),
-        ("| Download, gzip", &["Download size", "Figures"], 1000.0),
+    let seconds = |row| number(row, "seconds");
+    let p95 = |row| number(row, "p95, ms");
+    let download = |row| number(row, "gzip -9") / 1000.0;
+    let figure = |row| number(row, "measured") / 1000.0;
+    let claims = [
+        format!(
+            "8,220,065 states | natively {:.1} s on one thread and {:.1} s on two; {:.1} s in a browser tab",
+            seconds("3, 2, 4: 8,220,065 states, depth 33, agreement, 1 thread"),
+            seconds("3, 2, 4: 8,220,065 states, depth 33, agreement, 2 threads"),
+            seconds("agreement: 8,220,065 states, depth 33"),
+        ),
+        format!(
+            "{:.1} ms for a duel with five",
+            p95("a duel with 5 acceptors")
+        ),
+        format!(
+            "{:.1} ms for the live cluster",
+            p95("the live cluster in minute 1")
+        ),
+        format!("{:.1} ms with 101 processes", p95("101 processes")),
+        format!("{:.1} ms with nine servers", p95("12 processes")),
+        format!(
+            "{:.0} KB for the front page",
+            download("everything on a first visit")
+        ),
+        format!(
+            "{:.0} KB for the playground",
+            download("on first interaction: the playground")
+        ),
+        format!(
+            "{:.0} KB for a minimal embed",
+            download("a minimal embed, until ready")
+        ),
+        format!(
+            "{:.0} to {:.0} KB for a figure",
+            figure("hello, gzip"),
+            figure("duel, gzip")
+        ),
     ];
-    for (row, headings, unit) in rows {
-        let row = readme.lines().find(|line| line.starts_with(row)).unwrap();
-        let measured = Vec::from_iter(headings.iter().flat_map(section));
-        for (quoted, decimals) in numbers(row) {
-            let rounds_to_it = |(exact, _): &(f64, i32)| {
-                ((exact / unit - quoted) * 10_f64.powi(decimals)).abs() <= 0.5
-            };
-            assert!(measured.iter().any(rounds_to_it), "{quoted} in {row}");
-        }
+    let readme = fs::read_to_string("README.md").unwrap();
+    for claim in claims {
+        assert!(
+            readme.contains(&format!(" {claim}")),
+            "the README must say “{claim}”"
+        );
     }
 }

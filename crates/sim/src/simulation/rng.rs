@@ -6,7 +6,7 @@ use rand_pcg::Pcg32;
 use super::Chance;
 
 /// A PCG-XSH-RR 64/32 generator. Share links and files store seeds, so the numbers that a seed produces must never
-/// change. The test `the_stream_is_pinned` covers the underlying generator, but not the seeding or the scaling.
+/// change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Rng(Pcg32);
 
@@ -37,22 +37,30 @@ impl Rng {
 mod tests {
     use super::*;
 
+    /// Stored runs depend on the seeding, the generator and the scaling, so never update these values.
     #[test]
-    fn the_stream_is_pinned() {
-        // The reference output of pcg32_random_r for the initial state 42 and stream 54.
-        let mut pcg = Pcg32::new(42, 54);
-        let reference: Vec<u32> = (0..6).map(|_| pcg.next_u32()).collect();
-        assert_eq!(
-            reference,
-            [
-                0xa15c_02b7,
-                0x7b47_f409,
-                0xba1d_3330,
-                0x83d2_f293,
-                0xbfa4_784b,
-                0xcbed_606e
-            ]
-        );
+    fn a_seed_always_gives_the_same_draws() {
+        let half = Chance::per_million_of(500_000).unwrap();
+        for (seed, word, delays, outcomes) in [
+            (0, 298_703_107, [45, 31, 33, 33], [true, true, false, true]),
+            (
+                7,
+                2_442_223_337,
+                [31, 40, 43, 38],
+                [true, true, false, true],
+            ),
+            (
+                u64::MAX,
+                2_553_256_318,
+                [35, 44, 42, 38],
+                [true, true, true, false],
+            ),
+        ] {
+            let mut rng = Rng::new(seed);
+            assert_eq!(rng.between(0, u32::MAX), word);
+            assert_eq!(delays.map(|_| rng.between(30, 45)), delays);
+            assert_eq!(outcomes.map(|_| rng.happens(half)), outcomes);
+        }
     }
 
     #[test]

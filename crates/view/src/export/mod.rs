@@ -165,10 +165,21 @@ mod tests {
     use crate::simulation::{Command, Millis};
 
     #[test]
-    fn each_format_has_a_name_and_a_description() {
-        for format in Format::ALL {
-            assert_eq!(Format::named(format.name()), Some(format));
-            assert!(format.meaning().split(' ').count() > 4, "{format:?}");
+    fn each_name_selects_its_format_and_an_unknown_name_lists_them_all() {
+        let formats = [
+            ("mermaid", Format::Mermaid),
+            ("svg", Format::Svg),
+            ("svg-animated", Format::SvgAnimated),
+            ("itf", Format::Itf),
+            ("shiviz", Format::ShiViz),
+            ("tla", Format::Tla),
+            ("scenario", Format::Scenario),
+        ];
+        assert_eq!(formats.map(|(_, format)| format), Format::ALL);
+        let error = Format::parse("pdf").unwrap_err().to_string();
+        for (name, format) in formats {
+            assert_eq!(Format::parse(name), Ok(format));
+            assert!(error.contains(name), "{error}");
         }
     }
 
