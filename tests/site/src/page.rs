@@ -104,7 +104,7 @@ impl Page {
             engine,
             base,
             tabs: Rc::default(),
-            timeout: Duration::from_secs(10),
+            timeout: Duration::from_secs(30),
             actions: Rc::default(),
             hosts: Rc::default(),
             expected: Rc::default(),
@@ -126,7 +126,8 @@ impl Page {
         self.engine.name()
     }
 
-    /// Sets how long this handle waits for a condition. The default is 10 seconds.
+    /// Sets how long this handle waits for a condition. The default of 30 seconds allows for the unoptimized
+    /// build on a slow machine.
     #[must_use]
     pub fn with_timeout(mut self, timeout: Duration) -> Self {
         self.timeout = timeout;

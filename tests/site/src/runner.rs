@@ -4,6 +4,7 @@
 use std::io::{Write, stderr};
 use std::panic::resume_unwind;
 use std::path::Path;
+use std::pin::Pin;
 use std::rc::Rc;
 use std::sync::LazyLock;
 use std::thread;
@@ -45,6 +46,13 @@ pub fn browser_test(test: impl AsyncFnOnce(Page) + 'static) {
 /// # Panics
 /// Panics if the test fails or times out, or if the browser's console has an unexpected message.
 pub fn browser_test_on(site: &Path, test: impl AsyncFnOnce(Page) + 'static) {
+    block_on(site, Box::new(|page| Box::pin(test(page))));
+}
+
+/// A test with its type erased, so that the runner and Tokio's tasks are not compiled again for each test.
+type Test = Box<dyn FnOnce(Page) -> Pin<Box<dyn Future<Output = ()>>>>;
+
+fn block_on(site: &Path, test: Test) {
     // All tests share one runtime, because a pooled browser outlives each test.
     static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
         let runtime = Builder::new_multi_thread().enable_all().build();
@@ -54,19 +62,14 @@ pub fn browser_test_on(site: &Path, test: impl AsyncFnOnce(Page) + 'static) {
 }
 
 /// Runs the test, checks the console, reports a failure and releases the browser.
-async fn run(site: &Path, test: impl AsyncFnOnce(Page) + 'static) {
+async fn run(site: &Path, test: Test) {
     let site = Site::serve(site).await;
     let engine = Engine::start().await;
     let engine = Rc::new(engine.unwrap_or_else(|missing| panic!("{missing}")));
     let page = Page::new(engine.clone(), site.base().to_owned()).await;
 
     // Run the test in its own task, so that the report can still be made after a panic.
-    let user = page.clone();
-    let ending = timeout(
-        TEST_LIMIT,
-        tokio::task::spawn_local(async move { test(user).await }),
-    )
-    .await;
+    let ending = timeout(TEST_LIMIT, tokio::task::spawn_local(test(page.clone()))).await;
 
     let mut console = page.console().await;
     console.retain(|line| !page.is_expected(line));

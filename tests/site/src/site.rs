@@ -49,7 +49,7 @@ impl Site {
         let index = folder.join("index.html");
         assert!(
             index.is_file(),
-            "{} is missing: run script/test, which builds the site before it tests it",
+            "{} is missing: run script/test browser instead, which builds a site and tests that",
             index.display()
         );
         let (listener, port) = listen().await;

@@ -130,7 +130,6 @@ fn malformed_messages_and_a_navigated_frame_are_ignored() {
 fn missing_playground_rejects_calls_and_shows_the_fallback() {
     browser_test(async |page| {
         page.expect_on_console("404");
-        let page = page.with_timeout(Duration::from_secs(20));
         let html = format!(
             "<!doctype html><title>Broken</title>{RECORD_EVENTS}<script async src='/broken/embed.js'></script>
             <paxos-playground scenario=hello><a href='https://play.example/'>A picture of it</a></paxos-playground>"

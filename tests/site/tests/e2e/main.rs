@@ -1,8 +1,7 @@
-//! The end-to-end tests, one module per feature. They run in a real browser, against the site that `script/build`
-//! writes to `dist`.
+//! The end-to-end tests, one module per feature. They run in a real browser, against the site in `$SITE` or `dist`.
 //!
 //! `script/test` runs the tests listed in `main-flows.txt`, and `script/test --chromium` runs all of them. To run one
-//! module, use `cargo test -p site-tests -- playback::`.
+//! module, use `script/test browser playback::`.
 
 mod accessibility;
 mod animation_export;

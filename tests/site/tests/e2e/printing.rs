@@ -1,7 +1,5 @@
 //! Tests printing a page that embeds the playground.
 
-use std::time::Duration;
-
 use site_tests::{Blog, Page, browser_test};
 
 use crate::embed_element::call;
@@ -114,16 +112,14 @@ fn every_figure_of_the_article_is_printed() {
             "for (const image of document.images) image.loading = 'eager'; return null",
         )
         .await;
-        let patient = page.clone().with_timeout(Duration::from_secs(20));
         let script = "return [...document.querySelectorAll('figure')].filter(one => {
                 const [frame, image] = [one.querySelector('paxos-playground').shadowRoot.querySelector('iframe'), one.querySelector('img')];
                 const there = picture => picture?.getClientRects().length > 0;
                 return !there(frame) && !(there(image) && image.naturalWidth > 0);
             }).map(one => one.textContent.trim().slice(0, 40))";
-        patient
-            .wait_until("no figure is empty", async |page| {
-                page.eval::<Vec<String>>(script).await.is_empty()
-            })
-            .await;
+        page.wait_until("no figure is empty", async |page| {
+            page.eval::<Vec<String>>(script).await.is_empty()
+        })
+        .await;
     });
 }
