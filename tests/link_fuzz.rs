@@ -19,7 +19,7 @@ use proptest::sample::{Index, select};
 use proptest::strategy::Just;
 
 use support::fuzz::{edited, try_all};
-use support::seeds::number;
+use support::seeds::{number, scaled};
 
 /// The number of threads that share the cases. Each has its own seed.
 const THREADS: u64 = 4;
@@ -48,7 +48,7 @@ fn links(valid_payloads: Vec<Vec<u8>>) -> impl Strategy<Value = String> {
 
 #[test]
 fn no_link_causes_a_panic_and_a_sample_of_the_opened_runs_is_usable() {
-    let count = number("PAXOS_LINKS").unwrap_or(10_000);
+    let count = number("PAXOS_LINKS").unwrap_or(scaled(10_000));
     let count = u32::try_from(count).expect("PAXOS_LINKS fits in a u32");
     let each = count / THREADS as u32;
     let valid_payloads = &valid_payloads();

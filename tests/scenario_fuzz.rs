@@ -13,7 +13,7 @@ use proptest::collection::vec;
 use proptest::prelude::{Strategy, any, prop_assert, prop_assert_eq, prop_oneof};
 use proptest::sample::select;
 use support::fuzz::{Input, edited, try_all};
-use support::seeds::number;
+use support::seeds::{number, scaled};
 
 /// Generates built-in scenario files with a few edits, and sometimes random bytes.
 fn inputs() -> impl Strategy<Value = Input> {
@@ -28,7 +28,7 @@ fn inputs() -> impl Strategy<Value = Input> {
 
 #[test]
 fn no_input_causes_a_panic_and_parsed_scenarios_round_trip() {
-    let count = number("PAXOS_FUZZ").unwrap_or(20_000);
+    let count = number("PAXOS_FUZZ").unwrap_or(scaled(20_000));
     let count = u32::try_from(count).expect("PAXOS_FUZZ fits in a u32");
     let (read, refused) = (Cell::new(0_u32), Cell::new(0_u32));
     try_all(count, 0x5eed, &inputs(), |input| {

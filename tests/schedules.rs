@@ -237,5 +237,9 @@ fn any_manual_delivery_order_is_safe_and_can_be_completed() {
         assert!(broken.is_none(), "seed {seed}: {broken:?}");
     }
     // The random phase must produce a mix of decided and undecided runs.
-    assert!((100..1_000).contains(&chosen_early), "{chosen_early}");
+    let runs = seeds(1_000).count() as u32;
+    assert!(
+        runs < 100 || (runs / 10..runs).contains(&chosen_early),
+        "{chosen_early}"
+    );
 }

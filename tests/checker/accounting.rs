@@ -12,7 +12,7 @@ use paxos_playground::scenario::{Scenario, built_in};
 use paxos_playground::simulation::{Command, Millis, Process, ProcessSpec, Roles};
 
 use crate::support::nemesis::Nemesis;
-use crate::support::seeds::seeds;
+use crate::support::seeds::{seeds, tries_all};
 
 /// The time at which all script commands of a random cluster are due.
 const SCRIPTED_AT: Millis = Millis(2_000);
@@ -202,7 +202,7 @@ fn no_check_passes_for_a_cluster_that_some_fault_schedule_breaks() {
     let is_exercised = |key| found.get(&key).is_some_and(|count| *count >= 3);
     let kinds = [("agreement", false), ("fresh-reads", true)];
     assert!(
-        seeds(500).count() < 500 || kinds.into_iter().all(is_exercised),
+        !tries_all(500) || kinds.into_iter().all(is_exercised),
         "{found:?}"
     );
 }

@@ -124,6 +124,7 @@ fn each_single_decree_scenario_gets_its_expected_conclusive_verdict() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_scenario_passes_with_a_broken_rule() {
     let mut violated = 0;
     for (id, ..) in KNOWN {

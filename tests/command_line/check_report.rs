@@ -247,7 +247,7 @@ fn progress_is_printed_and_ctrl_c_reports_the_partial_result() {
     let is_progress_line =
         line.contains(" s: ") && line.contains(" states (") && line.contains(" of 4096 MiB");
     let pid = paxos.id().to_string();
-    let sent = Command::new("kill").args(["-INT", &pid]).status().unwrap();
+    let sent = crate::interrupt(&pid);
     let mut out = String::new();
     paxos
         .stdout

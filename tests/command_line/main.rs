@@ -32,6 +32,25 @@ fn without_color_settings(command: &mut Command) -> &mut Command {
         .fold(command, |command, name| command.env_remove(name))
 }
 
+/// Returns whether `tool --version` succeeds. If not, it reports that `what` is not checked.
+fn has_tool(tool: &str, what: &str) -> bool {
+    let version = Command::new(tool).arg("--version").output();
+    let is_installed = version.is_ok_and(|output| output.status.success());
+    if !is_installed {
+        // The test runner would capture `eprintln!`.
+        let notice = format!("\nNOT CHECKED: {what}, because `{tool} --version` fails\n");
+        std::io::stderr().write_all(notice.as_bytes()).unwrap();
+    }
+    is_installed
+}
+
+/// Sends a process the signal of Ctrl-C. This uses the shell's `kill`, because minimal systems lack the program.
+#[cfg(unix)]
+fn interrupt(pid: &str) -> std::process::ExitStatus {
+    let command = format!("kill -INT {pid}");
+    Command::new("sh").args(["-c", &command]).status().unwrap()
+}
+
 fn paxos(args: &[&str], input: &str) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_paxos"));
     let mut child = without_color_settings(&mut command)

@@ -157,6 +157,7 @@ fn a_passing_test_reports_its_coverage_without_claiming_safety() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_test_has_the_same_result_on_any_number_of_threads() {
     let raft = std::fs::read_to_string(RAFT).unwrap();
     let saved = format!("{}/raft-bug.json", env!("CARGO_TARGET_TMPDIR"));

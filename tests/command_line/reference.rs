@@ -140,6 +140,9 @@ fn completions_offer_multi_paxos_rules_and_properties() {
 #[cfg(target_os = "linux")]
 #[test]
 fn bash_completes_partial_words() {
+    if !crate::has_tool("bash", "completions in Bash") {
+        return;
+    }
     let (_, completions, _) = run(&["completions", "bash"], "");
     let offered = |words: &[&str]| {
         let quoted: Vec<String> = words.iter().map(|word| format!("'{word}'")).collect();

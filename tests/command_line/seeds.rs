@@ -205,7 +205,7 @@ fn ctrl_c_reports_the_seeds_completed_so_far() {
     while threads() < 5 {
         std::thread::yield_now();
     }
-    let sent = Command::new("kill").args(["-INT", &pid]).status().unwrap();
+    let sent = crate::interrupt(&pid);
     let output = paxos.wait_with_output().unwrap();
     assert!(sent.success());
     assert_eq!(output.status.code(), Some(3));

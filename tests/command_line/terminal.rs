@@ -162,17 +162,12 @@ fn an_export_is_exact_in_a_file_and_escaped_on_a_terminal() {
     ];
     assert_eq!(run(&args, &file).0, 0);
     assert_eq!(fs::read_to_string(&written).unwrap(), out);
-    fs::write(folder.join("evil.json"), &file).unwrap();
-    if cfg!(target_os = "linux") {
+    let scenario = folder.join("Zoë's $evil file.json");
+    fs::write(&scenario, &file).unwrap();
+    if has_pseudo_terminal() {
         for format in paxos_playground::export::Format::ALL {
-            let shown = on_a_terminal(
-                &format!(
-                    "export {}/evil.json --as {}",
-                    folder.display(),
-                    format.name()
-                ),
-                &[],
-            );
+            let args = ["export", scenario.to_str().unwrap(), "--as", format.name()];
+            let shown = on_a_terminal(&args, &[]);
             assert_eq!(
                 shown.chars().find(|c| is_terminal_control(*c)),
                 None,
@@ -183,13 +178,19 @@ fn an_export_is_exact_in_a_file_and_escaped_on_a_terminal() {
     }
 }
 
+/// Returns whether [`on_a_terminal`] can run. BSD's `script` has other options, and no `--version`.
+fn has_pseudo_terminal() -> bool {
+    crate::has_tool("script", "output to a terminal")
+}
+
 /// Runs `paxos` on a pseudo-terminal, using the `script` utility, and returns the output.
-fn on_a_terminal(args: &str, environment: &[(&str, &str)]) -> String {
-    let command = format!("{} {args}", env!("CARGO_BIN_EXE_paxos"));
+fn on_a_terminal(args: &[&str], environment: &[(&str, &str)]) -> String {
+    let command = shlex::try_join([&[env!("CARGO_BIN_EXE_paxos")], args].concat()).unwrap();
     let mut script = Command::new("script");
     script.args(["--quiet", "--return", "--command", &command, "/dev/null"]);
-    crate::without_color_settings(&mut script).env("TERM", "xterm");
+    crate::without_color_settings(&mut script).envs([("TERM", "xterm"), ("SHELL", "/bin/sh")]);
     let output = script.envs(environment.iter().copied()).output().unwrap();
+    assert!(output.status.success(), "{command}: {output:?}");
     // A terminal inserts a carriage return before each newline.
     String::from_utf8(output.stdout)
         .unwrap()
@@ -210,13 +211,13 @@ fn colors_appear_only_on_a_terminal_unless_overridden() {
     assert!(colored(&["--color=always", "check", "--break", "amnesia"]));
     assert!(colored(&["--color=always", "run", "no-such"]));
     assert!(!colored(&["--color=always", "run", "amnesia", "--json"]));
-    if cfg!(target_os = "linux") {
+    if has_pseudo_terminal() {
         let colored =
-            |environment: &[_]| on_a_terminal("run amnesia", environment).contains("\u{1b}[");
+            |environment: &[_]| on_a_terminal(&["run", "amnesia"], environment).contains("\u{1b}[");
         assert!(colored(&[]));
         assert!(!colored(&[("NO_COLOR", "1")]));
         assert!(!colored(&[("TERM", "dumb")]));
-        let without = on_a_terminal("run amnesia --color never", &[]);
+        let without = on_a_terminal(&["run", "amnesia", "--color", "never"], &[]);
         assert_eq!(without, run(&["run", "amnesia"], "").1);
     }
 }

@@ -4,8 +4,7 @@
 //! No disturbance may get a correct run the verdict "violated", and a run that diverges (learns two values for one
 //! slot) must never conform.
 //!
-//! Each test ends by checking that its seeds covered the interesting cases. `seeds(2).count() < 2` waives that check
-//! when only one seed is run.
+//! In a long run, each test ends by checking that its seeds covered the interesting cases.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +13,7 @@ use serde_json::Value;
 
 use super::implementation::{BUGS, Run, run};
 use super::support::nemesis::Nemesis;
-use super::support::seeds::seeds;
+use super::support::seeds::{seeds, tries_all};
 
 /// Lines that are not steps of Paxos, which the reader must skip.
 const NOISE: [&str; 4] = [
@@ -109,7 +108,7 @@ fn a_correct_run_conforms_with_any_variants_and_is_never_violated_if_lines_are_m
             files.join("\n\n")
         );
     }
-    assert!(variants.len() >= 3 || seeds(2).count() < 2, "{variants:?}");
+    assert!(variants.len() >= 3 || !tries_all(1_000), "{variants:?}");
 }
 
 #[test]
@@ -156,10 +155,7 @@ fn a_bug_that_diverges_is_always_violated() {
                 "{bug:?}, PAXOS_SEED={seed}: {answer:?}"
             );
         }
-        assert!(
-            diverged > 0 || seeds(2).count() < 2,
-            "{bug:?} never diverges"
-        );
+        assert!(diverged > 0 || !tries_all(4_000), "{bug:?} never diverges");
     }
 }
 
@@ -208,7 +204,7 @@ fn a_vote_that_is_logged_after_the_promise_that_reports_it_conforms() {
             "PAXOS_SEED={seed}: {answer:?}"
         );
     }
-    assert!(swaps > 0 || seeds(2).count() < 2);
+    assert!(swaps > 0 || !tries_all(500));
 }
 
 #[test]
@@ -236,5 +232,5 @@ fn with_a_shared_clock_every_vote_before_its_quorum_is_violated() {
             );
         }
     }
-    assert!(early > 0 || seeds(2).count() < 2);
+    assert!(early > 0 || !tries_all(500));
 }

@@ -8,7 +8,7 @@ use paxos_playground::record::{Configuration, Record};
 use super::answer;
 use super::mapping::Shadow;
 use super::support::nemesis::Nemesis;
-use super::support::seeds::{number, seeds};
+use super::support::seeds::{seeds, tries_all};
 use super::support::trial::{Trial, is_found_by_random_runs, random_setup};
 
 /// Returns the lines of the run's trace.
@@ -80,7 +80,7 @@ fn a_broken_rule_is_detected_and_named_as_a_likely_cause() {
         }
         let is_rare = !is_found_by_random_runs(&mutation) || mutation == Mutation::FirstVoteOnly;
         assert!(
-            found > 0 || is_rare || number("PAXOS_SEED").is_some(),
+            found > 0 || is_rare || !tries_all(60),
             "{}",
             mutation.name()
         );

@@ -7,7 +7,7 @@ use paxos_playground::scenario::{Played, Scenario};
 use paxos_playground::simulation::Fact;
 use roxmltree::{Document, Node};
 
-use super::{all_runs, awkward, export_text, files, play};
+use super::{awkward, export_text, files, play, sampled_runs};
 
 /// The largest size in bytes that is reasonable for an image in a README.
 const MAX_BYTES: usize = 60_000;
@@ -156,7 +156,7 @@ fn messages_arrive_in_the_order_of_the_run() {
 
 #[test]
 fn each_labeled_message_moves_neither_too_fast_nor_too_slowly() {
-    for (id, played) in all_runs() {
+    for (id, played) in sampled_runs() {
         let film = read(&film(&played));
         for flight in film
             .flights
@@ -194,7 +194,7 @@ fn the_animation_depends_on_the_order_of_events_and_not_on_delays() {
 
 #[test]
 fn the_animation_has_no_scripts_or_external_resources() {
-    for (id, played) in all_runs() {
+    for (id, played) in sampled_runs() {
         let svg = film(&played);
         let tree = Document::parse(&svg).unwrap_or_else(|why| panic!("{id}: {why}"));
         let allowed = [

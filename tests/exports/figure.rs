@@ -9,7 +9,7 @@ use paxos_playground::export::{Format, figure};
 use paxos_playground::history::Run;
 use paxos_playground::scenario::{COURSE, Narration, Played, Scenario};
 
-use super::{all_runs, export_text, play};
+use super::{export_text, play, sampled_runs};
 
 const AWKWARD: &str = "</script><b>{{ x }} {% y %} & {P} 👩\u{200d}🚀 שלום";
 
@@ -49,7 +49,7 @@ fn figures_of_lessons_are_small() {
 
 #[test]
 fn a_figure_is_two_lines_with_no_requests_ids_or_template_syntax() {
-    for (id, played) in all_runs() {
+    for (id, played) in sampled_runs() {
         let html = html(&played);
         assert_eq!(html.lines().count(), 2, "{id}");
         for forbidden in [" id=\"", " src=\"", " href=\"", "url(", "{{", "{%"] {
@@ -64,7 +64,7 @@ fn a_figure_is_two_lines_with_no_requests_ids_or_template_syntax() {
 /// must contain neither.
 #[test]
 fn inline_code_has_nothing_that_wordpress_rewrites() {
-    for (id, played) in all_runs() {
+    for (id, played) in sampled_runs() {
         let html = html(&played);
         for tag in ["script", "style"] {
             let elements = html

@@ -51,7 +51,18 @@ fn runs_exportable_as(format: Format) -> impl Iterator<Item = (&'static str, Pla
 /// Returns a run of every built-in scenario, followed by runs whose names and values need escaping (`nasty` and
 /// `awkward`), each with a name for error messages.
 fn all_runs() -> impl Iterator<Item = (&'static str, Played)> {
-    let built_in = BUILT_IN.iter().map(|(id, _)| (*id, play(id)));
+    runs_of(BUILT_IN.iter())
+}
+
+/// Like [`all_runs`], but with only a sample of the built-in scenarios, except in a long run.
+fn sampled_runs() -> impl Iterator<Item = (&'static str, Played)> {
+    runs_of(support::seeds::sample(BUILT_IN.iter(), 8))
+}
+
+fn runs_of(
+    scenarios: impl Iterator<Item = &'static (&'static str, &'static str)>,
+) -> impl Iterator<Item = (&'static str, Played)> {
+    let built_in = scenarios.map(|(id, _)| (*id, play(id)));
     let nasty = nasty::nasty().into_iter().map(|played| ("nasty", played));
     let ours = [("awkward", awkward())].into_iter();
     built_in.chain(nasty).chain(ours)

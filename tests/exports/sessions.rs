@@ -12,7 +12,7 @@ use paxos_playground::simulation::{Cluster, Command, Millis};
 
 use super::export_text;
 use super::support::nemesis::Nemesis;
-use super::support::seeds::seeds;
+use super::support::seeds::{seeds, tries_all};
 use super::support::trial::{random_setup, replay};
 
 /// Returns a run after random user actions: playing, stepping, stepping back, undoing, and commands of every kind.
@@ -84,7 +84,7 @@ fn a_random_session_replays_with_the_same_events() {
         violated += u32::from(failed.into_iter().any(|(_, failure)| failure.is_some()));
     }
     println!("{chosen} with a choice, {violated} with a violation");
-    if std::env::var_os("PAXOS_SEED").is_none() {
+    if tries_all(400) {
         assert!(chosen > 50 && violated > 10, "{chosen} {violated}");
     }
 }

@@ -10,6 +10,7 @@ use paxos_playground::scenario::{Asked, built_in};
 use paxos_playground::simulation::{Command, Millis};
 
 use super::oracle::{Commands, Dice, commands, oracle, random_command, scenario, snapshot};
+use crate::support::seeds::{scaled, seeds};
 
 fn assert_matches_oracle(run: &Run) {
     let commands = commands(run);
@@ -144,7 +145,7 @@ fn check_random_session(seed: u64, actions: u64) {
 
 #[test]
 fn seeking_matches_the_oracle_in_many_short_random_sessions() {
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         check_random_session(seed, 25);
     }
 }
@@ -242,7 +243,7 @@ fn a_corrupted_session_never_panics() {
     let old = include_str!("../links/session-of-version-1.json");
     texts.extend(std::iter::repeat_n(old.to_owned(), 8));
     let mut errors = 0;
-    for round in 0..40_000 {
+    for round in 0..scaled(40_000) as usize {
         let mut bytes = texts[round % texts.len()].clone().into_bytes();
         for _ in 0..1 + dice.below(4) {
             let at = dice.below(bytes.len() as u64) as usize;
@@ -263,7 +264,7 @@ fn a_corrupted_session_never_panics() {
             }
         }
     }
-    assert!(errors > 20_000, "{errors}");
+    assert!(errors > scaled(20_000), "{errors}");
 }
 
 #[test]

@@ -10,6 +10,9 @@ import { checkProgram, exportProgram, runProgram, testProgram } from 'paxos-play
 const read = path => readFileSync(join(process.env.PAXOS_REPOSITORY, path), 'utf8');
 const PAXOS = read('examples/programs/paxos.js');
 
+/** Each case starts a worker, so only a long run tries them all. */
+const isTried = ({ slow }, index) => Number(process.env.PAXOS_FULL) > 0 || (!slow && index % 10 === 0);
+
 for (const file of ['verdicts', 'state', 'ordinary', 'errors']) {
   test(`the cases in ${file}.json have the native results`, async () => {
     for (const {
@@ -21,7 +24,7 @@ for (const file of ['verdicts', 'state', 'ordinary', 'errors']) {
       bounds = { proposals: 2 },
       report,
       error,
-    } of JSON.parse(read(`tests/programs/${file}.json`))) {
+    } of JSON.parse(read(`tests/programs/${file}.json`)).filter(isTried)) {
       const text =
         source?.join('\n') ??
         (sample && read(`tests/programs/samples/${sample}`)) ??

@@ -12,7 +12,7 @@ use paxos_playground::simulation::{
 use super::live_cluster::{live, until};
 use super::violated_invariants;
 use crate::support::nemesis::Nemesis;
-use crate::support::seeds::seeds;
+use crate::support::seeds::{seeds, tries_all};
 
 const SERVER: Roles = Roles {
     proposer: true,
@@ -519,7 +519,7 @@ fn random_runs_keep_all_invariants_and_recover() {
         reads += count_steps(&events, "read-locally");
     }
     assert!(
-        seeds(450).count() < 450 || changes > 300 && reads > 1_000,
+        !tries_all(450) || changes > 300 && reads > 1_000,
         "{changes} changes, {reads} local reads"
     );
 }

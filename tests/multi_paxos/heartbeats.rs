@@ -9,7 +9,7 @@ use paxos_playground::simulation::{Cluster, Event, Fact, Millis, Names, Setup};
 
 use super::record::Record;
 use super::support::nemesis::Nemesis;
-use super::support::seeds::seeds;
+use super::support::seeds::{seeds, tries_all};
 use super::{clients, replicas, run_with_faults, violated_invariants};
 
 /// Turns heartbeats on. For every fifth seed, the interval is shorter than the message delay.
@@ -60,7 +60,7 @@ fn no_schedule_violates_an_invariant_with_heartbeats() {
             })
             .count();
     }
-    if seeds(2_000).count() >= 2_000 {
+    if tries_all(2_000) {
         assert!(chosen > 3_000, "only {chosen} slots were ever chosen");
         assert!(heard > 10_000, "only {heard} heartbeats were received");
     }

@@ -25,7 +25,7 @@ use paxos_playground::simulation::{
 };
 use record::Record;
 use support::nemesis::Nemesis;
-use support::seeds::seeds;
+use support::seeds::{seeds, tries_all};
 
 /// Returns a cluster with `servers` acceptors. With an even seed each has all roles; with an odd seed, proposers and
 /// learners are separate processes.
@@ -94,7 +94,7 @@ fn no_schedule_violates_an_invariant() {
         chosen += record.chosen();
     }
     assert!(
-        seeds(3_000).count() < 3_000 || chosen > 5_000,
+        !tries_all(3_000) || chosen > 5_000,
         "only {chosen} slots were ever chosen"
     );
 }

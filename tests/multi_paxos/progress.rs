@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::violated_invariants;
 use crate::support::nemesis::Nemesis;
-use crate::support::seeds::seeds;
+use crate::support::seeds::{seeds, tries_all};
 
 const CLIENT: ProcessId = ProcessId(0);
 
@@ -182,10 +182,7 @@ fn commands_are_answered_once_faults_stop_although_removed_servers_are_switched_
             "PAXOS_SEED={seed}"
         );
     }
-    assert!(
-        seeds(1_000).count() < 1_000 || switched_off > 500,
-        "{switched_off}"
-    );
+    assert!(!tries_all(1_000) || switched_off > 500, "{switched_off}");
 }
 
 /// Returns whether the client is waiting for a reply. Commands from before its last crash do not count, because the

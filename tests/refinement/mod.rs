@@ -19,7 +19,7 @@ use paxos_playground::protocol::single::{Amnesia, Mutation, Mutations};
 use paxos_playground::simulation::{Cluster, Command, Event, Fact, LossReason, Millis, Setup};
 use spec::Step;
 use support::nemesis::Nemesis;
-use support::seeds::{number, seeds};
+use support::seeds::{seeds, tries_all};
 use support::trial::{fragile, is_found_by_random_runs, random_setup};
 
 /// A cluster, its state in the specification, and how often each kind of fault has occurred.
@@ -143,7 +143,7 @@ fn every_step_of_a_cluster_refines_the_specification() {
         add(&mut faults, &session.faults);
     }
     println!("{taken:?}\n{faults:?}");
-    if number("PAXOS_SEED").is_none() {
+    if tries_all(400) {
         assert_eq!(taken.len(), 5, "all actions, and steps that change nothing");
         assert_eq!(faults.len(), 15, "all faults: {faults:?}");
     }
@@ -182,7 +182,7 @@ fn a_crash_with_amnesia_refines_the_forget_step() {
         }
         add(&mut taken, &session.shadow.taken);
     }
-    assert!(number("PAXOS_SEED").is_some() || taken[&Step::Forget] > 100);
+    assert!(!tries_all(500) || taken[&Step::Forget] > 100);
 }
 
 #[test]

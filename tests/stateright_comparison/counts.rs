@@ -72,6 +72,7 @@ fn counts_match_for_flexible_and_non_intersecting_quorums() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn counts_match_with_a_fixed_value_per_ballot() {
     assert_same_counts_in_both_encodings(&Question::new(3, 2, 2).own_values(&[0, 1]));
     assert_same_counts_in_both_encodings(&Question::new(3, 2, 2).own_values(&[1, 1]));
@@ -90,6 +91,7 @@ fn counts_match_with_a_fixed_value_per_ballot() {
 /// acceptors, so that even a wrong choice does not violate agreement within these bounds, and both encodings can be
 /// compared.
 #[test]
+#[ignore = "slow"]
 fn counts_match_with_three_ballots() {
     let three = Question::new(3, 2, 3).own_values(&[0, 1, 0]).quorums(2, 3);
     assert_same_counts_in_both_encodings(&three);
@@ -109,6 +111,7 @@ fn counts_match_for_each_broken_rule_in_small_models() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn counts_match_for_each_broken_message_rule() {
     let changed: Vec<u64> = RULES[..7]
         .iter()
@@ -134,6 +137,7 @@ fn counts_match_for_each_broken_storage_rule() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn counts_match_for_any_two_broken_rules() {
     for (index, one) in RULES.into_iter().enumerate() {
         for two in &RULES[index + 1..] {

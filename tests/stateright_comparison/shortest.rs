@@ -85,6 +85,7 @@ fn lengths_match_with_full_amnesia() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn lengths_match_for_broken_rules_with_three_ballots() {
     for mutation in ["accept-keeps-promise", "lowest-vote", "any-vote"] {
         let three = Question::new(3, 2, 3).own_values(&[0, 1, 0]);

@@ -20,11 +20,11 @@ struct Bug {
 }
 
 /// Asserts that random testing finds each bug of this sample file, except those marked `missed`, with a counterexample
-/// of at most 40 steps. Setting `PAXOS_SEEDS` tries five seeds instead of one.
+/// of at most 40 steps. A long run tries five seeds instead of one.
 fn find_bugs_of(file: &str) {
     let bugs: Vec<Bug> =
         serde_json::from_str(include_str!("../../../../tests/programs/bugs.json")).unwrap();
-    let seeds = std::env::var("PAXOS_SEEDS").map_or(1, |_| 5);
+    let seeds = crate::seeds::scaled(5);
     for bug in bugs.iter().filter(|it| it.file == file && !it.missed) {
         let source = sample(file);
         assert!(source.contains(&bug.replace), "{}", bug.name);
@@ -63,6 +63,7 @@ fn the_bugs_in_raft_are_found() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_bugs_in_multi_paxos_are_found() {
     find_bugs_of("multi-paxos.js");
 }

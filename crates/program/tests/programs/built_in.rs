@@ -92,6 +92,7 @@ fn built_in_verdict(rule: &str, ballots: u32) -> &'static str {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_broken_rule_gets_the_built_in_verdict() {
     for rule in Mutation::ALL
         .into_iter()

@@ -4,6 +4,7 @@
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::seeds::is_long_run;
 use super::{PAXOS, check, edited, playback, sample, test};
 
 /// A program, and the expected result of its check. The program is the lines of `source`, or else a `file` in
@@ -12,6 +13,9 @@ use super::{PAXOS, check, edited, playback, sample, test};
 #[serde(deny_unknown_fields)]
 struct Case {
     name: String,
+    /// Whether only a long run tries the case.
+    #[serde(default)]
+    slow: bool,
     /// If set, the case runs a random test instead of a check.
     search: Option<String>,
     source: Option<Vec<String>>,
@@ -28,6 +32,9 @@ struct Case {
 fn run_all(cases: &str) {
     let mut wrong = Vec::new();
     for case in serde_json::from_str::<Vec<Case>>(cases).unwrap() {
+        if case.slow && !is_long_run() {
+            continue;
+        }
         let edits = Vec::from_iter(case.edits.iter().map(|(old, new)| (&**old, &**new)));
         let source = case
             .source

@@ -5,6 +5,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
+use super::seeds::is_long_run;
 use super::{check, playback, test};
 
 pub const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../examples/programs");
@@ -61,11 +62,7 @@ pub fn violated(source: &str, checks: &[Value]) -> Option<&'static str> {
     })
 }
 
-fn is_long_run() -> bool {
-    std::env::var_os("PAXOS_SEEDS").is_some()
-}
-
-/// Drops the checks with three proposals, which take seconds each, unless `PAXOS_SEEDS` is set to ask for a long test
+/// Drops the checks with three proposals, which take seconds each, unless `PAXOS_FULL` is set to ask for a long test
 /// run.
 pub fn quick(checks: &[Value]) -> Vec<Value> {
     checks
@@ -105,6 +102,7 @@ fn broken_twin(Entry { id, source, fields }: &Entry) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_example_passes_its_check_and_its_broken_twin_does_not() {
     for entry in timed_and_untimed().1 {
         let Entry { id, source, fields } = &entry;
@@ -125,6 +123,7 @@ fn each_example_passes_its_check_and_its_broken_twin_does_not() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_example_with_timers_passes_its_test_and_its_broken_twin_does_not() {
     let tests = [3, 5].map(|servers| json!({"test": true, "property": "all", "servers": servers}));
     for entry in timed_and_untimed().0 {

@@ -7,6 +7,7 @@ use std::fs;
 use serde_json::{Value, json};
 
 use super::catalog::{Entry, FOLDER, entries};
+use super::seeds::is_long_run;
 use super::{check, test};
 
 /// Each exercise, the property that its starting code violates, and the maximum length of that counterexample.
@@ -25,10 +26,6 @@ const STARTS: [(&str, &str, usize); 13] = [
     ("duplicates", "agreement", 18),
     ("blog-post", "termination", 4),
 ];
-
-fn is_long_run() -> bool {
-    std::env::var_os("PAXOS_SEEDS").is_some()
-}
 
 fn exercise(id: &str) -> Entry {
     entries("course")
@@ -75,7 +72,7 @@ fn last_test(id: &str) -> Vec<Value> {
     vec![last.unwrap().clone()]
 }
 
-/// Returns an exercise's checks. Unless `PAXOS_SEEDS` asks for a long run, exhaustive checks of three proposals are
+/// Returns an exercise's checks. Unless `PAXOS_FULL` asks for a long run, exhaustive checks of three proposals are
 /// left out, and random tests are shortened.
 fn quick(exercise: &Entry) -> Vec<Value> {
     let mut checks = checks_of(exercise).to_vec();
@@ -146,6 +143,7 @@ fn assert_rejected(cases: &[(&str, &str, &str, &str)]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_exercise_starts_with_a_short_run_that_breaks_the_previous_answer() {
     let course = entries("course");
     assert_eq!(course.len(), STARTS.len());
@@ -159,6 +157,7 @@ fn each_exercise_starts_with_a_short_run_that_breaks_the_previous_answer() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_solution_passes() {
     for exercise in entries("course") {
         let failure = failure(&exercise.source, &quick(&exercise));
@@ -167,8 +166,9 @@ fn each_solution_passes() {
 }
 
 /// The sample answers differ from the solutions: they use classes and `call`, and their proposers count the votes. Only
-/// three of them are tried unless `PAXOS_SEEDS` is set.
+/// three of them are tried unless `PAXOS_FULL` is set.
 #[test]
+#[ignore = "slow"]
 fn answers_in_another_style_pass_until_the_next_exercise() {
     let folder = concat!(
         env!("CARGO_MANIFEST_DIR"),
@@ -191,6 +191,7 @@ fn answers_in_another_style_pass_until_the_next_exercise() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_reader_who_jumps_ahead_passes() {
     for (answer, ids) in [
         (
@@ -210,6 +211,7 @@ fn a_reader_who_jumps_ahead_passes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_exercise_is_passed_by_never_learning_or_by_learning_a_constant() {
     for exercise in single_valued() {
         for (cheat, property) in [
@@ -275,6 +277,7 @@ fn the_run_for_a_stable_leader_shows_phase_1_again() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_random_runs_reject_answers_that_small_bounds_let_pass() {
     for (old, new) in [
         ("lastVote.n > reported.n", "lastVote.value > reported.value"),
@@ -312,6 +315,7 @@ fn the_random_runs_reject_answers_that_small_bounds_let_pass() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_learner_that_keeps_its_first_value_does_not_hide_a_disagreement() {
     let no_acceptors = "let first = null;
         function propose(value) { send(learners, 'Go', value); }
@@ -340,6 +344,7 @@ fn a_learner_that_keeps_its_first_value_does_not_hide_a_disagreement() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_answer_without_the_exercises_idea_does_not_pass() {
     let majority = "votes.get(n).size > acceptors.length / 2";
     let timer = "setTimeout(() => propose(value),";
@@ -395,7 +400,7 @@ fn an_answer_without_the_exercises_idea_does_not_pass() {
 }
 
 #[test]
-#[ignore = "takes half a minute; the long random runs include it"]
+#[ignore = "slow"]
 fn a_partial_solution_does_not_pass() {
     let remembers = "reported[mySlot] ??= { n: ballot, value: myValue };\n  send(acceptors, \"Accept\", ballot, mySlot, reported[mySlot].value);";
     let forgets = "send(acceptors, 'Accept', ballot, mySlot, reported[mySlot]?.value ?? myValue);";

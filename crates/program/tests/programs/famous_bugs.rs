@@ -94,8 +94,9 @@ fn the_fixed_example_survives_the_same_schedule() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_finds_each_bug_by_itself() {
-    let seeds = std::env::var("PAXOS_SEEDS").map_or(1, |_| 3);
+    let seeds = crate::seeds::scaled(3);
     for bug in bugs() {
         for seed in 1..=seeds {
             let report = test(&bug.broken_source(), &json!({"seed": seed})).unwrap();

@@ -11,6 +11,9 @@ mod famous_bugs;
 mod pairs;
 mod reduction;
 mod runs;
+#[path = "../../../../tests/support/seeds.rs"]
+#[allow(dead_code)]
+mod seeds;
 
 use paxos_program::{
     Bounds, Check, Playback, ProgramError, ProgramFile, QuickJs, Report, Test, TestReport,

@@ -10,6 +10,7 @@ use rand_core::{Rng as _, SeedableRng as _};
 use rand_pcg::Pcg32;
 use serde_json::json;
 
+use super::seeds::{seeds, tries_all};
 use super::{PAXOS, check};
 
 /// Replacements that plant bugs in the Paxos example. Each is applied at one randomly chosen place where its text
@@ -167,9 +168,8 @@ fn plain_search(program: &Program, proposals: u32, crashes: u32) -> Option<usize
 
 #[test]
 fn both_searches_find_the_same_shortest_violation() {
-    let seeds = std::env::var("PAXOS_SEEDS").map_or(40, |it| it.parse().unwrap());
     let mut lengths = BTreeSet::new();
-    for seed in 0..seeds {
+    for seed in seeds(40) {
         let mut rng = Pcg32::seed_from_u64(seed);
         let mut pick = |count: usize| rng.next_u32() as usize % count;
         // Plant up to three random bugs.
@@ -212,5 +212,7 @@ fn both_searches_find_the_same_shortest_violation() {
         lengths.insert(reduced);
     }
     // The seeds must cover both safe programs and counterexamples of several lengths.
-    assert!(lengths.contains(&None) && lengths.len() > 4, "{lengths:?}");
+    if tries_all(40) {
+        assert!(lengths.contains(&None) && lengths.len() > 4, "{lengths:?}");
+    }
 }

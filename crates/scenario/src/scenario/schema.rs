@@ -342,6 +342,7 @@ fn mutated(file: &Value, path: &str, whole: &Value, each: &mut impl FnMut(&str, 
 }
 
 #[test]
+#[ignore = "slow"]
 fn parser_and_schema_agree_on_mutated_files() {
     let validator = Validator::new();
     let (mut refused, mut taken, mut parser_only) = (0, 0, BTreeSet::new());

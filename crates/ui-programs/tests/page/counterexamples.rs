@@ -136,6 +136,7 @@ fn the_fix_survives_the_same_schedule() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_counterexample_names_its_crash_and_its_duplicate() {
     for (id, heading) in [("disk", "A crash"), ("duplicates", "A duplicate")] {
         let mut user = example(id);
@@ -154,6 +155,7 @@ fn a_program_with_promises_and_timers_has_a_counterexample_that_plays() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_check_is_shown_as_passed_while_the_run_violates_a_property() {
     let mut user = paxos();
     user.finish();
@@ -215,6 +217,7 @@ fn another_cluster_is_not_called_a_counterexample() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_counterexample_with_five_acceptors_has_no_needless_duplicates() {
     let mut user = paxos();
     user.retype("n >= promised", "true");
@@ -393,6 +396,7 @@ fn a_learner_that_counts_by_ballot_has_a_majority_behind_each_value() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_edit_that_changes_only_what_is_learned_says_so() {
     let mut user = paxos();
     user.retype(

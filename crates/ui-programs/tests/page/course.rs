@@ -96,6 +96,7 @@ fn the_puzzles_are_not_part_of_the_course() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_exercise_that_leaves_agreement_for_later_says_so_when_the_stage_violates_it() {
     let solution = catalog().get("ballots").unwrap().solution.clone();
     let mut user = example("ballots");

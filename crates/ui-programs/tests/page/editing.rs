@@ -352,6 +352,7 @@ fn only_the_users_own_notes_follow_to_another_cluster() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn long_messages_stop_the_run_at_the_limit() {
     let mut user = with_code(
         "function propose() { send('A', 'Go'); }

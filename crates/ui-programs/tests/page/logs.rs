@@ -90,6 +90,7 @@ fn a_program_without_a_log_has_no_table() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_faulty_status_function_does_not_affect_the_run() {
     let mut user = example("raft");
     run_to(&mut user, 1_500);
@@ -159,6 +160,7 @@ fn a_long_log_is_abridged_but_its_end_still_changes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_log_that_never_elects_or_never_answers_does_not_pass() {
     for (old, new) in [
         ("!isMajority(votes.size)", "true"),

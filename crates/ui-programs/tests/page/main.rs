@@ -9,10 +9,10 @@ mod course;
 mod documents;
 mod documents_v2;
 mod editing;
-#[path = "../../../../tests/page/flows.rs"]
+#[path = "../../../ui/tests/page/flows.rs"]
 mod flows;
 mod logs;
 mod protocol;
-#[path = "../../../../tests/page/user.rs"]
+#[path = "../../../ui/tests/page/user.rs"]
 #[allow(dead_code)]
 mod user;

@@ -1,4 +1,4 @@
-//! The `protocol` module that the shared `user` and `flows` modules in `tests/page` expect, here for programs (users'
+//! The `protocol` module that the shared `user` and `flows` modules of `paxos-ui` expect, here for programs (users'
 //! algorithms in JavaScript). It also adds the user's actions in the code editor, and does the web workers' jobs in
 //! this process.
 

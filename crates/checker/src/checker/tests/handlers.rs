@@ -282,6 +282,7 @@ fn message_encoding_matches_the_handlers() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn message_encoding_matches_with_other_quorums_and_own_values() {
     for mutation in MESSAGE_ENCODING_MUTATIONS {
         let mut model = breaking(&[mutation], 4, 1, 2);

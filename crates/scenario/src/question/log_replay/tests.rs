@@ -46,6 +46,7 @@ fn is_chosen_twice(cluster: &Cluster) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn counterexample_of_each_broken_rule_replays_in_the_simulator() {
     let watched = ProtocolName::MultiPaxos.invariants();
     let mut played = 0;

@@ -246,6 +246,7 @@ fn live_frame(run: &Run, (extent, size): (Extent, Frame), instant: f64, is_still
 }
 
 #[test]
+#[ignore = "slow"]
 fn at_most_one_live_frame_in_a_hundred_has_text_over_text() {
     let (mut frames, mut faults) = (0, Vec::new());
     for scenario in lessons_and_clusters() {
@@ -267,6 +268,7 @@ fn at_most_one_live_frame_in_a_hundred_has_text_over_text() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn at_most_one_exported_frame_in_a_hundred_has_text_over_text_and_none_lacks_a_caption() {
     let (mut frames, mut faults) = (0, Vec::new());
     for scenario in lessons_and_clusters() {

@@ -1,8 +1,8 @@
 //! Tests the forecast of a run, which the time slider shows before the run has played: the run's end time, and marks at
 //! its notes (captions), its faults and the moment a value is chosen.
 
-use paxos_playground::scenario::BUILT_IN;
-use paxos_playground::simulation::Millis;
+use paxos_scenario::scenario::BUILT_IN;
+use paxos_sim::simulation::Millis;
 use paxos_ui::state::{Action, Mark, OpenAction, TimeAction};
 
 use crate::user::User;

@@ -1,8 +1,8 @@
 //! Tests that one click (Resume) leads from any experiment back to the original lesson. An experiment is a lesson that
 //! the user has changed, for example by crashing a process.
 
-use paxos_playground::scenario::{COURSE, built_in};
-use paxos_playground::simulation::Millis;
+use paxos_scenario::scenario::{COURSE, built_in};
+use paxos_sim::simulation::Millis;
 use paxos_ui::state::{
     Action, ClusterAction, DeliveryAction, HistoryAction, LessonAction, OpenAction, Screen,
     ScreenAction, TimeAction,
@@ -10,7 +10,7 @@ use paxos_ui::state::{
 
 use crate::actions;
 use crate::dice::Dice;
-use crate::seeds::seeds;
+use crate::seeds::{seeds, tries_all};
 use crate::user::User;
 
 /// Opens a lesson at its step (caption) with the index `step`.
@@ -94,7 +94,7 @@ fn one_click_resumes_every_step_of_every_lesson() {
             assert_eq!(user.note(), Some(steps - 1), "{context}");
         }
     }
-    assert!(seeds(12).count() < 12 || experiments > 800, "{experiments}");
+    assert!(!tries_all(12) || experiments > 800, "{experiments}");
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn a_suggestion_stays_during_the_experiment_and_resume_returns_to_the_last_note(
 fn undo_of_a_link_restores_typed_values_and_the_lesson_bookmark() {
     let link = at_step("hello", 2).run().to_link();
     let mut user = User::open("scenario=duel");
-    user.add(paxos_playground::simulation::Roles::ACCEPTOR);
+    user.add(paxos_sim::simulation::Roles::ACCEPTOR);
     user.act(Action::Open(OpenAction::Link(link)));
     user.undo();
     assert_eq!(user.page.draft(user.id("Q")), "World");
@@ -156,7 +156,7 @@ fn the_browsers_back_button_leaves_a_challenge() {
         scenario: "hello".into(),
         challenge: String::new(),
     };
-    let challenge = paxos_playground::goals::GOALS.first();
+    let challenge = paxos_scenario::goals::GOALS.first();
     user.act(Action::Challenge(paxos_ui::state::ChallengeAction::Start(
         challenge,
     )));

@@ -2,10 +2,10 @@
 //! Multi-Paxos cluster that runs continuously). Each must have the effect that its caption describes, whenever it is
 //! clicked.
 
-use paxos_playground::protocol::Invariant;
-use paxos_playground::simulation::Millis;
-use paxos_playground::view::log_status::leader;
+use paxos_sim::protocol::Invariant;
+use paxos_sim::simulation::Millis;
 use paxos_ui::state::{Action, ClusterAction, Experiment, Mode, TimeAction, Timing};
+use paxos_view::view::log_status::leader;
 
 use crate::user::User;
 

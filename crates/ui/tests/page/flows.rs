@@ -1,5 +1,5 @@
 //! Tests the main flows of the sandbox, in which users build their own cluster. This file is compiled twice: in
-//! `tests/page` for built-in Paxos, and in the crate `paxos-ui-programs` for the JavaScript implementation `paxos.js`.
+//! `paxos-ui` for built-in Paxos, and in `paxos-ui-programs` for the JavaScript implementation `paxos.js`.
 
 use paxos_scenario::scenario::Place;
 use paxos_sim::simulation::{Command, Fact, Millis, Roles, Selector};

@@ -1,6 +1,6 @@
 //! Tests Undo and Redo.
 
-use paxos_playground::simulation::Roles;
+use paxos_sim::simulation::Roles;
 use paxos_ui::state::{Action, OpenAction};
 
 use crate::user::User;

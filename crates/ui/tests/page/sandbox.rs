@@ -1,9 +1,9 @@
 //! Tests building a cluster and proposing values. Without URL parameters, the page opens the scenario `hello`, which
 //! has the proposer P, the acceptors A to C and the learner L.
 
-use paxos_playground::history::Run;
-use paxos_playground::scenario::BUILT_IN;
-use paxos_playground::simulation::{Command, Roles};
+use paxos_scenario::history::Run;
+use paxos_scenario::scenario::BUILT_IN;
+use paxos_sim::simulation::{Command, Roles};
 use paxos_ui::state::{Action, ClusterAction, HistoryAction, OpenAction};
 
 use crate::user::User;

@@ -1,17 +1,17 @@
 //! Generates random user actions for the web page. An action may name a process or a message that is gone, as a fast
 //! second click can.
 
-use paxos_playground::base::{Amnesia, ProcessId};
-use paxos_playground::goals::GOALS;
-use paxos_playground::protocol::{Change, LeaseTerms, Mutation, ProtocolName, multi};
-use paxos_playground::scenario::{BUILT_IN, Place};
-use paxos_playground::simulation::{Command, Link, MessageId, Millis, Roles, Selector};
-use paxos_playground::view::acts::HeldBack;
+use paxos_scenario::goals::GOALS;
+use paxos_scenario::scenario::{BUILT_IN, Place};
+use paxos_sim::base::{Amnesia, ProcessId};
+use paxos_sim::protocol::{Change, LeaseTerms, Mutation, ProtocolName, multi};
+use paxos_sim::simulation::{Command, Link, MessageId, Millis, Roles, Selector};
 use paxos_ui::state::{
     Action, ChallengeAction, ClusterAction, CompareAction, DeliveryAction, Dialog, DialogAction,
     HistoryAction, LessonAction, OpenAction, Screen, ScreenAction, StageItem, TeachAction,
     TimeAction, Tool, ViewAction, shown_branch,
 };
+use paxos_view::view::acts::HeldBack;
 
 use crate::dice::Dice;
 use crate::user::User;
@@ -127,7 +127,7 @@ fn navigation(dice: &mut Dice, user: &User) -> Action {
     match dice.below(16) {
         14 => Action::Open(OpenAction::Starter(pick(
             dice,
-            paxos_playground::view::registry::SANDBOXES,
+            paxos_view::view::registry::SANDBOXES,
         ))),
         15 => Action::Cluster(ClusterAction::SetChaos(dice.below(2) == 0)),
         12 => Action::Open(pick(dice, [OpenAction::Sandbox, OpenAction::Blank])),

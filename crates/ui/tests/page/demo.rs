@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use paxos_playground::view::frame::Frame;
 use paxos_ui::state::{Action, Page, StageItem, ViewAction, front_frame};
+use paxos_view::view::frame::Frame;
 
 use crate::user::User;
 
@@ -39,7 +39,7 @@ fn clicks_crash_and_restart_processes_and_a_majority_still_chooses() {
 /// `index.html` shows a static picture of the cluster until the live one has loaded, so the two must match.
 #[test]
 fn the_still_picture_has_every_process_where_the_stage_puts_it() {
-    let html = include_str!("../../index.html");
+    let html = include_str!("../../../../index.html");
     let page = Page::demo(&[], || false);
     for (class, width) in [("idle wide", 1240.0), ("idle narrow", 358.0)] {
         let frame = front_frame(Frame::new(width, 400.0));

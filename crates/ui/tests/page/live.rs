@@ -1,11 +1,11 @@
 //! Tests the live cluster, a built-in Multi-Paxos cluster whose client sends commands continuously, and chaos mode,
 //! which injects random faults.
 
-use paxos_playground::base::ProcessId;
-use paxos_playground::history::Run;
-use paxos_playground::protocol::Mutation;
-use paxos_playground::protocol::ProtocolName;
-use paxos_playground::simulation::{Command, Names, Roles};
+use paxos_scenario::history::Run;
+use paxos_sim::base::ProcessId;
+use paxos_sim::protocol::Mutation;
+use paxos_sim::protocol::ProtocolName;
+use paxos_sim::simulation::{Command, Names, Roles};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, DeliveryAction, Mode, OpenAction, Screen, StageItem,
     TimeAction, ViewAction,

@@ -1,6 +1,6 @@
 //! Tests playing, stepping and seeking. Without URL parameters, the page opens the scenario `hello`.
 
-use paxos_playground::simulation::Millis;
+use paxos_sim::simulation::Millis;
 use paxos_ui::state::{Action, Clock, DeliveryAction, Mode, TimeAction};
 
 use crate::user::User;

@@ -5,7 +5,7 @@ mod actions;
 mod ballots;
 mod canvas;
 mod demo;
-#[path = "../../examples/support/dice.rs"]
+#[path = "../../../../examples/support/dice.rs"]
 mod dice;
 mod experiments;
 mod flows;
@@ -20,7 +20,7 @@ mod random;
 mod reload;
 mod resume;
 mod sandbox;
-#[path = "../support/seeds.rs"]
+#[path = "../../../../tests/support/seeds.rs"]
 #[allow(dead_code)]
 mod seeds;
 mod undo;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use paxos_playground::history::Session;
-use paxos_playground::view::address::{self, Wanted};
+use paxos_scenario::history::Session;
 use paxos_ui::state::{
     Action, HistoryAction, HistoryEntry, NarrateAction, Offer, OpenAction, Page, Screen, UserInput,
 };
+use paxos_view::view::address::{self, Wanted};
 
 use crate::user::User;
 
@@ -48,7 +48,7 @@ fn edits_to_a_link_survive_a_reload() {
 fn the_next_lesson_survives_a_reload() {
     for parameter in [
         ("scenario", "hello"),
-        ("goal", paxos_playground::goals::GOALS[0].id),
+        ("goal", paxos_scenario::goals::GOALS[0].id),
     ] {
         let wanted = address::read(vec![(parameter.0.into(), parameter.1.into())]);
         let mut user = User::open(&format!("{}={}", parameter.0, parameter.1));

@@ -4,14 +4,14 @@
 //! A draft is a value that is typed into a proposer's field but not yet proposed; `Page::prepared` lists the drafts.
 //! `Page::as_played` is the scenario that the page gives to the model checker.
 
-use paxos_playground::base::Value;
-use paxos_playground::scenario::Place;
-use paxos_playground::simulation::{Command, Millis, Names, Roles};
-use paxos_playground::view::arrange::arranged;
-use paxos_playground::view::narration::narrate;
+use paxos_scenario::scenario::Place;
+use paxos_sim::base::Value;
+use paxos_sim::simulation::{Command, Millis, Names, Roles};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, Mode, OpenAction, StageItem, TimeAction, Tool, ViewAction,
 };
+use paxos_view::view::arrange::arranged;
+use paxos_view::view::narration::narrate;
 
 use crate::user::User;
 
@@ -356,14 +356,14 @@ fn undone_proposals_return_to_their_fields() {
 
 #[test]
 fn a_counterexample_links_to_the_checked_run_and_its_proposers_do_not_overlap() {
-    use paxos_playground::checker::{Limits, Verdict, check};
-    use paxos_playground::protocol::single::{Invariant, Mutation, Mutations};
+    use paxos_checker::checker::{Limits, Verdict, check};
+    use paxos_sim::protocol::single::{Invariant, Mutation, Mutations};
 
     let mut user = User::open("");
     user.act(Action::Open(OpenAction::Sandbox));
     let (checked, mut scenario) = (user.run().id(), user.page.as_played());
     scenario.setup.mutations = Mutations::of(Mutation::named("own-value-always"));
-    let posed = paxos_playground::question::Question::default()
+    let posed = paxos_scenario::question::Question::default()
         .pose(Some(&scenario))
         .unwrap();
     let Verdict::Violated { trace, .. } = check(&posed.model, Limits::default()).unwrap().verdict
@@ -424,7 +424,7 @@ fn a_new_run_with_other_rules_leaves_out_an_undone_join() {
 
 #[test]
 fn a_check_uses_the_values_that_are_typed() {
-    use paxos_playground::question::Question;
+    use paxos_scenario::question::Question;
 
     let posed = Question::default().pose(Some(&prepared().page.as_played()));
     assert_eq!(
@@ -437,7 +437,7 @@ fn a_check_uses_the_values_that_are_typed() {
 fn a_notice_names_a_rule_by_its_label() {
     let mut user = prepared();
     user.play();
-    let rule = paxos_playground::protocol::Mutation::OwnValueAlways.into();
+    let rule = paxos_sim::protocol::Mutation::OwnValueAlways.into();
     user.edit(ClusterAction::SetMutation(rule, true));
     assert!(user.has_notice("“Proposers insist on their own value” is on."));
 }

@@ -1,9 +1,9 @@
 //! Tests that changing a rule or running the model checker keeps the user's processes and values, even those added in
 //! the middle of a run.
 
-use paxos_playground::protocol::AnyMutation;
-use paxos_playground::question::Question;
-use paxos_playground::simulation::{Millis, Roles};
+use paxos_scenario::question::Question;
+use paxos_sim::protocol::AnyMutation;
+use paxos_sim::simulation::{Millis, Roles};
 use paxos_ui::state::{Action, ClusterAction, DeliveryAction, OpenAction, TimeAction, ViewAction};
 
 use crate::user::User;

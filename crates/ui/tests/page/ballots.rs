@@ -1,6 +1,6 @@
 //! Tests when the page shows the ballot table, which lists the promises and votes of each acceptor by ballot.
 
-use paxos_playground::simulation::{Millis, Roles};
+use paxos_sim::simulation::{Millis, Roles};
 use paxos_ui::state::{Action, OpenAction, TimeAction, ViewAction};
 
 use crate::user::User;

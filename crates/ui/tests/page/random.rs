@@ -6,17 +6,17 @@
 use std::panic::catch_unwind;
 use std::rc::Rc;
 
-use paxos_playground::base::ProcessId;
-use paxos_playground::history::Session;
-use paxos_playground::question::Question;
-use paxos_playground::scenario::{BUILT_IN, Scenario};
-use paxos_playground::simulation::{Command, Millis, Setup};
-use paxos_playground::view::arrange::arranged;
+use paxos_scenario::history::Session;
+use paxos_scenario::question::Question;
+use paxos_scenario::scenario::{BUILT_IN, Scenario};
+use paxos_sim::base::ProcessId;
+use paxos_sim::simulation::{Command, Millis, Setup};
 use paxos_ui::state::{
     Action, ClusterAction, CompareAction, DeliveryAction, DialogAction, LessonAction, Mode,
     NoticeAction, OpenAction, Page, QuestionPhase, Screen, ScreenAction, StageItem, TeachAction,
     TimeAction, ViewAction,
 };
+use paxos_view::view::arrange::arranged;
 
 use crate::actions::{any, pick};
 use crate::dice::Dice;
@@ -49,7 +49,7 @@ fn no_sequence_panics_gets_stuck_or_defeats_undo() {
     let failed = seeds((2 * STARTS * MODES.len()) as u64).filter(|&seed| {
         let failed = catch_unwind(|| explore(seed)).is_err();
         if failed {
-            println!("replay: PAXOS_SEED={seed} cargo test --test page random::");
+            println!("replay: PAXOS_SEED={seed} cargo test -p paxos-ui random::");
         }
         failed
     });
@@ -164,7 +164,8 @@ fn explore(seed: u64) {
 
 /// Opens the page with the scenario and mode that `case` selects, and one time in four with reduced motion.
 fn start(case: usize, dice: &mut Dice) -> User {
-    let (query, enter) = MODES[case / STARTS % MODES.len()].clone();
+    // The mode changes with each case, so that a short run tries every mode. A long one tries every pair.
+    let (query, enter) = MODES[(case % STARTS + case / STARTS) % MODES.len()].clone();
     let motion: fn() -> bool = if dice.below(4) == 0 {
         || true
     } else {

@@ -2,8 +2,8 @@
 //! mode. The URL parameter `predict` turns on quiz mode, and `Run::beats` lists a run's notes in the order in which
 //! they are shown.
 
-use paxos_playground::scenario::{BUILT_IN, COURSE};
-use paxos_playground::simulation::Millis;
+use paxos_scenario::scenario::{BUILT_IN, COURSE};
+use paxos_sim::simulation::Millis;
 use paxos_ui::state::{
     Action, CoursePosition, LessonAction, OpenAction, QuestionPhase, Screen, ScreenAction,
     TeachAction, TimeAction,
@@ -45,7 +45,7 @@ fn the_next_key_visits_all_lessons_at_any_pace() {
 fn a_presenter_sees_every_note_in_order_and_the_same_questions_at_any_pace() {
     for (id, _) in BUILT_IN
         .iter()
-        .filter(|(id, _)| *id != paxos_playground::scenario::LIVE)
+        .filter(|(id, _)| *id != paxos_scenario::scenario::LIVE)
     {
         let questions = [0, 600, 1000, 600_000].map(|pause| {
             let mut user = User::open(&format!("present&scenario={id}"));

@@ -4,11 +4,11 @@
 //! A run's narration is its notes and title, and the events at which it is trimmed to start and end. `Run::beats` lists
 //! the notes whose events happen, in order. Commentary is the automatic caption that is shown between notes.
 
-use paxos_playground::export::{Format, export, figure};
-use paxos_playground::history::{Run, Session};
-use paxos_playground::scenario::{Subject, limits};
-use paxos_playground::simulation::Millis;
+use paxos_scenario::history::{Run, Session};
+use paxos_scenario::scenario::{Subject, limits};
+use paxos_sim::simulation::Millis;
 use paxos_ui::state::{Action, LessonAction, NarrateAction, OpenAction, TeachAction, TimeAction};
+use paxos_view::export::{Format, export, figure};
 
 use crate::user::User;
 
@@ -138,7 +138,7 @@ fn a_note_follows_its_event_through_a_rename_and_another_cluster() {
     let before = user.run().beats()[1].steps;
     user.rename("C", "third");
     assert_eq!(captions(&user.run()), NOTES);
-    user.add(paxos_playground::simulation::Roles::ACCEPTOR);
+    user.add(paxos_sim::simulation::Roles::ACCEPTOR);
     user.play();
     let run = user.run();
     let choice = run
@@ -181,7 +181,7 @@ fn opening_something_else_keeps_the_notes() {
 
 #[test]
 fn the_notes_of_every_lesson_become_editable() {
-    for (id, _) in paxos_playground::scenario::BUILT_IN {
+    for (id, _) in paxos_scenario::scenario::BUILT_IN {
         let mut user = User::open(&format!("scenario={id}"));
         let steps =
             |run: &Run| Vec::from_iter(run.beats().iter().map(|timed_note| timed_note.steps));
