@@ -1,0 +1,97 @@
+// @ts-check
+// The moments that script/gallery shows.
+
+/** @typedef {import('./visit.mjs').Visit} Visit */
+/** @typedef {keyof typeof import('./visit.mjs').SCREENS} Screen */
+
+/** @type {(names: string, ...roles: string[]) => object[]} */
+const processes = (names, ...roles) => names.split(' ').map(id => ({ id, roles }));
+
+/** @type {(first: string, second: string) => object[]} */
+const proposals = (first, second) => [
+  { at: 0, do: 'propose', process: first, value: 'pizza' },
+  { at: 20, do: 'propose', process: second, value: 'sushi' },
+];
+
+const FIVE_ACCEPTORS = {
+  version: 1,
+  title: 'Five acceptors',
+  processes: [...processes('P Q', 'proposer'), ...processes('A B C D E', 'acceptor'), ...processes('L', 'learner')],
+  script: proposals('P', 'Q'),
+};
+
+const MANUAL = { ...FIVE_ACCEPTORS, network: { hand: true } };
+
+const FIVE_SERVERS = {
+  version: 1,
+  title: 'Five servers',
+  processes: processes('S1 S2 S3 S4 S5', 'proposer', 'acceptor', 'learner'),
+  script: proposals('S1', 'S5'),
+};
+
+/** @type {(id: string, steps: number) => (visit: Visit) => Promise<void>} */
+const lesson = (id, steps) => async visit => {
+  await visit.enter('Play lesson');
+  await visit.click('Scenarios: Lessons');
+  await visit.page.locator(`dialog[open] [data-scenario=${id}]`).first().click();
+  for (let step = 1; step <= steps; step += 1) {
+    await visit.click('Next');
+    // Stop during the last step, while its messages are in flight.
+    await visit.wait(step < steps ? 6_000 : 600);
+  }
+};
+
+/** @type {(scenario: { title: string }) => (visit: Visit) => Promise<void>} */
+const inSandbox = scenario => async visit => {
+  await visit.paste(scenario);
+  await visit.play(3_000);
+};
+
+/** @param {Visit} visit */
+async function liveCluster(visit) {
+  await visit.open('?scenario=live-cluster&autoplay=false&speed=4');
+  await visit.play(6_000);
+}
+
+/** @param {Visit} visit */
+async function counterexample(visit) {
+  await visit.open('?scenario=quorums-that-do-not-meet');
+  await visit.page
+    .getByRole('button', { name: 'Check every schedule', includeHidden: true })
+    .first()
+    .dispatchEvent('click');
+  await visit.click('Check');
+  await visit.click('Play it');
+  await visit.wait(8_000);
+}
+
+/** @param {Visit} visit */
+async function editor(visit) {
+  await visit.open('?code=one-acceptor');
+  await visit.click('Play it');
+  await visit.until(visit.page.locator('.story').getByText('Counterexample'));
+}
+
+/** @type {[name: string, screens: (Screen | `${Screen}-dark`)[], reach: (visit: Visit) => Promise<void>][]} */
+const TABLE = [
+  ['front', ['desktop', 'phone-dark'], visit => visit.open()],
+  ['lesson-first-vote', ['desktop-dark'], lesson('first-vote-wins', 1)],
+  ['lesson-late-proposer', ['desktop', 'column', 'phone'], lesson('late-proposer', 3)],
+  ['sandbox', ['desktop'], visit => visit.enter('Let me build')],
+  ['five-acceptors', ['desktop', 'column-dark', 'phone'], inSandbox(FIVE_ACCEPTORS)],
+  ['five-servers', ['desktop-dark', 'phone'], inSandbox(FIVE_SERVERS)],
+  ['manual-delivery', ['desktop', 'phone-dark'], inSandbox(MANUAL)],
+  ['counterexample', ['desktop', 'phone'], counterexample],
+  ['live-cluster', ['desktop', 'phone-dark'], liveCluster],
+  ['editor', ['desktop-dark', 'phone'], editor],
+  ['figure', ['column', 'phone-dark'], async visit => visit.post(await visit.exported(FIVE_ACCEPTORS, 'html'))],
+  ['embed', ['column', 'phone'], async visit => visit.play(3_000, await visit.embed(FIVE_ACCEPTORS))],
+  ['embed-full', ['column-dark'], async visit => visit.play(3_000, await visit.embed(FIVE_SERVERS, 'controls="full"'))],
+];
+
+export const MOMENTS = TABLE.flatMap(([name, screens, reach]) =>
+  screens.map(variant => {
+    const [screen, colorScheme = 'light'] = variant.split('-');
+    return { name: `${name}-${variant}`, screen: /** @type {Screen} */ (screen), colorScheme, reach };
+  }),
+);
