@@ -26,13 +26,13 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # script/test and the installation from Git read the history.
+          # The installation from Git reads the history.
           fetch-depth: 0
           persist-credentials: false
       - if: github.ref_type == 'tag'
         run: script/release notes "$GITHUB_REF_NAME"
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --component clippy,rustfmt
-      - run: script/test
+      - run: .ci/run
       - run: script/release site
       - run: script/test-install
       - uses: actions/upload-artifact@v7

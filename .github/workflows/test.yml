@@ -12,6 +12,10 @@ concurrency:
   group: test-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+env:
+  # A newer Rust has new warnings. script/setup/versions names the same version.
+  RUSTUP_TOOLCHAIN: 1.95.0
+
 jobs:
   test:
     runs-on: ubuntu-latest
@@ -19,13 +23,8 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # script/test reads the history.
-          fetch-depth: 0
           persist-credentials: false
-      - id: rust
-        run: |
-          rustup update stable
-          echo "version=$(rustc --version | cut -d' ' -f2)" >>"$GITHUB_OUTPUT"
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --no-self-update --component clippy,rustfmt
       # Caches the tools that script/bootstrap installs.
       - uses: actions/cache@v6
         with:
@@ -36,8 +35,8 @@ jobs:
           path: |
             ~/.cargo/registry
             target
-          key: cargo-${{ runner.os }}-${{ steps.rust.outputs.version }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
-      - run: script/test
+          key: cargo-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
+      - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
