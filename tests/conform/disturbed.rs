@@ -4,7 +4,7 @@
 //! No disturbance may get a correct run the verdict "violated", and a run that diverges (learns two values for one
 //! slot) must never conform.
 //!
-//! In a long run, each test ends by checking that its seeds covered the interesting cases.
+//! Each test ends by checking that its seeds covered the interesting cases, unless it ran too few of them.
 
 use std::collections::BTreeMap;
 
@@ -204,7 +204,7 @@ fn a_vote_that_is_logged_after_the_promise_that_reports_it_conforms() {
             "PAXOS_SEED={seed}: {answer:?}"
         );
     }
-    assert!(swaps > 0 || !tries_all(500));
+    assert!(swaps > 0 || seeds(500).count() < 2);
 }
 
 #[test]
@@ -232,5 +232,5 @@ fn with_a_shared_clock_every_vote_before_its_quorum_is_violated() {
             );
         }
     }
-    assert!(early > 0 || !tries_all(500));
+    assert!(early > 0 || seeds(500).count() < 2);
 }

@@ -6,7 +6,7 @@ use paxos_playground::scenario::Scenario;
 use serde_json::{Value, json};
 
 use super::support::nemesis::Nemesis;
-use super::support::seeds::{seeds, tries_all};
+use super::support::seeds::seeds;
 
 /// A trace of correct Paxos.
 const GOOD: &str = include_str!("cases/good.jsonl");
@@ -419,7 +419,7 @@ fn long_odd_lines_are_skipped_and_mutated_traces_never_panic() {
     }
     // Every verdict must occur, unless only one seed is run.
     assert!(
-        verdicts.iter().all(|&count| count > 0) || !tries_all(5_000),
+        verdicts.iter().all(|&count| count > 0) || seeds(5_000).count() < 2,
         "{verdicts:?}"
     );
 }
