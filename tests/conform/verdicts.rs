@@ -446,3 +446,19 @@ fn a_ballot_that_two_nodes_propose_in_is_called_shared() {
         assert_eq!(validate_four_ways(json!({}), &lines).mutation, Some(cause));
     }
 }
+
+#[test]
+fn a_repeated_promise_can_extend_to_earlier_slots() {
+    let verdict = |first_slot: u32| {
+        let lines = [
+            json!({"paxos": 1, "acceptors": ["A"], "protocol": "multi-paxos"}),
+            json!({"node": "A", "step": "promise", "ballot": 1, "votes": []}),
+            json!({"node": "A", "step": "promise", "ballot": 2, "slot": 5, "votes": []}),
+            json!({"node": "A", "step": "promise", "ballot": 2, "slot": first_slot, "votes": []}),
+            in_slot(vote("A", 1, "x")),
+        ];
+        answer(&lines.map(|line| line.to_string())).verdict
+    };
+    // The vote is in slot 4, so only a promise from that slot on forbids it.
+    assert_eq!([5, 4].map(verdict), [Verdict::Conforms, Verdict::Violated]);
+}

@@ -270,3 +270,22 @@ fn a_program_that_does_not_suit_its_processes_is_refused() {
             .contains("has no `request`")
     );
 }
+
+#[test]
+fn a_learner_shows_a_contradicted_value_but_not_a_repeated_one() {
+    let source = "function propose(value) { learn(value); }";
+    let figure = |values: [&str; 2]| {
+        let propose =
+            |at, value| json!({"at": at, "do": "propose", "process": "P", "value": value});
+        let file = json!({
+            "version": 1, "program": source,
+            "processes": [{"id": "P", "roles": ["proposer", "acceptor", "learner"]}],
+            "script": [propose(0, values[0]), propose(10, values[1])],
+        });
+        let mut run = playback(&file.to_string()).unwrap();
+        run.finish().unwrap();
+        run.export("html").unwrap().text
+    };
+    assert!(figure(["u", "v"]).contains(">u, v<"));
+    assert!(!figure(["u", "u"]).contains(">u, u<"));
+}
