@@ -454,7 +454,7 @@ fn a_repeated_promise_can_extend_to_earlier_slots() {
             json!({"paxos": 1, "acceptors": ["A"], "protocol": "multi-paxos"}),
             json!({"node": "A", "step": "promise", "ballot": 1, "votes": []}),
             json!({"node": "A", "step": "promise", "ballot": 2, "slot": 5, "votes": []}),
-            json!({"node": "A", "step": "promise", "ballot": 2, "slot": first_slot, "votes": []}),
+            json!({"node": "A", "step": "promise", "ballot": 2, "slot": first_slot}),
             in_slot(vote("A", 1, "x")),
         ];
         answer(&lines.map(|line| line.to_string())).verdict
