@@ -12,8 +12,9 @@ import { SCREENS, Visit } from './visit.mjs';
 
 const TARGET = fileURLToPath(new URL('../../target', import.meta.url));
 const OUTPUT = join(TARGET, 'gallery');
-const STYLE = `body { margin: 16px; background: #888; font: 16px sans-serif; display: flex; flex-wrap: wrap; gap: 24px }
-  h1 { width: 100%; margin: 0; font-size: 20px } figure { margin: 0 } img { height: 420px; margin: 4px 4px 0 0 }
+const STYLE = `html { width: fit-content }
+  body { margin: 16px; background: #888; font: 16px sans-serif; display: flex; flex-wrap: wrap; gap: 24px }
+  h1 { width: 0; min-width: 100%; overflow-wrap: anywhere; margin: 0; font-size: 20px } figure { margin: 0 } img { height: 420px; margin: 4px 4px 0 0 }
   .changed figcaption, .failed figcaption { background: gold; font-weight: bold }`;
 
 function readArguments() {
@@ -21,7 +22,8 @@ function readArguments() {
   if (positionals.length > 2) throw new Error('give at most two sites');
   const sites = (positionals.length ? positionals : [join(TARGET, 'site')]).map(site => resolve(site));
   const missing = sites.find(site => !existsSync(join(site, 'paxos_core_bg.wasm')));
-  if (missing) throw new Error(`there is no built site in ${missing}: run script/test or script/build`);
+  if (missing)
+    throw new Error(`there is no built site in ${missing}; script/test builds target/site, and script/build dist`);
   const moments = MOMENTS.filter(({ name }) => name.includes(values.only ?? ''));
   if (!moments.length) throw new Error(`--only must be part of one of: ${MOMENTS.map(({ name }) => name).join(', ')}`);
   return { sites, moments };
@@ -78,23 +80,28 @@ async function main() {
   const browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args });
   rmSync(OUTPUT, { recursive: true, force: true });
   mkdirSync(OUTPUT, { recursive: true });
+  /** @type {{ status: string, html: string }[]} */
   const rows = [];
   for (const moment of moments) rows.push(await compare(browser, moment, sites));
   rows.sort((one, other) => other.status.localeCompare(one.status));
+  const [changed, failed] = ['changed', 'failed'].map(status => rows.filter(row => row.status === status).length);
+  const summary = `${sites.length > 1 ? `${changed} changed and ` : ''}${failed} failed, of ${rows.length}`;
 
   const sheet = join(OUTPUT, 'index.html');
   const title = sites.join(' → ').replaceAll('&', '&amp;').replaceAll('<', '&lt;');
   const head = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Gallery</title><style>${STYLE}</style>`;
-  writeFileSync(sheet, [head, `<h1>${title}</h1>`, ...rows.map(({ html }) => html)].join('\n'));
+  writeFileSync(sheet, [head, `<h1>${title}: ${summary}</h1>`, ...rows.map(({ html }) => html)].join('\n'));
   const page = await browser.newPage({ viewport: { width: 2000, height: 500 } });
   await page.goto(pathToFileURL(sheet).href);
-  await page.screenshot({ path: join(OUTPUT, 'sheet.png'), fullPage: true });
+  await page.locator('html').screenshot({ path: join(OUTPUT, 'sheet.png') });
   await browser.close();
-  console.log(`==> The sheet is ${sheet}, and sheet.png beside it`);
-  if (rows.some(({ status }) => status === 'failed')) process.exitCode = 1;
+  console.log(`==> ${summary}. The sheet is ${sheet}, and sheet.png beside it`);
+  if (failed > 0) process.exitCode = 1;
 }
 
 await main().catch(error => {
-  console.error(`error: ${error.message}`);
+  // After its first sentence, an error of parseArgs gives advice that does not apply here.
+  const isUsage = String(error.code).startsWith('ERR_PARSE_ARGS');
+  console.error(`error: ${isUsage ? `${error.message.split('. ')[0]}; see script/gallery --help` : error.message}`);
   process.exit(2);
 });

@@ -66,8 +66,14 @@ async function counterexample(visit) {
 }
 
 /** @param {Visit} visit */
-async function editor(visit) {
+async function editorVerdict(visit) {
   await visit.open('?code=one-acceptor');
+  await visit.until(visit.page.getByRole('button', { name: 'Play it' }), 100);
+}
+
+/** @param {Visit} visit */
+async function editor(visit) {
+  await editorVerdict(visit);
   await visit.click('Play it');
   await visit.until(visit.page.locator('.story').getByText('Counterexample'));
 }
@@ -84,6 +90,7 @@ const TABLE = [
   ['counterexample', ['desktop', 'phone'], counterexample],
   ['live-cluster', ['desktop', 'phone-dark'], liveCluster],
   ['editor', ['desktop-dark', 'phone'], editor],
+  ['editor-code', ['phone'], editorVerdict],
   ['figure', ['column', 'phone-dark'], async visit => visit.post(await visit.exported(FIVE_ACCEPTORS, 'html'))],
   ['embed', ['column', 'phone'], async visit => visit.play(3_000, await visit.embed(FIVE_ACCEPTORS))],
   ['embed-full', ['column-dark'], async visit => visit.play(3_000, await visit.embed(FIVE_SERVERS, 'controls="full"'))],

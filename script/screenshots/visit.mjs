@@ -135,6 +135,6 @@ export class Visit {
         }
       });
     }
-    return /** @type {Buffer} */ (await this.page.screenshot());
+    return /** @type {Buffer} */ (await this.page.screenshot({ fullPage: this.page.url().endsWith('/post') }));
   }
 }
