@@ -9,7 +9,6 @@
 
 use crate::history::Run;
 use crate::scenario::About;
-
 use crate::view::address::Controls;
 use crate::view::commentary::commentary;
 
@@ -158,7 +157,6 @@ impl Page {
                 self.play_with_notes()
             }
             LessonAction::FinishReading => {}
-
             LessonAction::Next => match heading_for {
                 // Jump to the note, or to a question before it.
                 Some(note) if self.time.mode == Mode::Playing => {
@@ -180,7 +178,6 @@ impl Page {
                     let run = session.run();
                     (self.latest_note(run), self.note_after(run))
                 };
-
                 match now {
                     // Play only to the very next note. For a later one, jump, so as not to play past unread notes.
                     _ if next == Some(note) => self.play_to_note(note),
@@ -202,7 +199,6 @@ impl Page {
     /// Handles the Back button. `heading_for` is the note that an animation in progress is heading for.
     fn go_back(&mut self, heading_for: Option<usize>) {
         let back = self.note_before(self.session.borrow().run());
-
         match (heading_for, back) {
             // During an animation, go back to the note before its destination.
             (Some(note), _) if note > 0 => self.rewind_to_note(note - 1),

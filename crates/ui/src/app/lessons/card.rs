@@ -192,7 +192,8 @@ pub fn next_lesson(
 ) -> Html {
     let dispatch = dispatch.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
-        // This button takes the place of Next, so a burst of clicks would skip the last note.
+        // This button takes the place of Next, so a burst of clicks would skip the last note. The style sheet
+        // ignores a single late tap, and this ignores a burst that lasts longer.
         if event.detail() < 2 {
             focus_next_button();
             dispatch.dispatch(position.action());

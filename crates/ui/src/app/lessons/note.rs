@@ -102,8 +102,8 @@ pub fn caption(page: &Page, run: &Run) -> Html {
         return Html::default();
     };
     let look = Look::new(&run.scenario().setup, run.cluster());
-    let draw = |(title, text): Caption| {
-        html! { <> if !title.is_empty() { <h2 dir="auto">{ look.prose(&title) }</h2> } <p dir="auto">{ look.prose(&text) }</p> </> }
+    let draw = |(title, text): Caption, prose: &dyn Fn(&str) -> Html| {
+        html! { <> if !title.is_empty() { <h2 dir="auto">{ prose(&title) }</h2> } <p dir="auto">{ prose(&text) }</p> </> }
     };
     let mut notes: Vec<&Beat> = run.beats().iter().collect();
     let length = |timed_note: &Beat| run.stops().captions[timed_note.note][1].len();
@@ -130,8 +130,8 @@ pub fn caption(page: &Page, run: &Run) -> Html {
     let is_moving = step.is_some() && page.shown_note(run).is_none();
     html! {
         <div class={classes!("telling", is_moving.then_some("past"))}>
-            <div class="now"><div key={step.map_or(-1, |step| step as i64)} class="note">{ draw(shown) }</div></div>
-            { for reserved.into_iter().map(|its| html! { <div class="room" aria-hidden="true">{ draw(its) }</div> }) }
+            <div class="now"><div key={step.map_or(-1, |step| step as i64)} class="note">{ draw(shown, &|text| look.prose(text)) }</div></div>
+            { for reserved.into_iter().map(|its| html! { <div class="room" aria-hidden="true">{ draw(its, &|text| text.into()) }</div> }) }
         </div>
     }
 }

@@ -36,7 +36,7 @@ impl Grid {
 pub(super) fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Html {
     html! {
         <tr class={classes!(class, (!is_up).then_some("down"))}>
-            <th translate="no" scope="row" aria-label={(!is_up).then(|| format!("{name}, down"))}>{ &name }</th>
+            <th scope="row" aria-label={(!is_up).then(|| format!("{name}, down"))}><span translate="no">{ &name }</span></th>
             { cells }
         </tr>
     }

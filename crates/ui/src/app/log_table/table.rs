@@ -177,7 +177,7 @@ fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Ht
         .slots
         .chunk_by(|one, other| first_slot(one) == first_slot(other));
     Some(
-        html! { <tr class="configurations"><th translate="no" scope="row">{ "voters" }</th>{ for spans.map(span) }</tr> },
+        html! { <tr class="configurations"><th scope="row">{ "voters" }</th>{ for spans.map(span) }</tr> },
     )
 }
 

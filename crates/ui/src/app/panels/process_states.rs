@@ -40,7 +40,7 @@ pub fn process_states(page: &Page) -> Html {
         let roles: Vec<&str> = setup.spec(id).roles.names().collect();
         html! {
             <tr key={id.0} data-holds={setup.spec(id).name.to_string()}>
-                <th translate="no" scope="row">
+                <th scope="row">
                     { look.phrase(&Phrase(vec![look.names.process(id)])) }
                     <span class="roles">{ roles.join(", ") }</span>
                 </th>

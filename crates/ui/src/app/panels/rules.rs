@@ -149,7 +149,7 @@ fn switch(
         <div class={classes!("switch", rule.is_variant().then_some("variant"), is_suggested.then_some("suggested"))} key={rule.name()} data-rule={rule.name()}>
             <label class="check">
                 <input type="checkbox" checked={is} {onchange} />
-                <span>{ rule.label() }{ " " }<small translate="no">{ rule.name() } if rule.is_variant() { { ", safe" } }</small>
+                <span>{ rule.label() }{ " " }<small><span translate="no">{ rule.name() }</span> if rule.is_variant() { { ", safe" } }</small>
                     if is_suggested && is_original { <small class="task" aria-hidden="true">{ "Switch this rule, then press Play." }</small> }</span>
             </label>
             <details>

@@ -6,7 +6,8 @@ use yew::prelude::*;
 
 use super::markup::on_code;
 use crate::app::look::Look;
-use crate::app::sandbox::suggestions::suggestions;
+
+use crate::app::sandbox::suggestions::{step_line, suggestions};
 use crate::app::state::program::{CodeAction, Request, sentence};
 use crate::app::state::{Dispatch, Page};
 use crate::base::{ProcessId, shorten};
@@ -66,10 +67,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     });
     // Omit the description of the last step if the list of next actions, or a caption of the run, already gives one.
     let has_caption = page.is_sandbox() && page.lists_next_actions() || page.shows_notes();
-    let step = page
-        .step_sentence()
-        .filter(|_| has_caption && page.commentary(run).is_none())
-        .map(|step| html! { <p class="open step" aria-hidden="true">{ look.prose(&step.to_string()) }</p> });
+    let step = step_line(page, &look).filter(|_| has_caption && page.commentary(run).is_none());
     html! {
         <>
             <div class="status" role="status">{ step }<p {class}>{ look.prose(&text) }</p>{ suggestions(page, dispatch, advice.moves) }</div>

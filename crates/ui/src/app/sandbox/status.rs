@@ -9,7 +9,7 @@ use crate::simulation::{Cluster, Obstacle, Phrase, Token};
 use crate::view::log_status::{chosen_slots, leadership, minorities, upcoming_change};
 use crate::view::title::changed_rules;
 
-use super::suggestions::suggestions;
+use super::suggestions::{step_line, suggestions};
 use crate::app::look::Look;
 use crate::app::state::{Action, Advice, Dispatch, Mode, Page, Screen, ViewAction};
 use crate::app::widgets::buttons::button;
@@ -37,10 +37,7 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
         true => Vec::new(),
         false => conflicts(cluster, &look),
     };
-    // Screen readers hear the step from the page's announcements.
-    let step = page
-        .step_sentence()
-        .map(|step| html! { <p class="open step" aria-hidden="true">{ look.phrase(&step) }</p> });
+    let step = step_line(page, &look);
     let line = match cluster.chosen() {
         _ if step.is_some() && !page.is_at_rest() => Html::default(),
         None if !why.is_empty() => {

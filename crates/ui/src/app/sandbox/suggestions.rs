@@ -1,8 +1,9 @@
-//! The buttons in the status line, which suggest what to do next.
+//! The parts of the status line that every protocol has: the result of a step, and suggested actions.
 
 use yew::prelude::*;
 
 use crate::app::browser::focus::focus_soon;
+use crate::app::look::Look;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page};
 use crate::app::widgets::buttons::press;
 
@@ -27,4 +28,10 @@ pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)
             )
         });
     moves.into_iter().chain(stop).map(offer).collect()
+}
+
+/// Draws what the user's last step did. Screen readers hear that from the page's announcements instead.
+pub fn step_line(page: &Page, look: &Look) -> Option<Html> {
+    let step = page.step_sentence()?;
+    Some(html! { <p class="open step" aria-hidden="true">{ look.phrase(&step) }</p> })
 }

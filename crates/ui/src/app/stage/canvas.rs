@@ -1,6 +1,7 @@
 //! The part of the stage, which is the picture of the cluster, that is the same for every protocol. It draws the layers
 //! of a `Scene`, and passes the scene's messages to the `Painter`, which moves them in each frame without Yew.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -33,8 +34,8 @@ pub struct Motion {
     pub flights: Vec<Flight>,
     /// The area of each retry timer's text, and its due time.
     pub retries: Vec<(Area, f64)>,
-    /// The virtual time on screen.
-    pub instant: f64,
+    /// The virtual time on screen. It is shared with the clock, which may tick between a rendering and its effect.
+    pub instant: Rc<Cell<f64>>,
     /// Whether messages stay at their resting places, where they can be read, as they do while paused.
     pub is_still: bool,
     /// `Some` while a single step is animated, with the time of its event if there is one.
@@ -87,9 +88,9 @@ pub fn use_layers(
             </g>
             <g class={classes!("swarm", many)} aria-hidden="true" ref={painter.marker_layer.clone()}
                 onpointermove={point(true)} onpointerout={point(false)}></g>
-            <g class={classes!("flights", many)} translate="no" ref={painter.layer.clone()}
+            <g class={classes!("flights", many)} ref={painter.layer.clone()}
                 onpointermove={point(true)} onpointerout={point(false)} onkeydown={listeners.message_keys}></g>
-            <g class="leaving" translate="no" aria-hidden="true" ref={painter.arrivals.clone()}></g>
+            <g class="leaving" aria-hidden="true" ref={painter.arrivals.clone()}></g>
             { for [Layer::Tags, Layer::Words].map(group) }
         </>
     };
@@ -125,7 +126,7 @@ fn paint(painter: &Painter, motion: Motion, surroundings: Surroundings) {
     painter.until.set(motion.step.flatten());
     painter.relight();
     match motion.is_still {
-        true => painter.pose(motion.instant),
-        false => painter.animate(motion.instant),
+        true => painter.pose(motion.instant.get()),
+        false => painter.animate(motion.instant.get()),
     }
 }

@@ -169,7 +169,7 @@ fn motion(
     Motion {
         flights,
         retries,
-        instant: page.time.instant.get(),
+        instant: page.time.instant.clone(),
         is_still,
         step: (page.time.mode == Mode::Stepping).then(|| run.next_due().map(|due| due.0 as f64)),
         delivered: manually_delivered(run),

@@ -48,7 +48,7 @@ pub fn play<P: Described + 'static>(mut run: Run<P>) {
     let shown = ByAddress(Rc::new(Shown {
         original: run.clone(),
         run: RefCell::new(run),
-        instant: Cell::new(0.0),
+        instant: Rc::default(),
         is_playing: Cell::new(false),
         selected: Cell::new(None),
         painter: Rc::default(),
@@ -63,7 +63,7 @@ struct Shown<P: Described> {
     /// The run as its author made it.
     original: Run<P>,
     /// The virtual time on screen, which moves on between events.
-    instant: Cell<f64>,
+    instant: Rc<Cell<f64>>,
     is_playing: Cell<bool>,
     selected: Cell<Option<ProcessId>>,
     painter: Rc<Painter>,
@@ -146,7 +146,7 @@ fn Player<P: Described + 'static>(props: &Props<P>) -> Html {
     });
     let motion = Motion {
         flights: flights.collect(),
-        instant: shown.instant.get(),
+        instant: shown.instant.clone(),
         is_still,
         ..Motion::default()
     };

@@ -18,6 +18,11 @@ pub fn markup(element: &Element) -> Html {
     nodes.into_iter().collect()
 }
 
+/// Returns the attribute that keeps a translator from a picture's text, which is laid out for its width.
+fn translation<'a>(element: &Element) -> Option<(&'static str, &'a str)> {
+    (element.tag == "text").then_some(("translate", "no"))
+}
+
 /// Appends an element's markup to `nodes`. An element without a tag stands for only its text and its children.
 fn flatten(element: &Element, nodes: &mut Vec<Html>) {
     if !element.tag.is_empty() {
@@ -25,9 +30,8 @@ fn flatten(element: &Element, nodes: &mut Vec<Html>) {
         for (name, value) in &element.attributes {
             tag.add_attribute(name, value.clone());
         }
-        // A picture's text is names and values, laid out for their width.
-        if element.tag == "text" {
-            tag.add_attribute("translate", "no");
+        if let Some((name, value)) = translation(element) {
+            tag.add_attribute(name, value);
         }
         let mut children = Vec::new();
         element
@@ -75,7 +79,8 @@ pub fn append(document: &Document, parent: &Node, element: &Element) -> Option<(
         let attributes = element
             .attributes
             .iter()
-            .map(|(name, value)| (*name, &**value));
+            .map(|(name, value)| (*name, &**value))
+            .chain(translation(element));
         node = parent
             .append_child(&svg_element(document, element.tag, &Vec::from_iter(attributes))?.into())
             .ok()?;
