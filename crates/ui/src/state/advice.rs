@@ -3,6 +3,8 @@
 //! A *lesson* is a built-in scenario with notes. `PROGRAMS` is true in the build that runs a user's JavaScript program
 //! in place of a built-in protocol.
 
+use std::sync::Arc;
+
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
 use crate::view::address::Controls;
@@ -25,6 +27,21 @@ pub struct Advice {
 }
 
 impl Advice {
+    /// Adds a button that proposes `value` again, if any process can.
+    fn offer_proposal(&mut self, cluster: &Cluster, names: &Names, value: &Arc<str>) {
+        let can_propose = |&process: &ProcessId| {
+            let value = value.clone();
+            cluster.check(&Command::Propose { process, value }).is_ok()
+        };
+        if let Some(process) = cluster.processes().map(|(id, _)| id).find(can_propose) {
+            // Append a tag to the value if necessary, so that a server does not take it for a retry of the earlier
+            // command.
+            let value = cluster.asked_anew(process, value);
+            let label = format!("Have {} propose again", names.name(process));
+            self.offer(cluster, label, Command::Propose { process, value });
+        }
+    }
+
     /// Adds a button for the command, if there is room and the cluster would accept the command.
     fn offer(&mut self, cluster: &Cluster, label: String, command: Command) {
         if self.moves.len() < MAX_BUTTONS && cluster.check(&command).is_ok() {
@@ -61,6 +78,15 @@ fn needs_replacing(cluster: &Cluster, server: ProcessId) -> bool {
     let removes = |command: &Command| matches!(command, Command::Reconfigure { change, .. } if change.remove.contains(&server));
     cluster.check_addition(Some(server)).is_ok()
         && !cluster.planned().any(|(.., command)| removes(command))
+}
+
+/// Returns whether some learner is running, and none of those that are has learned a value.
+fn have_learners_missed_the_value(cluster: &paxos_sim::simulation::Cluster) -> bool {
+    let running = cluster.processes().filter(|(_, process)| process.up);
+    let mut learners = running
+        .filter_map(|(_, process)| process.node.learner())
+        .peekable();
+    learners.peek().is_some() && learners.all(|learner| learner.learned().is_none())
 }
 
 impl Page {
@@ -107,6 +133,13 @@ impl Page {
                     advice.offer(cluster, format!("Add {}", names.name(id)), add);
                 }
                 restarts(&mut advice);
+            } else if let Some(value) = cluster.values().last()
+                && self.is_at_rest()
+                && cluster
+                    .built_in()
+                    .is_some_and(have_learners_missed_the_value)
+            {
+                advice.offer_proposal(cluster, &names, value);
             }
             return advice;
         }
@@ -214,17 +247,7 @@ impl Page {
         let Some(value) = cluster.values().last() else {
             return self.profile().input.prompt.into();
         };
-        let can_propose = |&process: &ProcessId| {
-            let value = value.clone();
-            cluster.check(&Command::Propose { process, value }).is_ok()
-        };
-        if let Some(process) = cluster.processes().map(|(id, _)| id).find(can_propose) {
-            // Append a tag to the value if necessary, so that a server does not take it for a retry of the earlier
-            // command.
-            let value = cluster.asked_anew(process, value);
-            let label = format!("Have {} propose again", names.name(process));
-            advice.offer(cluster, label, Command::Propose { process, value });
-        }
+        advice.offer_proposal(cluster, names, value);
         "No proposal is in progress.".into()
     }
 }

@@ -77,7 +77,7 @@ fn obstacle_line(page: &Page, run: &Run, obstacle: Obstacle) -> Html {
         && page.is_sandbox()
     {
         let missing = if obstacle == Obstacle::NoAcceptor {
-            "acceptors, which vote on values"
+            "acceptors, which vote on values. Three can survive a crash"
         } else {
             "a proposer, which suggests a value"
         };
@@ -254,7 +254,7 @@ fn who_has_learned(cluster: &Cluster, look: &Look, value: Value) -> Html {
         return html! { { "This cluster has no learner." } };
     }
     if knowing.is_empty() {
-        return html! { { "No learner knows it yet." } };
+        return html! { { "No learner has heard enough votes." } };
     }
     let verb = if knowing.len() == 1 {
         " has learned it."

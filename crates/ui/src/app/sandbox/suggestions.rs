@@ -10,10 +10,14 @@ use crate::app::widgets::buttons::press;
 /// Draws a button for each labeled action.
 pub fn suggestions(page: &Page, dispatch: &Dispatch, moves: Vec<(String, Action)>) -> Html {
     let offer = |(label, action): (String, Action)| {
+        // The button is about to disappear. Focus the next step of building a cluster, or else Play.
+        let next = match action {
+            Action::Cluster(ClusterAction::Add(..)) => ".status button, .controls .primary",
+            _ => ".controls .primary, .bar .primary, .walk .next",
+        };
         let does = press(dispatch, action, None);
         let onclick = Callback::from(move |event: MouseEvent| {
-            // The button is about to disappear. Focus Play, so that Space plays and pauses.
-            focus_soon(".controls .primary, .bar .primary, .walk .next");
+            focus_soon(next);
             does.emit(event);
         });
         html! { <button type="button" {onclick}>{ label }</button> }

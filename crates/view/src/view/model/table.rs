@@ -25,7 +25,7 @@ pub struct Column {
     pub key: usize,
     /// Its name.
     pub title: Phrase,
-    /// The value that the ballot's proposer proposes, or intends to propose.
+    /// The value that the ballot's proposer proposes, or a dash before phase 2.
     pub value: Option<String>,
     /// The proposer's own value, if it adopted another.
     pub displaced: Option<String>,

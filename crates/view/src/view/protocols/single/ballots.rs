@@ -410,7 +410,11 @@ fn column(moment: &Moment<Any>, key: usize, attempt: &Attempt) -> Column {
     Column {
         key,
         title: phrase![names.ballot(attempt.ballot)],
-        value: Some(distinct_text(moment, value)),
+        value: Some(
+            attempt
+                .proposal
+                .map_or("–".into(), |value| distinct_text(moment, value)),
+        ),
         displaced: (value != attempt.own_value).then(|| distinct_text(moment, attempt.own_value)),
         summary,
         tone,
