@@ -19,6 +19,7 @@ use paxos_playground::view::flights::{Flight, flights};
 use paxos_playground::view::frame::{Frame, View};
 use paxos_playground::view::geometry::{Point, Shape};
 use paxos_playground::view::outlines::islands;
+use paxos_playground::view::scene::{Extent, Layout};
 use paxos_playground::view::traffic::{Label, choose};
 use paxos_playground::view::wall::Split;
 
@@ -164,20 +165,126 @@ fn a_position_maps_to_the_same_point_regardless_of_the_cluster() {
     }
 }
 
-#[test]
-fn an_embed_and_a_phone_leave_a_lane_for_traffic() {
-    let scenario = built_in("late-proposer").expect("the scenario is built in");
-    for (width, height, least) in [(678.0, 340.0, 120.0), (390.0, 405.0, 56.0)] {
-        let frame = Frame::new(width, height).of(&scenario.setup.processes, &arranged(&scenario));
-        let figures = figures(&scenario, frame);
-        let [p, a] = ["P", "A"]
-            .map(|name| Area::around(figures[usize::from(scenario.setup.id_of(name).unwrap().0)]));
-        let lane = if frame.upright() {
-            a.at.y - a.h - p.at.y - p.h
+/// Returns the shortest gap between a proposer and an acceptor, along the direction of the stage.
+fn free_path(scenario: &Scenario, layout: &Layout) -> f64 {
+    let figures = layout.placement(&[]).figures;
+    let with = |roles| {
+        scenario
+            .setup
+            .processes
+            .iter()
+            .zip(figures)
+            .filter(move |(spec, _)| spec.roles == roles)
+            .map(|(_, &figure)| Area::around(figure))
+    };
+    let gap = |from: Area, to: Area| {
+        if layout.frame.upright() {
+            to.at.y - to.h - from.at.y - from.h
         } else {
-            a.at.x - a.w - p.at.x - p.w
-        };
-        assert!(lane >= least, "{lane} px at {width}");
+            to.at.x - to.w - from.at.x - from.w
+        }
+    };
+    with(Roles::PROPOSER)
+        .flat_map(|from| with(Roles::ACCEPTOR).map(move |to| gap(from, to)))
+        .fold(f64::MAX, f64::min)
+}
+
+fn layout(scenario: &Scenario, (width, height): (f64, f64), extent: Extent) -> Layout {
+    Layout::of(
+        scenario,
+        &scenario.cluster().unwrap(),
+        Frame::new(width, height),
+        extent,
+        View::default(),
+    )
+}
+
+#[test]
+fn messages_have_a_free_path_on_a_desktop_in_a_column_and_on_a_phone() {
+    let stages = [
+        ((908.0, 620.0), 220.0),
+        ((994.0, 476.0), 220.0),
+        ((678.0, 400.0), 150.0),
+        ((646.0, 382.0), 150.0),
+        ((680.0, 700.0), 150.0),
+        ((390.0, 540.0), 130.0),
+        ((390.0, 470.0), 130.0),
+        ((366.0, 410.0), 130.0),
+        ((356.0, 440.0), 130.0),
+    ];
+    let generated = (1..=9).flat_map(|acceptors| {
+        [1, 2].map(|proposers| scenario_with(proposers, acceptors, 1, "", "cats"))
+    });
+    let lessons = ["hello", "one-boss", "late-proposer"].map(|id| built_in(id).unwrap());
+    let mut faults = Vec::new();
+    for scenario in generated.chain(lessons) {
+        let is_large = scenario
+            .setup
+            .processes
+            .iter()
+            .filter(|spec| spec.roles.acceptor)
+            .count()
+            > 5;
+        for (size, least) in stages {
+            for extent in [Extent::Processes, Extent::Plane] {
+                let layout = layout(&scenario, size, extent);
+                let path = free_path(&scenario, &layout);
+                let has_cards = layout.frame.cards().is_some_and(|cards| cards.scale >= 1.0);
+                let has_room = if is_large {
+                    path >= least * 2.0 / 3.0
+                } else {
+                    path >= least && has_cards
+                };
+                assert_eq!(layout.frame.upright(), size.0 < 400.0);
+                faults.extend((!has_room).then(|| {
+                    format!(
+                        "{} {}, {extent:?}: {path:.0}",
+                        scenario.id,
+                        about(&scenario, layout.frame)
+                    )
+                }));
+            }
+        }
+    }
+    assert_eq!(faults, [""; 0]);
+}
+
+#[test]
+fn a_ring_of_servers_never_turns_and_has_room_for_labels_on_a_desktop() {
+    let servers = Vec::from_iter((1..=5).map(|number| {
+        format!(r#"{{"id": "S{number}", "roles": ["proposer", "acceptor", "learner"]}}"#)
+    }));
+    let scenario = Scenario::parse(&format!(
+        r#"{{"version": 1, "processes": [{}]}}"#,
+        servers.join(",")
+    ))
+    .unwrap();
+    for size in [(980.0, 620.0), (646.0, 382.0), (366.0, 410.0)] {
+        for extent in [Extent::Processes, Extent::Plane] {
+            let layout = layout(&scenario, size, extent);
+            let cards = Vec::from_iter(
+                layout
+                    .placement(&[])
+                    .figures
+                    .iter()
+                    .copied()
+                    .map(Area::around),
+            );
+            assert!(
+                layout.frame.cards().is_some()
+                    && cards[1..].iter().all(|card| card.at.y > cards[0].at.y),
+                "{size:?}"
+            );
+            let with_label = Vec::from_iter(cards.iter().map(|card| Area {
+                w: card.w + 60.0,
+                h: card.h + 20.0,
+                ..*card
+            }));
+            assert_no_overlap(
+                if size.0 > 900.0 { &with_label } else { &cards },
+                &about(&scenario, layout.frame),
+            );
+        }
     }
 }
 

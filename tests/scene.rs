@@ -396,7 +396,8 @@ fn the_stage_has_one_emphasis_at_a_time() {
             assert!(emphases <= 1, "{id} at {}", run.cursor().time);
             emphasized += emphases;
         }
-        assert!(emphasized > 5, "{id}");
+        // A duel chooses nothing and never stalls.
+        assert_eq!(emphasized > 5, id != "duel", "{id}");
     }
 }
 

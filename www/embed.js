@@ -44,12 +44,12 @@
       const both = width > 640 ? one + 80 : 2 * one + 150;
       return Math.ceil(both + (controls === 'none' ? 0 : controls === 'full' ? 370 : 170));
     }
-    const stage = width <= 440 ? width * 1.04 : Math.min(Math.max(300, width * 0.5), 420);
+    const stage = width <= 560 ? 440 : Math.min(Math.max(400, width * 0.5), 460);
     if (controls === 'none') return Math.ceil(stage + 2);
-    const story = (width <= 440 ? 164 : width <= 640 ? 118 : 92) + (asks && controls !== 'full' ? 54 : 0);
-    const legend = width <= 520 ? 34 : 22;
-    const tools = controls !== 'full' ? 0 : Math.max(0, 420 - stage) + 184;
-    return Math.ceil(stage + legend + story + 63 + tools);
+    const story = (width <= 440 ? 150 : width <= 640 ? 118 : 92) + (asks && controls !== 'full' ? 54 : 0);
+    const legend = 36;
+    const tools = controls !== 'full' ? 0 : Math.max(0, 470 - stage) + 110;
+    return Math.ceil(stage + legend + story + 59 + tools);
   }
 
   /** Whether what is behind an element is dark. */

@@ -28,13 +28,12 @@ const ALL = 2 ** 26;
 /** What makes a drawing dark where its reader has that. No text of a user has the end of a line. */
 const DARK = '\n@media (prefers-color-scheme: dark) {\n';
 
-/**
- * A drawing as a picture of points, light: it does not follow whoever looks at it later. A large one
- * is less sharp.
- */
+/** Fixes a drawing's theme. An image cannot see the colors of the page around it. */
+const themed = (svg, theme) => svg.replace(DARK, `\n@media ${theme === 'dark' ? 'all' : 'not all'} {\n`);
+
+/** A drawing as a PNG. A large one is less sharp. */
 async function picture(svg) {
-  const light = svg.replace(DARK, '\n@media not all {\n');
-  const address = URL.createObjectURL(new Blob([light], { type: 'image/svg+xml' }));
+  const address = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
   try {
     const image = new Image();
     image.src = address;
@@ -59,10 +58,17 @@ async function take(format) {
   const files = await exported(format === 'png' ? 'svg' : format);
   const names = [];
   const notes = [];
+  const picked = document.documentElement.dataset.theme;
+  const isFixed = picked === 'light' || picked === 'dark';
+  const theme = isFixed ? picked : matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+  const isDiagram = format === 'png' || format === 'svg';
+  const hasTheme = isDiagram && (isFixed || format === 'png');
+  if (isDiagram) notes.push(` It ${hasTheme ? `is ${theme}` : 'follows the reader’s system theme'}. To match your post, set Theme in the ⋯ menu first.`);
   for (const { name, mediaType, text, note } of files) {
     const png = format === 'png';
     const shown = png ? name.replace(/\.svg$/, '.png') : name;
-    save(shown, png ? await picture(text) : new Blob([text], { type: mediaType }));
+    const content = hasTheme ? themed(text, theme) : text;
+    save(shown, png ? await picture(content) : new Blob([content], { type: mediaType }));
     names.push(shown);
     if (note) notes.push(` Note: ${note}.`);
   }

@@ -572,12 +572,14 @@ export interface Scenario {
     | { at: number }
     | { on: "chosen" | "adopted" | "learned" | "violation" }
   ))[];
+  /** Whether the ballot table is on. By default it is if the scenario asks for a second ballot. */
+  table?: boolean;
   /** Notes that stay with their events, in place of `notes`. `start` and `end` trim what figures and embeds show. */
   narration?: {
     title?: string;
     start?: EventAnchor;
     end?: EventAnchor;
-    notes?: { on?: EventAnchor; title?: string; text: string; about?: (string | MessageName)[] }[];
+    notes?: { on?: EventAnchor; title?: string; text: string; about?: (string | MessageName)[]; table?: boolean }[];
   };
   /** The expected outcome; null means none. In Multi-Paxos, a `chosen` or `learned` value refers to slot 1. */
   expect?: {

@@ -6,7 +6,7 @@
 const TITLE = 'Paxos Playground';
 
 /** How high a frame is that says nothing of itself, in CSS pixels, for a column of 680. */
-const HEIGHTS = { minimal: 500, full: 890, none: 350 };
+const HEIGHTS = { minimal: 640, full: 890, none: 420 };
 
 /** How an embed is unless its author says otherwise. */
 export const USUAL = { controls: 'minimal', theme: 'auto', speed: '1', autoplay: false, predict: false };

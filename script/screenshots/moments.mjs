@@ -20,6 +20,9 @@ const FIVE_ACCEPTORS = {
   script: proposals('P', 'Q'),
 };
 
+/** @type {(names: string) => { title: string }} */
+const withAcceptors = names => ({ ...FIVE_ACCEPTORS, title: 'Many acceptors', processes: [...FIVE_ACCEPTORS.processes, ...processes(names, 'acceptor')] });
+
 const MANUAL = { ...FIVE_ACCEPTORS, network: { hand: true } };
 
 const FIVE_SERVERS = {
@@ -78,6 +81,18 @@ async function editor(visit) {
   await visit.until(visit.page.locator('.story').getByText('Counterexample'));
 }
 
+/** @param {Visit} visit */
+async function editorRun(visit) {
+  await visit.open('?code=paxos');
+  await visit.until(visit.page.locator('.process.detailed').first(), 100);
+}
+
+/** @param {Visit} visit */
+async function diagram(visit) {
+  const source = `data:image/svg+xml,${encodeURIComponent(await visit.exported(FIVE_ACCEPTORS, 'svg'))}`;
+  await visit.post(`<img style="max-width: 100%" src="${source}">`);
+}
+
 /** @type {[name: string, screens: (Screen | `${Screen}-dark`)[], reach: (visit: Visit) => Promise<void>][]} */
 const TABLE = [
   ['front', ['desktop', 'phone-dark'], visit => visit.open()],
@@ -93,6 +108,11 @@ const TABLE = [
   ['editor-code', ['phone'], editorVerdict],
   ['figure', ['column', 'phone-dark'], async visit => visit.post(await visit.exported(FIVE_ACCEPTORS, 'html'))],
   ['embed', ['column', 'phone'], async visit => visit.play(3_000, await visit.embed(FIVE_ACCEPTORS))],
+  ['embed-seven', ['column', 'phone'], async visit => visit.play(3_000, await visit.embed(withAcceptors('F G')))],
+  ['embed-nine', ['phone'], async visit => visit.play(3_000, await visit.embed(withAcceptors('F G H I')))],
+  ['figure-servers', ['column-dark'], async visit => visit.post(await visit.exported(FIVE_SERVERS, 'html'))],
+  ['diagram', ['column'], diagram],
+  ['editor-paxos', ['desktop'], editorRun],
   ['embed-full', ['column-dark'], async visit => visit.play(3_000, await visit.embed(FIVE_SERVERS, 'controls="full"'))],
 ];
 

@@ -6,7 +6,7 @@ use std::ops::Range;
 use paxos_playground::export::{ExportError, Format, export as files};
 use paxos_playground::record::{Record, Snapshot, counts};
 use paxos_playground::scenario::{Asked, Limit, Meter, Scenario, limits};
-use paxos_playground::scenario::{Narration, Played};
+use paxos_playground::scenario::{Authoring, Played};
 use paxos_playground::simulation as world;
 use paxos_playground::simulation::{Event, Fact, Millis};
 use wasm_bindgen::prelude::*;
@@ -22,7 +22,7 @@ thread_local! {
 #[wasm_bindgen]
 pub struct Cluster {
     scenario: Scenario,
-    narration: Option<Narration>,
+    authoring: Authoring,
     world: world::Cluster,
     /// Enforces the limit on how much is simulated since the last call of `forget`.
     meter: Meter,
@@ -48,7 +48,7 @@ impl Cluster {
             meter: Meter::new(Limit::default(), &world),
             world,
             scenario,
-            narration: Narration::parse(text)?,
+            authoring: Authoring::parse(text)?,
             events: Vec::new(),
             forgotten: 0,
             chosen: None,
@@ -160,7 +160,7 @@ impl Cluster {
         let (scenario, asked) = (self.scenario.clone(), self.asked.clone());
         let limit = Limit::default();
         let played = Played::with(limit, scenario, asked, self.world.now())?;
-        Ok(played.narrated(self.narration.clone()))
+        Ok(played.authored(self.authoring.clone()))
     }
 
     /// Drops the events so far, to free their memory. Later events keep their indices.

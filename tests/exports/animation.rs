@@ -84,8 +84,15 @@ fn read(svg: &str) -> Film {
     let has = |node: &Node, part: &str| node.descendants().any(|it| class(&it) == part);
     let (markers, labels): (Vec<_>, Vec<_>) = moving.partition(|node| has(node, "sign"));
     let flights = markers.iter().map(|node| {
-        // A label has the same class as its marker, because they share their keyframes.
-        let label = labels.iter().find(|it| class(it) == class(node));
+        // A label leaves and arrives together with its marker.
+        let times = |node: &Node| {
+            Vec::from_iter(
+                keyframes_by_name[&class(node)[2..]]
+                    .iter()
+                    .map(|(time, _)| *time),
+            )
+        };
+        let label = labels.iter().find(|label| times(label) == times(node));
         let classes = class(&node.first_element_child().unwrap());
         Flight {
             kind: classes.split(' ').nth(1).unwrap().to_owned(),

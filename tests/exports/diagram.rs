@@ -147,7 +147,7 @@ fn labels_do_not_overlap_and_stay_near_their_lines() {
         for (index, label) in drawing.labels.iter().enumerate() {
             let (x, y) = label.middle;
             assert!(
-                x > 180.0 && x < drawing.size.0 && y > 60.0 && y < drawing.size.1,
+                x > 90.0 && x < drawing.size.0 && y > 60.0 && y < drawing.size.1,
                 "{id}"
             );
             let later = &drawing.labels[index + 1..];
@@ -218,7 +218,7 @@ fn the_time_scale_adapts_to_the_message_delays() {
         );
         assert_eq!(drawing.unlabeled, 0, "{least} to {most} ms");
         assert!(
-            drawing.size.0 <= 1_940.0,
+            drawing.size.0 <= 680.0,
             "{least} to {most} ms: {:?}",
             drawing.size
         );

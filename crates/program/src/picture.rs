@@ -16,6 +16,7 @@ use paxos_sim::simulation::{Cluster, Command, Envelope, Names, Nth, Process, Sel
 use paxos_view::view::cards::ExtraRows;
 use paxos_view::view::description::{Described, Moment, Placement, Tabulator, power_switch};
 use paxos_view::view::face::Tint;
+use paxos_view::view::face::label_width;
 use paxos_view::view::floor::Floor;
 use paxos_view::view::hues::Hues;
 use paxos_view::view::node::{Badge, Countdown, Field, Node};
@@ -239,10 +240,19 @@ impl Described for Programmed {
                 .max()
                 .unwrap_or(0)
         };
-        // An acceptor's card has two rows already.
+        let rows = cluster.config().program.rows.get().into_iter().flatten();
+        let names = rows
+            .filter(|(roles, _)| *roles != Roles::LEARNER)
+            .flat_map(|(_, names)| names);
         ExtraRows {
+            name_width: names
+                .map(|name| label_width(name).ceil() as u8)
+                .max()
+                .unwrap_or(0),
+            // An acceptor's card has two rows already.
             acceptor: most(|it| it.acceptor).saturating_sub(2),
             proposer: most(|it| it.proposer && !it.acceptor),
+            ..ExtraRows::NONE
         }
     }
 

@@ -180,7 +180,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
         ));
     }
     let time_range = request.time_range(format)?;
-    let (mut scenario, narration) = match read(&request.source)? {
+    let (mut scenario, authoring) = match read(&request.source)? {
         Source::Scenario(file) => *file,
         Source::Program(_) if time_range.is_some() || request.playground.is_some() => {
             return Err("--from, --to and --playground do not support programs".into());
@@ -205,7 +205,7 @@ pub fn command(request: &Request) -> Result<Status, String> {
     }
     let mut played = match Played::within(request.max_events.unwrap_or_default(), scenario) {
         Err(PlayError::Limit(reached)) => return limited(&reached),
-        played => played.map_err(|why| why.to_string())?.narrated(narration),
+        played => played.map_err(|why| why.to_string())?.authored(authoring),
     };
     if let Some(range) = time_range {
         played = played.part(range);

@@ -7,7 +7,7 @@ use std::path::Path;
 use encoding_rs::{UTF_16BE, UTF_16LE};
 use encoding_rs_io::DecodeReaderBytesBuilder;
 use flate2::read::MultiGzDecoder;
-use paxos_playground::scenario::{BUILT_IN, Narration, Scenario, built_in, limits};
+use paxos_playground::scenario::{Authoring, BUILT_IN, Scenario, built_in, limits};
 use paxos_program::{ProgramFile, is_program};
 
 use super::screen::errors;
@@ -16,7 +16,7 @@ use super::suggest::hint;
 /// The contents of a scenario argument.
 pub enum Source {
     /// A scenario of a built-in protocol, with its author's captions if it has any.
-    Scenario(Box<(Scenario, Option<Narration>)>),
+    Scenario(Box<(Scenario, Authoring)>),
     /// A program, alone or in a scenario.
     Program(Box<ProgramFile>),
 }
@@ -33,7 +33,7 @@ pub fn read(source: &Path) -> Result<Source, String> {
         Ok(_) => {}
         Err(error) if error.kind() == ErrorKind::NotFound => {
             return known
-                .map(|scenario| Source::Scenario(Box::new((scenario, None))))
+                .map(|scenario| Source::Scenario(Box::new((scenario, Authoring::default()))))
                 .ok_or_else(|| {
                     let ids = BUILT_IN.iter().map(|(id, _)| *id);
                     let hint = hint(&source.to_string_lossy(), ids);
@@ -60,8 +60,8 @@ pub fn read(source: &Path) -> Result<Source, String> {
     if let Some(warning) = scenario.setup.ignored_setting() {
         errors().line(format_args!("paxos: warning: {name}: {warning}"))?;
     }
-    let narration = Narration::parse(&text).map_err(|why| error_message(&why))?;
-    Ok(Source::Scenario(Box::new((scenario, narration))))
+    let authoring = Authoring::parse(&text).map_err(|why| error_message(&why))?;
+    Ok(Source::Scenario(Box::new((scenario, authoring))))
 }
 
 /// Opens a file as a stream of UTF-8, decompressing gzip and decoding UTF-16. `-` is standard input.

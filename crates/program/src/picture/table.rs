@@ -20,10 +20,6 @@ const LEGEND: [(Mark, &str); 2] = [
 pub struct Log;
 
 impl Tabulator<Programmed> for Log {
-    fn is_needed(&self) -> bool {
-        true
-    }
-
     fn columns(&self) -> (f64, usize) {
         // The minimum width of a column in pixels, and the number of columns in a wide picture.
         (62.0, 6)

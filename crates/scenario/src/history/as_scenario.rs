@@ -27,9 +27,7 @@ impl Run {
     /// # Errors
     /// Fails if the run is too long to replay. No other error is possible, because the setup of a run is always valid.
     pub fn played(&self) -> Result<Played, PlayError> {
-        Ok(self
-            .played_without_narration()?
-            .narrated(self.narration().cloned()))
+        Ok(self.played_without_narration()?.authored(self.authoring()))
     }
 
     fn played_without_narration(&self) -> Result<Played, PlayError> {

@@ -52,7 +52,7 @@ mod wire;
 mod write;
 
 use crate::protocol::Protocol;
-use crate::scenario::{Narration, Scenario, ScenarioError};
+use crate::scenario::{Authoring, Scenario, ScenarioError};
 use crate::simulation::Command;
 
 use super::run::restore::{RebuildError, ReplayBudget, RunInputs};
@@ -107,23 +107,23 @@ impl Run {
         link: &str,
         limits: &mut LinkLimits,
     ) -> Result<Self, ScenarioError> {
-        let Unplayed { inputs, narration } = Unplayed::read(link, limits)?;
+        let Unplayed { inputs, authoring } = Unplayed::read(link, limits)?;
         let run = Run::rebuild(inputs, &mut limits.budget);
-        narrated(run, narration)
+        narrated(run, authoring)
     }
 }
 
-/// Attaches the author's notes from the link (`narration`) to a rebuilt run. If rebuilding failed, turns the error into
+/// Attaches the author's notes from the link (`authoring`) to a rebuilt run. If rebuilding failed, turns the error into
 /// a sentence that counts branches from 1.
 fn narrated<P: Protocol>(
     run: Result<Run<P>, RebuildError>,
-    narration: Option<Narration>,
+    authoring: Authoring,
 ) -> Result<Run<P>, ScenarioError> {
     let mut run = run.map_err(|RebuildError { branch, why }| {
         let which = branch.map_or(0, |index| index + 1);
         ScenarioError(format!("the link's branch {which} {why}"))
     })?;
-    run.set_narration(narration);
+    run.set_authoring(authoring);
     Ok(run)
 }
 
@@ -133,7 +133,7 @@ fn narrated<P: Protocol>(
 #[derive(Clone)]
 pub struct Unplayed {
     inputs: RunInputs,
-    narration: Option<Narration>,
+    authoring: Authoring,
 }
 
 impl Unplayed {
@@ -165,7 +165,7 @@ impl Unplayed {
     pub fn play<P: Protocol>(self, start: &Run<P>, work: u64) -> Result<Run<P>, ScenarioError> {
         narrated(
             Run::rebuild_from(start, self.inputs, &mut ReplayBudget::at_most(work)),
-            self.narration,
+            self.authoring,
         )
     }
 
@@ -186,9 +186,9 @@ impl Unplayed {
         match bytes.split_last_chunk() {
             // Mail programs truncate long URLs. Without the checksum, half a link might open as a different run.
             Some((payload, sum)) if *sum == checksum(payload) => {
-                let (inputs, narration) =
+                let (inputs, authoring) =
                     read::inputs(version, &mut bytes::Reader::new(payload), limits)?;
-                Ok(Self { inputs, narration })
+                Ok(Self { inputs, authoring })
             }
             _ => error("the link is damaged: some of it is missing or was changed".into()),
         }

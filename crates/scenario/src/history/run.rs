@@ -60,6 +60,8 @@ pub struct Run<P: Protocol = Any> {
     scenario: Arc<Scenario>,
     /// An author's notes (captions for playback), which replace the scenario's notes.
     narration: Option<Arc<Narration>>,
+    /// Whether the ballot table is on.
+    shows_table: bool,
     /// The cached positions at which playback pauses for a note of the narration, or else of the scenario.
     stops: OnceLock<Arc<Stops>>,
     /// All branches, sorted by id.
@@ -222,11 +224,13 @@ impl<P: Protocol> Run<P> {
     /// Creates a run from a new cluster in which the script is already scheduled.
     fn of_scripted(scenario: Arc<Scenario>, cluster: Cluster<P>, policy: KeyframePolicy) -> Self {
         let script = scenario.commands().count();
+        let shows_table = scenario.starts_with_table();
         Self {
             id: RunId::next(),
             recording: Recording::new(&cluster, script, policy),
             scenario,
             narration: None,
+            shows_table,
             stops: OnceLock::new(),
             values: Vec::new(),
             branches: vec![Branch::first()],

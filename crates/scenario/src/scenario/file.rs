@@ -120,7 +120,7 @@ fn read(text: &str, strictness: Strictness) -> Read<Scenario> {
 }
 
 /// The names of all top-level fields.
-const FIELDS: [&str; 22] = [
+const FIELDS: [&str; 23] = [
     "version",
     "id",
     "title",
@@ -140,6 +140,7 @@ const FIELDS: [&str; 22] = [
     "asked",
     "notes",
     "narration",
+    "table",
     "expect",
     "until",
     "$schema",

@@ -26,6 +26,7 @@
 //! | `until` | the time at which the run ends, in ms | 60,000 |
 //! | `$schema` | the location of `schema/scenario.schema.json`, for editors; it is never fetched | |
 
+mod authoring;
 mod changes;
 mod expect;
 #[doc(hidden)]
@@ -58,6 +59,8 @@ use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Command, Millis, Setup, SetupError};
 
 pub use crate::simulation::Asked;
+#[doc(hidden)]
+pub use authoring::Authoring;
 pub use expect::{Expect, Expected, Missed};
 #[doc(hidden)]
 pub use layout::sine;

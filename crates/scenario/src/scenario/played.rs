@@ -4,6 +4,7 @@
 use std::ops::RangeInclusive;
 
 use crate::protocol::AnyMessage;
+use crate::scenario::Authoring;
 use crate::simulation::{Cluster, Event, Fact, Millis, Names, Phrase, is_blank};
 
 use super::{Asked, Expect, Expected, Limit, Narration, PlayError, Scenario};
@@ -16,7 +17,7 @@ pub struct Played {
     events: Vec<Event>,
     /// The time range that a sequence diagram shows.
     part: RangeInclusive<Millis>,
-    narration: Option<Narration>,
+    authoring: Authoring,
 }
 
 impl Played {
@@ -44,7 +45,7 @@ impl Played {
             cluster,
             events,
             part: Millis(0)..=Millis(u64::MAX),
-            narration: None,
+            authoring: Authoring::default(),
         })
     }
 
@@ -100,12 +101,26 @@ impl Played {
                 self.scenario.title = title;
             }
         }
-        Self { narration, ..self }
+        self.authoring.narration = narration;
+        self
+    }
+
+    /// Like [`Played::narrated`], but also sets whether pictures show the ballot table.
+    #[doc(hidden)]
+    pub fn authored(mut self, authoring: Authoring) -> Self {
+        self.authoring.table = authoring.table;
+        self.narrated(authoring.narration)
+    }
+
+    /// Returns what the author has added to the scenario.
+    #[doc(hidden)]
+    pub fn authoring(&self) -> &Authoring {
+        &self.authoring
     }
 
     /// Returns the author's notes, if any.
     pub fn narration(&self) -> Option<&Narration> {
-        self.narration.as_ref()
+        self.authoring.narration.as_ref()
     }
 
     /// Returns the scenario that was played.

@@ -101,6 +101,11 @@ impl JsonWriter {
         self.text.push_str(": ");
     }
 
+    pub(super) fn line_flag(&mut self, name: &str, is_set: bool) {
+        self.line(name);
+        let _ = write!(self.text, "{is_set}");
+    }
+
     fn line_text(&mut self, name: &str, text: &str) {
         if !text.is_empty() {
             self.line(name);

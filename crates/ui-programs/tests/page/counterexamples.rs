@@ -259,11 +259,11 @@ fn a_card_counts_the_variables_that_have_no_room() {
     );
     let film = user.page.film(true).unwrap();
     let still = film.still(film.duration());
-    // A card in a video has room for three variables. On a proposer's card, the third is the variable that changed
+    // A card in a video has room for four variables. On a proposer's card, the fourth is the variable that changed
     // last.
-    let expected = [">g<", ">+4 more<", ">j<", ">+3<"];
+    let expected = [">g<", ">+3 more<", ">k<", ">+2<"];
     assert!(expected.iter().all(|it| still.contains(it)), "{still}");
-    assert!(!still.contains(">d<") && !still.contains(">k<"), "{still}");
+    assert!(!still.contains(">d<") && !still.contains(">l<"), "{still}");
 }
 
 #[test]

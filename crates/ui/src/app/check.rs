@@ -15,6 +15,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::app::browser::focus::focus_next_button;
 use crate::question::{Extension, outline};
 
 use super::state::{
@@ -117,22 +118,16 @@ pub fn Check(props: &CheckProps) -> Html {
     }
 }
 
-/// Returns a callback that opens a counterexample and scrolls its caption into view. If this panel is below the
-/// cluster, as on a phone, the callback also closes the panel and hides the tools.
+/// Returns a callback that opens a counterexample as a lesson, whose caption replaces this panel and the tools.
 fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
     let (dispatch, onclose) = (dispatch.clone(), onclose.clone());
     Callback::from(move |open| {
         dispatch.dispatch(Action::Open(open));
-        let Some((side, middle)) = find::<Element>(".side").zip(find::<Element>(".middle")) else {
-            return;
-        };
-        side.set_scroll_top(0);
-        middle.set_scroll_top(0);
-        let left = |pane: &Element| pane.get_bounding_client_rect().left();
-        // The panes are stacked if their left edges are close together.
-        if left(&side) - left(&middle) < f64::from(middle.client_width()) / 4.0 {
-            onclose.emit(());
-            dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
+        onclose.emit(());
+        dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
+        focus_next_button();
+        for pane in [".side", ".middle"].into_iter().filter_map(find::<Element>) {
+            pane.set_scroll_top(0);
         }
     })
 }

@@ -13,7 +13,7 @@ use crate::goals::Goal;
 use crate::history::{BranchId, RunId};
 use crate::protocol::AnyMutation;
 use crate::protocol::ProtocolName;
-use crate::scenario::{Narration, Place, Scenario, Subject};
+use crate::scenario::{Authoring, Place, Scenario, Subject};
 use crate::simulation::{Command, Millis, Roles, Setup, Uneven};
 use crate::view::acts::HeldBack;
 use crate::view::frame::View;
@@ -204,13 +204,13 @@ pub enum OpenAction {
     /// The run that a share link encodes.
     Link(String),
     /// A scenario that the user wrote.
-    Own(Rc<Scenario>, Option<Box<Narration>>),
+    Own(Rc<Scenario>, Box<Authoring>),
     /// A counterexample from the model checker, which starts playing at once.
     Counterexample(Rc<Scenario>),
     /// A livelock from the model checker. Playback loops between the two times.
     Loop(Rc<Scenario>, (Millis, Millis)),
     /// A scenario from the host page of an embed. It replaces the shown run.
-    Sent(Rc<Scenario>, Option<Box<Narration>>),
+    Sent(Rc<Scenario>, Box<Authoring>),
     /// An error message to show in place of the stage, because the embed has no valid scenario.
     Nothing(String),
     /// Files or text from the user, which still have to be read.
@@ -262,7 +262,7 @@ pub enum LessonAction {
     Resume,
 }
 
-/// An action that edits a run's notes. A number is an index into [`Narration::notes`].
+/// An action that edits a run's notes. A number is an index into `Narration::notes`.
 #[derive(Clone, Debug)]
 pub enum NarrateAction {
     /// Opens or closes the editor.
@@ -277,6 +277,8 @@ pub enum NarrateAction {
     SetHeading(usize, String),
     /// Points a note at a process or message, or at nothing.
     Point(usize, Option<Subject>),
+    /// Points a note at the ballot table.
+    PointAtTable(usize),
     /// Attaches a note to the latest event.
     Move(usize),
     /// Deletes a note.
@@ -316,6 +318,8 @@ pub enum ViewAction {
     ShowDiagram(bool),
     /// Opens or closes the ballot table.
     ShowBallots(bool),
+    /// Brings the ballot table or the stage forward, where the two take turns.
+    TurnToBallots(bool),
     /// Sets the value typed on a process, without proposing it.
     Draft(ProcessId, String),
     /// Pans or zooms the stage.
@@ -380,6 +384,7 @@ impl Action {
                         | ViewAction::ShowDetails(_)
                         | ViewAction::ShowDiagram(_)
                         | ViewAction::ShowBallots(_)
+                        | ViewAction::TurnToBallots(_)
                 ) | Self::Notice(NoticeAction::Announce(_))
                     | Self::Lesson(_)
                     | Self::Teach(_)

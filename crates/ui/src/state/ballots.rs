@@ -1,50 +1,55 @@
 //! Decides when the page shows the ballot table, which lists each acceptor's promises and votes by ballot.
 
-use crate::view::table::MOST_ROWS;
-
+use super::features::Turn;
 use super::{Page, Screen};
 
 impl Page {
     /// Returns whether the shown run can have a ballot table. Users' programs have none, a replicated log has its own
     /// panel instead, and a comparison of two runs has no room for one.
     pub fn offers_ballots(&self) -> bool {
-        !crate::PROGRAMS
-            && self.scenario().setup.protocol.has_ballots()
-            && !self.profile().has_panel
-            && self.screen != Screen::Compare
+        !crate::PROGRAMS && self.scenario().offers_table() && self.screen != Screen::Compare
     }
 
-    /// Returns whether the table is shown: as the user chose, or by default in a run with a second ballot.
+    /// Returns whether the table is on. That is part of the run, so links and exports keep it.
     pub fn shows_ballots(&self) -> bool {
-        // The user's choice holds only until they open another lesson, link, file or cluster, which increments
-        // `visits`.
-        let requested = self
-            .panels
-            .ballots
-            .filter(|(visit, _)| *visit == self.checks.visits);
-        self.offers_ballots()
-            && requested.map_or_else(|| self.needs_ballots(), |(_, is_shown)| is_shown)
+        self.offers_ballots() && self.session.borrow().run().shows_table()
     }
 
-    /// Returns whether the table is shown by default: all acceptors fit in it, and the run has an event that needs the
-    /// table, such as the start of a second ballot.
-    fn needs_ballots(&self) -> bool {
+    pub(super) fn show_ballots(&mut self, is_on: bool) {
+        if self.offers_ballots() {
+            self.session.borrow_mut().run_mut().show_table(is_on);
+        }
+    }
+
+    /// Returns whether the table covers the stage, where the two take turns: because the reader has turned to it, or
+    /// because the caption is about it and the reader has not turned away.
+    pub fn are_ballots_in_front(&self) -> bool {
+        let (turn, note) = (
+            self.panels
+                .turn
+                .filter(|turn| turn.visit == self.checks.visits),
+            self.note_on_table(),
+        );
+        self.shows_ballots()
+            && turn.map_or(note.is_some(), |turn| {
+                turn.to_ballots || note.is_some() && note != turn.note
+            })
+    }
+
+    pub(super) fn turn_to_ballots(&mut self, to_ballots: bool) {
+        self.panels.turn = Some(Turn {
+            visit: self.checks.visits,
+            note: self.note_on_table(),
+            to_ballots,
+        });
+    }
+
+    /// Returns the shown note, if it is about the table.
+    fn note_on_table(&self) -> Option<usize> {
         let session = self.session.borrow();
         let run = session.run();
-        let acceptors = run
-            .scenario()
-            .setup
-            .processes
-            .iter()
-            .filter(|spec| spec.roles.acceptor);
-        // The sandbox shows the table once that event is recorded. A lesson or an embedded page shows it from the
-        // start, so that the layout does not shift during reading.
-        let is_due = |event: usize| {
-            event < run.recorded().len()
-                || !self.is_sandbox()
-                || self.embed.is_some()
-                || run.is_lesson()
-        };
-        acceptors.count() <= MOST_ROWS && self.forecast().needs_table.is_some_and(is_due)
+        let shown = run.beats().get(self.shown_note(run)?)?;
+        (self.follows_notes() && !run.is_changed() && run.is_about_table(shown.note))
+            .then_some(shown.note)
     }
 }

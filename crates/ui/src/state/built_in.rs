@@ -157,7 +157,7 @@ impl Page {
             scenario.until = end.time;
         }
         if let Ok(mut run) = Run::new(Arc::new(scenario)) {
-            run.set_narration(self.narration());
+            run.set_authoring(self.session.borrow().run().authoring());
             *self.session.borrow_mut().run_mut() = run;
         }
         self.go_to_start();

@@ -1,7 +1,7 @@
 //! The cluster on the front page, in which a click crashes or restarts a process.
 
 use crate::base::ProcessId;
-use crate::scenario::{Scenario, first};
+use crate::scenario::{Place, Scenario, first};
 use crate::simulation::{Command, DelayRange, Fact, Millis, Names, Obstacle};
 use crate::view::address::{Controls, Wanted};
 use crate::view::frame::Frame;
@@ -18,6 +18,8 @@ pub fn front_frame(size: Frame) -> Frame {
     }
 }
 
+/// The positions of the acceptors, which are centered above the Play button.
+const ACCEPTORS: [(f64, f64); 3] = [(490.0, 70.0), (550.0, 300.0), (490.0, 530.0)];
 /// The delay of every message, in virtual milliseconds.
 const DELAY: u32 = 60;
 /// In the animation of `www/front.css`, a wave of messages starts at this interval, in real milliseconds.
@@ -35,6 +37,9 @@ impl Page {
         };
         scenario.setup.network.delay =
             DelayRange::new(DELAY, DELAY).expect("equal bounds are in order");
+        for (place, (x, y)) in scenario.places[1..].iter_mut().zip(ACCEPTORS) {
+            *place = Place { x, y };
+        }
         let crashed = Vec::from_iter(crashed.iter().filter_map(|name| scenario.setup.id_of(name)));
         // Open the page as if its URL had requested an embed with minimal controls.
         let wanted = Wanted {

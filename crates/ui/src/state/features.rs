@@ -97,9 +97,7 @@ pub struct Panels {
     pub diagram: bool,
     /// Whether the diagram is open in a lesson. It starts closed, whatever the sandbox shows.
     pub(super) lesson_diagram: bool,
-    /// The user's choice to open or close the ballot table, with the value of [`Checks::visits`] at that time. The
-    /// choice expires when `visits` changes.
-    pub(super) ballots: Option<(u32, bool)>,
+    pub(super) turn: Option<Turn>,
 }
 
 /// What the sandbox remembers besides its runs.
@@ -197,4 +195,14 @@ pub struct Feedback {
     pub live_region: Rc<str>,
     /// Whether the status line says what the last step did, because the user has taken that single step.
     pub(super) describes_step: bool,
+}
+
+/// The reader's latest switch between the stage and the table.
+#[derive(Clone, Copy)]
+pub(super) struct Turn {
+    /// The value of `Checks::visits`. The choice expires when another lesson, link or file is opened.
+    pub visit: u32,
+    /// The note about the table that was shown, if any.
+    pub note: Option<usize>,
+    pub to_ballots: bool,
 }

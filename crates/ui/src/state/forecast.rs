@@ -11,8 +11,9 @@ use crate::Active;
 use crate::history::{BranchId, Position, Run, RunId};
 use crate::scenario::Story;
 use crate::simulation::{Command, Fact, LossReason, Millis, Names};
-use crate::view::description::{Described as _, Moment};
+use crate::view::description::{Described as _, Moment, legend_of};
 use crate::view::frame::Frame;
+use crate::view::profile::Symbol;
 use crate::view::table::Tone;
 
 /// The forecast simulates at most this many steps ahead.
@@ -44,8 +45,8 @@ pub struct Forecast {
     pub end: Millis,
     /// The key moments, which the scrubber marks.
     pub marks: Vec<(Mark, Millis)>,
-    /// The index of the first event at which the run needs its protocol's table, such as the ballot table.
-    pub needs_table: Option<usize>,
+    /// The symbols that the run uses, with their meanings.
+    pub legend: Vec<(Symbol, &'static str)>,
     /// Whether the run terminates, so that no event is pending at the end.
     pub terminates: bool,
     /// The longest automatic description of an event, for which the caption reserves room.
@@ -144,16 +145,14 @@ impl Forecast {
                 STALL.max(scenario.setup.retry.timeout.0.saturating_mul(4)),
             )));
         }
-        let needs_table = Active::tabulator(&scenario.setup).and_then(|mut tabulator| {
-            ahead.recorded().iter().position(|event| {
-                tabulator.record(event);
-                tabulator.is_needed()
-            })
-        });
         Self {
             end,
             marks,
-            needs_table,
+            legend: if is_endless {
+                Active::legend(&scenario.setup)
+            } else {
+                legend_of(&ahead)
+            },
             terminates,
             longest_caption: run
                 .beats()

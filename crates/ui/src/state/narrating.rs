@@ -4,7 +4,7 @@
 //! author has trimmed it. An *embed* is this page inside a frame of another site, the *host page*.
 
 use crate::history::Run;
-use crate::scenario::{EventNote, Narration, limits};
+use crate::scenario::{Authoring, EventNote, Narration, Subject, limits};
 
 use super::undo_step::SavedState;
 use super::{Mode, NarrateAction, Page};
@@ -16,6 +16,7 @@ impl NarrateAction {
             Self::SetText(index, _)
             | Self::SetHeading(index, _)
             | Self::Point(index, _)
+            | Self::PointAtTable(index)
             | Self::Move(index) => Some(index),
             _ => None,
         }
@@ -28,6 +29,12 @@ impl NarrateAction {
             Self::SetText(..) | Self::SetHeading(..) | Self::SetTitle(_)
         )
     }
+}
+
+/// Changes what a note points at, and returns the label for Undo.
+fn point(note: &mut EventNote, subject: Option<Subject>, is_about_table: bool) -> String {
+    (note.about, note.is_about_table) = (Vec::from_iter(subject), is_about_table);
+    "point a note".into()
 }
 
 impl Page {
@@ -43,7 +50,14 @@ impl Page {
     }
 
     pub(super) fn set_narration(&mut self, narration: Option<Narration>) {
-        self.session.borrow_mut().run_mut().set_narration(narration);
+        self.set_authoring(Authoring {
+            narration,
+            table: None,
+        });
+    }
+
+    pub(super) fn set_authoring(&mut self, authoring: Authoring) {
+        self.session.borrow_mut().run_mut().set_authoring(authoring);
         (self.notes.shown, self.notes.next_stop) = (None, None);
     }
 
@@ -153,10 +167,8 @@ impl Page {
                 notes[index].title = text;
                 format!("edit the heading of note {}", index + 1)
             }
-            NarrateAction::Point(index, subject) => {
-                notes[index].about = Vec::from_iter(subject);
-                "point a note".into()
-            }
+            NarrateAction::Point(index, subject) => point(&mut notes[index], subject, false),
+            NarrateAction::PointAtTable(index) => point(&mut notes[index], None, true),
             NarrateAction::Move(index) => {
                 notes[index].event = here.event;
                 "move a note".into()

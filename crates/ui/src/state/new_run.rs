@@ -13,7 +13,7 @@ use paxos_scenario::question::matters_to_check;
 
 use crate::protocol::{AnyMutation, Extensions};
 
-use crate::scenario::Scenario;
+use crate::scenario::{Authoring, Scenario};
 use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use super::history::OPEN;
@@ -146,12 +146,16 @@ impl Page {
         let stays_live = self.time.mode == Mode::Playing
             && (scenario.setup.workload.is_some()
                 || edit.is_some() && before.setup.workload.is_some());
+        let table = (edit.is_some() && self.offers_ballots()).then(|| self.shows_ballots());
         let begun = self.put_run(Arc::new(scenario), keep);
         if let Err(error) = begun {
             self.notify(format!("Cannot do that: {error}."), true);
             return false;
         }
-        self.set_narration(narration.filter(|_| !leaves_notes));
+        self.set_authoring(Authoring {
+            narration: narration.filter(|_| !leaves_notes),
+            table,
+        });
         self.feedback.live_region = edit.as_deref().unwrap_or_default().into();
         let by = self.session.borrow().run().id();
         match edit {
@@ -327,11 +331,13 @@ impl Page {
             scenario.settle_unscripted(&|name| run.has(name) || keeps && self.takes_part(name));
             run.is_touched()
         };
+        let shows_ballots = self.shows_ballots();
         self.begin_run(
             scenario,
             (keeps && is_touched).then(|| "restart".into()),
             false,
         );
+        self.show_ballots(shows_ballots);
         if narration.is_some() {
             self.set_narration(narration);
             self.go_to_start();

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use crate::goals::{GOALS, StartedGoal};
 use crate::history::{Run, RunId, Session};
-use crate::scenario::{LIVE, Narration, Scenario, built_in, limits};
+use crate::scenario::{Authoring, LIVE, Scenario, built_in, limits};
 use crate::view::address::{BETWEEN, Wanted};
 use crate::view::frame::View;
 
@@ -207,9 +207,7 @@ impl Page {
             OpenAction::Link(link) => {
                 self.open_link(&link);
             }
-            OpenAction::Sent(scenario, narration) => {
-                self.open_from_host(&scenario, narration.map(|it| *it))
-            }
+            OpenAction::Sent(scenario, authoring) => self.open_from_host(&scenario, *authoring),
             OpenAction::Nothing(why) => {
                 self.unavailable = Some(why.into());
                 self.time.mode = Mode::Paused;
@@ -240,12 +238,12 @@ impl Page {
                     self.reduce_lesson(LessonAction::Begin, None);
                 }
             }
-            OpenAction::Own(scenario, narration) => {
+            OpenAction::Own(scenario, authoring) => {
                 self.dialog = None;
                 self.challenge = None;
                 self.stage.selected = None;
                 self.begin_keeping_if(Scenario::clone(&scenario), None, true);
-                self.set_narration(narration.map(|it| *it));
+                self.set_authoring(*authoring);
                 self.report_ignored_parts();
             }
             OpenAction::Counterexample(scenario) => self.open_counterexample(&scenario),
@@ -266,12 +264,12 @@ impl Page {
     }
 
     /// Replaces an embed's run with a scenario from its host page.
-    fn open_from_host(&mut self, scenario: &Scenario, narration: Option<Narration>) {
+    fn open_from_host(&mut self, scenario: &Scenario, authoring: Authoring) {
         self.stage.selected = None;
         self.unavailable = None;
         self.feedback.notices.clear();
         self.begin_keeping_if(scenario.clone(), None, false);
-        self.set_narration(narration);
+        self.set_authoring(authoring);
         if has_tools() {
             self.compare_as_asked();
         }
@@ -440,11 +438,11 @@ impl Page {
         // Only the content tells which kind of file this is, so try a scenario first.
         let scenario = match Scenario::parse(text) {
             Ok(scenario) => {
-                let narration = Narration::parse(text).map_err(|error| error.to_string())?;
+                let authoring = Authoring::parse(text).map_err(|error| error.to_string())?;
                 self.challenge = None;
                 self.stage.selected = None;
                 self.begin_keeping_if(scenario, None, true);
-                self.set_narration(narration);
+                self.set_authoring(authoring);
                 self.report_ignored_parts();
                 return Ok(());
             }

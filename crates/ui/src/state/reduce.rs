@@ -234,7 +234,12 @@ impl Page {
                 self.panels.lesson_diagram = open
             }
             ViewAction::ShowDiagram(open) => self.panels.diagram = open,
-            ViewAction::ShowBallots(open) => self.panels.ballots = Some((self.checks.visits, open)),
+            ViewAction::ShowBallots(open) => {
+                self.show_ballots(open);
+                self.turn_to_ballots(open);
+                self.edits += 1;
+            }
+            ViewAction::TurnToBallots(to_ballots) => self.turn_to_ballots(to_ballots),
             ViewAction::Draft(id, text) => self.set_draft(id, text),
             ViewAction::SetView(view) => self.stage.view = view,
             ViewAction::SeeAs(id) => {

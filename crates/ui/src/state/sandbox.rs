@@ -19,9 +19,6 @@ use super::edition::has_tools;
 use super::features::Drafts;
 use super::{Page, Screen, StageItem, Tab};
 
-/// The height in pixels below which a portrait stage shows only the area of its processes.
-const CRAMPED_HEIGHT: f64 = 400.0;
-
 impl Page {
     /// Returns whether the page shows the tools for building a cluster.
     #[inline(always)]
@@ -52,14 +49,10 @@ impl Page {
     /// Returns the layout of a stage of this size.
     pub fn layout(&self, size: Frame) -> Layout {
         let session = self.session.borrow();
-        // The sandbox normally shows the whole area in which processes can be placed. On a short portrait stage the
-        // empty margins would leave no room for messages, so show only the processes' area.
-        let is_cramped = size.upright()
-            && size.height < CRAMPED_HEIGHT
-            && !self.scenario().setup.processes.is_empty();
-        let extent = match self.is_sandbox() && !is_cramped {
-            true => Extent::Plane,
-            false => Extent::Processes,
+        let extent = if self.is_sandbox() {
+            Extent::Plane
+        } else {
+            Extent::Processes
         };
         let run = session.run();
         Layout::of(run.scenario(), run.cluster(), size, extent, self.stage.view)

@@ -441,3 +441,18 @@ fn a_notice_names_a_rule_by_its_label() {
     user.edit(ClusterAction::SetMutation(rule, true));
     assert!(user.has_notice("“Proposers insist on their own value” is on."));
 }
+
+#[test]
+fn a_learner_that_joins_after_the_decision_is_offered_another_ballot() {
+    let mut user = User::open("");
+    user.act(Action::Open(OpenAction::Blank));
+    user.add(Roles::ACCEPTOR);
+    user.add(Roles::PROPOSER);
+    user.propose("P", "pizza");
+    user.play();
+    user.add(Roles::LEARNER);
+    assert_eq!(follow_advice(&mut user), "Have P propose again");
+    user.settle();
+    assert_eq!(user.learned().as_deref(), Some("pizza"));
+    assert!(user.page.advice().moves.is_empty());
+}

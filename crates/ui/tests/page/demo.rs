@@ -103,7 +103,7 @@ fn the_still_picture_has_every_process_where_the_stage_puts_it() {
             let (x, y) = (values[0] + values[2] / 2.0, values[1] + values[3] / 2.0);
             assert!(
                 (x - at.x).abs() < 1.0 && (y - at.y).abs() < 1.0,
-                "{class}: {x} {y} and {at}"
+                "{class}: {x} {y} and {figures:?}"
             );
         }
     }

@@ -36,7 +36,10 @@ fn after_next_nothing_advances_by_itself_and_no_note_is_skipped() {
 fn rewording_every_note_changes_nothing_else() {
     let observe = |scenario: Scenario| {
         let mut user = User::open("");
-        user.act(Action::Open(OpenAction::Own(scenario.into(), None)));
+        user.act(Action::Open(OpenAction::Own(
+            scenario.into(),
+            Box::default(),
+        )));
         let stops = Vec::from_iter(user.run().beats().iter().map(|stop| stop.steps));
         user.act(Action::Lesson(LessonAction::GoTo(
             stops.len().saturating_sub(1),

@@ -176,7 +176,7 @@ fn start(case: usize, dice: &mut Dice) -> User {
         None => {
             let mut user = User::open_with(query, motion);
             let blank = Scenario::new(Setup::default(), Vec::new());
-            user.act(Action::Open(OpenAction::Own(blank.into(), None)));
+            user.act(Action::Open(OpenAction::Own(blank.into(), Box::default())));
             user
         }
     };

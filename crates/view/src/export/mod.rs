@@ -25,7 +25,7 @@ use paxos_sim::with_protocol;
 
 use crate::question::{Checkable, LogQuestion, Query, Question};
 use crate::record::Configuration;
-use crate::scenario::{Narration, Played, Scenario, limits};
+use crate::scenario::{Authoring, Played, Scenario, limits};
 
 pub use figure::figure;
 #[doc(hidden)]
@@ -102,7 +102,7 @@ pub fn export(format: Format, played: &Played) -> Result<Vec<ExportFile>, Export
         Format::Scenario => one(
             ".json",
             "application/json",
-            scenario(played.scenario(), played.narration())?,
+            scenario(played.scenario(), played.authoring())?,
         ),
         Format::Tla => specification(played, &Query::default()),
     }
@@ -142,8 +142,8 @@ pub fn log_model(played: &Played, question: &LogQuestion) -> Result<Vec<ExportFi
 }
 
 /// Returns the scenario as JSON, or an error if that file could not be parsed again.
-fn scenario(scenario: &Scenario, narration: Option<&Narration>) -> Result<String, ExportError> {
-    let text = narration.map_or_else(|| scenario.to_json(), |it| it.to_json(scenario));
+fn scenario(scenario: &Scenario, authoring: &Authoring) -> Result<String, ExportError> {
+    let text = authoring.to_json(scenario);
     let too_long = |limit, unit| ExportError::TooLong {
         format: "scenario",
         limit,
@@ -204,11 +204,12 @@ mod tests {
             })
         };
         long.asked = asked(limits::SCRIPT).collect();
-        let text = scenario(&long, None).expect("the scenario is exactly at the limit");
+        let text =
+            scenario(&long, &Authoring::default()).expect("the scenario is exactly at the limit");
         assert_eq!(Scenario::parse(&text), Ok(long.clone()));
         long.asked.extend(asked(1));
         assert_eq!(
-            scenario(&long, None),
+            scenario(&long, &Authoring::default()),
             Err(too_long(limits::SCRIPT, "commands"))
         );
 
@@ -216,7 +217,9 @@ mod tests {
         for name in ["A", "B", "C"] {
             nobody.remove(nobody.setup.id_of(name).unwrap());
         }
-        let error = scenario(&nobody, None).unwrap_err().to_string();
+        let error = scenario(&nobody, &Authoring::default())
+            .unwrap_err()
+            .to_string();
         assert!(
             error.starts_with("this run does not fit in a scenario file: processes"),
             "{error}"
@@ -236,10 +239,13 @@ mod tests {
         let room = limits::FILE - large.to_json().len();
         large.script[10] = propose(1 + room);
         assert_eq!(
-            scenario(&large, None).map(|text| text.len()),
+            scenario(&large, &Authoring::default()).map(|text| text.len()),
             Ok(limits::FILE)
         );
         large.script[10] = propose(2 + room);
-        assert_eq!(scenario(&large, None), Err(too_long(limits::FILE, "bytes")));
+        assert_eq!(
+            scenario(&large, &Authoring::default()),
+            Err(too_long(limits::FILE, "bytes"))
+        );
     }
 }

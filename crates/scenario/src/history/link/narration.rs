@@ -1,15 +1,17 @@
-//! Encodes and decodes an author's notes ([`Narration`]), which are the last part of a share link.
+//! Encodes and decodes an author's notes and choice of table ([`Authoring`]), which are the last part of a share link.
 //!
 //! A note is a caption that is shown during playback. An [`Anchor`] identifies the event that a note is attached to,
 //! and a [`Subject`] is a process or message that the note is about.
 
 use crate::protocol::Kind;
-use crate::scenario::{Anchor, EventNote, Narration, Origin, Subject};
+use crate::scenario::{Anchor, Authoring, EventNote, Narration, Origin, Subject};
 
 use super::bytes::{Reader, Writer, packed, place, unpacked};
 use super::wire::KINDS;
 
-pub fn write(out: &mut Writer, narration: &Narration) {
+pub fn write(out: &mut Writer, notes: Option<&Narration>, table: Option<bool>) {
+    let empty = Narration::default();
+    let narration = notes.unwrap_or(&empty);
     out.text(&narration.title);
     out.option(narration.start.as_ref(), write_anchor);
     out.option(narration.end.as_ref(), write_anchor);
@@ -21,8 +23,22 @@ pub fn write(out: &mut Writer, narration: &Narration) {
     });
     // The flags are written only if one is set, so that links without them are the same as in earlier releases.
     let has_origins = narration.notes.iter().any(EventNote::has_origin);
-    if narration.notes_only || has_origins {
-        out.byte(packed([narration.notes_only, has_origins]));
+    let points_at_table = narration.notes.iter().any(|note| note.is_about_table);
+    let flags = packed([
+        narration.notes_only,
+        has_origins,
+        points_at_table,
+        table == Some(true),
+        table == Some(false),
+        notes.is_none(),
+    ]);
+    if flags != 0 {
+        out.byte(flags);
+    }
+    if points_at_table {
+        for note in &narration.notes {
+            out.byte(note.is_about_table.into());
+        }
     }
     if has_origins {
         for note in &narration.notes {
@@ -32,7 +48,7 @@ pub fn write(out: &mut Writer, narration: &Narration) {
     }
 }
 
-pub fn read(from: &mut Reader) -> Narration {
+pub fn read(from: &mut Reader) -> Authoring {
     let mut narration = Narration {
         title: from.text().into(),
         start: from.option(read_anchor),
@@ -47,19 +63,34 @@ pub fn read(from: &mut Reader) -> Narration {
         notes_only: false,
     };
     // The writer omits a byte without flags, so 0 is an error.
-    let [notes_only, has_origins] = match from.has_more().then(|| from.byte()) {
-        None => [false; 2],
-        Some(flags @ 1..=3) => unpacked(flags),
+    let [
+        notes_only,
+        has_origins,
+        points_at_table,
+        is_on,
+        is_off,
+        has_no_notes,
+    ] = match from.has_more().then(|| from.byte()) {
+        None => [false; 6],
+        Some(flags @ 1..64) => unpacked(flags),
         Some(_) => from.fail("narration has unknown flags"),
     };
     narration.notes_only = notes_only;
+    if points_at_table {
+        for note in &mut narration.notes {
+            note.is_about_table = from.flag();
+        }
+    }
     if has_origins {
         for note in &mut narration.notes {
             (_, note.origin) = from.listed(&Origin::NAMES).unwrap_or_default();
             note.history = from.option(Reader::number);
         }
     }
-    narration
+    Authoring {
+        narration: (!has_no_notes).then_some(narration),
+        table: (is_on || is_off).then_some(is_on),
+    }
 }
 
 fn write_anchor(out: &mut Writer, anchor: &Anchor) {

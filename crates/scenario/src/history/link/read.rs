@@ -14,7 +14,7 @@ use crate::history::{BranchId, Position};
 use crate::protocol::{ExtensionRule, LeaseTerms};
 use crate::scenario::limits::LATEST;
 use crate::scenario::{
-    Asked, Expect, Expected, Narration, Note, Occasion, Place, Scenario, ScenarioError, When,
+    Asked, Authoring, Expect, Expected, Note, Occasion, Place, Scenario, ScenarioError, When,
     built_in, tidy,
 };
 use crate::simulation::{
@@ -35,7 +35,7 @@ pub fn inputs(
     version: Version,
     from: &mut Reader,
     limits: &LinkLimits,
-) -> Result<(RunInputs, Option<Narration>), ScenarioError> {
+) -> Result<(RunInputs, Authoring), ScenarioError> {
     let mut setup = Setup::default();
     if version == Version::Two {
         setup.protocol = from.listed(&PROTOCOLS).unwrap_or_default();
@@ -76,7 +76,11 @@ pub fn inputs(
     }
     let (shown, cursor, cut) = view(from, &branches);
     trailing_parts(from, &context, &mut scenario);
-    let narration = from.has_more().then(|| narration::read(from));
+    let authoring = if from.has_more() {
+        narration::read(from)
+    } else {
+        Authoring::default()
+    };
     scenario.setup = setup;
     let script = (&*scenario.id, scenario.script.len());
     // If the built-in script has changed since this link was made, drop the notes: they describe a different run.
@@ -88,7 +92,7 @@ pub fn inputs(
         return Err(ScenarioError(format!("the link's {why}")));
     }
     if let Err(ScenarioError(why)) =
-        check(scenario.clone(), &all).and(check_narration(narration.as_ref()))
+        check(scenario.clone(), &all).and(check_narration(authoring.narration.as_ref()))
     {
         return Err(ScenarioError(format!(
             "the link's scenario is invalid: {why}"
@@ -101,7 +105,7 @@ pub fn inputs(
         cut,
         cursor,
     };
-    Ok((inputs, narration))
+    Ok((inputs, authoring))
 }
 
 /// Reads the optional trailing parts: recorded user commands, the processes and messages that each note is about, and

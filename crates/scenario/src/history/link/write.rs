@@ -72,7 +72,9 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
     // log must be written: because there are some, or because a narration follows them.
     let own = library.is_none_or(|library| library.notes != scenario.notes);
     let Expect { log, answered, .. } = &scenario.expect;
-    let expects = log.is_some() || answered.is_some() || run.narration().is_some();
+    let table = run.authoring().changed_table(scenario);
+    let is_authored = run.narration().is_some() || table.is_some();
+    let expects = log.is_some() || answered.is_some() || is_authored;
     let has_subjects = expects || own && scenario.notes.iter().any(|note| !note.about.is_empty());
     // The trailing parts are optional, but a later part needs all earlier ones to be present.
     if has_subjects || !scenario.asked.is_empty() {
@@ -84,15 +86,10 @@ pub fn run(run: &Run<impl Protocol>) -> Vec<u8> {
         }
     }
     if expects {
-        out.option(log.as_ref(), |out, log| {
-            out.list(log.iter(), |out, command| {
-                out.option(command.as_deref(), Writer::text)
-            });
-        });
-        out.option(*answered, |out, answered| out.byte(answered.into()));
+        log_expectations(out, &scenario.expect);
     }
-    if let Some(narration) = run.narration() {
-        narration::write(out, narration);
+    if is_authored {
+        narration::write(out, run.narration(), table);
     }
     std::mem::take(&mut out.0)
 }
@@ -316,6 +313,15 @@ fn branch(out: &mut Writer, branches: &[Branch], index: usize, context: &Command
 fn position(out: &mut Writer, at: Position, from: Position) {
     out.signed(at.steps.wrapping_sub(from.steps) as i64);
     out.signed(at.time.0.wrapping_sub(from.time.0) as i64);
+}
+
+fn log_expectations(out: &mut Writer, Expect { log, answered, .. }: &Expect) {
+    out.option(log.as_ref(), |out, log| {
+        out.list(log.iter(), |out, command| {
+            out.option(command.as_deref(), Writer::text)
+        });
+    });
+    out.option(*answered, |out, answered| out.byte(answered.into()));
 }
 
 #[cfg(test)]

@@ -127,6 +127,7 @@ impl Run {
             id: self.id,
             next_branch: self.next_branch,
             narration: self.narration.take(),
+            shows_table: self.shows_table,
             ..again
         };
         Ok(())

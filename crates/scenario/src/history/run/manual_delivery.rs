@@ -44,6 +44,7 @@ impl<P: Protocol + 'static> Run<P> {
             mirror.follow(command.or(workload(cluster, events).as_ref()), events)
         });
         mirror.run.narration.clone_from(&self.narration);
+        mirror.run.shows_table = self.shows_table;
         Ok(mirror.run)
     }
 

@@ -9,6 +9,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::protocol::{HasKind as _, Protocol};
 use crate::record::event_name;
+use crate::scenario::Authoring;
 use crate::scenario::{
     About, Anchor, BUILT_IN, EventNote, LeftOut, Narration, Origin, Subject, limits,
 };
@@ -26,6 +27,46 @@ impl<P: Protocol> Run<P> {
     /// Returns the author's notes, if the run has any in place of its scenario's.
     pub fn narration(&self) -> Option<&Narration> {
         self.narration.as_deref()
+    }
+
+    /// Returns what the author has added to the scenario.
+    #[doc(hidden)]
+    pub fn authoring(&self) -> Authoring {
+        Authoring {
+            narration: self.narration().cloned(),
+            table: Some(self.shows_table),
+        }
+    }
+
+    /// Replaces the notes, and switches the ballot table if `authoring` says so.
+    #[doc(hidden)]
+    pub fn set_authoring(&mut self, authoring: Authoring) {
+        self.shows_table = authoring.table.unwrap_or(self.shows_table);
+        self.set_narration(authoring.narration);
+    }
+
+    /// Returns whether the ballot table is on.
+    #[doc(hidden)]
+    pub fn shows_table(&self) -> bool {
+        self.shows_table
+    }
+
+    /// Switches the ballot table on or off.
+    #[doc(hidden)]
+    pub fn show_table(&mut self, is_on: bool) {
+        self.shows_table = is_on;
+    }
+
+    /// Returns whether the note with this index among the captions is about the ballot table.
+    #[doc(hidden)]
+    pub fn is_about_table(&self, note: usize) -> bool {
+        match self.narration() {
+            Some(narration) => narration
+                .notes
+                .get(note)
+                .is_some_and(|note| note.is_about_table),
+            None => self.scenario.note_on_table() == Some(note),
+        }
     }
 
     /// Returns whether the author has written at least one note.
@@ -124,6 +165,7 @@ impl<P: Protocol + 'static> Run<P> {
                 title: title.chars().take(limits::TITLE).collect(),
                 text: text.chars().take(limits::TEXT).collect(),
                 about: self.scenario.notes[beat.note].about.clone(),
+                is_about_table: self.is_about_table(beat.note),
                 ..ahead.note_here()
             });
         }

@@ -4,7 +4,7 @@
 use crate::scenario::fields::{Field, Object, Read};
 use crate::scenario::file::{list, subject};
 use crate::scenario::write::{JsonWriter, subject as write_subject};
-use crate::scenario::{Scenario, ScenarioError, json, limits};
+use crate::scenario::{Authoring, Scenario, ScenarioError, limits};
 
 use super::{Anchor, EventNote, Narration, Origin};
 
@@ -14,21 +14,31 @@ impl Narration {
     /// # Errors
     /// Fails if the text is not JSON, or a field of the narration is unknown, missing or invalid.
     pub fn parse(file: &str) -> Result<Option<Self>, ScenarioError> {
-        let invalid = |why| ScenarioError(format!("the scenario is not valid JSON: {why}"));
-        let tree = json::parse(file).map_err(|problem| invalid(problem.why))?;
-        let root = Field::root(file, &tree);
-        root.peek("narration").ok().map(|it| read(&it)).transpose()
+        Ok(Authoring::parse(file)?.narration)
     }
 
     /// Returns the scenario file of a run with this narration.
     pub fn to_json(&self, scenario: &Scenario) -> String {
-        scenario.to_json_with(&|out| {
-            out.line("narration");
-            out.object(|out| self.write(out));
+        Authoring {
+            narration: Some(self.clone()),
+            table: None,
+        }
+        .to_json(scenario)
+    }
+
+    pub(in crate::scenario) fn read(field: &Field) -> Read<Narration> {
+        let narration = field.object(&["title", "start", "end", "commentary", "notes"])?;
+        let commentary = narration.get("commentary").map(|it| it.bool());
+        Ok(Narration {
+            title: text(&narration, "title", limits::TITLE)?,
+            notes: list(&narration, "notes", limits::NOTES, note)?,
+            start: anchor(&narration, "start")?,
+            end: anchor(&narration, "end")?,
+            notes_only: commentary.transpose()? == Some(false),
         })
     }
 
-    fn write(&self, out: &mut JsonWriter) {
+    pub(in crate::scenario) fn write(&self, out: &mut JsonWriter) {
         if !self.title.is_empty() {
             out.text("title", &self.title);
         }
@@ -46,6 +56,9 @@ impl Narration {
             if !note.about.is_empty() {
                 out.name("about");
                 out.list(&note.about, write_subject);
+            }
+            if note.is_about_table {
+                out.raw("table", true);
             }
             if note.origin != Origin::Author {
                 out.text("origin", Origin::NAMES[note.origin as usize].0);
@@ -72,20 +85,8 @@ fn write_anchor(out: &mut JsonWriter, name: &str, anchor: Option<&Anchor>) {
     });
 }
 
-fn read(field: &Field) -> Read<Narration> {
-    let narration = field.object(&["title", "start", "end", "commentary", "notes"])?;
-    let commentary = narration.get("commentary").map(|it| it.bool());
-    Ok(Narration {
-        title: text(&narration, "title", limits::TITLE)?,
-        notes: list(&narration, "notes", limits::NOTES, note)?,
-        start: anchor(&narration, "start")?,
-        end: anchor(&narration, "end")?,
-        notes_only: commentary.transpose()? == Some(false),
-    })
-}
-
 fn note(field: &Field) -> Read<EventNote> {
-    let note = field.object(&["on", "title", "text", "about", "origin", "history"])?;
+    let note = field.object(&["on", "title", "text", "about", "table", "origin", "history"])?;
     let origin = note.get("origin").map(|field| field.word(&Origin::NAMES));
     let history = note.get("history").map(|field| field.small(0..=u32::MAX));
     Ok(EventNote {
@@ -93,6 +94,7 @@ fn note(field: &Field) -> Read<EventNote> {
         title: text(&note, "title", limits::TITLE)?,
         text: note.need("text")?.text(limits::TEXT)?.into(),
         about: list(&note, "about", limits::ABOUT, subject)?,
+        is_about_table: note.get("table").map(|field| field.bool()).transpose()? == Some(true),
         origin: origin.transpose()?.unwrap_or_default(),
         history: history.transpose()?,
     })

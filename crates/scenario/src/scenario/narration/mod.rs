@@ -43,6 +43,8 @@ pub struct EventNote {
     pub text: String,
     /// The processes and messages that the note highlights.
     pub about: Vec<Subject>,
+    /// Whether the note brings the ballot table forward, where that takes turns with the picture of the cluster.
+    pub is_about_table: bool,
     /// Where the note comes from.
     #[doc(hidden)]
     pub origin: Origin,

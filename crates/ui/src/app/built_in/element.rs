@@ -12,7 +12,7 @@ use wasm_bindgen::prelude::*;
 use crate::history::Run;
 use crate::protocol::Milestone;
 use crate::record::{ProcessState, Record, Snapshot};
-use crate::scenario::{Narration, Scenario, built_in};
+use crate::scenario::{Authoring, Scenario, built_in};
 use crate::simulation::{Event, Fact, Millis, shorten};
 
 use crate::app::browser::dom::{get, object};
@@ -153,10 +153,10 @@ pub fn current_state(page: &Page, resumes: bool) -> JsValue {
 
 /// Returns the action for the element's method `load`.
 pub fn load(_: &Page, text: &str) -> Result<Action, String> {
-    let (scenario, narration) = read(text)?;
+    let (scenario, authoring) = read(text)?;
     Ok(Action::Open(OpenAction::Sent(
         scenario.into(),
-        narration.map(Box::new),
+        authoring.into(),
     )))
 }
 
@@ -181,11 +181,11 @@ pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> 
 }
 
 /// Parses a scenario from JSON, or looks up a built-in one by name.
-fn read(text: &str) -> Result<(Scenario, Option<Narration>), String> {
+fn read(text: &str) -> Result<(Scenario, Authoring), String> {
     if text.trim_start().starts_with('{') {
-        let read = Scenario::parse(text).and_then(|it| Ok((it, Narration::parse(text)?)));
+        let read = Scenario::parse(text).and_then(|it| Ok((it, Authoring::parse(text)?)));
         return read.map_err(|error| error.to_string());
     }
-    let found = built_in(text).map(|scenario| (scenario, None));
+    let found = built_in(text).map(|scenario| (scenario, Authoring::default()));
     found.ok_or_else(|| format!("There is no scenario “{}”.", shorten(text, 40)))
 }

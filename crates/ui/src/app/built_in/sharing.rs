@@ -10,7 +10,7 @@ use yew::Html;
 use crate::app::session::comparison_url::comparison_url;
 use crate::app::state::{Dispatch, Page};
 use crate::history::{Run, Session};
-use crate::scenario::{Narration, Scenario, built_in};
+use crate::scenario::{Authoring, Narration, Scenario, built_in};
 
 /// Draws nothing. The page has a second build, for users' programs, whose function of this name offers to open a
 /// counterexample before sharing. The built-in protocols need no such hint, because the model checker's panel opens
@@ -46,9 +46,13 @@ pub fn playground_url(page: &Page) -> String {
     let session = page.session.borrow();
     let run = session.run();
     let id = &run.scenario().id;
+    let mut authoring = run.authoring();
+    authoring
+        .narration
+        .take_if(|narration| *narration == Narration::default());
     // An unchanged built-in scenario needs no link, and its own URL is more readable.
     match run.is_fresh()
-        && run.narration().is_none_or(|it| *it == Narration::default())
+        && authoring.adds_nothing_to(run.scenario())
         && built_in(id).is_some_and(|known| known == **run.scenario())
     {
         true => format!("./?scenario={id}"),
@@ -71,12 +75,9 @@ pub fn file_of_run(name: &str, scenario: Option<Scenario>, run: Run) -> (String,
     }
 }
 
-/// Returns a scenario's file, with the run's narration if it has one.
+/// Returns a scenario's file, with what the run's author has added.
 pub fn to_json(scenario: &Scenario, run: &Run) -> String {
-    run.narration().map_or_else(
-        || scenario.to_json(),
-        |narration| narration.to_json(scenario),
-    )
+    run.authoring().to_json(scenario)
 }
 
 /// Answers a request from the embed dialog (`www/author.js`) or the export dialog (`www/export.js`), by filling in the
@@ -101,8 +102,10 @@ pub fn answer_author(page: &Page, event: &CustomEvent) {
     let run = session.run();
     put("title", run.title());
     match built_in(&shown.id) {
-        Some(known) if known == shown && run.narration().is_none() => put("id", &shown.id),
-        _ => match link(&shown, page.narration()) {
+        Some(known) if known == shown && run.authoring().adds_nothing_to(&shown) => {
+            put("id", &shown.id)
+        }
+        _ => match link(&shown, run.authoring()) {
             Some(link) => put("link", &link),
             None => put("json", &to_json(&shown, run)),
         },
@@ -110,9 +113,9 @@ pub fn answer_author(page: &Page, event: &CustomEvent) {
 }
 
 /// Returns a link to the start of a scenario, if the link opens as the same scenario.
-fn link(scenario: &Scenario, narration: Option<Narration>) -> Option<String> {
+fn link(scenario: &Scenario, authoring: Authoring) -> Option<String> {
     let mut run = Run::new(Arc::new(scenario.clone())).ok()?;
-    run.set_narration(narration);
+    run.set_authoring(authoring);
     let link = run.to_link();
     let opened = Scenario {
         // A link rounds the processes' positions to tenths, so leave the positions out of the comparison.

@@ -11,6 +11,7 @@ use yew::prelude::*;
 use crate::app::browser::dom::{fragment, on_window, prefers_reduced_motion};
 use crate::app::embed::{HostBridge, embedded};
 use crate::app::log_table::log_stage::stage_of;
+use crate::app::log_table::use_table_place;
 use crate::app::panels::panel::restore_panels;
 use crate::app::session::autosave::use_autosave;
 use crate::app::session::browser_history::{current_entry, use_browser_history};
@@ -40,10 +41,11 @@ fn Figure(props: &AppProps) -> Html {
     use_effect_with((), |()| show_front(false));
     let svg = use_node_ref();
     let (dispatch, page) = (page.dispatcher(), Page::clone(&page));
-    let stage = stage_of(&page, &painter, &dispatch, &svg);
+    let place = use_table_place(&page);
+    let stage = stage_of(&page, &painter, &dispatch, &svg, place);
     html! {
         <>
-            { embedded(&page, &dispatch, &painter.0, &svg, &stage, &Html::default()) }
+            { embedded(&page, &dispatch, &painter.0, &svg, &stage, &Html::default(), place) }
             <HostBridge {page} {dispatch} {wanted} />
         </>
     }

@@ -16,6 +16,7 @@ use yew::prelude::*;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::embed::open_in_playground;
+use crate::app::log_table::TablePlace;
 use crate::app::notices::notices;
 use crate::app::playback::clock::use_clock;
 use crate::app::specific::{pair_caption, pair_title, pair_tools, playground_url, stage_of};
@@ -152,7 +153,7 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
                 </header>
                 // The stage is read-only here, so its controls are inert.
                 <div class="seen" inert={true}>
-                    { stage_of(&side_by_side.pages[index], &painter, dispatch, &stages[index]) }
+                    { stage_of(&side_by_side.pages[index], &painter, dispatch, &stages[index], TablePlace::Behind) }
                 </div>
                 { pair_caption(&props.page, side_by_side, index).unwrap_or(ending) }
             </section>

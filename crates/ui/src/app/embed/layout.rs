@@ -6,11 +6,12 @@ use yew::prelude::*;
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::{caption, note_aloud};
 use crate::app::lessons::quiz::answers;
+use crate::app::log_table::TablePlace;
+use crate::app::log_table::legend::legend;
 use crate::app::notices::notices;
 use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
-use crate::app::sandbox::legend::legend;
 use crate::app::sandbox::partition::partition_bar;
 use crate::app::specific::{banner, status};
 use crate::app::state::{Action, Dispatch, Page, ViewAction, violation};
@@ -29,6 +30,7 @@ pub fn embedded(
     svg: &NodeRef,
     stage: &Html,
     timeline: &Html,
+    place: TablePlace,
 ) -> Html {
     let kind = page.embed.unwrap_or_default();
     if let Some(why) = &page.unavailable {
@@ -58,7 +60,7 @@ pub fn embedded(
             if !hidden { { notices(page, dispatch) } }
             if !hidden { { banner(page) } }
             { stage.clone() }
-            if !hidden { { legend(page) } }
+            if !hidden { { legend(page, dispatch, place) } }
             { note_aloud(page) }
             <div class={if hidden { "unseen" } else { "below" }}>
                 { caption_section(page, dispatch, full) }

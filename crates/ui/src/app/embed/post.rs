@@ -55,6 +55,17 @@ fn error(message: &str) -> JsValue {
     element_event("error", object([("message", message.into())]))
 }
 
+/// Returns the computed value of a CSS length.
+fn pixels(element: &Element, property: &str) -> Option<f64> {
+    let style = web_sys::window()?.get_computed_style(element).ok()??;
+    crate::base::decimal(
+        style
+            .get_property_value(property)
+            .ok()?
+            .strip_suffix("px")?,
+    )
+}
+
 /// The connection to the host page.
 struct Host {
     window: Option<Window>,
@@ -282,17 +293,19 @@ impl Host {
         self.execute_commands();
     }
 
-    /// Reports the height that the embed needs: its current height, with the cluster's picture shrunk to its minimum.
+    /// Reports the height that the embed needs: its current height, with the cluster's picture shrunk to its minimum
+    /// and no spare room below the caption.
     fn send_height(&self) {
         let lowest = || {
             let stage = find::<Element>(".figure :is(.log-stage, svg.stage, .absent)")?;
             let whole = find::<Element>(".figure")?;
-            let style = web_sys::window()?.get_computed_style(&stage).ok()??;
-            let least = style.get_property_value("min-height").ok()?;
-            let least = crate::base::decimal(least.strip_suffix("px")?)?;
+            let least = pixels(&stage, "min-height")?;
+            let spare = find(".figure > .below")
+                .and_then(|caption| pixels(&caption, "margin-bottom"))
+                .unwrap_or_default();
             let height = stage.get_bounding_client_rect().height();
             let all = f64::from(whole.scroll_height()) + 2.0;
-            Some((all - height + least).ceil())
+            Some((all - height - spare + least).ceil())
         };
         if let Some(height) = lowest().filter(|&height| height != self.height.get()) {
             // Before the greeting nothing is sent, so do not remember the height as reported.

@@ -273,7 +273,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             { challenge }
             if is_diverted {
                 { for lesson.filter(|_| !page.is_sandbox()).map(|next| next_lesson(next, dispatch, None)) }
-            } else if page.is_experiment() {
+            } else if page.is_experiment() && (page.is_sandbox() || page.checked_run().is_none()) {
                 { resume(dispatch, None) }
             }
         </div>

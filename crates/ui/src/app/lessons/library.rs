@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::lowercase;
 use crate::history::Run;
-use crate::scenario::{BUILT_IN, COURSE, GROUPS, Narration, Scenario, built_in};
+use crate::scenario::{Authoring, BUILT_IN, COURSE, GROUPS, Scenario, built_in};
 
 use super::scenario_list::ScenarioList;
 use crate::app::browser::dom::{find, on_typed};
@@ -254,10 +254,10 @@ fn Editor(props: &LibraryProps) -> Html {
     let take = {
         let (text, wrong, dispatch) = (text.clone(), wrong.setter(), dispatch.clone());
         Callback::from(move |_: MouseEvent| {
-            match Scenario::parse(&text).and_then(|it| Ok((it, Narration::parse(&text)?))) {
-                Ok((scenario, narration)) => dispatch.dispatch(Action::Open(OpenAction::Own(
+            match Scenario::parse(&text).and_then(|it| Ok((it, Authoring::parse(&text)?))) {
+                Ok((scenario, authoring)) => dispatch.dispatch(Action::Open(OpenAction::Own(
                     scenario.into(),
-                    narration.map(Box::new),
+                    authoring.into(),
                 ))),
                 Err(error) => {
                     wrong.set(error.to_string());

@@ -90,12 +90,7 @@ pub(super) fn ballots(
         }
     };
     let summary = |column: &Column| html! { <td class={tone(column)}>{ &column.summary }</td> };
-    let sample =
-        |class, means: &str| html! { <span><i {class} /><bdi>{ look.prose(means) }</bdi></span> };
-    let legend = table
-        .legend
-        .iter()
-        .map(|(mark, means)| sample(mark_class(*mark), means));
+    let source = |means: &String| html! { <span><i class="source" /><bdi>{ look.prose(means) }</bdi></span> };
     let left_out =
         (table.rows.len() > rows.len()).then(|| format!("+{}", table.rows.len() - rows.len()));
     let heads = match table.columns.is_empty() {
@@ -106,9 +101,7 @@ pub(super) fn ballots(
         head: (html! { <span class="unseen">{ "acceptor" }</span> }, heads),
         rows: rows.iter().map(row).collect(),
         foot: Some(html! { <><td>{ left_out }</td>{ for table.columns.iter().map(summary) }</> }),
-        legend: legend
-            .chain(table.source.iter().map(|means| sample("source", means)))
-            .collect(),
+        legend: table.source.iter().map(source).collect(),
         ..Grid::default()
     };
     let has_long_names = rows
@@ -160,14 +153,14 @@ fn AcceptorRow(props: &AcceptorRowProps) -> Html {
     )
 }
 
-/// Draws a ballot's heading with its value. If the proposer had to adopt that value, its own value is shown struck out.
+/// Draws a ballot's heading with its value. If the proposer had to adopt that value, its own value comes first.
 fn head(look: &Look, column: &Column) -> Html {
     html! {
         <th scope="col" class={tone(column)}>
             <b>{ look.phrase(&column.title) }</b>
             <div>
                 if let Some(own) = &column.displaced {
-                    <span class="unseen">{ " gave up " }</span><s translate="no">{ own }</s><span class="unseen">{ " for" }</span>
+                    <span class="unseen">{ " gave up " }</span><bdi class="old" translate="no">{ own }</bdi><span aria-hidden="true">{ "→" }</span><span class="unseen">{ " for" }</span>
                 }
                 { " " }<bdi translate="no" title={column.value.clone()}>{ column.value.clone() }</bdi>
             </div>

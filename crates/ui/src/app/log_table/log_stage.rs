@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use super::TablePlace;
 use super::clients::{timeline, verdict};
 use super::grid::Room;
 use super::source::{Reader, ledger, table, trouble};
@@ -25,24 +26,41 @@ pub fn stage_of(
     painter: &ByAddress<Painter>,
     dispatch: &Dispatch,
     svg: &NodeRef,
+    place: TablePlace,
 ) -> Html {
     let props = StageProps {
         page: page.clone(),
         painter: painter.clone(),
         dispatch: dispatch.clone(),
         svg: svg.clone(),
-        recalled: None,
     };
-    match page.profile().has_panel {
-        true => html! { <LogStage ..props /> },
-        #[cfg(not(feature = "programs"))]
-        false => html! { <super::ballot_stage::BallotStage ..props /> },
-        // A user's program gets no ballot table, because the playground cannot tell which of its variables are ballots.
-        #[cfg(feature = "programs")]
-        false => {
-            html! { <div class="bare-stage"><div class="canvas"><Stage ..props /></div></div> }
-        }
+    if page.profile().has_panel {
+        return html! { <LogStage ..props /> };
     }
+    let shared = match place {
+        TablePlace::Beside if page.shows_ballots() => Some("with-table"),
+        TablePlace::Behind if page.are_ballots_in_front() => Some("turned"),
+        _ => None,
+    };
+    // The canvas stays mounted while the table comes and goes, so that its processes stay where they are.
+    html! {
+        <div class={classes!(if crate::PROGRAMS { "bare-stage" } else { "card-stage" }, shared)}>
+            <div class="canvas"><Stage ..props /></div>
+            if shared.is_some() { { ballot_panel(page, painter, dispatch) } }
+        </div>
+    }
+}
+
+/// Draws the ballot table.
+#[cfg(not(feature = "programs"))]
+pub fn ballot_panel(page: &Page, painter: &ByAddress<Painter>, dispatch: &Dispatch) -> Html {
+    html! { <super::ballot_panel::BallotPanel page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} /> }
+}
+
+/// Draws nothing, because the playground cannot tell which of a program's variables are ballots.
+#[cfg(feature = "programs")]
+pub fn ballot_panel(_: &Page, _: &ByAddress<Painter>, _: &Dispatch) -> Html {
+    Html::default()
 }
 
 #[component]

@@ -3,12 +3,14 @@
 //! `source` is the module that reads the replicated log: `table` for Multi-Paxos, or `program` for a user's JavaScript.
 
 #[cfg(not(feature = "programs"))]
-pub mod ballot_stage;
+mod ballot_panel;
 #[cfg(not(feature = "programs"))]
 mod ballots;
 mod clients;
 mod grid;
+pub mod legend;
 pub mod log_stage;
+mod place;
 #[cfg(feature = "programs")]
 mod program;
 #[cfg(not(feature = "programs"))]
@@ -18,3 +20,5 @@ mod table;
 use program as source;
 #[cfg(not(feature = "programs"))]
 use table as source;
+
+pub use place::{TablePlace, use_table_place};

@@ -22,7 +22,7 @@ use crate::view::table::{Cell, Column, Mark, Row, Tone};
 const MARGIN: f64 = 56.0;
 
 /// The class, the symbol and the meaning of an entry that is stored. `COMMITTED` has the same for a committed one.
-const STORED: (&str, (&str, &str)) = ("voted", ("●", "stored"));
+const STORED: (&str, (&str, &str)) = ("voted", ("◇", "stored"));
 const COMMITTED: (&str, (&str, &str)) = ("chosen", ("◆", "known to be committed"));
 
 /// The state that is accumulated from the run's events.

@@ -14,6 +14,8 @@ use crate::simulation::{Names, shorten};
 
 /// The maximum number of messages in flight that are offered as the subject of a note.
 const MAX_MESSAGES: usize = 50;
+/// The value of the option that points a note at the ballot table.
+const TABLE: &str = "table";
 
 pub(super) fn narrate(dispatch: &Dispatch, action: NarrateAction) -> Callback<MouseEvent> {
     press(dispatch, Action::Narrate(action), None)
@@ -114,12 +116,23 @@ fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_he
     let options = options.map(|(place, it)| (place.to_string().into(), label(it).into()));
     let options: Vec<_> = [("".into(), "nothing".into())]
         .into_iter()
+        .chain(
+            (!crate::PROGRAMS && run.shows_table() || note.is_about_table)
+                .then(|| (TABLE.into(), "the ballot table".into())),
+        )
         .chain(options)
         .collect();
     let place = subjects.iter().position(|it| Some(it) == current);
-    let value = place.map_or(String::new(), |place| place.to_string());
+    let value = if note.is_about_table {
+        TABLE.into()
+    } else {
+        place.map_or(String::new(), |place| place.to_string())
+    };
     let dispatch = dispatch.clone();
     let onchoose = Callback::from(move |chosen: String| {
+        if chosen == TABLE {
+            return dispatch.dispatch(Action::Narrate(NarrateAction::PointAtTable(index)));
+        }
         let subject = chosen
             .parse()
             .ok()

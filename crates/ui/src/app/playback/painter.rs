@@ -10,7 +10,7 @@ use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::simulation::{MessageId, Millis, Network};
+use crate::simulation::{Envelope, MessageId, Millis, Network};
 
 use super::marker_batch::MarkerBatch;
 use crate::app::browser::dom::{prefers_reduced_motion, root};
@@ -23,7 +23,7 @@ use crate::view::scene::Timer;
 use crate::view::scene::message::Appearance;
 use crate::view::style::Style;
 use crate::view::time_scale::TimeScale;
-use crate::view::traffic::{Label, choose};
+use crate::view::traffic::{Label, choose_all};
 
 /// A message on the stage. Its node is the child of `Painter::layer` with the same index.
 #[derive(Clone, Debug, PartialEq)]
@@ -121,6 +121,8 @@ pub struct Painter {
     pub onpoint: RefCell<Callback<Option<MessageId>>>,
     /// Called with the message that the user points at, to preview the effect of its arrival.
     pub onpreview: RefCell<Callback<Option<MessageId>>>,
+    /// Called with a past message to draw again, because the user points at its cell in the ballot table.
+    pub onrecall: RefCell<Callback<Option<Envelope>>>,
     /// Whether the messages are at their resting places. `None` before the first frame.
     posed: Cell<Option<bool>>,
     /// The timer that sets `data-pose` once the messages have reached their resting places.
@@ -144,11 +146,15 @@ impl Painter {
         });
         self.marker_batch.borrow_mut().draw(instant);
         self.caught.set(0.0);
-        self.label(&flights, true);
+        self.label(&flights, None);
     }
 
-    /// Decides which messages show their labels at their current positions. `still` says that the stage is posed.
-    fn label(&self, flights: &[Flight], still: bool) {
+    /// Decides which messages show their labels and moves them to their positions at `instant`. That is `None` if
+    /// the stage is posed.
+    fn label(&self, flights: &[Flight], instant: Option<f64>) {
+        let still = instant.is_none();
+        let position =
+            |flight, child: &Child, has_label| self.position(flight, child, instant, has_label);
         let is_loud = |flight: &Flight| !flight.appearance.style.is_quiet;
         let is_candidate = |index: usize, flight: &Flight| {
             // A later message on the same path is drawn on top and would cover this message's label, so then this one
@@ -165,10 +171,10 @@ impl Painter {
             }
         };
         let placed = |index: usize, child: &Child| {
-            flights
+            let flight = flights
                 .get(index)
-                .filter(|flight| is_candidate(index, flight))
-                .zip(child.last.get())
+                .filter(|flight| is_candidate(index, flight))?;
+            Some((flight, position(flight, child, true)?))
         };
         let mut labels = Vec::new();
         self.nodes.each(|index, child| {
@@ -179,20 +185,25 @@ impl Painter {
                         w: trajectory.half.0,
                         h: trajectory.half.1,
                     },
-                    // The copies of a broadcast share a `group`, and only one of them shows its label. While paused,
-                    // each label gets its own group, because the layout has already decided which of them have room.
+                    // While paused, the layout has already decided which labels have room.
                     group: if still { index } else { trajectory.group() },
                     shown: still || child.labelled.get(),
                 }),
             );
         });
         let surroundings = self.surroundings.borrow();
-        choose(&mut labels, &surroundings.taken, surroundings.size);
+        choose_all(&mut labels, &surroundings.taken, surroundings.size);
         let (mut labels, mut below) = (labels.iter(), Vec::new());
         self.nodes.each(|index, child| {
             let label = placed(index, child).and_then(|_| labels.next());
             let label = label.filter(|label| label.shown);
             child.labelled.set(&child.node, label.is_some());
+            if let Some(at) = flights
+                .get(index)
+                .and_then(|flight| position(flight, child, label.is_some()))
+            {
+                child.put(at);
+            }
             // A moving marker should pass behind a label. If its node comes later in the DOM it would be drawn on top,
             // so hide it while the two overlap.
             let marker = child.last.get().filter(|_| !still && label.is_none());
@@ -240,7 +251,7 @@ impl Painter {
         self.show_time(instant, false);
         self.marker_batch.borrow_mut().draw(instant);
         let flights = self.flights.borrow();
-        let until = self.until.get().unwrap_or(f64::INFINITY);
+
         self.nodes.each(|index, child| {
             let Some(Flight {
                 trajectory, dim, ..
@@ -252,11 +263,30 @@ impl Painter {
             child.dim.set(&child.node, *dim);
             if trajectory.envelope.held {
                 rest(child, trajectory, instant);
-            } else if trajectory.envelope.arrives.0 as f64 <= until || child.last.get().is_none() {
-                child.put(trajectory.at(instant, child.from.get()));
             }
         });
-        self.label(&flights, false);
+        self.label(&flights, Some(instant));
+    }
+
+    /// Returns where a message's label or marker is at this instant, or where the message rests.
+    fn position(
+        &self,
+        Flight { trajectory, .. }: &Flight,
+        child: &Child,
+        instant: Option<f64>,
+        has_label: bool,
+    ) -> Option<Point> {
+        let is_due = self
+            .until
+            .get()
+            .is_none_or(|until| trajectory.envelope.arrives.0 as f64 <= until);
+        match instant
+            .filter(|_| !trajectory.envelope.held && (is_due || child.last.get().is_none()))
+        {
+            Some(instant) if has_label => Some(trajectory.label_at(instant, child.from.get())),
+            Some(instant) => Some(trajectory.at(instant, child.from.get())),
+            None => child.last.get(),
+        }
     }
 
     /// Updates everything that displays the time: the root's attributes, the readout, the slider, the timers and the
@@ -322,7 +352,9 @@ impl Painter {
 
     /// Highlights a message on the stage and in the diagram.
     #[cfg(not(feature = "programs"))]
-    pub fn highlight(&self, message: Option<MessageId>) {
+    pub fn highlight(&self, envelope: Option<Envelope>) {
+        let message = envelope.as_ref().map(|envelope| envelope.id);
+        self.onrecall.borrow().emit(envelope);
         self.light(message);
         self.onpoint.borrow().emit(message);
     }

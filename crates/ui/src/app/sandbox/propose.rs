@@ -96,10 +96,15 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
         event.target_unchecked_into::<HtmlInputElement>().select()
     });
     let is_wrong = !props.is_valid && !props.text.is_empty();
+    let placeholder = if props.area.w < 50.0 {
+        "Value"
+    } else {
+        "Type a value"
+    };
     html! {
         <form ref={node} class={classes!(props.is_idle.then_some("vacant"))} onsubmit={submit(dispatch, *id, props.is_valid)}>
             <input type="text" data-owner={&props.owner} aria-label={format!("Value for {}", props.name)} aria-invalid={is_wrong.to_string()}
-                title="Type a value and press Enter" placeholder="Type a value" autocomplete="off" autocapitalize="off" spellcheck="false"
+                title="Type a value and press Enter" {placeholder} autocomplete="off" autocapitalize="off" spellcheck="false"
                 enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} />
         </form>
     }

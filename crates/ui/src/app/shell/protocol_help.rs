@@ -31,7 +31,7 @@ fn single_decree() -> Html {
                 <dt>{ sign(Roles::PROPOSER) }{ "Proposer" }</dt>
                 <dd>{ "asks the acceptors to choose a value. Each attempt has a unique ballot (a proposal number), such as 1.P: round 1 of proposer P. Ballots are compared by round first. In a tie, the proposer with the later place in the list of processes wins." }</dd>
                 <dt>{ sign(Roles::ACCEPTOR) }{ "Acceptor" }</dt>
-                <dd>{ "makes promises and casts votes (a vote is an accepted proposal), and remembers both. The ring shows its promise and the disc shows its vote, each in the color and pattern of the ballot’s proposer." }</dd>
+                <dd>{ "makes promises and casts votes (a vote is an accepted proposal), and remembers both. The ring shows its promise and the disc shows its vote, each in the color of the ballot’s proposer." }</dd>
                 <dt>{ sign(Roles::LEARNER) }{ "Learner" }</dt>
                 <dd>{ "counts votes. It learns a value once it receives a quorum of votes from one ballot. The value was chosen earlier, when the last vote of that quorum was cast." }</dd>
                 { term("Quorum", "is enough acceptors to complete a phase, by default any majority. Any two majorities share an acceptor.") }
@@ -101,7 +101,7 @@ fn multi_paxos() -> Html {
 pub fn checks_help() -> Html {
     html! {
         <>
-            <p>{ "A dotted outline around acceptors marks those that have answered a ballot so far; a gold one marks a quorum that has chosen a value. Rules breaks a rule; Settings has quorums, timers and the network." }</p>
+            <p>{ "A dotted outline around acceptors marks those that have answered a stalled ballot; a gold one marks a quorum that has chosen a value. Rules breaks a rule; Settings has quorums, timers and the network." }</p>
             <h3>{ "Check your implementation" }</h3>
             <p>{ "Drop or paste a trace of your implementation to see whether any step violates Paxos, and why. The sandbox’s ⋯ menu has a sample. Scenario files open the same way." }</p>
             <h3>{ "Check every schedule" }</h3>

@@ -14,6 +14,8 @@ use crate::app::embed::{HostBridge, embedded};
 use crate::app::import::files::use_pasting;
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::note_aloud;
+use crate::app::log_table::legend::legend;
+use crate::app::log_table::{TablePlace, log_stage::ballot_panel, use_table_place};
 use crate::app::narrate::editor;
 use crate::app::notices::notices;
 use crate::app::panels::panel::{OpenPanel, Panel, use_panel};
@@ -22,7 +24,6 @@ use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::panels::tabs::tabs;
 use crate::app::playback::controls::controls;
 use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
-use crate::app::sandbox::legend::legend;
 use crate::app::sandbox::next_actions::NextActions;
 use crate::app::sandbox::partition::partition_bar;
 use crate::app::specific::{
@@ -49,6 +50,7 @@ fn App(props: &AppProps) -> Html {
     let painter = use_playback(&page);
     let svg = use_node_ref();
     let panel = use_panel(&page);
+    let place = use_table_place(&page);
     let dispatch = page.dispatcher();
     let alone = page.embed.is_none();
     use_presentation_keys(&page);
@@ -64,14 +66,14 @@ fn App(props: &AppProps) -> Html {
             </>
         };
     }
-    let stage = stage_of(&snapshot, &painter, &dispatch, &svg);
+    let stage = stage_of(&snapshot, &painter, &dispatch, &svg, place);
     let timeline = html! { <Timeline playback={snapshot.playback()} dispatch={dispatch.clone()} painter={painter.clone()} /> };
     let around = html! { <HostBridge page={snapshot.clone()} dispatch={dispatch.clone()} wanted={wanted.clone()} /> };
     if !alone {
         return html! {
             <>
                 if snapshot.unavailable.is_none() { { before } }
-                { embedded(&snapshot, &dispatch, &painter.0, &svg, &stage, &timeline) }
+                { embedded(&snapshot, &dispatch, &painter.0, &svg, &stage, &timeline, place) }
                 { around }
             </>
         };
@@ -80,12 +82,14 @@ fn App(props: &AppProps) -> Html {
         return html! { <>{ presentation(&snapshot, &dispatch, &stage) }{ around }{ after }</> };
     }
     let builds = snapshot.screen == Screen::Build;
-    let screen = if builds { "builds" } else { "tells" };
+    let table = (place == TablePlace::SideColumn && snapshot.shows_ballots())
+        .then(|| ballot_panel(&snapshot, &painter, &dispatch));
+
     html! {
         <>
             { header(&snapshot, &dispatch, &panel, wanted.theme, &svg) }
             { before }
-            <main class={classes!("middle", screen)}>
+            <main class={screen_classes(&snapshot)}>
                 <div class="theatre">
                     { experiments(&snapshot, &dispatch) }
                     { banner(&snapshot) }
@@ -94,7 +98,7 @@ fn App(props: &AppProps) -> Html {
                     { stage }
                     { status(&snapshot, &dispatch) }
                     { partition_bar(&snapshot, &dispatch) }
-                    { legend(&snapshot) }
+                    { legend(&snapshot, &dispatch, place) }
                 </div>
                 <div class="bottom">
                     if snapshot.lists_next_actions() {
@@ -104,7 +108,7 @@ fn App(props: &AppProps) -> Html {
                     // A lesson has its own Play button on its card.
                     if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }
                 </div>
-                { side(&snapshot, &dispatch, &panel) }
+                { side(&snapshot, &dispatch, &panel, table) }
                 if builds && !snapshot.panels.details { { spoken_messages(&snapshot) } }
             </main>
             { after }
@@ -113,8 +117,22 @@ fn App(props: &AppProps) -> Html {
     }
 }
 
-/// Draws the column beside the stage: a lesson, challenge or trace, and the panels that the user opened.
-fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
+/// Returns the classes that select a screen's layout.
+fn screen_classes(page: &Page) -> Classes {
+    let screen = if page.screen == Screen::Build {
+        "builds"
+    } else {
+        "tells"
+    };
+    classes!(
+        "middle",
+        screen,
+        (!crate::PROGRAMS && !page.profile().has_panel).then_some("stage-first")
+    )
+}
+
+/// Draws the column beside the stage: a lesson, challenge or trace, the panels that the user opened, and the `table`.
+fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, table: Option<Html>) -> Html {
     let builds = page.screen == Screen::Build;
     let details = if builds {
         page.panels.details
@@ -133,7 +151,11 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
         } else {
             page.is_experiment()
         };
-    if !details && !has_card && panel.get().is_none_or(|open| open == Panel::Details) {
+    if !details
+        && !has_card
+        && table.is_none()
+        && panel.get().is_none_or(|open| open == Panel::Details)
+    {
         return Html::default();
     }
     let shows_notes = match page.is_narrated() {
@@ -156,6 +178,7 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
                 Some(Panel::Check | Panel::Proof) => checker(page, dispatch, open == Some(Panel::Proof), close),
             } }
             if details && open != Some(Panel::Settings) { { tabs(page, dispatch, &panel.make_room()) } }
+            { table }
         </aside>
     }
 }

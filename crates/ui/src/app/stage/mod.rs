@@ -61,9 +61,6 @@ pub struct StageProps {
     pub dispatch: Dispatch,
     /// The SVG element, whose position on the screen other components need.
     pub svg: NodeRef,
-    /// A past message to draw again, because the user points at its cell in the ballot table.
-    #[prop_or_default]
-    pub recalled: Option<Envelope>,
 }
 
 /// The stage, with the fields for values to propose, and the card of the selected item.
@@ -74,8 +71,8 @@ pub fn Stage(props: &StageProps) -> Html {
         painter,
         dispatch,
         svg,
-        recalled,
     } = props;
+    let recalled = use_recalled(&painter.0);
     let size = use_size(svg);
     let reduced = scaled_frame(page, size);
     let view_box = reduced.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
@@ -140,6 +137,17 @@ pub fn Stage(props: &StageProps) -> Html {
         { popover(page, dispatch, anchor) }
         </>
     }
+}
+
+/// Returns the past message whose cell the user points at in the ballot table.
+#[hook]
+fn use_recalled(painter: &Painter) -> UseStateHandle<Option<Envelope>> {
+    let recalled = use_state(|| None);
+    let setter = recalled.setter();
+    painter
+        .onrecall
+        .replace(Callback::from(move |envelope| setter.set(envelope)));
+    recalled
 }
 
 /// Returns the frame in which the front page or a presentation lays out a stage of this size, before scaling it.

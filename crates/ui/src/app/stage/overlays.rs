@@ -90,8 +90,8 @@ pub(super) fn timers(
             1.0
         };
         let y = at.y + side * (shape.half_height() + h + 4.0);
-        // A quorum's label may already be in that place. Then the timer moves further out, if the stage has room.
-        let places = [y, y + side * 24.0].map(|y| Area {
+        // A quorum's label may already be in that place. Then the timer moves further out, or to the other side.
+        let places = [y, y + side * 24.0, 2.0 * at.y - y].map(|y| Area {
             at: Point { y, ..at },
             w,
             h,

@@ -10,12 +10,13 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
   if (template) root.append(template.content);
   /** @type {(selector: string) => any[]} */
   const all = selector => [...root.querySelectorAll(selector)];
-  const [[section], [back, play, next], [slider], [count], [captions]] = [
+  const [[section], [back, play, next], [slider], [count], [captions], [turn]] = [
     'section',
-    'button',
+    '.bar button',
     'input',
     '.count',
     '.captions',
+    '.legend button',
   ].map(all);
   // The playground's preview adopts the style sheets.
   const dark = all('style')[1] ?? root.adoptedStyleSheets[1];
@@ -29,6 +30,7 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
     caption.setAttribute('aria-hidden', 'true');
     // A translator may change the caption, but not this copy.
     caption.dataset.text = String(item.textContent);
+    caption.toggleAttribute('data-table', item.hasAttribute('data-table'));
     caption.append(...item.cloneNode(true).childNodes);
     return caption;
   };
@@ -85,10 +87,16 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
     if (target) listing.scrollTop += target.getBoundingClientRect().top - listing.getBoundingClientRect().top - 48;
   };
 
+  // The table stays in front if the reader has turned to it, and otherwise only for a caption about it.
+  let prefersTable = false;
+  /** @type {(isInFront: boolean) => void} */
+  const showTable = isInFront => turn?.setAttribute('aria-pressed', section.classList.toggle('turned', isInFront));
+  if (turn) turn.onclick = () => showTable((prefersTable = !section.classList.contains('turned')));
+
   const show = () => {
     const at = now(),
       index = stopAt(at),
-      label = `${index + 1 || '-'} / ${stops.length}`;
+      label = `${index + 1} / ${stops.length}`;
     slider.value = at;
     back.setAttribute('aria-disabled', !at);
     next.setAttribute('aria-disabled', at >= duration);
@@ -98,6 +106,7 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
       current?.caption.setAttribute('aria-hidden', 'true');
       line?.caption.removeAttribute('aria-hidden');
       current = line;
+      showTable(prefersTable || Boolean(line?.caption.hasAttribute('data-table')));
       follow(line?.caption.dataset.text ?? '');
     }
     // A note is about its own moment, so it fades if nothing replaces it after the run has moved on.
@@ -117,7 +126,7 @@ for (const host of document.querySelectorAll('.paxos-figure:not([data-ready])'))
     clearTimeout(timer);
     [time, goal] = [at, to];
     since = at >= to || !isVisible || document.hidden ? 0 : performance.now();
-    play.textContent = to > at ? 'Pause' : duration > at ? 'Play' : 'Replay';
+    play.textContent = play.dataset.does = to > at ? 'Pause' : duration > at ? 'Play' : 'Replay';
     const tick = () => {
       show();
       if (!since) return;

@@ -11,26 +11,27 @@ use std::sync::Arc;
 use crate::base::visible;
 use crate::history::{LINK_LIMIT, Run};
 use crate::scenario::{Played, Scenario, built_in};
-use crate::view::description::Described;
+use crate::view::description::{Described, legend_of};
+use crate::view::element::class_if;
 use crate::view::verbatim::split_for;
 
 use super::film::{DARK, DEFAULT_OPENING, Recording, STYLE, Script, Size, animate};
 use super::format::{ExportError, ExportFile};
-use super::markup::escape;
+use super::markup::{escape, markup};
 use super::names::{put, stem_of};
 use super::style::{BASE, BASE_DARK};
 
 /// The CSS class and size of the stage in a blog's column and on a phone. The style sheet shows one of the two.
 pub(super) const LAYOUTS: [(&str, Size); 2] = [
-    ("wide", Size::beside(680.0, 430.0)),
-    ("narrow", Size::stacked(366.0, 448.0)),
+    ("wide", Size::figure(646.0, 410.0)),
+    ("narrow", Size::figure(366.0, 438.0)),
 ];
 
-const CONTROLS: &str = "<div class=\"bar\" role=\"group\" aria-label=\"Playback\" hidden>\
-<button aria-label=\"Back\"><svg viewBox=\"0 0 20 20\"><path d=\"M12 4l-6 6 6 6\"/></svg></button>\
+const CONTROLS: &str = "\
+<button aria-label=\"Back\"><svg viewBox=\"0 0 20 20\"><path d=\"M15 4L7 10l8 6zM4 4v12\"/></svg></button>\
 <button class=\"play\">Play</button>\
-<button aria-label=\"Next\"><svg viewBox=\"0 0 20 20\"><path d=\"M8 4l6 6-6 6\"/></svg></button>\
-<span class=\"rail\"><input type=\"range\" aria-label=\"Position\"></span><span class=\"count\"></span></div>";
+<button aria-label=\"Next\"><svg viewBox=\"0 0 20 20\"><path d=\"M5 4l8 6-8 6zM16 4v12\"/></svg></button>\
+<span class=\"rail\"><input type=\"range\" aria-label=\"Position\"></span><span class=\"count\"></span>";
 
 /// Exports a run as a self-contained HTML figure. If `playground` has the URL of this project's web page, the figure
 /// gets a link that opens the run on that page.
@@ -40,13 +41,7 @@ const CONTROLS: &str = "<div class=\"bar\" role=\"group\" aria-label=\"Playback\
 pub fn figure(played: &Played, playground: Option<&str>) -> Result<ExportFile, ExportError> {
     let script = Script::of("html", played, usize::MAX)?;
     let (link, note) = match playground.map(|playground| link(played, playground)) {
-        Some(Ok(url)) => (
-            format!(
-                "<a href=\"{}\" target=\"_blank\" rel=\"noopener\">Open the live run</a>",
-                text(&url)
-            ),
-            None,
-        ),
+        Some(Ok(url)) => (anchor(&url, "Open", "Open the live run"), None),
         Some(Err(why)) => (String::new(), Some(why.to_owned())),
         None => Default::default(),
     };
@@ -74,12 +69,7 @@ pub fn figure_of_program<P: Described + 'static>(
     edits: &[(Range<usize>, Vec<&str>)],
     url: Option<&str>,
 ) -> Result<String, ExportError> {
-    let link = url.map(|url| {
-        format!(
-            "<a href=\"{}\" target=\"_blank\" rel=\"noopener\">Edit the code</a>",
-            text(url)
-        )
-    });
+    let link = url.map(|url| anchor(url, "Edit", "Edit the code"));
     let file = html(
         &Script::of_program("html", run)?,
         run.title(),
@@ -146,6 +136,52 @@ fn caption<P: Described>(run: &Run<P>, words: &str) -> String {
         .collect()
 }
 
+/// Returns the link to the playground, with a short visible `verb` and its whole `name`.
+fn anchor(url: &str, verb: &str, name: &str) -> String {
+    format!(
+        "<a href=\"{}\" target=\"_blank\" rel=\"noopener\" aria-label=\"{name}\">{verb} ↗</a>",
+        text(url)
+    )
+}
+
+/// Returns the animated picture of one layout. It keeps its natural size in a column, so that its text does too.
+fn picture(class: &str, recording: &Recording, keyframes: &mut Vec<String>) -> String {
+    let ((width, height), mut body) = (
+        recording.size,
+        animate(&recording.pieces, recording.duration, keyframes),
+    );
+    if let Some((pieces, height)) = &recording.table {
+        let table = animate(pieces, recording.duration, keyframes);
+        let _ = write!(
+            body,
+            "<g class=\"table\"><path class=\"paper\" d=\"M-9 0H999V{height}H-9z\"/>{table}</g>"
+        );
+    }
+    format!(
+        "<svg class=\"{class}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" role=\"img\" \
+         aria-label=\"The processes and messages of the run\">{body}</svg>"
+    )
+}
+
+/// Returns the row with the legend, and with the switch to the ballot table if there is one.
+fn legend<P: Described>(run: &Run<P>, has_table: bool) -> String {
+    let mut entries = String::new();
+    for (symbol, means) in legend_of(run) {
+        put(
+            &mut entries,
+            &[
+                "<span><svg aria-hidden=\"true\">",
+                &markup(&symbol.draw()),
+                "</svg>",
+                means,
+                "</span>",
+            ],
+        );
+    }
+    let switch = class_if(has_table, "<button aria-pressed=\"false\">Table</button>");
+    format!("<div class=\"legend\"><p>{entries}</p>{switch}</div>")
+}
+
 /// Returns the figure as a complete HTML file.
 fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
     // If the author has turned off automatic captions (`notes_only`), the opening caption stays until the author's
@@ -162,16 +198,9 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
     // both layouts.
     for (class, size) in LAYOUTS {
         recording = script.record(size, opening.clone(), 0);
-        let ((width, height), body) = (
-            recording.size,
-            animate(&recording.pieces, recording.duration, &mut keyframes),
-        );
-        let _ = write!(
-            stages,
-            "<svg class=\"{class}\" viewBox=\"0 0 {width} {height}\" role=\"img\" \
-             aria-label=\"The processes and messages of the run\">{body}</svg>"
-        );
+        stages += &picture(class, &recording, &mut keyframes);
     }
+    let legend = legend(&script.run, recording.table.is_some());
     let duration = recording.duration;
     let mut style = format!(
         "{BASE}{STYLE}{}.live .f,.live .s{{animation-duration:{duration}ms}}",
@@ -185,10 +214,14 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
         let [heading, says] = script.stops.captions[cue.note]
             .each_ref()
             .map(|part| caption(&script.run, part));
+        let table = class_if(
+            recording.table.is_some() && script.run.is_about_table(cue.note),
+            " data-table",
+        );
         let (from, rest, until) = (cue.from, cue.rest, cue.until);
         let _ = write!(
             captions,
-            "<li dir=\"auto\" data-times=\"{from} {rest} {until}\">"
+            "<li dir=\"auto\" data-times=\"{from} {rest} {until}\"{table}>"
         );
         if !heading.is_empty() {
             put(&mut captions, &["<b>", &heading, "</b> "]);
@@ -210,8 +243,9 @@ fn html<P: Described>(script: &Script<P>, title: &str, link: &str) -> String {
     let html = format!(
         "<div class=\"paxos-figure\" data-duration=\"{duration}\"><template shadowrootmode=\"open\">\
          <style>{style}</style><style media=\"(prefers-color-scheme:dark)\">{BASE_DARK}{DARK}{dark}</style>\
-         <section aria-label=\"{title}\"><header><slot name=\"title\"></slot>{link}</header>{stages}\
-         <div class=\"captions\"><slot></slot></div><span hidden>{remarks}</span>{CONTROLS}</section></template>\
+         <section aria-label=\"{title}\"><header><slot name=\"title\"></slot></header>{stages}{legend}\
+         <div class=\"captions\"><slot></slot></div><span hidden>{remarks}</span>\
+         <div class=\"bar\" role=\"group\" aria-label=\"Playback\">{CONTROLS}{link}</div></section></template>\
          <b slot=\"title\" dir=\"auto\">{title}</b><ol>{captions}</ol><script>{controller}</script></div>"
     );
     // Markdown does not process a line that starts with `<div`, so the figure is one such line. DOCTYPE is in uppercase
@@ -247,11 +281,13 @@ fn link(played: &Played, playground: &str) -> Result<String, &'static str> {
     }
     let page = playground.split(['?', '#']).next().unwrap_or_default();
     let scenario = played.scenario();
-    if played.narration().is_none() && built_in(&scenario.id).as_ref() == Some(scenario) {
+    if played.authoring().adds_nothing_to(scenario)
+        && built_in(&scenario.id).as_ref() == Some(scenario)
+    {
         return Ok(format!("{page}?scenario={}", scenario.id));
     }
     let link = Run::new(Arc::new(Scenario::clone(scenario))).map(|mut run| {
-        run.set_narration(played.narration().cloned());
+        run.set_authoring(played.authoring().clone());
         run.to_link()
     });
     let link = link.ok().filter(|link| link.len() <= LINK_LIMIT);

@@ -4,11 +4,11 @@
 
 use crate::simulation::Setup;
 use crate::view::area::Area;
-use crate::view::element::{Element, ORIGIN, class_if};
+use crate::view::element::Element;
 use crate::view::geometry::Point;
 use crate::view::letters::{bold_width, fitting, width};
 use crate::view::profile::Symbol;
-use crate::view::style::Outline;
+
 use crate::view::table::Tone;
 use crate::view::title::changed_rules;
 
@@ -17,7 +17,7 @@ pub const LEGEND_HEIGHT: f64 = 20.0;
 /// The height of the status line, in pixels.
 pub const STATUS_HEIGHT: f64 = 28.0;
 /// The font size of legends and warnings, in pixels.
-const FONT_SIZE: f64 = 11.5;
+const FONT_SIZE: f64 = 12.0;
 
 /// Returns the CSS class that colors a text or table column as plain, chosen or violating. Despite its name, the class
 /// `gives-way` only sets the amber color.
@@ -66,28 +66,18 @@ pub fn legend(entries: Vec<(Element, &str)>, at: Point) -> Element {
     row
 }
 
-/// Draws the legend that explains the markers of the first four message kinds.
-pub fn messages(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
+/// Draws the legend of the messages.
+pub fn symbols(symbols: &[(Symbol, &'static str)], at: Point) -> Element {
     let entry = |&(symbol, means): &(Symbol, &'static str)| {
-        let Symbol::Message(outline, is_filled) = symbol else {
-            return None;
-        };
-        let area = Area {
-            at: ORIGIN,
-            w: 5.0,
-            h: 5.0,
-        };
-        let body = Element::rectangle(
-            &["body"],
-            area,
-            if outline == Outline::Round { 5.0 } else { 1.5 },
-        );
-        Some((
-            Element::new("g", &["gray", class_if(is_filled, "filled")]).with(body),
+        (
+            symbol.draw().placed(Point { x: -10.0, y: -7.0 }, 1.0),
             means,
-        ))
+        )
     };
-    legend(symbols.iter().filter_map(entry).take(4).collect(), at)
+    let messages = symbols
+        .iter()
+        .filter(|(symbol, _)| matches!(symbol, Symbol::Message(..)));
+    legend(messages.map(entry).collect(), at)
 }
 
 /// Returns a sentence that lists the broken rules, if there are any.

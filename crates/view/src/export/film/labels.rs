@@ -6,7 +6,9 @@
 use std::ops::Range;
 
 use crate::view::area::Area;
-use crate::view::traffic::{Label, choose};
+use crate::view::flights::layout::label_way;
+use crate::view::geometry::Way;
+use crate::view::traffic::{Label, choose, choose_all};
 
 use super::piece::{FOREVER, Piece, Trip};
 
@@ -15,16 +17,37 @@ const INTERVAL: usize = 40;
 /// The shortest time for which a label is shown, in milliseconds. Anything shorter would flicker.
 const MIN_LABEL_TIME: u32 = 280;
 
+/// In a run with more messages than this, one label stands for a moving broadcast, and shares its marker's keyframes.
+/// That keeps a figure below 40 KB.
+const LONG_RUN: usize = 100;
+
 /// The label of a message, which is shown whenever it has room.
 pub struct Candidate {
     /// The label's SVG, centered on the origin.
     pub markup: String,
     /// Half of its width and height.
     pub half: (f64, f64),
-    /// A number that all copies of a broadcast share. Only one label of a group is shown while messages move.
+    /// The path of its message.
+    pub way: Way,
+    /// A number that all copies of a broadcast share. Each group gets one label before any gets a second.
     pub group: usize,
     /// The start times of the pauses in which this label has room to be shown.
     pub rests: Vec<u32>,
+}
+
+impl Candidate {
+    /// Moves the ends of the message's trip to where the label covers neither process.
+    fn keep_between_processes(&self, trip: &mut Trip) {
+        let way = label_way(self.way, self.half);
+        trip.waypoints[0].1 = way.start;
+        if let Some((_, end)) = trip
+            .waypoints
+            .last_mut()
+            .filter(|(_, end)| *end == self.way.end)
+        {
+            *end = way.end;
+        }
+    }
 }
 
 /// The obstacles and pauses of the whole animation, which decide when labels have room.
@@ -40,7 +63,12 @@ pub struct Surroundings {
 }
 
 /// Returns a piece for each label that is ever shown. Each piece moves with its message.
-pub fn labels(messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Piece> {
+pub fn labels(mut messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Piece> {
+    let is_long = messages.len() > LONG_RUN;
+    let choose = if is_long { choose } else { choose_all };
+    for (candidate, trip) in messages.iter_mut().filter(|_| !is_long) {
+        candidate.keep_between_processes(trip);
+    }
     let mut times = Vec::from_iter((0..around.duration).step_by(INTERVAL));
     times.extend(around.taken.iter().map(|(at, _)| at));
     times.extend(around.pauses.iter().flat_map(|it| [it.start, it.end]));

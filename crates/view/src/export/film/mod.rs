@@ -55,7 +55,7 @@ const STAGE_HEIGHT: f64 = 424.0;
 /// The margin to the left and right of the captions.
 const MARGIN: f64 = 24.0;
 /// The size of the part above the progress bar.
-const SIZE: Size = Size::beside(WIDTH as f64, STAGE_HEIGHT);
+const SIZE: Size = Size::film(WIDTH as f64, STAGE_HEIGHT);
 /// The position of the captions' first line, and their width.
 const CAPTION_AREA: ((f64, f64), f64) =
     ((MARGIN, STAGE_HEIGHT + 32.0), WIDTH as f64 - 2.0 * MARGIN);

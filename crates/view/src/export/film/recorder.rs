@@ -120,6 +120,8 @@ pub struct Cue {
 pub struct Recording {
     /// The pieces of the picture, in painting order.
     pub pieces: Vec<Piece>,
+    /// The pieces of a table that takes turns with the stage, and the height that it covers.
+    pub table: Option<(Vec<Piece>, f64)>,
     /// The captions for which the animation pauses.
     pub cues: Vec<Cue>,
     /// The captions that are shown before and between the cues while messages move, each with its start time.
@@ -246,15 +248,23 @@ impl<'a, P: Described> Recorder<'a, P> {
             duration: self.now + LAST_FRAME_TIME,
         };
         // Paint the stage's text (the layers `Tags` and `Words`) above the messages, and everything else below them.
-        let is_above =
-            |(part, _): &(Part, Piece)| matches!(part, Part::Item(Layer::Tags | Layer::Words, _));
-        let (above, below): (Vec<_>, Vec<_>) = self.parts.pieces().partition(is_above);
-        let mut pieces = Vec::from_iter(below.into_iter().map(|(_, piece)| piece));
+        let (mut above, mut pieces, mut table) = (Vec::new(), Vec::new(), Vec::new());
+        for (part, piece) in self.parts.pieces() {
+            match part {
+                Part::Item(Layer::Tags | Layer::Words, _) => above.push(piece),
+                Part::Background | Part::Table if self.stage.takes_turns => table.push(piece),
+                _ => pieces.push(piece),
+            }
+        }
         pieces.extend(self.finished.into_iter().map(|(_, piece)| piece));
         pieces.extend(labels(self.labels, &around));
-        pieces.extend(above.into_iter().map(|(_, piece)| piece));
+        pieces.extend(above);
         Recording {
             pieces,
+            table: self
+                .stage
+                .takes_turns
+                .then_some((table, self.stage.size.height)),
             size: self.stage.whole,
             duration: around.duration,
             ..self.recording
@@ -382,6 +392,7 @@ impl<'a, P: Described> Recorder<'a, P> {
             let label = (!style.is_quiet).then(|| Candidate {
                 markup: message(flight, true),
                 half: flight.half,
+                way: flight.way,
                 group: self.group_of(flight),
                 rests: Vec::new(),
             });

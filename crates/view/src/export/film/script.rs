@@ -43,7 +43,7 @@ impl Script {
             check_length(format, events)?;
         }
         while run.events().len() < events && run.step() {}
-        run.set_narration(played.narration().cloned());
+        run.set_authoring(played.authoring().clone());
         run.narrate_itself();
         Self::narrated(format, run)
     }

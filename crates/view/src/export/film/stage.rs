@@ -11,10 +11,9 @@ use std::rc::Rc;
 use crate::export::markup::markup;
 use crate::history::Run;
 use crate::scenario::{About, Scenario};
-use crate::simulation::{Cluster, Envelope, LossReason, Roles};
+use crate::simulation::{Cluster, Envelope, LossReason};
 use crate::view::area::Area;
-use crate::view::cards::{Form, UPRIGHT};
-use crate::view::description::{Described, Moment, Tabulator};
+use crate::view::description::{Described, Moment, Tabulator, legend_of};
 use crate::view::element::Element;
 use crate::view::flights::Flight;
 use crate::view::frame::{Frame, View};
@@ -39,42 +38,44 @@ pub enum Part {
     Timer,
     /// The background of a table's column.
     Background,
-    /// Any other part of the table, a legend or the status line.
+    /// Any other part of the table.
+    Table,
+    /// The legend or the status line.
     Annotation,
 }
 
-/// The space for a stage with its legend and status line, and whether the table goes beside or below the stage.
+/// The space for a stage with its status line, and the kind of picture that it is for.
 #[derive(Clone, Copy)]
 pub struct Size {
     width: f64,
     height: f64,
-    is_stacked: bool,
+    is_figure: bool,
 }
 
 impl Size {
-    /// Returns a size with the table to the right of the stage.
-    pub const fn beside(width: f64, height: f64) -> Self {
+    /// Returns the size of a picture without controls, which has its legend and table in view.
+    pub const fn film(width: f64, height: f64) -> Self {
         Self {
             width,
             height,
-            is_stacked: false,
+            is_figure: false,
         }
     }
 
-    /// Returns a size with the table below the stage. If there is a table, `height` is ignored, and the picture becomes
-    /// as tall as stage and table need.
-    pub const fn stacked(width: f64, height: f64) -> Self {
+    /// Returns the size of a figure's picture. The figure adds the legend, and a switch to the ballot table.
+    pub const fn figure(width: f64, height: f64) -> Self {
         Self {
-            is_stacked: true,
-            ..Self::beside(width, height)
+            width,
+            height,
+            is_figure: true,
         }
     }
 }
 
 /// The minimum width of a stage beside a table.
 const MIN_STAGE_WIDTH: f64 = 360.0;
-/// The height of a stage above a table, without and with a row of learners.
-const STACKED_HEIGHTS: (f64, f64) = (300.0, 380.0);
+/// The height of a ring of servers above its log.
+const RING_HEIGHT: f64 = 300.0;
 
 /// A table, its position, and the number of events that it has recorded.
 struct Panel<P: Described> {
@@ -90,6 +91,9 @@ pub struct Stage<'a, P: Described> {
     pub size: Frame,
     /// The width and height of the whole picture.
     pub whole: (f64, f64),
+    /// Whether the table has the same place as the stage, so that the two take turns.
+    pub takes_turns: bool,
+    legend: Element,
     panel: Option<Panel<P>>,
     scenes: scene::Stage<P>,
     /// The latest scene.
@@ -98,33 +102,26 @@ pub struct Stage<'a, P: Described> {
     markup_cache: BTreeMap<Part, (Rc<Element>, String)>,
 }
 
-/// Returns whether a run, up to its cursor, needs a table: either it has more to show than cards can, or cards do not
-/// fit on this stage.
-fn needs_table<P: Described>(run: &Run<P>, stage: Frame) -> bool {
+/// Returns the number of columns in the table of a run at its cursor, or `None` if it shows no table. The author
+/// decides on a ballot table, and a replicated log is always shown.
+fn table_columns<P: Described>(run: &Run<P>) -> Option<usize> {
     let (scenario, cluster) = (run.scenario(), run.cluster());
-    let tabulator = P::tabulator(&scenario.setup).filter(|_| P::has_table(cluster));
-    tabulator.is_some_and(|mut tabulator| {
+    let mut tabulator = P::tabulator(&scenario.setup).filter(|_| P::has_table(cluster))?;
+    if !tabulator.is_optional() {
+        return Some(usize::MAX);
+    }
+    run.shows_table().then(|| {
         run.events()
             .iter()
             .for_each(|event| tabulator.record(event));
-        let layout = Layout::of(scenario, cluster, stage, Extent::Processes, View::default());
-        tabulator.is_needed() || layout.frame.cards().is_none()
+        tabulator
+            .table(
+                &Moment::new(&scenario.setup, cluster, Frame::UNMEASURED),
+                usize::MAX,
+            )
+            .columns
+            .len()
     })
-}
-
-/// Returns whether this stage has one-line cards, and a name that is too long for them.
-fn truncates_names<P: Described>(run: &Run<P>, stage: Frame) -> bool {
-    let scenario = run.scenario();
-    let layout = Layout::of(
-        scenario,
-        run.cluster(),
-        stage,
-        Extent::Processes,
-        View::default(),
-    );
-    let mut names = scenario.setup.processes.iter().map(|spec| &spec.name);
-    layout.frame.cards().is_some_and(|it| it.form == Form::Flat)
-        && names.any(|it| it.chars().count() > 3)
 }
 
 impl<'a, P: Described> Stage<'a, P> {
@@ -134,61 +131,69 @@ impl<'a, P: Described> Stage<'a, P> {
         let (scenario, Size { width, height, .. }) = (&**run.scenario(), size);
         let footer =
             STATUS_HEIGHT + footer::broken_rules(&scenario.setup).map_or(0.0, |_| LEGEND_HEIGHT);
-        let mut stage = Frame::new(width, height - LEGEND_HEIGHT - footer);
-        let mut bottom = height - footer;
-        let tabulator = P::tabulator(&scenario.setup).filter(|_| needs_table(run, stage));
-        let panel = tabulator.map(|tabulator| {
-            let corner = if size.is_stacked {
-                let acceptors = scenario
-                    .setup
-                    .processes
-                    .iter()
-                    .filter(|it| it.roles.acceptor);
-                let mut roles = scenario.setup.processes.iter().map(|it| it.roles);
-                let has_learners = roles.any(|it| it == Roles::LEARNER);
-                stage = Frame::new(
-                    width,
-                    if has_learners {
-                        STACKED_HEIGHTS.1
-                    } else {
-                        STACKED_HEIGHTS.0
-                    },
-                );
-                bottom = stage.height + LEGEND_HEIGHT + table::height_for(acceptors.count());
-                Point {
-                    x: 0.0,
-                    y: stage.height + LEGEND_HEIGHT,
-                }
+        let legend_height = if size.is_figure { 0.0 } else { LEGEND_HEIGHT };
+        let (mut stage, mut bottom) = (
+            Frame::new(width, height - legend_height - footer),
+            height - footer,
+        );
+        let (setup, tabulator) = (
+            &scenario.setup,
+            P::tabulator(&scenario.setup).zip(table_columns(run)),
+        );
+        let takes_turns = size.is_figure
+            && tabulator
+                .as_ref()
+                .is_some_and(|(tabulator, _)| tabulator.is_optional());
+        let panel = tabulator.map(|(tabulator, columns)| {
+            let (left, top) = if takes_turns {
+                (0.0, 0.0)
+            } else if stage.upright() {
+                stage = Frame::new(width, RING_HEIGHT);
+                bottom = RING_HEIGHT
+                    + table::height_for(
+                        setup
+                            .processes
+                            .iter()
+                            .filter(|spec| spec.roles.acceptor)
+                            .count(),
+                    );
+                (0.0, RING_HEIGHT)
             } else {
-                let rest = width - table::width_for(&scenario.setup, tabulator.columns());
+                let rest = width - table::width_for(setup, tabulator.columns());
                 stage = Frame::new(rest.max(MIN_STAGE_WIDTH), stage.height);
-                if truncates_names(run, stage) {
-                    // Make the stage just narrow enough to count as upright (portrait), where cards are taller and have
-                    // more room for a name.
-                    stage = Frame::new((stage.height / UPRIGHT).ceil() - 1.0, stage.height);
-                }
-                Point {
-                    x: stage.width,
-                    y: 0.0,
-                }
+                (stage.width, 0.0)
             };
-            let (w, h) = ((width - corner.x) / 2.0, (bottom - corner.y) / 2.0);
-            let at = Point {
-                x: corner.x + w,
-                y: corner.y + h,
+            let (w, h) = ((width - left) / 2.0, (bottom - top) / 2.0);
+            let area = Area {
+                at: Point {
+                    x: left + w,
+                    y: top + h,
+                },
+                w,
+                h,
             };
-            let grid = Grid::new(&scenario.setup, Area { at, w, h }, tabulator.columns().0);
             Panel {
+                grid: Grid::new(setup, area, tabulator.columns().0, columns),
                 tabulator,
-                grid,
                 recorded: 0,
             }
         });
+        let below = Point {
+            x: stage.width / 2.0,
+            y: stage.height + legend_height / 2.0,
+        };
+        let legend = if size.is_figure {
+            Element::default()
+        } else {
+            footer::symbols(&legend_of(run), below)
+        };
         Self {
             scenario,
             size: stage,
             whole: (width, bottom + footer),
             panel,
+            takes_turns,
+            legend,
             scenes: scene::Stage::default(),
             shown: None,
             markup_cache: BTreeMap::new(),
@@ -262,7 +267,8 @@ impl<'a, P: Described> Stage<'a, P> {
     fn annotations(&mut self, run: &Run<P>) -> Vec<(Part, String)> {
         // The table, legend and status line shorten their own texts, so pass a frame that leaves texts unshortened.
         let moment = &Moment::new(&self.scenario.setup, run.cluster(), Frame::UNMEASURED);
-        let (mut backgrounds, mut others) = (Vec::new(), Vec::new());
+        let (mut backgrounds, mut cells, mut others) =
+            (Vec::new(), Vec::new(), vec![self.legend.clone()]);
         if let Some(Panel {
             tabulator,
             grid,
@@ -275,14 +281,14 @@ impl<'a, P: Described> Stage<'a, P> {
                 .iter()
                 .for_each(|event| tabulator.record(event));
             *recorded = events.len();
-            [backgrounds, others] = grid.draw(&tabulator.table(moment, grid.columns), moment.setup);
+            let mut table = tabulator.table(moment, grid.columns);
+            // The marks of the ballot table are those of the messages, which have a legend already.
+            if tabulator.is_optional() {
+                table.legend = &[];
+            }
+            [backgrounds, cells] = grid.draw(&table, moment.setup);
         }
-        let ((width, height), stage) = (self.whole, self.size);
-        let below = Point {
-            x: stage.width / 2.0,
-            y: stage.height + LEGEND_HEIGHT / 2.0,
-        };
-        others.push(footer::messages(&P::legend(moment.setup), below));
+        let (width, height) = self.whole;
         let last = Point {
             x: width / 2.0,
             y: height - STATUS_HEIGHT / 2.0,
@@ -298,6 +304,7 @@ impl<'a, P: Described> Stage<'a, P> {
             .extend(P::status(moment).map(|(text, tone)| footer::status(&text, tone, last, width)));
         let backgrounds = backgrounds.iter().map(|it| (Part::Background, markup(it)));
         backgrounds
+            .chain(cells.iter().map(|cell| (Part::Table, markup(cell))))
             .chain(others.iter().map(|it| (Part::Annotation, markup(it))))
             .collect()
     }

@@ -18,6 +18,8 @@ use super::footer::{self, LEGEND_HEIGHT, line, tone_class};
 
 /// The minimum and maximum width of the column of acceptors' names.
 const NAME_WIDTHS: (f64, f64) = (34.0, 78.0);
+/// The maximum width of a column.
+const MAX_COLUMN_WIDTH: f64 = 140.0;
 /// The margin after the last column.
 const MARGIN: f64 = 4.0;
 /// The height of a column's header.
@@ -63,11 +65,15 @@ pub struct Grid {
 }
 
 impl Grid {
-    /// Creates a grid in this area, whose columns are at least `column` wide.
-    pub fn new(setup: &Setup, area: Area, column: f64) -> Self {
+    /// Creates a grid in this area, with at most `most` columns that are at least `column` wide.
+    pub fn new(setup: &Setup, mut area: Area, column: f64, most: usize) -> Self {
         let names = names_width(setup);
         // Add half a pixel, so that a rounding error does not cost a column.
         let columns = ((2.0 * area.w - names - MARGIN + 0.5) / column).max(1.0) as usize;
+        let columns = columns.min(most.max(2));
+        area.w = area
+            .w
+            .min(width_for(setup, (MAX_COLUMN_WIDTH, columns)) / 2.0);
         Self {
             area,
             names,
@@ -109,7 +115,7 @@ impl Grid {
             };
             parts.extend([
                 header(hues, column, area),
-                line(&["note", tone], summary, 11.0, &column.summary),
+                line(&["note", tone], summary, FONT_SIZE, &column.summary),
             ]);
         }
         if table.columns.is_empty() {
@@ -149,7 +155,7 @@ impl Grid {
         [backgrounds, parts]
     }
 
-    /// Draws the name of a row's acceptor, struck out if it has crashed.
+    /// Draws the name of a row's acceptor, in gray if it has crashed.
     fn row_name(&self, row: &Row, setup: &Setup, at: Point) -> Element {
         // A long name is not bold, so that more of it fits.
         let text = short_name(&setup.spec(row.id).name);
@@ -207,17 +213,18 @@ fn legends(hues: Hues, table: &Table, at: Point) -> Vec<Element> {
 }
 
 /// Draws the table after these events, at most `width` wide, and returns it with its height. Returns `None` if the run
-/// needs no table.
+/// has no table, or an optional one that is not on.
 pub fn final_table<P: Described>(
     moment: &Moment<P>,
     events: &[Event<P>],
     corner: Point,
     width: f64,
+    is_on: bool,
 ) -> Option<(Vec<Element>, f64)> {
     const COLUMN_WIDTH: f64 = 110.0;
     let mut tabulator = P::tabulator(moment.setup).filter(|_| P::has_table(moment.cluster))?;
+    (is_on || !tabulator.is_optional()).then_some(())?;
     events.iter().for_each(|event| tabulator.record(event));
-    tabulator.is_needed().then_some(())?;
     let table = tabulator.table(
         moment,
         ((width - NAME_WIDTHS.1 - MARGIN) / COLUMN_WIDTH) as usize,
@@ -228,7 +235,8 @@ pub fn final_table<P: Described>(
         x: corner.x + w,
         y: corner.y + h,
     };
-    let parts = Grid::new(moment.setup, Area { at, w, h }, COLUMN_WIDTH).draw(&table, moment.setup);
+    let parts = Grid::new(moment.setup, Area { at, w, h }, COLUMN_WIDTH, usize::MAX)
+        .draw(&table, moment.setup);
     Some((parts.concat(), 2.0 * h))
 }
 
@@ -244,7 +252,7 @@ fn phrase_line(hues: Hues, class: &str, at: Point, says: &Phrase) -> Element {
 }
 
 /// Draws a column's header: its title, and below it the proposed value. If the proposer gave up its own value for that
-/// one, its own value comes first, struck out.
+/// one, its own value comes first.
 fn header(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
     let row = |y: f64| Point {
         y: at.y - h + y,
@@ -256,18 +264,22 @@ fn header(hues: Hues, column: &Column, Area { at, w, h }: Area) -> Element {
     // `fitting` measures bold text, which is 1.15 times as wide as this regular text, so pass it a smaller size.
     let fit = |text: &str, room: f64| fitting(text, FONT_SIZE / 1.15, room);
     let room = 2.0 * w - 2.0;
-    let old = column
-        .displaced
-        .as_ref()
-        .map(|it| fit(it, (room / 3.0).max(room - width(value, FONT_SIZE) - 4.0)));
+    let old = column.displaced.as_ref().map(|it| {
+        fit(
+            it,
+            (room / 3.0).max(room - width(value, FONT_SIZE) - FONT_SIZE),
+        )
+    });
     let new = fit(
         value,
-        room - old.as_ref().map_or(0.0, |it| width(it, FONT_SIZE) + 4.0),
+        room - old
+            .as_ref()
+            .map_or(0.0, |it| width(it, FONT_SIZE) + FONT_SIZE),
     );
     let old = old.map(|it| {
         [
             Element::new("tspan", &["old"]).with(Element::text(it)),
-            Element::text(" "),
+            Element::text("→"),
         ]
     });
     let values = line(&[], row(27.0), FONT_SIZE, "").with_all(old.into_iter().flatten());
@@ -282,7 +294,7 @@ fn cell(hues: Hues, cell: &Cell, area: Area) -> Element {
     let classes = match cell.mark {
         Mark::Blank => return Element::default(),
         Mark::Ring => {
-            return Element::circle(&["promise-mark", hue], at, (h - 1.0).clamp(4.0, 7.0));
+            return Element::circle(&["solid", hue], at, (h - 1.0).clamp(4.0, 6.0));
         }
         Mark::Cross => {
             return Element::path(

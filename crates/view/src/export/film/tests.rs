@@ -26,6 +26,14 @@ use crate::view::traffic::{Label, choose};
 use super::stage::message;
 use super::{DEFAULT_OPENING, Recording, SIZE, Script, frame};
 
+/// Returns the last frame of the stage, together with a table that takes turns with it.
+fn last_with_table(mut recording: Recording) -> String {
+    recording
+        .pieces
+        .extend(recording.table.take().unwrap_or_default().0);
+    frame(&recording, recording.duration)
+}
+
 const FRAMES: u32 = 60;
 /// The seed for which `seeded` gives the acceptors long names.
 const LONG_NAMES_SEED: usize = 5;
@@ -304,11 +312,18 @@ fn a_phone_shows_every_vote_and_uses_the_whole_stage() {
             .find(|it| it.vote == chosen)
             .unwrap();
         let [.., phone] = recordings(scenario);
-        let texts = texts(&frame(&phone, phone.duration));
+        let (stage, bottom) = (
+            texts(&frame(&phone, phone.duration)),
+            phone.table.as_ref().unwrap().1,
+        );
+        let texts = texts(&last_with_table(Recording {
+            pieces: Vec::new(),
+            ..phone
+        }));
         let find = |wanted: &str| texts.iter().find(|(text, _)| text == wanted).unwrap().1.at;
         let column = find("◆ chosen");
-        // The table's rows are below the stage's legend and the column headers.
-        let rows = find("Prepare").y + 48.0;
+        // The table's rows are below the column headers.
+        let rows = find("A").y - 8.0;
         let is_vote = |(text, area): &&(String, Area)| {
             *text == **cluster.text(chosen.value) && area.at.x == column.x && area.at.y > rows
         };
@@ -316,14 +331,13 @@ fn a_phone_shows_every_vote_and_uses_the_whole_stage() {
             texts.iter().filter(is_vote).count(),
             usize::from(tally.voted_by.len())
         );
-        let legend = find("Prepare").y;
-        let on_stage = texts
+        let on_stage = stage
             .iter()
             .map(|(_, area)| area.at.y)
-            .filter(|y| *y < legend);
+            .filter(|y| *y < bottom);
         let lowest = on_stage.fold(0.0, f64::max);
         assert!(
-            lowest > 2.0 / 3.0 * legend,
+            lowest > 2.0 / 3.0 * bottom,
             "{acceptors} acceptors: {lowest}"
         );
     }
@@ -332,7 +346,7 @@ fn a_phone_shows_every_vote_and_uses_the_whole_stage() {
 #[test]
 fn last_frame_shows_a_violation_in_red_and_in_text() {
     for recording in recordings(built_in("own-value-always").unwrap()) {
-        let last = frame(&recording, recording.duration);
+        let last = last_with_table(recording);
         assert!(
             last.contains("class=\"note status bad\"") && last.contains("✗ Two values are chosen")
         );
@@ -427,9 +441,10 @@ fn five_cards_on_a_phone_distinguish_values_with_a_common_prefix() {
 #[test]
 fn cards_in_an_animation_have_room_for_ordinary_names() {
     for recording in recordings(seeded(5, LONG_NAMES_SEED)) {
-        let texts = texts(&frame(&recording, 0));
+        let width = recording.size.0;
+        let texts = texts(&last_with_table(recording));
         // The name appears once on its card, and once in the table.
         let count = texts.iter().filter(|(text, _)| text == "Lisbon").count();
-        assert_eq!(count, 2, "at {} px", recording.size.0);
+        assert_eq!(count, 2, "at {width} px");
     }
 }

@@ -13,21 +13,23 @@ use super::moments::{Moment, Moments};
 /// The width of a message with the median delay.
 const MESSAGE_WIDTH: f64 = 150.0;
 /// The area that a label needs with its margins, in square pixels.
-const LABEL_AREA: f64 = 4_700.0;
+const LABEL_AREA: f64 = 7_000.0;
 /// The widest idle period that is drawn to scale.
 const MAX_IDLE_WIDTH: f64 = 280.0;
 /// The width to which a longer idle period is shortened.
-const CUT_WIDTH: f64 = 72.0;
+const CUT_WIDTH: f64 = 40.0;
 /// The target width of a strip.
-const STRIP_WIDTH: f64 = 1_600.0;
-/// The maximum width of the last or only strip.
-const MAX_STRIP_WIDTH: f64 = 1_900.0;
+const STRIP_WIDTH: f64 = 530.0;
+/// The maximum width of a strip, at which the diagram fills a blog's column of 680 pixels.
+pub const MAX_STRIP_WIDTH: f64 = 560.0;
 /// The minimum width of the axis.
-pub const MIN_WIDTH: f64 = 640.0;
+const MIN_WIDTH: f64 = 550.0;
+/// An axis up to this wide is compressed into one strip, instead of being wrapped.
+const MAX_SQUEEZED_WIDTH: f64 = 620.0;
 /// The width up to which the axis is never compressed, even if it must stay in one strip.
 const MAX_UNWRAPPED_WIDTH: f64 = 6_000.0;
 /// The maximum height of all strips together.
-const MAX_TOTAL_HEIGHT: f64 = 24_000.0;
+const MAX_TOTAL_HEIGHT: f64 = 26_000.0;
 /// If a strip is taller than this, the diagram is not wrapped into several strips.
 const MAX_WRAPPED_HEIGHT: f64 = 1_500.0;
 
@@ -94,7 +96,7 @@ impl Axis {
         // If the run is too long, compress the whole axis instead of leaving a part out.
         if width > max_width {
             axis.stretch(max_width / width);
-        } else if width > 0.0 && width < MIN_WIDTH {
+        } else if width > 0.0 && width < MAX_SQUEEZED_WIDTH {
             axis.stretch(MIN_WIDTH / width);
         }
         axis.strips = axis.split_into_strips(moments, strips);
@@ -184,7 +186,9 @@ impl Axis {
         while width - from > MAX_STRIP_WIDTH {
             // Divide the remaining width evenly among the strips that it needs.
             let usual = (width - from) / ((width - from) / STRIP_WIDTH).ceil();
-            let within = |place: f64| place > from + 0.8 * usual && place <= from + 1.1 * usual;
+            let within = |place: f64| {
+                place > from + 0.8 * usual && place <= from + (1.1 * usual).min(MAX_STRIP_WIDTH)
+            };
             let mut best = (f64::INFINITY, from + usual);
             for (pair, &count) in self.places.windows(2).zip(&under_way) {
                 let middle = (pair[0].1 + pair[1].1) / 2.0;
@@ -405,7 +409,7 @@ mod tests {
             assert_eq!(strip.from, end);
             end = strip.to;
             assert!(
-                (1_000.0..=1_900.0).contains(&(strip.to - strip.from)),
+                (0.4 * MAX_STRIP_WIDTH..=MAX_STRIP_WIDTH).contains(&(strip.to - strip.from)),
                 "{strip:?}"
             );
         }

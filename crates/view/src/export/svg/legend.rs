@@ -57,7 +57,7 @@ pub fn legend<P: Described>(
             .map(|id| visible(&setup.spec(id).name));
         let names = Vec::from_iter(names).join(", ");
         if !names.is_empty() {
-            add(line(&[class]), &format!("{what} {}", shorten(&names, 36)));
+            add(line(&[class]), &format!("{what} {}", shorten(&names, 24)));
         }
     }
     for (kind, says) in KINDS.into_iter().filter(|_| has_ballots) {
@@ -84,13 +84,13 @@ pub fn legend<P: Described>(
         );
     }
     if !axis.instants().is_empty() {
-        let says = "one instant: effects are drawn to the right of their causes";
+        let says = "one instant: causes come first";
         add(Element::path(&["axis"], "M4-3v6h40v-6"), says);
     }
     let says = match unlabeled {
         0 => return legend,
-        1 => "line has no room for its label; the SVG shows it on hover",
-        _ => "lines have no room for their labels; the SVG shows them on hover",
+        1 => "line has no room for a label",
+        _ => "lines have no room for a label",
     };
     add(Element::default(), &format!("{unlabeled} {says}"));
     legend

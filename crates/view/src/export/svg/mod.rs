@@ -12,6 +12,7 @@ mod style;
 
 use std::fmt::Write as _;
 
+use crate::base::shorten_name;
 use crate::history::Run;
 use crate::scenario::Played;
 use crate::simulation::{Cluster, Event, Millis, Names, Setup, visible};
@@ -21,19 +22,20 @@ use crate::view::diagram::{Diagram, Mark, Stroke, lane};
 use crate::view::element::{Element, class_if};
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, px};
+use crate::view::letters::{fitting, width};
 use crate::view::time_scale::TimeScale;
 
 use super::film::{TABLE, TABLE_DARK, broken_rules, final_table};
 use super::markup::{escape, markup};
 use super::style::{BASE, BASE_DARK};
 use super::summary::key_sentences;
-use axis::{Axis, MIN_WIDTH, Stretch};
+use axis::{Axis, MAX_STRIP_WIDTH, Stretch};
 use legend::legend;
 use moments::Moments;
 use style::{DARK, STYLE};
 
-/// The x coordinate where the lanes begin, to the right of the process names.
-const LEFT: f64 = 190.0;
+/// The x coordinate where the lanes begin, unless the process names need more room.
+const LEFT: f64 = 96.0;
 /// The y coordinate where the first strip begins, below the title.
 const TOP: f64 = 76.0;
 /// The height of a lane.
@@ -42,11 +44,11 @@ const LANE_HEIGHT: f64 = 56.0;
 const NARROW_LANE: f64 = 38.0;
 const MANY_PROCESSES: usize = 24;
 /// The margin after the last event.
-const RIGHT_MARGIN: f64 = 40.0;
+const RIGHT_MARGIN: f64 = 24.0;
 /// The vertical gap between two strips.
-const STRIP_GAP: f64 = 84.0;
+const STRIP_GAP: f64 = 64.0;
 /// The width of an entry in the legend.
-const LEGEND_ENTRY_WIDTH: f64 = 420.0;
+const LEGEND_ENTRY_WIDTH: f64 = 330.0;
 /// The most characters of a process name beside its lane.
 const MAX_NAME_LENGTH: usize = 22;
 /// A `Strip` needs a linear time scale, but the axis is not linear. So each event's time is replaced with its position
@@ -65,6 +67,7 @@ pub fn write(played: &Played) -> String {
         played.events(),
         played.title(),
         &summary,
+        played.authoring().shows_table(played.scenario()),
     )
 }
 
@@ -80,6 +83,7 @@ pub fn space_time_diagram<P: Described>(run: &Run<P>) -> String {
         &run.recorded().to_vec(),
         &scenario.title,
         "",
+        run.shows_table(),
     )
 }
 
@@ -89,6 +93,7 @@ fn draw<P: Described>(
     events: &[Event<P>],
     title: &str,
     summary: &str,
+    shows_table: bool,
 ) -> String {
     let (setup, diagram) = (names.setup(), Diagram::of_events(events));
     let count = setup.processes.len();
@@ -99,7 +104,7 @@ fn draw<P: Described>(
         LANE_HEIGHT
     };
     let axis = Axis::of(diagram.strokes(), &moments, count, lane_height, STRIP_GAP);
-    let sheet = Sheet::new(&axis, count, lane_height);
+    let sheet = Sheet::new(&axis, setup, lane_height);
     let place = |moment| (axis.place(moment) * UNITS_PER_PIXEL) as u64;
     let strokes = diagram.strokes().iter().zip(&moments.strokes);
     let strokes = Vec::from_iter(strokes.map(|(stroke, &(start, end))| Stroke {
@@ -145,7 +150,7 @@ fn draw<P: Described>(
         Moment::new(setup, cluster, Frame::UNMEASURED),
         Point { x: 20.0, y: height },
     );
-    let table = final_table(&moment, events, corner, sheet.width - 40.0);
+    let table = final_table(&moment, events, corner, sheet.width - 40.0, shows_table);
     let has_table = table.is_some();
     if let Some((table, table_height)) = table {
         parts.extend(table);
@@ -164,8 +169,11 @@ fn draw<P: Described>(
 fn named_lanes(setup: &Setup, scale: &TimeScale) -> Vec<Element> {
     let mut parts = vec![strip::lanes(setup, scale)];
     parts.extend(setup.ids().map(|id| {
-        let roles = Vec::from_iter(setup.spec(id).roles.names()).join(", ");
-        let roles = text("roles", LEFT - 10.0, scale.y(lane(id)) + 19.0, roles);
+        let roles = match Vec::from_iter(setup.spec(id).roles.names())[..] {
+            [role] => role.to_owned(),
+            ref all => format!("{} roles", all.len()),
+        };
+        let roles = text("roles", scale.left - 10.0, scale.y(lane(id)) + 19.0, roles);
         Element::default().with_all([strip::lane_name(setup, scale, id, MAX_NAME_LENGTH), roles])
     }));
     parts
@@ -209,6 +217,7 @@ fn document(
     has_table: bool,
 ) -> String {
     let body: String = parts.iter().map(|it| markup(it) + "\n").collect();
+    let heading = escape(&visible(&fitting(title, 15.0, width - 40.0)));
     let title = escape(&visible(title));
     let (w, h) = (px(width), px(height));
     let (light, dark) = if has_table {
@@ -222,7 +231,7 @@ fn document(
          viewBox=\"0 0 {w} {h}\" role=\"img\" aria-labelledby=\"t d\"{class}>\n<title id=\"t\">{title}</title>\n\
          <desc id=\"d\">{description}</desc>\n\
          <style>\n{BASE}{light}{STYLE}@media (prefers-color-scheme: dark) {{\n{BASE_DARK}{dark}{DARK}}}\n</style>\n\
-         <rect class=\"paper\" width=\"{w}\" height=\"{h}\"/>\n<text class=\"title\" x=\"20\" y=\"32\">{title}</text>\n\
+         <rect class=\"paper\" width=\"{w}\" height=\"{h}\"/>\n<text class=\"title\" x=\"20\" y=\"32\">{heading}</text>\n\
          {body}</svg>\n"
     )
 }
@@ -242,11 +251,18 @@ struct Sheet<'a> {
 }
 
 impl<'a> Sheet<'a> {
-    fn new(axis: &'a Axis, lanes: usize, down: f64) -> Self {
-        let height = lanes as f64 * down;
+    fn new(axis: &'a Axis, setup: &Setup, down: f64) -> Self {
+        let height = setup.processes.len() as f64 * down;
+        let names = setup
+            .processes
+            .iter()
+            .map(|spec| shorten_name(&spec.name, MAX_NAME_LENGTH));
+        let left = names
+            .map(|name| width(&name, 13.0).ceil() + 14.0)
+            .fold(LEFT, f64::max);
         let scale = |(index, strip): (usize, &Stretch)| TimeScale {
-            left: LEFT,
-            right: LEFT + strip.to - strip.from,
+            left,
+            right: left + strip.to - strip.from,
             start: strip.from * UNITS_PER_PIXEL,
             across: 1.0 / UNITS_PER_PIXEL,
             top: TOP + index as f64 * (height + STRIP_GAP),
@@ -256,7 +272,7 @@ impl<'a> Sheet<'a> {
         let widest = scales
             .iter()
             .map(|it| it.right)
-            .fold(LEFT + MIN_WIDTH, f64::max);
+            .fold(left + MAX_STRIP_WIDTH, f64::max);
         if let Some(last) = scales.last_mut() {
             last.right += RIGHT_MARGIN / 2.0;
         }

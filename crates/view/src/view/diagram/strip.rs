@@ -25,7 +25,7 @@ pub const HEADER: f64 = 16.0;
 /// The most phases that are shaded. If a strip has more, no phase is shaded.
 const MAX_PHASES: usize = 16;
 /// The font size of labels, in pixels.
-const FONT_SIZE: f64 = 11.5;
+const FONT_SIZE: f64 = 12.0;
 /// The most characters of a value in a label.
 const MAX_VALUE_LENGTH: usize = 16;
 /// If a strip has more messages than this, `Labels::Distinct` labels none of them. The same limit applies to marks.

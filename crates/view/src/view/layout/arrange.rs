@@ -6,6 +6,7 @@
 
 use crate::scenario::{FIRST, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, tidy};
 use crate::simulation::{ProcessSpec, Roles};
+use crate::view::cards::are_servers;
 
 use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
@@ -13,11 +14,25 @@ use crate::view::registry::profile;
 /// The most acceptors that are arranged in one column.
 const MAX_IN_COLUMN: usize = 9;
 /// The x coordinate of the acceptors, as a fraction of the plane's width: normally, without learners, and without
-/// proposers.
-pub(crate) const ACCEPTOR_X: [f64; 3] = [0.55, 0.83, 0.23];
-/// The acceptors' positions in the file of the first built-in scenario. They differ from the default, but cannot change
-/// because share links rely on them, so they count as not moved too.
-const FIRST_PLACES: [(f64, f64); 3] = [(420.0, 90.0), (600.0, 300.0), (420.0, 510.0)];
+/// proposers. Most messages travel between proposers and acceptors, so that gap is the wider one.
+pub(crate) const ACCEPTOR_X: [f64; 3] = [0.66, 0.83, 0.23];
+/// More acceptors than this get one-line cards in a blog's column. Those are wider, so they stand at `MANY_X`.
+const MANY: usize = 5;
+const MANY_X: f64 = 0.61;
+/// How far the ends of the acceptors' arc bend toward the proposers.
+const BEND: f64 = 28.0;
+/// The factor by which a ring of servers is widened, to leave room for labels between their cards.
+const RING_STRETCH: f64 = 1.55;
+/// The acceptors' positions in the files of the first lessons. They differ from the default, but cannot change because
+/// share links rely on them, so they count as not moved too.
+const LESSON_PLACES: [(&str, &[(f64, f64)]); 3] = [
+    (FIRST, &[(420.0, 90.0), (600.0, 300.0), (420.0, 510.0)]),
+    ("one-boss", &[(500.0, 300.0)]),
+    (
+        "first-vote-wins",
+        &[(500.0, 90.0), (500.0, 300.0), (500.0, 510.0)],
+    ),
+];
 
 /// Returns the position on the plane at which each process of a scenario is shown.
 pub fn arranged(scenario: &Scenario) -> Vec<Place> {
@@ -46,7 +61,10 @@ pub fn is_tidy(scenario: &Scenario) -> bool {
 }
 
 fn is_unmoved(scenario: &Scenario, place: Place, usual: Place) -> bool {
-    place == usual || scenario.id == FIRST && FIRST_PLACES.contains(&(place.x, place.y))
+    place == usual
+        || LESSON_PLACES
+            .iter()
+            .any(|(id, places)| scenario.id == *id && places.contains(&(place.x, place.y)))
 }
 
 /// Returns where unmoved processes are shown: up to nine acceptors evenly spaced on a vertical arc that bulges to the
@@ -56,6 +74,14 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
     let mut places = tidy(processes);
     let is_acceptor = |spec: &&ProcessSpec| spec.roles.acceptor;
     let count = processes.iter().filter(is_acceptor).count();
+    if count <= MAX_IN_COLUMN && are_servers(processes.iter().map(|spec| spec.roles)) {
+        let lowest = places.iter().fold(0.0, |lowest, place| place.y.max(lowest));
+        let middle = (places[0].y + lowest) / 2.0;
+        for place in &mut places {
+            place.x += (place.x - PLANE_WIDTH / 2.0) * (RING_STRETCH - 1.0);
+            place.y += PLANE_HEIGHT / 2.0 - middle;
+        }
+    }
     // If all processes are acceptors or clients, or there are too many acceptors, keep the stored default layout.
     let is_server_or_client = |spec: &ProcessSpec| spec.roles.acceptor || spec.roles.client;
     if processes.iter().all(is_server_or_client) || count > MAX_IN_COLUMN {
@@ -71,6 +97,7 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
         others().any(Roles::can_be_asked),
         others().any(|roles| !roles.can_be_asked()),
     ) {
+        (true, true) if count > MANY => MANY_X,
         (true, true) => ACCEPTOR_X[0],
         (true, false) => ACCEPTOR_X[1],
         (false, _) => ACCEPTOR_X[2],
@@ -84,7 +111,7 @@ pub fn in_bow(processes: &[ProcessSpec]) -> Vec<Place> {
             _ => 2.0 * index as f64 / (count - 1) as f64 - 1.0,
         };
         *place = Place {
-            x: PLANE_WIDTH * x - 60.0 * share * share,
+            x: PLANE_WIDTH * x - BEND * share * share,
             y: PLANE_HEIGHT / 2.0 + 230.0 * share,
         };
     }

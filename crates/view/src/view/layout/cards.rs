@@ -45,13 +45,24 @@ pub struct Cards {
 pub struct ExtraRows {
     pub acceptor: u8,
     pub proposer: u8,
+    /// The width of the longest name of a variable, in pixels. Cards grow to fit it.
+    pub name_width: u8,
+    /// The width of the longest acceptor's name, if that is too long for its circle. Cards grow to fit it too.
+    pub title_width: u8,
 }
 
 impl ExtraRows {
     pub const NONE: Self = Self {
         acceptor: 0,
         proposer: 0,
+        name_width: 0,
+        title_width: 0,
     };
+
+    /// Returns whether cards should be wider than usual.
+    pub(crate) fn grows(self) -> bool {
+        self.name_width > 0 || self.title_width > 0
+    }
 
     /// Returns the extra rows of a card with these roles.
     pub fn of(self, roles: Roles) -> u8 {
@@ -69,37 +80,45 @@ pub const MOST: usize = 16;
 const GAP: f64 = 8.0;
 /// The width in pixels below which a stage uses the layout for phones.
 pub const NARROW: f64 = 640.0;
-/// The ratio of height to width above which a narrow stage is *upright*: it has its proposers at the top instead of the
-/// left. The ratio is below 1, because three cards do not fit side by side on a narrow stage.
-pub(crate) const UPRIGHT: f64 = 0.7;
-/// The margin above and below a card. It holds the outline around a quorum, that outline's label, and the list of a
-/// proposer's scripted actions.
-const OUTLINE_MARGIN: f64 = 26.0;
-/// The margin above and below a learner, which is never inside a quorum's outline.
-const LEARNER_MARGIN: f64 = 6.0;
+/// The width below which three cards and their messages do not fit side by side.
+const MIN_ROW_WIDTH: f64 = 556.0;
+/// The ratio of height to width above which such a stage is *upright*, with its proposers at the top.
+const UPRIGHT: f64 = 0.7;
+/// The margins to try above and below a card, in addition to `GAP`. The first also has room for a label, and the second
+/// only for a quorum's outline.
+const MARGINS: [f64; 2] = [26.0, 4.0];
+/// The room for an acceptor's name on a compact or flat card.
+pub(crate) const USUAL_TITLE_WIDTH: f64 = 34.0;
+/// The room for a value beside a variable's name, including the slot's padding.
+const VALUE_ROOM: f64 = 62.0;
 /// The size of the stage on which cards have their natural size.
 const NATURAL_STAGE: (f64, f64) = (1040.0, 470.0);
+/// The width of the stage on which compact cards have their natural size.
+const NATURAL_COMPACT_WIDTH: f64 = 780.0;
 /// The largest magnification.
 const MAX_SCALE: f64 = 1.6;
 /// The smallest magnification. It lets five acceptors fit in a blog's column on a phone.
 const MIN_SCALE: f64 = 0.88;
-/// The gap that messages need between an acceptor and another role: horizontally, and vertically on an upright stage.
-const MESSAGE_GAP: (f64, f64) = (170.0, 56.0);
-/// The fractions of `MESSAGE_GAP` to try, in order.
-const MESSAGE_GAP_SHARES: [f64; 4] = [1.0, 0.75, 0.5, 0.0];
+/// The free path that messages need between a proposer and an acceptor: on an upright stage, in a blog's column, and on
+/// a desktop.
+const FREE_PATHS: [f64; 3] = [130.0, 160.0, 240.0];
+/// The gap between two servers that has room for a label, horizontally or vertically.
+const LABEL_GAP: (f64, f64) = (130.0, 56.0);
+/// The fractions of those gaps to try, in order.
+const GAP_SHARES: [f64; 5] = [1.0, 0.85, 0.67, 0.4, 0.0];
 /// The size of the sandbox's stage on which cards have their natural size.
 const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
 /// On a canvas narrower than this, all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
 const NARROW_CANVAS: f64 = 480.0;
-/// The half width and the height of the caption below a learner.
-const CAPTION_SIZE: (f64, f64) = (64.0, 22.0);
+/// The height of the caption below a learner.
+const CAPTION_HEIGHT: f64 = 22.0;
 
 impl Form {
     /// Returns the width and height of an acceptor's card, and the height of each extra row.
     fn acceptor(self) -> (f64, f64, f64) {
         match self {
             Form::Wide => (222.0, 80.0, 31.0),
-            Form::Compact => (176.0, 72.0, 30.0),
+            Form::Compact => (156.0, 58.0, 26.0),
             Form::Small => (118.0, 73.0, 26.0),
             Form::Flat => (234.0, 32.0, 26.0),
             Form::Tall => (66.0, 90.0, 33.0),
@@ -115,16 +134,53 @@ impl Form {
     fn proposer(self) -> (f64, f64) {
         match self {
             Form::Wide => (182.0, 92.0),
-            Form::Compact | Form::Flat => (160.0, 84.0),
+            Form::Compact | Form::Flat => (132.0, 66.0),
             Form::Small | Form::Tall => (118.0, 66.0),
+        }
+    }
+
+    /// Returns how much wider than usual a card must be to show the names of its variables.
+    pub(crate) fn growth(self, roles: Roles, extra: ExtraRows) -> f64 {
+        let room = match self {
+            _ if !roles.acceptor => self.proposer().0 - 20.0 - VALUE_ROOM,
+            // The name has a line of its own.
+            Form::Tall => 62.0,
+            Form::Wide => 134.0 - VALUE_ROOM,
+            Form::Compact | Form::Small => 110.0 - VALUE_ROOM,
+            Form::Flat => 93.0 - VALUE_ROOM,
+        };
+        let slots = if self == Form::Flat && roles.acceptor {
+            2.0
+        } else {
+            1.0
+        };
+        slots * (f64::from(extra.name_width) - room).max(0.0)
+    }
+
+    /// Returns how much wider than usual a card must be to show an acceptor's name beside its slots.
+    pub(crate) fn title_growth(self, roles: Roles, extra: ExtraRows) -> f64 {
+        match self {
+            Form::Compact | Form::Flat if roles.acceptor => {
+                (f64::from(extra.title_width) - USUAL_TITLE_WIDTH).max(0.0)
+            }
+            _ => 0.0,
+        }
+    }
+
+    /// Returns half the width of the caption below a learner.
+    fn caption(self) -> f64 {
+        match self {
+            Form::Compact | Form::Flat => 50.0,
+            Form::Wide | Form::Small | Form::Tall => 64.0,
         }
     }
 
     /// Returns the minimum gap between two cards.
     fn gap(self) -> f64 {
         match self {
-            Form::Wide | Form::Compact | Form::Small => 8.0,
-            Form::Flat | Form::Tall => 4.0,
+            Form::Wide | Form::Compact => 8.0,
+            Form::Small | Form::Flat => 4.0,
+            Form::Tall => 2.0,
         }
     }
 
@@ -132,7 +188,7 @@ impl Form {
     fn learner(self) -> f64 {
         match self {
             Form::Wide => 38.0,
-            Form::Compact | Form::Flat => 34.0,
+            Form::Compact | Form::Flat => 28.0,
             Form::Small | Form::Tall => 25.0,
         }
     }
@@ -174,7 +230,10 @@ impl Cards {
         } else {
             return Shape::Diamond(form.learner() * scale);
         };
-        Shape::Box(w / 2.0 * scale, h / 2.0 * scale)
+        Shape::Box(
+            (w + form.growth(roles, extra) + form.title_growth(roles, extra)) / 2.0 * scale,
+            h / 2.0 * scale,
+        )
     }
 
     /// Returns the area of the caption below a process. Only a learner's diamond has one.
@@ -183,8 +242,8 @@ impl Cards {
             return None;
         };
         let (w, h) = (
-            CAPTION_SIZE.0 * self.scale,
-            CAPTION_SIZE.1 * self.scale / 2.0,
+            self.form.caption() * self.scale,
+            CAPTION_HEIGHT * self.scale / 2.0,
         );
         let y = at.y + half + h;
         Some(Area {
@@ -218,7 +277,12 @@ impl Cards {
 /// Returns whether a stage of this size is *upright*: it swaps the plane's axes, so that proposers are at the top and
 /// learners at the bottom.
 pub fn is_upright((width, height): (f64, f64)) -> bool {
-    height > width * if width < NARROW { UPRIGHT } else { 1.0 }
+    width < MIN_ROW_WIDTH && height > width * UPRIGHT
+}
+
+/// Returns whether all processes are acceptors that propose among themselves. They stand in a ring.
+pub(crate) fn are_servers(mut roles: impl Iterator<Item = Roles> + Clone) -> bool {
+    roles.clone().all(|roles| roles.acceptor) && roles.any(|roles| roles.proposer)
 }
 
 /// The margins of a stage in pixels: top, right, bottom, left.
@@ -227,16 +291,21 @@ pub type Edge = [f64; 4];
 /// Chooses the cards, and the margins that they need, for processes with these roles and positions. A position is a
 /// fraction of the stage, from 0 to 1. Returns `None` if no form fits.
 pub fn cards(size: (f64, f64), nodes: &[(Roles, Point)]) -> Option<(Cards, Edge)> {
-    cards_with(size, nodes, ExtraRows::NONE)
+    cards_with(size, (nodes, ExtraRows::NONE), nodes)
 }
 
+/// Like [`cards`] for the default positions, but prefers cards that do not overlap at the `actual` positions either.
 pub(crate) fn cards_with(
     size: (f64, f64),
-    nodes: &[(Roles, Point)],
-    extra: ExtraRows,
+    usual: Nodes,
+    actual: &[(Roles, Point)],
 ) -> Option<(Cards, Edge)> {
-    best_fitting(size, (nodes, extra), scale(size, NATURAL_STAGE), &|cards| {
-        Some(edge(cards, size, (nodes, extra)))
+    let both = [usual.0, actual].concat();
+    [actual, &[]].into_iter().find_map(|apart| {
+        best_fitting(size, usual, scale(size, NATURAL_STAGE), &|cards, margin| {
+            Some(edge(cards, size, (&both, usual.1), margin))
+                .filter(|&edge| fits(cards, edge, size, (apart, usual.1), 0.0))
+        })
     })
 }
 
@@ -258,21 +327,23 @@ pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Card
             margin(72.0 * scale, 0.09, height),
         ),
         false => {
-            let need = within(width / 10.0, 86.0, 100.0) * scale;
+            let need = within(width / 9.0, 74.0, 104.0) * scale;
             (
                 margin(need, 0.09, width),
-                margin(within(height / 7.0, 24.0, 66.0 * scale), 0.115, height),
+                margin(within(height / 8.0, 24.0, 66.0 * scale), 0.115, height),
             )
         }
     };
     let edge = [down, across, down, across];
-    let allowed = |cards: Cards| {
+    let allowed = |cards: Cards, _| {
         let is_inside = |&(roles, at): &(Roles, Point)| {
             let (w, h, _) = cards.extent(roles, extra);
             let at = inside(edge, size, at);
             Area { at, w, h }.is_inside(size)
         };
-        let is_allowed = width >= NARROW_CANVAS || cards.form == Form::Tall;
+        let is_allowed = width >= NARROW_CANVAS
+            || are_servers(nodes.iter().map(|(roles, _)| *roles))
+            || cards.form == Form::Tall;
         (is_allowed && nodes.iter().all(is_inside)).then_some(edge)
     };
     (
@@ -292,65 +363,85 @@ fn scale((width, height): (f64, f64), natural: (f64, f64)) -> f64 {
 }
 
 /// Returns the most detailed cards among those that leave the widest gap for messages. `edge_of` returns the margins
-/// for a candidate, or `None` to reject it.
+/// for a candidate and one of `MARGINS`, or `None` to reject it.
 fn best_fitting(
     size: (f64, f64),
     nodes: Nodes,
     scale: f64,
-    edge_of: &dyn Fn(Cards) -> Option<Edge>,
+    edge_of: &dyn Fn(Cards, f64) -> Option<Edge>,
 ) -> Option<(Cards, Edge)> {
     // Try the most detailed form first, and each form magnified before its natural size.
     let forms = [
         (Form::Wide, scale),
         (Form::Wide, 1.0),
-        (Form::Compact, scale),
+        (
+            Form::Compact,
+            within(size.0 / NATURAL_COMPACT_WIDTH, 1.0, 1.15),
+        ),
         (Form::Compact, 1.0),
         (Form::Small, 1.0),
         (Form::Flat, scale),
         (Form::Flat, 1.0),
         (Form::Tall, 1.0),
     ];
+    let is_ring = are_servers(nodes.0.iter().map(|(roles, _)| *roles));
     let fitting = |gap_share: f64, (form, scale): (Form, f64)| {
         let cards = Cards { form, scale };
-        let edge = edge_of(cards)?;
-        // Tall cards truncate values, so do not pick them just to get a wider gap, unless the stage is upright.
-        let is_suitable = form != Form::Tall || is_upright(size) || gap_share == 0.0;
-        (is_suitable && fits(cards, edge, size, nodes, gap_share)).then_some((cards, edge))
+        // Tall and flat cards truncate text, so they are not worth a wider gap against the stage's direction.
+        let is_suitable = match form {
+            Form::Tall => is_upright(size) && !is_ring,
+            Form::Flat => !is_upright(size) && !is_ring,
+            _ => true,
+        };
+        let edges = MARGINS
+            .into_iter()
+            .filter(|_| is_suitable || gap_share == 0.0);
+        let edge = edges
+            .filter_map(|margin| edge_of(cards, margin))
+            .find(|&edge| fits(cards, edge, size, nodes, gap_share))?;
+        Some((cards, edge))
     };
-    let full_size = MESSAGE_GAP_SHARES
-        .into_iter()
-        .find_map(|gap_share| forms.into_iter().find_map(|form| fitting(gap_share, form)));
-    full_size.or_else(|| fitting(0.0, (Form::Tall, MIN_SCALE)).filter(|_| size.0 < NARROW_CANVAS))
+    let any_form = |&gap_share: &f64| forms.into_iter().find_map(|form| fitting(gap_share, form));
+    // Cards grow for long names only while messages keep most of their room.
+    if nodes.1.grows() {
+        return GAP_SHARES[..3].iter().find_map(any_form);
+    }
+    GAP_SHARES
+        .iter()
+        .find_map(any_form)
+        .or_else(|| fitting(0.0, (Form::Tall, MIN_SCALE)).filter(|_| size.0 < NARROW_CANVAS))
 }
 
-/// Returns the margins that keep all processes on the stage.
-fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes) -> Edge {
+/// Returns the margins that keep all processes on the stage, with `margin` above and below their cards.
+fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes, margin: f64) -> Edge {
     let mut edge: Edge = [0.0; 4];
     for &(roles, at) in nodes {
         let (side, up, down) = cards.extent(roles, extra);
         // A process that is away from the edge needs less margin.
         let inner = (width - 2.0 * side, height - up - down);
-        let learns = !roles.acceptor && !roles.proposer;
-        let outlines = if learns {
-            LEARNER_MARGIN
+        // A learner is never inside an outline, and its caption has a margin of its own.
+        let vertical = if roles == Roles::LEARNER {
+            margin / 4.0
         } else {
-            OUTLINE_MARGIN
+            margin + GAP
         };
-        // A quorum's outline needs room beside the acceptors too.
+        // A quorum's outline needs room beside the acceptors too, which a phone cannot spare.
         let side = side
             + if roles.acceptor && !is_upright((width, height)) {
+                2.0 * GAP
+            } else if roles == Roles::PROPOSER {
                 GAP
             } else {
-                0.0
+                margin.min(GAP)
             };
         let needs = [
-            up + outlines - at.y * inner.1,
+            up + vertical - at.y * inner.1,
             side - (1.0 - at.x) * inner.0,
-            down + outlines - (1.0 - at.y) * inner.1,
+            down + vertical - (1.0 - at.y) * inner.1,
             side - at.x * inner.0,
         ];
         for (room, need) in edge.iter_mut().zip(needs) {
-            *room = room.max(need + GAP);
+            *room = room.max(need);
         }
     }
     edge
@@ -364,9 +455,11 @@ pub fn inside([top, right, bottom, left]: Edge, (width, height): (f64, f64), at:
     }
 }
 
-/// Returns whether no cards overlap, and acceptors are at least `share` of `MESSAGE_GAP` away from the other roles.
+/// Returns whether no cards overlap, and messages have at least `share` of the room that they need.
 fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share: f64) -> bool {
     let upright = is_upright(size);
+    let is_ring = are_servers(nodes.iter().map(|(roles, _)| *roles));
+    let [phone, column, desktop] = FREE_PATHS;
     let areas = nodes.iter().map(|&(roles, at)| {
         let at = inside(edge, size, at);
         let (w, up, down) = cards.extent(roles, extra);
@@ -384,29 +477,27 @@ fn fits(cards: Cards, edge: Edge, size: (f64, f64), (nodes, extra): Nodes, share
     let areas: Vec<(Roles, Area)> = areas.collect();
     areas.iter().enumerate().all(|(index, (roles, area))| {
         areas[..index].iter().all(|(others, other)| {
-            if area.grown(cards.form.gap()).covers(other) > 0.0 {
+            // A learner's caption has a margin of its own.
+            let gap = if [*roles, *others].contains(&Roles::LEARNER) {
+                0.0
+            } else {
+                cards.form.gap()
+            };
+            if area.grown(gap).covers(other) > 0.0 {
                 return false;
             }
-            // Measure the gap horizontally, since proposers and learners stand in columns beside the acceptors, or
-            // vertically on an upright stage.
-            let apart = match upright {
-                true => (area.at.y - other.at.y).abs() - area.h - other.h,
-                false => (area.at.x - other.at.x).abs() - area.w - other.w,
-            };
-            let gap = if upright {
-                MESSAGE_GAP.1
+            let across = (area.at.x - other.at.x).abs() - area.w - other.w;
+            let down = (area.at.y - other.at.y).abs() - area.h - other.h;
+            let room = if is_ring {
+                (across / LABEL_GAP.0).max(down / LABEL_GAP.1)
+            } else if roles.acceptor == others.acceptor || !roles.proposer && !others.proposer {
+                1.0
+            } else if upright {
+                down / phone
             } else {
-                MESSAGE_GAP.0
+                across / within(0.28 * size.0, column, desktop)
             };
-            // A learner's width includes its caption, which does not obstruct messages, so count the caption as free
-            // space.
-            let learns = |roles: &Roles| *roles == Roles::LEARNER;
-            let spare = if !upright && (learns(roles) || learns(others)) {
-                CAPTION_SIZE.0
-            } else {
-                0.0
-            };
-            share == 0.0 || roles.acceptor == others.acceptor || apart + spare >= gap * share
+            room.max(0.0) >= share
         })
     })
 }

@@ -10,7 +10,8 @@ use crate::simulation::{ProcessSpec, Roles};
 use crate::view::area::Area;
 use crate::view::arrange::{ACCEPTOR_X, in_bow};
 use crate::view::cards::{
-    Cards, Edge, ExtraRows, MOST, NARROW, cards_with, inside, is_upright, on_canvas, parts,
+    Cards, Edge, ExtraRows, Form, MOST, NARROW, are_servers, cards_with, inside, is_upright,
+    on_canvas, parts,
 };
 use crate::view::geometry::{Point, Shape, within};
 use crate::view::ring::{self, Ring, in_ring};
@@ -102,6 +103,8 @@ pub struct Frame {
     /// The form of the cards, if processes are drawn as cards.
     cards: Option<Cards>,
     extra_rows: ExtraRows,
+    /// Whether the processes stand in a ring, which has no direction to turn.
+    has_servers: bool,
     /// The sizes of servers and clients, if the stage shows Multi-Paxos.
     ring: Option<Ring>,
 }
@@ -158,13 +161,15 @@ impl Frame {
             cards: None,
             extra_rows: ExtraRows::NONE,
             ring: None,
+            has_servers: false,
         }
     }
 
     /// Fits the stage to these processes: it spans only the part of the plane that they occupy, and draws them as cards
-    /// if those fit. The cards' size depends on the default positions, so no card shrinks when another is dropped next
-    /// to it.
-    pub fn of(self, processes: &[ProcessSpec], places: &[Place]) -> Self {
+    /// if those fit. The cards' size depends on the default positions, so a card shrinks only if it would
+    /// otherwise touch another.
+    pub fn of(mut self, processes: &[ProcessSpec], places: &[Place]) -> Self {
+        self.has_servers = are_servers(processes.iter().map(|spec| spec.roles));
         if processes.len() > MOST {
             return self;
         }
@@ -200,7 +205,12 @@ impl Frame {
             (spec.roles, parts(place, (start, end), self.upright()))
         };
         let nodes: Vec<(Roles, Point)> = processes.iter().zip(&tidy).map(part).collect();
-        match cards_with((self.width, self.height), &nodes, self.extra_rows) {
+        let actual = Vec::from_iter(processes.iter().zip(places).map(part));
+        match cards_with(
+            (self.width, self.height),
+            (&nodes, self.extra_rows),
+            &actual,
+        ) {
             Some((cards, edge)) => Self {
                 area: (start, end),
                 edge,
@@ -216,7 +226,8 @@ impl Frame {
 
     /// Lays out the stage for the sandbox, where the user edits the cluster. It spans the whole plane, wherever these
     /// processes are.
-    pub fn canvas(self, processes: &[ProcessSpec]) -> Self {
+    pub fn canvas(mut self, processes: &[ProcessSpec]) -> Self {
+        self.has_servers = are_servers(processes.iter().map(|spec| spec.roles));
         let few = if processes.len() > MOST {
             &[]
         } else {
@@ -276,6 +287,7 @@ impl Frame {
         // Measure in the unzoomed view, since `size` multiplies by the zoom factor.
         let whole = Self {
             area: self.area,
+            has_servers: self.has_servers,
             ..Self::new(self.width, self.height)
         };
         let points: Vec<Point> = places.iter().map(|&place| whole.point(place)).collect();
@@ -310,7 +322,7 @@ impl Frame {
 
     /// Returns whether the plane's axes are swapped, so that proposers are at the top and learners at the bottom.
     pub fn upright(&self) -> bool {
-        !self.has_ring() && is_upright((self.width, self.height))
+        !self.has_ring() && !self.has_servers && is_upright((self.width, self.height))
     }
 
     /// Returns the size of the shapes in a crowd or a ring, as a fraction of their full size, chosen so that they do
@@ -359,7 +371,9 @@ impl Frame {
 
     /// Returns the magnification of message labels.
     pub fn letters(&self) -> f64 {
-        self.cards.map_or(1.0, |cards| cards.scale)
+        self.cards
+            .filter(|cards| cards.form == Form::Wide)
+            .map_or(1.0, |cards| cards.scale)
     }
 
     /// Returns the area of the caption below a card, if it has one.

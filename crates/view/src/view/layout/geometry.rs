@@ -70,6 +70,24 @@ impl Shape {
     }
 }
 
+/// Returns the square part of a box that is nearest to a point. A link that aims there passes the neighbors of a wide
+/// card, where one that aims at its center would cross them.
+fn facing_end((at, shape): (Point, Shape), toward: Point) -> (Point, Shape) {
+    let Shape::Box(w, h) = shape else {
+        return (at, shape);
+    };
+    let half = w.min(h);
+    let nearest =
+        |own: f64, other: f64, slack: f64| own + within((other - own) / 2.0, -slack, slack);
+    (
+        Point {
+            x: nearest(at.x, toward.x, w - half),
+            y: nearest(at.y, toward.y, h - half),
+        },
+        Shape::Box(half, half),
+    )
+}
+
 /// A line segment, such as the path of a message between the outlines of two processes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Way {
@@ -82,6 +100,7 @@ pub struct Way {
 impl Way {
     /// Returns the segment between two processes, which stops `gap` pixels short of each outline.
     pub fn between(from: (Point, Shape), to: (Point, Shape), gap: f64) -> Way {
+        let (from, to) = (facing_end(from, to.0), facing_end(to, from.0));
         let (dx, dy) = (to.0.x - from.0.x, to.0.y - from.0.y);
         let length = length(dx, dy).max(1e-9);
         let (ux, uy) = (dx / length, dy / length);

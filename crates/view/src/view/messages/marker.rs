@@ -26,7 +26,7 @@ pub fn marker(outline: Outline, heading: Heading) -> String {
     let (base_x, base_y) = (x * 2 / 3 + across, y * 2 / 3 + down);
     let body = match outline {
         Outline::Round => "m-8 0a8 8 0 1 1 0 .1z",
-        Outline::Pointed => "m-8 0l4-8h8l4 8-4 8h-8z",
+        Outline::Pointed => "m-8 0l4-8h8l4 8-4 8h-8zm5-3l6 6m0-6l-6 6",
         Outline::Square => "m-8-8h16v16h-16z",
     };
     let (side_x, side_y) = (base_x - x, base_y - y);

@@ -81,12 +81,8 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
         // Label the first message of the group that has room.
         group.iter().any(|&index| layout.place(index, true));
     }
-    for group in &groups {
-        // Label the rest of the group only if all of them have room.
-        let before = layout.placed.clone();
-        if !group.iter().all(|&index| layout.place(index, true)) {
-            layout.placed = before;
-        }
+    for index in groups.concat() {
+        layout.place(index, true);
     }
     let pose = |(area, labelled): (Area, bool)| Pose {
         at: area.at,

@@ -4,6 +4,7 @@
 //! The *stage* is the picture of a cluster, and a *card* is a box on it that lists a process's state.
 
 use crate::base::{Amnesia, Ballot, Phrase, ProcessId, Roles, Value, shorten_name};
+use crate::history::Run;
 use crate::protocol::Protocol;
 use crate::scenario::About;
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Names, Process, Setup};
@@ -95,8 +96,10 @@ pub trait Tabulator<P: Protocol> {
     /// Records the next event.
     fn record(&mut self, _: &Event<P>) {}
 
-    /// Returns whether the events so far need a table, because cards cannot show them.
-    fn is_needed(&self) -> bool;
+    /// Returns whether the stage tells the story without this table, so that an author can switch it off.
+    fn is_optional(&self) -> bool {
+        false
+    }
 
     /// Returns the minimum width of a column in pixels, and the number of columns in a wide picture.
     fn columns(&self) -> (f64, usize);
@@ -222,4 +225,21 @@ pub trait Described: Protocol {
     fn status(_: &Moment<Self>) -> Option<(String, Tone)> {
         None
     }
+}
+
+/// Returns a protocol's legend without the messages that this run does not send.
+pub fn legend_of<P: Described>(run: &Run<P>) -> Vec<(Symbol, &'static str)> {
+    let setup = &run.scenario().setup;
+    let is_sent = |symbol: Symbol| {
+        run.recorded().iter().any(|event| {
+            let Fact::Sent(envelope) = &event.fact else {
+                return false;
+            };
+            let style = P::style_of(setup, envelope);
+            symbol == Symbol::Message(style.outline, style.is_filled)
+        })
+    };
+    let mut legend = P::legend(setup);
+    legend.retain(|&(symbol, _)| !matches!(symbol, Symbol::Message(..)) || is_sent(symbol));
+    legend
 }

@@ -54,7 +54,7 @@ pub struct Field {
     pub tint: Tint,
     /// Alternative texts for its value, longest first. There are none if the field is empty.
     pub texts: Vec<Phrase>,
-    /// The value that the current one has replaced, which is shown struck out.
+    /// The value that the current one has replaced.
     pub displaced: Option<String>,
 }
 

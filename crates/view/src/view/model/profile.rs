@@ -1,10 +1,12 @@
-//! The static description of a protocol for the web page: its roles, settings, pseudocode and legend. None of it
-//! depends on the state of a run.
+//! The static description of a protocol for the web page: its roles, settings, pseudocode and legend.
 //!
 //! The *sandbox* is the page's mode for editing a cluster freely, and the *stage* is the picture of that cluster.
 
 use crate::protocol::Extensions;
 use crate::simulation::{Backoff, Millis, Roles, Setup};
+
+use crate::view::element::Element;
+use crate::view::geometry::Point;
 
 use crate::view::style::Outline;
 
@@ -100,6 +102,26 @@ pub enum Symbol {
     Circle(&'static str, u8),
     /// A message's outline, and whether it is filled with its color, as replies are.
     Message(Outline, bool),
+}
+
+impl Symbol {
+    /// Draws the symbol in a box of 18 by 14 pixels. The class `asks` is hollow, and `answers` is filled.
+    pub fn draw(self) -> Element {
+        match self {
+            Self::Countdown(class) => Element::path(&[class], "M11 2a5 5 0 1 1 -5 5"),
+            Self::Circle(class, radius) => {
+                Element::circle(&[class], Point { x: 12.0, y: 7.0 }, radius.into())
+            }
+            Self::Message(outline, is_filled) => Element::path(
+                &[if is_filled { "answers" } else { "asks" }],
+                match outline {
+                    Outline::Round => "M5 7a5.5 5.5 0 1 1 0 .1z",
+                    Outline::Square => "M5 1.5h11v11h-11z",
+                    Outline::Pointed => "M3 7l3.5-6h7l3.5 6-3.5 6h-7zm4.5-2.5l5 5m0-5l-5 5",
+                },
+            ),
+        }
+    }
 }
 
 /// The timers of a cluster.

@@ -85,7 +85,7 @@ pub enum Mark {
     Blank,
     /// A dashed box: an empty slot.
     Empty,
-    /// A ring: a promise.
+    /// A dot, like the message: a promise.
     Ring,
     /// A cross: a refusal.
     Cross,

@@ -8,15 +8,12 @@ use crate::simulation::Names;
 
 use crate::view::area::Area;
 use crate::view::frame::Frame;
-use crate::view::geometry::{Point, Shape, Way, hull_path, length, within};
+use crate::view::geometry::{Point, Shape, hull_path, within};
 use crate::view::letters::width;
 use crate::view::partial_quorums::{PartialQuorum, QuorumKind};
 
 /// The gap between the members of a quorum and its outline.
-const PADDING: f64 = 9.0;
-/// Half the width of the band that joins two separate groups of a quorum's members. The band runs past the processes
-/// that are not members.
-const BAND: f64 = 6.0;
+const PADDING: f64 = 7.0;
 /// The radius of a card's corners, as its outline follows them.
 const CORNER: f64 = 14.0;
 /// The minimum distance from an outline to the sides of the stage.
@@ -96,8 +93,8 @@ pub fn outlines(
     (drawn, tags)
 }
 
-/// Returns the outline of one quorum, and its label if there is room. The outline's path consists of overlapping parts,
-/// whose union is one shape.
+/// Returns the outline of one quorum, and its label if there is room. Members that do not stand together are outlined
+/// separately, because a line between them would look like a network link.
 pub(crate) fn outline(
     tag: Tag,
     (quorum, kind): (&PartialQuorum, OutlineKind),
@@ -113,59 +110,14 @@ pub(crate) fn outline(
     }
     let islands = islands(&quorum.members, figures);
     let members = islands.concat();
-    let others = figures.iter().filter(|figure| !members.contains(figure));
-    let others = Vec::from_iter(others.map(|&figure| Area::around(figure)));
-    let pockets = islands.iter().map(|island| around(island, frame));
-    let bands = (1..islands.len())
-        .map(|next| band(&islands[..next].concat(), &islands[next], &others, frame));
     let outline = Outline {
-        path: pockets.chain(bands).collect(),
+        path: islands.iter().map(|island| around(island, frame)).collect(),
         quorum: tag.quorum,
         kind,
     };
     let free = tag.beside(&members, frame, taken);
     // A chosen quorum needs no label, because the status line names its value.
     (Some(outline), free.filter(|_| kind != OutlineKind::Chosen))
-}
-
-/// Returns a band between the nearest members of two groups. Its middle part is shifted sideways just far enough to
-/// avoid the `others`.
-fn band(one: &[(Point, Shape)], other: &[(Point, Shape)], others: &[Area], frame: Frame) -> String {
-    let long = |way: &Way| length(way.end.x - way.start.x, way.end.y - way.start.y);
-    let ways = one
-        .iter()
-        .flat_map(|&(start, _)| other.iter().map(move |&(end, _)| Way { start, end }));
-    let Some(straight) = ways.min_by(|a, b| long(a).total_cmp(&long(b))) else {
-        return String::new();
-    };
-    let Way { start, end } = straight;
-    let shifted = |by: f64| {
-        let by = by / long(&straight).max(1.0);
-        let [start, end] = [start, end].map(|at| Point {
-            x: at.x + by * (start.y - end.y),
-            y: at.y + by * (end.x - start.x),
-        });
-        Way { start, end }
-    };
-    let is_clear = |way: &Way| {
-        (0..=16).all(|step| {
-            let at = way.at(f64::from(step) / 16.0);
-            let area = Area {
-                at,
-                w: BAND,
-                h: BAND,
-            };
-            area.is_inside((frame.width, frame.height))
-                && others
-                    .iter()
-                    .all(|other| area.grown(5.0).covers(other) == 0.0)
-        })
-    };
-    let offsets = (0..32).flat_map(|step| [BAND, -BAND].map(|by| by * f64::from(step)));
-    let middle = offsets.map(shifted).find(is_clear).unwrap_or(straight);
-    let corners = [start, middle.start, middle.end, end];
-    let legs = corners.windows(2).filter(|leg| leg[0] != leg[1]);
-    legs.map(|leg| hull_path(leg, BAND)).collect()
 }
 
 impl Tag {
@@ -321,7 +273,7 @@ fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<
         bottom.map(|(at, shape)| (at, shape.half_height() + PADDING + 1.0 + captions)),
     ];
     ends.into_iter().flatten().flat_map(move |(at, beyond)| {
-        [0.0, 0.8, -0.8, 1.6, -1.6].map(|aside| Point {
+        [0.0, 0.8, -0.8, 1.6, -1.6, 2.6, -2.6].map(|aside| Point {
             x: within(at.x + aside * half, half, width - half),
             y: within(at.y + beyond, HALF_HEIGHT + 1.0, height - HALF_HEIGHT - 1.0),
         })

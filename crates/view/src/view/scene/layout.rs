@@ -5,16 +5,21 @@
 
 use crate::base::ProcessId;
 use crate::scenario::{About, Place, Scenario};
-use crate::simulation::Cluster;
-use crate::view::cards::{Cards, ExtraRows, Form};
+use crate::simulation::{Cluster, ProcessSpec};
+use crate::view::cards::{Cards, ExtraRows, Form, USUAL_TITLE_WIDTH};
 use crate::view::description::{Described, NOWHERE, Placement};
 use crate::view::frame::{Frame, View};
 use crate::view::geometry::{Point, Shape, length};
+use crate::view::letters::bold_width;
 use crate::view::network::enclosure::extent;
 use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 use crate::view::seats::{places, ring_frame, waiting};
 
+/// The most room that an acceptor's name gets, in pixels.
+const MAX_TITLE_WIDTH: f64 = 80.0;
+/// An upright stage that is less than this many pixels tall cannot spare the empty border of the plane.
+const MIN_HEIGHT_FOR_PLANE: f64 = 470.0;
 /// An upright (portrait) stage that is less than this many pixels tall, as on a phone, gives proposers no extra rows,
 /// because those would leave no room for the labels of messages.
 const MIN_HEIGHT_FOR_PROPOSER_ROWS: f64 = 450.0;
@@ -47,44 +52,16 @@ impl Layout {
         extent: Extent,
         view: View,
     ) -> Self {
-        let (processes, mut places) = (&scenario.setup.processes, places(scenario, cluster));
-        let frame = match (profile(scenario.setup.protocol).arrangement, extent) {
-            (Arrangement::Ring, _) => ring_frame(size, scenario, cluster),
-            (Arrangement::Columns, _) => {
-                let frame = |extra, is_canvas| match is_canvas {
-                    true => size.with_rows(extra).canvas(processes),
-                    false => size.with_rows(extra).of(processes, &places),
-                };
-                // On a stage of small height, cards may fit only with the other extent, or with fewer rows. Try both
-                // extents for each number of rows, from the most rows down. `Frame::canvas` is the layout for the whole
-                // plane.
-                let is_canvas = extent == Extent::Plane;
-                let fewer = |extra: &ExtraRows| {
-                    (*extra != ExtraRows::NONE).then(|| ExtraRows {
-                        acceptor: extra.acceptor.saturating_sub(1),
-                        proposer: extra.proposer.saturating_sub(1),
-                    })
-                };
-                let mut wanted_rows = P::extra_rows(cluster);
-                if size.upright() && size.height < MIN_HEIGHT_FOR_PROPOSER_ROWS {
-                    wanted_rows.proposer = 0;
-                }
-                let mut frames =
-                    std::iter::successors(Some(wanted_rows), fewer).flat_map(|extra| {
-                        [is_canvas, !is_canvas]
-                            .into_iter()
-                            .map(move |it| frame(extra, it))
-                    });
-                let fits = |it: &Frame| {
-                    let is_cramped = |cards: Cards| cards.form == Form::Tall && !it.upright();
-                    it.cards().is_some_and(|cards| {
-                        it.extra_rows() == ExtraRows::NONE || !is_cramped(cards)
-                    })
-                };
-                frames
-                    .find(fits)
-                    .unwrap_or_else(|| frame(ExtraRows::NONE, is_canvas))
-            }
+        let mut places = places(scenario, cluster);
+        let frame = match profile(scenario.setup.protocol).arrangement {
+            Arrangement::Ring => ring_frame(size, scenario, cluster),
+            Arrangement::Columns => card_frame(
+                size,
+                &scenario.setup.processes,
+                &places,
+                extent,
+                P::extra_rows(cluster),
+            ),
         };
         let frame = frame.showing(view, &places);
         let figure = |(id, &place): (ProcessId, &Place)| {
@@ -128,6 +105,66 @@ impl Layout {
             subject,
         }
     }
+}
+
+/// Returns the frame whose cards show the most of a program's variables. It gives up the `extent` first, then the ends
+/// of long names, and then rows.
+fn card_frame(
+    size: Frame,
+    processes: &[ProcessSpec],
+    places: &[Place],
+    extent: Extent,
+    mut wanted: ExtraRows,
+) -> Frame {
+    let frame = |extra, is_canvas| {
+        if is_canvas {
+            size.with_rows(extra).canvas(processes)
+        } else {
+            size.with_rows(extra).of(processes, places)
+        }
+    };
+    let is_lower_than = |height| size.upright() && size.height < height;
+    let is_canvas =
+        extent == Extent::Plane && (processes.is_empty() || !is_lower_than(MIN_HEIGHT_FOR_PLANE));
+    if is_lower_than(MIN_HEIGHT_FOR_PROPOSER_ROWS) {
+        wanted.proposer = 0;
+    }
+    let titles = processes
+        .iter()
+        .filter(|spec| spec.roles.acceptor)
+        .map(|spec| bold_width(&spec.name, 12.0).ceil());
+    wanted.title_width = titles
+        .filter(|&width| width > USUAL_TITLE_WIDTH)
+        .fold(0.0, f64::max)
+        .min(MAX_TITLE_WIDTH) as u8;
+    let smaller = |&extra: &ExtraRows| {
+        (extra != ExtraRows::NONE).then(|| {
+            if extra.grows() {
+                ExtraRows {
+                    name_width: extra.name_width.saturating_sub(16),
+                    title_width: extra.title_width.saturating_sub(16),
+                    ..extra
+                }
+            } else {
+                ExtraRows {
+                    acceptor: extra.acceptor.saturating_sub(1),
+                    proposer: extra.proposer.saturating_sub(1),
+                    ..extra
+                }
+            }
+        })
+    };
+    let fits = |frame: &Frame| {
+        let is_cramped = |cards: Cards| cards.form == Form::Tall && !size.upright();
+        frame
+            .cards()
+            .is_some_and(|cards| frame.extra_rows() == ExtraRows::NONE || !is_cramped(cards))
+    };
+    std::iter::successors(Some(wanted), smaller)
+        .flat_map(|extra| [(extra, is_canvas), (extra, !is_canvas)])
+        .map(|(extra, is_canvas)| frame(extra, is_canvas))
+        .find(fits)
+        .unwrap_or_else(|| frame(ExtraRows::NONE, is_canvas))
 }
 
 /// Returns a nearby point at which a server and its caption overlap the other processes least.

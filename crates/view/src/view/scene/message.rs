@@ -78,20 +78,10 @@ impl Appearance {
         if let Some((label, (w, h))) = &self.label {
             let scale = h / HALF_HEIGHT;
             let (w, h) = (w / scale, HALF_HEIGHT);
-            // A filled message has an inner line that shows its ballot's dash pattern.
-            let inlay = self
-                .style
-                .is_filled
-                .then(|| self.body("inlay", w - 3.5, h - 3.5));
             let words = Element::new("text", &[])
                 .set("y", "4.5")
                 .with(spans(None, label));
-            parts.push(
-                self.part("label", w, h)
-                    .placed(ORIGIN, scale)
-                    .with_all(inlay)
-                    .with(words),
-            );
+            parts.push(self.part("label", w, h).placed(ORIGIN, scale).with(words));
         }
         parts
     }
@@ -125,7 +115,7 @@ impl Appearance {
         // A duplicate is drawn as two stacked shapes, and a held message has a pause symbol.
         let behind = self.is_copy.then(|| {
             let group = Element::new("g", &[]).set("transform", "translate(4 -4)");
-            group.with(self.body("body", w, h))
+            group.with(self.body(w, h))
         });
         let bars = self.is_held.then(|| {
             let data = format!("M{} -5v10M{} -5v10", px(w + 5.0), px(w + 9.5));
@@ -143,18 +133,21 @@ impl Appearance {
             .with_all(behind)
             .with_all(bars)
             .with_all(hourglass)
-            .with(self.body("body", w, h))
+            .with(self.body(w, h))
     }
 
-    fn body(&self, class: &str, w: f64, h: f64) -> Element {
-        let rectangle = |radius| Element::rectangle(&[class], Area { at: ORIGIN, w, h }, radius);
+    fn body(&self, w: f64, h: f64) -> Element {
+        let rectangle = |radius| Element::rectangle(&["body"], Area { at: ORIGIN, w, h }, radius);
         match self.style.outline {
             Outline::Round => rectangle(h),
             Outline::Square => rectangle(2.0),
             Outline::Pointed => {
+                // Without its label, a small hexagon would look like a circle.
+                let cross = class_if(w == h, "M-3 -3l6 6m0 -6l-6 6");
                 let [w, h, inner] = [w, h, w - h * 0.6].map(px);
-                let data = format!("M-{w} 0L-{inner} {h}H{inner}L{w} 0L{inner}-{h}H-{inner}Z");
-                Element::path(&[class], &data)
+                let data =
+                    format!("M-{w} 0L-{inner} {h}H{inner}L{w} 0L{inner}-{h}H-{inner}Z{cross}");
+                Element::path(&["body"], &data)
             }
         }
     }

@@ -75,9 +75,16 @@ pub fn text(hues: Hues, text: &Text) -> Element {
 pub fn face(hues: Hues, id: ProcessId, face: &Face) -> [Vec<Element>; 2] {
     let (mut shapes, mut words) = (Vec::new(), Vec::new());
     if let Some(it) = face.badge {
+        // The ring is thinner on a small card, so that it keeps clear of the name.
+        let thickness = (0.16 * it.radius).max(2.0);
         shapes.extend([
-            Element::circle(&["ring", tint(hues, id, it.promise)], it.at, it.radius),
-            Element::circle(&["vote", tint(hues, id, it.vote)], it.at, it.radius * 0.68),
+            Element::circle(&["ring", tint(hues, id, it.promise)], it.at, it.radius)
+                .length("stroke-width", thickness),
+            Element::circle(
+                &["disc", tint(hues, id, it.vote)],
+                it.at,
+                it.radius - thickness / 2.0,
+            ),
         ]);
     }
     for slot in &face.slots {

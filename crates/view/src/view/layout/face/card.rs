@@ -12,7 +12,7 @@ use crate::view::area::Area;
 use crate::view::cards::{Cards, ExtraRows, Form};
 use crate::view::geometry::Point;
 use crate::view::letters::{bold_width, fitting, phrase_width, width};
-use crate::view::node::{Field, Node};
+use crate::view::node::{self, Field, Node};
 
 use super::parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};
 
@@ -22,8 +22,6 @@ const LABEL_GAP: f64 = 3.0;
 const LABEL_FONT_SIZE: f64 = 12.0;
 /// The width of the arrow from a proposer's own value to the value that it has adopted instead.
 const ARROW_WIDTH: f64 = 15.0;
-/// The width below which a slot has its label and its value on separate lines.
-const MIN_ONE_LINE_WIDTH: f64 = 70.0;
 
 /// The positions on an acceptor's card, measured from its top left corner.
 struct Plan {
@@ -53,10 +51,10 @@ impl Form {
                 13.0,
             ),
             Form::Compact => plan(
-                (35.0, 36.0, 22.0),
-                (65.0, 8.0, 102.0, 26.0),
-                (0.0, 30.0),
-                13.0,
+                (21.0, 29.0, 14.0),
+                (41.0, 5.0, 110.0, 23.0),
+                (0.0, 25.0),
+                12.0,
             ),
             Form::Small => plan(
                 (59.0, 13.0, 10.0),
@@ -83,16 +81,32 @@ impl Form {
 /// Builds the `Face` of one process.
 struct Writer {
     form: Form,
+    /// Whether a slot has its label and its value on separate lines.
+    has_tall_slots: bool,
     font_size: f64,
     face: Face,
 }
 
 /// Lays out the card of an acceptor or a proposer.
 pub fn card(cards: &Cards, extra: ExtraRows, spec: &ProcessSpec, node: &Node) -> Face {
-    let plan = cards.form.plan();
+    let (mut plan, growth) = (cards.form.plan(), cards.form.growth(spec.roles, extra));
+    plan.slot.2 += if cards.form == Form::Flat {
+        growth / 2.0
+    } else {
+        growth
+    };
+    match cards.form {
+        Form::Flat => plan.next.0 += growth / 2.0,
+        Form::Small | Form::Tall => plan.badge.0 += growth / 2.0,
+        Form::Wide | Form::Compact => {}
+    }
+    let title_growth = cards.form.title_growth(spec.roles, extra);
+    plan.badge.0 += title_growth / 2.0;
+    plan.slot.0 += title_growth;
     let mut writer = Writer {
         form: cards.form,
         font_size: plan.font_size,
+        has_tall_slots: cards.form == Form::Tall && spec.roles.acceptor,
         face: Face::default(),
     };
     let (w, h) = cards.natural_with(spec.roles, extra);
@@ -145,6 +159,7 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     let mut writer = Writer {
         form: cards.form,
         font_size: 12.5,
+        has_tall_slots: false,
         face: Face::default(),
     };
     let (half, _) = cards.natural(spec.roles);
@@ -169,7 +184,14 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
         .find_map(|its| Some((&*its.name, its.texts.last()?)));
     let says = match filled {
         Some((name, text)) => {
-            let name = fitting_label(name, reach / cards.scale) + " ";
+            let mut name = fitting_label(name, reach / cards.scale) + " ";
+            // The value matters more than the word before it.
+            if width(&name, writer.font_size) + phrase_width(text, writer.font_size)
+                > 2.0 * reach / cards.scale
+                && node.has(node::Badge::Learned)
+            {
+                name = "✓ ".into();
+            }
             let room = 2.0 * reach / cards.scale - width(&name, writer.font_size);
             phrase![name, Token::Value(writer.fitting(&text.to_string(), room))]
         }
@@ -177,6 +199,11 @@ pub fn diamond(cards: &Cards, spec: &ProcessSpec, node: &Node, reach: f64) -> Fa
     };
     writer.text(middle(half + 15.0), Anchor::Middle, 12.5, "caption", says);
     writer.face
+}
+
+/// Returns the width of a field's name, in pixels.
+pub fn label_width(name: &str) -> f64 {
+    width(name, LABEL_FONT_SIZE)
 }
 
 /// Shortens a field's name to fit. The built-in names are never shortened, because they get at least the room of the
@@ -272,7 +299,7 @@ impl Writer {
         };
         let name = self.name(&spec.name, size, room);
         let (promise, vote) = node.emblem.unwrap_or((Tint::Nobody, Tint::Nobody));
-        self.face.badge = (bold_width(&name, size) <= 1.9 * radius).then_some(Badge {
+        self.face.badge = (bold_width(&name, size) <= 1.7 * radius).then_some(Badge {
             at,
             radius,
             promise,
@@ -293,7 +320,16 @@ impl Writer {
             w: wide / 2.0,
             h: high / 2.0,
         };
-        let first = slot(0.0, 0.0, wide);
+        // A single field is centered in the room for two.
+        let first = slot(
+            0.0,
+            if node.fields.len() == 1 {
+                plan.next.1 / 2.0
+            } else {
+                0.0
+            },
+            wide,
+        );
         match plan.next {
             (0.0, step) => column(first, 2 + more, step).collect(),
             // In the flat form, the first two slots share a line, and each further slot has its own.
@@ -328,8 +364,7 @@ impl Writer {
         // These are the heading's baseline and font size, and the top and the height of the first slot.
         let (top, size, slot, high) = match self.form {
             Form::Wide => (28.0, 18.0, 42.0, 27.0),
-            Form::Compact | Form::Flat => (25.0, 17.0, 36.0, 26.0),
-            Form::Small | Form::Tall => (19.0, 15.5, 26.0, 23.0),
+            _ => (19.0, 15.5, 26.0, 23.0),
         };
         let w = -corner.x;
         let room = 2.0 * w - 32.0;
@@ -363,7 +398,7 @@ impl Writer {
                 x: 0.0,
                 y: corner.y + slot + high / 2.0,
             },
-            w: w - if w < 60.0 { 5.0 } else { 10.0 },
+            w: w - if self.form == Form::Wide { 10.0 } else { 5.0 },
             h: high / 2.0,
         };
         column(first, more, (high + 4.0).min(self.form.row())).collect()
@@ -380,12 +415,12 @@ impl Writer {
         let size = self.font_size;
         let current = field.texts.last().map(ToString::to_string);
         let changed = field.displaced.as_ref().zip(current);
-        let reach = area.w - if area.w < 60.0 { 4.0 } else { 7.0 };
+        let reach = area.w - if self.form == Form::Wide { 7.0 } else { 4.0 };
         let needs_two_lines = changed.as_ref().is_some_and(|(old, new)| {
             let (old, new) = (bold_width(old, size), ARROW_WIDTH + bold_width(new, size));
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach
         });
-        if 2.0 * area.w < MIN_ONE_LINE_WIDTH || needs_two_lines {
+        if self.has_tall_slots || needs_two_lines {
             self.two_lines(area, field, changed);
         } else if let Some((old, new)) = changed {
             self.replaced_value(area, reach, old, &new);
@@ -456,8 +491,9 @@ impl Writer {
         // A truncated ballot would look like another ballot, and a truncated `null` would be unreadable, so shorten the
         // name instead.
         if let Some(text @ Phrase(tokens)) = field.texts.last()
+            && field.is_variable()
             && (matches!(tokens[..], [Token::Ballot(..)])
-                || field.is_variable() && text.to_string().chars().count() <= "false".len())
+                || text.to_string().chars().count() <= "false".len())
         {
             name = shortened_label(
                 &field.name,

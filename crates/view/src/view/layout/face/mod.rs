@@ -14,7 +14,7 @@ pub(crate) mod parts;
 pub(crate) mod round;
 
 #[doc(hidden)]
-pub use self::card::card;
+pub use self::card::{card, label_width};
 #[allow(deprecated)]
 pub use crate::compat::{below, face};
 pub use parts::{Anchor, Badge, Face, Meter, Slot, Text, Tint};

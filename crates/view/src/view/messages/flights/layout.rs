@@ -21,14 +21,14 @@ use crate::view::style::Style;
 /// The distance between a process and a message that it sends to itself.
 const SELF_MESSAGE_OFFSET: f64 = 22.0;
 /// The gap between the outline of a process and the end of a message's path.
-const GAP: f64 = 12.0;
+const GAP: f64 = 15.0;
 /// The font size of a label.
 const FONT_SIZE: f64 = 13.0;
 /// Half the height of a label, in pixels.
 pub const HALF_HEIGHT: f64 = 13.0;
 /// The largest fraction of the stage's width that a label may take: normally, and on an upright (portrait) stage, as on
 /// a phone.
-const MAX_WIDTH_SHARE: (f64, f64) = (0.22, 0.6);
+const MAX_WIDTH_SHARE: (f64, f64) = (0.23, 0.6);
 /// The number of characters to which names and values are shortened if a label is too wide.
 const SHORT_LENGTH: usize = 5;
 /// If more messages than this are in flight, only one message of each group has a label. A *group* is the copies of a
@@ -78,8 +78,18 @@ impl<M> Flight<M> {
     /// Returns the message's position during playback, at a time in virtual milliseconds. If it was shown at a resting
     /// position during a pause, `from` has that time and position, and its path leads through that position.
     pub fn at(&self, instant: f64, from: Option<(f64, Point)>) -> Point {
+        self.along(self.way, instant, from)
+    }
+
+    /// Like [`Flight::at`], but for the center of the label.
+    #[doc(hidden)]
+    pub fn label_at(&self, instant: f64, from: Option<(f64, Point)>) -> Point {
+        self.along(label_way(self.way, self.half), instant, from)
+    }
+
+    fn along(&self, way: Way, instant: f64, from: Option<(f64, Point)>) -> Point {
         let Some((since, start)) = from else {
-            return self.way.at(share_of(&self.envelope, instant));
+            return way.at(share_of(&self.envelope, instant));
         };
         let part = |begins: f64, ends: f64| {
             let whole = (ends - begins).max(1e-9);
@@ -87,8 +97,8 @@ impl<M> Flight<M> {
         };
         // After seeking back to before the pause, the message is still approaching its resting position.
         let (before, after) = match instant < since {
-            true => (self.way.start, start),
-            false => (start, self.way.end),
+            true => (way.start, start),
+            false => (start, way.end),
         };
         let way = Way {
             start: before,
@@ -98,6 +108,23 @@ impl<M> Flight<M> {
             true => part(self.envelope.since.0 as f64, since),
             false => part(since, self.envelope.arrives.0 as f64),
         })
+    }
+}
+
+/// Returns the path of a label of this half size. Its tail starts where the marker starts, and its head ends where the
+/// marker ends, so it can be shown all the way without covering either process.
+pub(crate) fn label_way(Way { start, end }: Way, (w, h): (f64, f64)) -> Way {
+    let inset = |distance: f64, half: f64| within(0.42 * distance, SIGN - half, half - SIGN);
+    let (dx, dy) = (inset(end.x - start.x, w), inset(end.y - start.y, h));
+    Way {
+        start: Point {
+            x: start.x + dx,
+            y: start.y + dy,
+        },
+        end: Point {
+            x: end.x - dx,
+            y: end.y - dy,
+        },
     }
 }
 
@@ -228,7 +255,7 @@ fn fitting_label<P: Described>(
 
 /// Returns half the width and half the height of a label.
 pub(crate) fn half(label: &Phrase, frame: Frame) -> (f64, f64) {
-    let wide = phrase_width(label, FONT_SIZE) / 2.0 + 9.0;
+    let wide = phrase_width(label, FONT_SIZE) / 2.0 + 6.0;
     (wide * frame.letters(), HALF_HEIGHT * frame.letters())
 }
 

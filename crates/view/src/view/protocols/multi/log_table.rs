@@ -95,7 +95,7 @@ impl State {
     pub fn sign(self) -> &'static str {
         match self {
             State::Empty => "",
-            State::Voted => "●",
+            State::Voted => "◇",
             State::Chosen => "◆",
             State::Executed => "✓",
         }

@@ -54,6 +54,7 @@ fn legend(setup: &Setup) -> Vec<(Symbol, &'static str)> {
         (Symbol::Countdown("asks"), "election timer"),
         (Symbol::Circle("answers", 3), "Heartbeat"),
     ];
+    all.retain(|_| setup.heartbeat.is_some());
     if setup.extensions.lease.is_some() {
         all.push((Symbol::Countdown("lease"), "lease"));
         all.push((Symbol::Circle("lease", 2), "Grant"));

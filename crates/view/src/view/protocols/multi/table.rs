@@ -14,10 +14,6 @@ const LEGEND: [(Mark, &str); 2] = [(Mark::Pale, "voted"), (Mark::Framed, "known 
 pub struct LogTabulator;
 
 impl Tabulator<Any> for LogTabulator {
-    fn is_needed(&self) -> bool {
-        true
-    }
-
     fn columns(&self) -> (f64, usize) {
         (62.0, 6)
     }

@@ -282,8 +282,8 @@ impl Tabulator<Any> for Ballots {
         self.recorded += 1;
     }
 
-    fn is_needed(&self) -> bool {
-        self.attempts.len() > 1
+    fn is_optional(&self) -> bool {
+        true
     }
 
     fn columns(&self) -> (f64, usize) {

@@ -16,12 +16,6 @@ pub const MESSAGES: [(Symbol, &str); 5] = [
     (Symbol::Message(Outline::Pointed, false), "Nack"),
 ];
 
-/// The legend of the outer ring and the inner disc of the circle around an acceptor's name.
-const RING_AND_DISC: [(Symbol, &str); 2] = [
-    (Symbol::Circle("asks", 4), "promised"),
-    (Symbol::Circle("answers", 4), "voted"),
-];
-
 pub const PAXOS: Profile = Profile {
     sandbox: "Single-decree",
     starter: None,
@@ -42,7 +36,7 @@ pub const PAXOS: Profile = Profile {
         is_sequence: false,
     },
     settings: |setup| Vec::from_iter(Setting::timeout(setup)),
-    legend: |_| [&RING_AND_DISC[..], &MESSAGES].concat(),
+    legend: |_| MESSAGES.into(),
     code: &[
         ("Proposer", &steps::PROPOSER),
         ("Acceptor", &steps::ACCEPTOR),

@@ -1,5 +1,4 @@
-//! The *stage* with a ballot table: the *canvas*, which is the picture of the cluster, with the table beside or below
-//! it.
+//! The panel with the ballot table, and its link to the messages in the picture of the cluster.
 
 use std::rc::Rc;
 
@@ -7,33 +6,35 @@ use yew::prelude::*;
 
 use super::ballots::{Ballots, ballots, reply};
 use crate::app::browser::dom::window_size;
-use crate::app::browser::identity::ByScenario;
+use crate::app::browser::identity::{ByAddress, ByScenario};
 use crate::app::browser::size::use_size;
 use crate::app::playback::painter::Painter;
-use crate::app::stage::{Stage, StageProps};
+use crate::app::state::{Dispatch, Page};
 use crate::app::widgets::cached::cached;
-use crate::simulation::MessageId;
+use crate::simulation::Envelope;
 use crate::view::address::Controls;
 use crate::view::lecture::magnification;
 
-/// The stage width in pixels below which the ballot table goes under the canvas.
-const BALLOTS_BESIDE: f64 = 640.0;
-/// The minimum width of the ballot table beside the canvas, its fraction of the stage's width, and its maximum width,
-/// as in `log.css`.
-const BALLOTS: (f64, f64, f64) = (266.0, 0.27, 420.0);
 /// The part of the table's width that the acceptors' names and the margins take, in pixels.
-const NAMES: f64 = 32.0;
+const NAMES: f64 = 48.0;
 
-/// The stage with its ballot table. The canvas stays mounted while the table comes and goes, so that it keeps the focus
-/// and a drag in progress.
+/// The props of [`BallotPanel`].
+#[derive(Properties, PartialEq)]
+pub struct BallotPanelProps {
+    pub page: Page,
+    pub painter: ByAddress<Painter>,
+    pub dispatch: Dispatch,
+}
+
+/// The ballot table, with as many columns as fit.
 #[component]
-pub fn BallotStage(props: &StageProps) -> Html {
-    let StageProps {
+pub fn BallotPanel(
+    BallotPanelProps {
         page,
         painter,
         dispatch,
-        ..
-    } = props;
+    }: &BallotPanelProps,
+) -> Html {
     let place = use_node_ref();
     let scale = if page.teaching.presents {
         magnification(window_size())
@@ -45,16 +46,7 @@ pub fn BallotStage(props: &StageProps) -> Html {
     let pointed = use_state_eq(|| None);
     let session = page.session.borrow();
     let run = session.run();
-    let is_shown = page.shows_ballots();
-    let is_stacked = width < BALLOTS_BESIDE;
-    let room = if is_stacked {
-        width
-    } else {
-        (width * BALLOTS.1).clamp(BALLOTS.0, BALLOTS.2)
-    };
-    let table = is_shown
-        .then(|| history.borrow_mut().at(run, room - NAMES))
-        .flatten();
+    let table = history.borrow_mut().at(run, width - NAMES);
     // A cell that disappears does not report that the pointer has left it, so check that the cell is still there.
     let cells = || {
         table
@@ -66,11 +58,7 @@ pub fn BallotStage(props: &StageProps) -> Html {
     let recalled = pointed
         .filter(|&event| cells().any(|cell| cell.event == Some(event)))
         .and_then(|event| reply(run, event));
-    use_highlight(
-        &painter.0,
-        recalled.as_ref().map(|it| it.id),
-        run.cursor().steps,
-    );
+    use_highlight(&painter.0, recalled, run.cursor().steps);
     let onpoint = Callback::from(move |event| pointed.set(event));
     let is_active = !page.teaching.presents && page.embed != Some(Controls::None);
     let inputs = (table, ByScenario(run.scenario().clone()), is_active);
@@ -82,23 +70,10 @@ pub fn BallotStage(props: &StageProps) -> Html {
     let viewer = page
         .seen_as(run)
         .map(|id| run.scenario().setup.spec(id).shown());
-    let class = match is_shown {
-        true => classes!(
-            "table-stage",
-            "ballot-stage",
-            is_stacked.then_some("stacked")
-        ),
-        false => classes!("bare-stage"),
-    };
     html! {
-        <div {class} ref={place}>
-            <div class="canvas"><Stage {recalled} ..props.clone() /></div>
-            if is_shown {
-                <div class={classes!("ledger", viewer.is_some().then_some("unknown"))}>
-                    <div class="sheets">{ cached(drawn) }</div>
-                    if let Some(viewer) = viewer { <p>{ format!("{viewer} cannot see this table of all votes.") }</p> }
-                </div>
-            }
+        <div class={classes!("ledger", "ballot-panel", viewer.is_some().then_some("unknown"))} ref={place}>
+            <div class="sheets">{ cached(drawn) }</div>
+            if let Some(viewer) = viewer { <p>{ format!("{viewer} cannot see this table of all votes.") }</p> }
         </div>
     }
 }
@@ -106,14 +81,15 @@ pub fn BallotStage(props: &StageProps) -> Html {
 /// Highlights `message` in the picture until it changes. The highlight is renewed after each simulation step, which may
 /// replace the message's DOM node.
 #[hook]
-fn use_highlight(painter: &Rc<Painter>, message: Option<MessageId>, steps: u64) {
+fn use_highlight(painter: &Rc<Painter>, message: Option<Envelope>, steps: u64) {
     let painter = painter.clone();
-    use_effect_with((message, steps), move |_| {
-        if message.is_some() {
+    let id = message.as_ref().map(|envelope| envelope.id);
+    use_effect_with((id, steps), move |_| {
+        if id.is_some() {
             painter.highlight(message);
         }
         move || {
-            if message.is_some() {
+            if id.is_some() {
                 painter.highlight(None);
             }
         }

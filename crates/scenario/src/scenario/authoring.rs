@@ -1,0 +1,102 @@
+//! What an author adds to a scenario for its readers: notes, and whether the ballot table is on.
+
+use crate::simulation::Command;
+
+use super::fields::Field;
+use super::{Narration, Scenario, ScenarioError, json};
+
+/// With more acceptors than this, the ballot table is off by default.
+const MAX_TABLE_ROWS: usize = 14;
+
+/// The fields `narration` and `table` of a scenario file.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Authoring {
+    /// The author's notes.
+    pub narration: Option<Narration>,
+    /// Whether the ballot table is on, or `None` for the scenario's default.
+    pub table: Option<bool>,
+}
+
+impl Authoring {
+    /// Reads these fields of a scenario file.
+    ///
+    /// # Errors
+    /// Fails if the text is not JSON, or one of the fields is invalid.
+    pub fn parse(file: &str) -> Result<Self, ScenarioError> {
+        let invalid = |why| ScenarioError(format!("the scenario is not valid JSON: {why}"));
+        let tree = json::parse(file).map_err(|problem| invalid(problem.why))?;
+        let root = Field::root(file, &tree);
+        Ok(Self {
+            narration: root
+                .peek("narration")
+                .ok()
+                .map(|field| Narration::read(&field))
+                .transpose()?,
+            table: root
+                .peek("table")
+                .ok()
+                .map(|field| field.bool())
+                .transpose()?,
+        })
+    }
+
+    /// Returns the scenario file with these fields.
+    pub fn to_json(&self, scenario: &Scenario) -> String {
+        scenario.to_json_with(&|out| {
+            if let Some(is_on) = self.changed_table(scenario) {
+                out.line_flag("table", is_on);
+            }
+            if let Some(narration) = &self.narration {
+                out.line("narration");
+                out.object(|out| narration.write(out));
+            }
+        })
+    }
+
+    /// Returns whether the ballot table is on.
+    pub fn shows_table(&self, scenario: &Scenario) -> bool {
+        self.table.unwrap_or_else(|| scenario.starts_with_table())
+    }
+
+    /// Returns whether the scenario alone gives readers the same.
+    pub fn adds_nothing_to(&self, scenario: &Scenario) -> bool {
+        self.narration.is_none() && self.changed_table(scenario).is_none()
+    }
+
+    /// Returns whether the table is on, if that differs from the scenario's default.
+    pub(crate) fn changed_table(&self, scenario: &Scenario) -> Option<bool> {
+        self.table
+            .filter(|&is_on| scenario.offers_table() && is_on != scenario.starts_with_table())
+    }
+}
+
+impl Scenario {
+    /// Returns whether the protocol has a ballot table. A replicated log always shows its slots instead.
+    #[doc(hidden)]
+    pub fn offers_table(&self) -> bool {
+        self.setup.protocol.has_ballots() && !self.setup.protocol.has_log()
+    }
+
+    /// Returns whether the ballot table is on by default, because the scenario asks for a second ballot. This is known
+    /// before the run starts, so the table never appears by itself.
+    pub(crate) fn starts_with_table(&self) -> bool {
+        let ballots = self.commands().filter(|(_, command)| {
+            matches!(command, Command::Propose { .. } | Command::Timeout { .. })
+        });
+        let acceptors = self
+            .setup
+            .processes
+            .iter()
+            .filter(|spec| spec.roles.acceptor);
+        self.offers_table() && ballots.count() > 1 && acceptors.count() <= MAX_TABLE_ROWS
+    }
+
+    /// Returns the index of the lesson's note that is about the ballot table, if it has one.
+    pub(crate) fn note_on_table(&self) -> Option<usize> {
+        match self.id.as_str() {
+            "late-proposer" => Some(5),
+            "highest-ballot-wins" => Some(4),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! The row below the picture of the cluster: the legend of its symbols, and the switch for the ballot table.
+
+use yew::prelude::*;
+
+use crate::app::log_table::TablePlace;
+use crate::app::state::{Action, Dispatch, Page, ViewAction};
+use crate::app::widgets::buttons::press;
+use crate::app::widgets::drawing::markup;
+use crate::view::profile::Symbol;
+
+/// Draws the row, if the protocol has a legend. The row keeps its height while the legend is empty.
+pub fn legend(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Html {
+    if (page.profile().legend)(&page.scenario().setup).is_empty() {
+        return Html::default();
+    }
+    let entry = |&(symbol, means): &(Symbol, &'static str)| {
+        html! { <li><svg viewBox="0 0 18 14" aria-hidden="true">{ markup(&symbol.draw()) }</svg>{ means }</li> }
+    };
+    html! {
+        <div class="legend">
+            <ul aria-label="Legend">{ for page.forecast().legend.iter().map(entry) }</ul>
+            { table_switch(page, dispatch, place) }
+        </div>
+    }
+}
+
+/// Draws the button that turns to a table behind the stage. In the sandbox, it also switches the table on and off.
+fn table_switch(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Option<Html> {
+    let is_on = page.shows_ballots();
+    let (is_pressed, action) = if is_on && place == TablePlace::Behind {
+        let is_in_front = page.are_ballots_in_front();
+        (is_in_front, ViewAction::TurnToBallots(!is_in_front))
+    } else if page.offers_ballots() && page.is_sandbox() {
+        (is_on, ViewAction::ShowBallots(!is_on))
+    } else {
+        return None;
+    };
+    let onclick = press(dispatch, Action::View(action), None);
+    Some(
+        html! { <button type="button" aria-pressed={is_pressed.to_string()} title="Each acceptor’s promises and votes, by ballot" {onclick}>{ "Table" }</button> },
+    )
+}
