@@ -38,7 +38,7 @@
   const OWN = base();
 
   /** How high a frame of this width will be, about: what is held free until it says so itself. */
-  function guess(width, controls, compares, asks) {
+  function guess(width, controls, compares, asks, isLesson) {
     if (compares) {
       const one = width > 640 ? Math.min(Math.max(270, width * 0.38), 340) : width * 0.76;
       const both = width > 640 ? one + 80 : 2 * one + 150;
@@ -46,7 +46,7 @@
     }
     const stage = width <= 560 ? 440 : Math.min(Math.max(400, width * 0.5), 460);
     if (controls === 'none') return Math.ceil(stage + 2);
-    const story = (width <= 440 ? 150 : width <= 640 ? 118 : 92) + (asks && controls !== 'full' ? 54 : 0);
+    const story = (width <= 440 && isLesson ? 150 : width <= 640 ? 118 : 92) + (asks && controls !== 'full' ? 54 : 0);
     const legend = 36;
     const tools = controls !== 'full' ? 0 : Math.max(0, 470 - stage) + 110;
     return Math.ceil(stage + legend + story + 59 + tools);
@@ -378,7 +378,7 @@
     #size() {
       const width = this.clientWidth;
       if (!this.#frame || !width) return;
-      const asked = [this.getAttribute('controls'), this.#compares(), this.#asks()];
+      const asked = [this.getAttribute('controls'), this.#compares(), this.#asks(), this.hasAttribute('scenario')];
       const height = this.#hasCode() ? (asked[0] === 'full' ? 860 : width <= 600 ? 800 : 680) : Math.max(guess(width, ...asked), this.#told);
       for (const one of [this.#place, this.#frame]) one.style.setProperty('height', `${height}px`);
     }

@@ -2,8 +2,8 @@
 
 export const WIDTH = 1200, HEIGHT = 630;
 const MARGIN = 56, PLACE = 'Paxos Playground';
-/** How small and how large a picture may become, and how large one is that does not fit. */
-const SMALLEST = 0.55, LARGEST = 1.6, LEGIBLE = 0.9;
+/** The largest magnification of a picture. */
+const LARGEST = 1.6;
 /** How wide a letter is on average, as a share of its size. */
 const LETTER = 0.47;
 
@@ -26,18 +26,20 @@ export function lines(text, letters, most) {
 /** The exported diagram, light in any case: in print, and beside a text that is. */
 export const light = svg => svg.replace(/@media \(prefers-color-scheme: dark\) \{[^]*?\n\}\n/, '');
 
-/** The same without its title, its ground and its legend: its markup, and how wide and high it is. */
+/** Its first strip, without the title and the ground: its markup, and how wide and high it is. */
 export function diagram(svg) {
   const [, width, height] = /<svg [^>]*width="([\d.]+)" height="([\d.]+)"/.exec(svg) ?? [];
   if (!width) throw new Error('the export is not an SVG');
-  const legend = /\n<g transform="translate\(20 ([\d.]+)\)">/.exec(svg);
-  const inside = light(svg.slice(0, legend?.index))
+  const axis = /class="axis" d="M[\d.]+ ([\d.]+)/.exec(svg);
+  const bottom = axis ? Number(axis[1]) + 30 : Number(height);
+  const inside = light(svg)
     .replace(/^<svg [^>]*>|<\/svg>\s*$/g, '')
     // resvg fails for what is half transparent as a whole, and beyond the edge.
-    .replace(/ opacity: /g, ' stroke-opacity: ')
+    .replace(/\{opacity:([\d.]+)/g, '{stroke-opacity:$1;fill-opacity:$1')
     .replace(/<title[^]*?<\/title>|<desc[^]*?<\/desc>/g, '')
     .replace(/<rect class="paper"[^>]*>|<text class="title"[^]*?<\/text>/g, '');
-  return { inside, width: Number(width), height: legend ? Number(legend[1]) - 20 : Number(height), top: 40 };
+  const cover = `<rect class="paper" y="${bottom}" width="${width}" height="${height}"/>`;
+  return { inside: inside + cover, width: Number(width), height: bottom, top: 40 };
 }
 
 /** A card. `picture` has `inside`, `width`, `height`, and how much of its top is empty. */
@@ -57,17 +59,12 @@ export function card({ title, text, picture: { inside, width, height, top = 0 } 
   for (const line of said) put(line, 27, 37, '');
   y += 26;
   const high = HEIGHT - y - 20;
-  // All of it; if that made it too small, its beginning, which fades out.
-  const [across, down] = [wide / width, high / (height - top)];
-  const fades = across < SMALLEST;
-  const scale = Math.min(fades ? LEGIBLE : across, down, LARGEST);
-  const from = fades ? MARGIN : (WIDTH - width * scale) / 2;
+  const scale = Math.min(wide / width, high / (height - top), LARGEST);
+  const from = (WIDTH - width * scale) / 2;
   const above = y + (high - (height - top) * scale) / 2;
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${HEIGHT}" viewBox="0 0 ${WIDTH} ${HEIGHT}">
-<defs><linearGradient id="fade"><stop offset="0" stop-color="#fbfaf7" stop-opacity="0"/><stop offset="1" stop-color="#fbfaf7"/></linearGradient></defs>
 <rect width="${WIDTH}" height="${HEIGHT}" fill="#fbfaf7"/>
 <g transform="translate(${from} ${above - top * scale}) scale(${scale})">${inside}</g>
-${fades ? `<rect x="${WIDTH - 160}" y="${y}" width="160" height="${high}" fill="url(#fade)"/>` : ''}
 <g font-family="DejaVu Sans" font-stretch="condensed">${parts.join('\n')}</g>
 </svg>
 `;

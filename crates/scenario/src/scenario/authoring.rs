@@ -91,12 +91,13 @@ impl Scenario {
         self.offers_table() && ballots.count() > 1 && acceptors.count() <= MAX_TABLE_ROWS
     }
 
-    /// Returns the index of the lesson's note that is about the ballot table, if it has one.
-    pub(crate) fn note_on_table(&self) -> Option<usize> {
+    /// Returns the indices of the lesson's notes that are about the ballot table.
+    pub(crate) fn notes_on_table(&self) -> &'static [usize] {
         match self.id.as_str() {
-            "late-proposer" => Some(5),
-            "highest-ballot-wins" => Some(4),
-            _ => None,
+            "late-proposer" => &[5],
+            "why-promise" => &[2, 4],
+            "highest-ballot-wins" => &[4],
+            _ => &[],
         }
     }
 }

@@ -8,9 +8,9 @@
 
 use crate::base::ProcessId;
 use crate::history::RunId;
-use crate::scenario::{Place, Scenario, built_in, tidy};
+use crate::scenario::{PLANE_WIDTH, Place, Scenario, built_in, tidy};
 use crate::simulation::{Backoff, Command, Names, Roles, refusal};
-use crate::view::arrange::is_tidy;
+use crate::view::arrange::{in_bow, is_tidy};
 use crate::view::frame::Frame;
 use crate::view::free_place::free_place;
 use crate::view::seats::waiting;
@@ -111,6 +111,24 @@ impl Page {
         self.add_or_swap(roles, place, None);
     }
 
+    /// Returns the processes that the user has moved, if all are proposers. They leave a learner's default place free.
+    fn moved_proposers(&self) -> Option<Vec<(ProcessId, Place)>> {
+        let setup = &self.scenario().setup;
+        let usual = in_bow(&setup.processes);
+        let moved = Vec::from_iter(
+            setup
+                .ids()
+                .zip(self.places())
+                .filter(|(id, place)| *place != usual[usize::from(id.0)]),
+        );
+        moved
+            .iter()
+            .all(|&(id, place)| {
+                setup.spec(id).roles == Roles::PROPOSER && place.x < PLANE_WIDTH / 2.0
+            })
+            .then_some(moved)
+    }
+
     /// Adds a process, in place of the server `replaces` if that is given, and keeps a tidy cluster tidy.
     fn add_or_swap(&mut self, roles: Roles, place: Option<Place>, replaces: Option<ProcessId>) {
         (self.stage.selected, self.stage.tool) = (None, Tool::Drag);
@@ -124,14 +142,24 @@ impl Page {
             let free = free_place(frame, roles, &places);
             (is_tidy(scenario) && place.is_none(), free)
         };
+        let kept = if is_tidy {
+            Some(Vec::new())
+        } else {
+            self.moved_proposers()
+                .filter(|_| roles == Roles::LEARNER && place.is_none())
+        };
         let before = self.process_ids().len();
         match replaces {
             Some(_) => self.join(roles, free, replaces),
             None => self.add_at(roles, place.unwrap_or(free)),
         }
-        // If all processes were at their default places, rearrange them to make room.
-        if is_tidy {
-            self.session.borrow_mut().run_mut().tidy();
+        // Rearrange the processes that were at their default places, to make room.
+        if let Some(kept) = kept {
+            let mut session = self.session.borrow_mut();
+            session.run_mut().tidy();
+            for (id, place) in kept {
+                session.run_mut().move_process(id, place);
+            }
         }
         // Select a new client, so that the user can type its command, unless it sends its own.
         let ids = self.process_ids();

@@ -65,7 +65,7 @@ impl<P: Protocol> Run<P> {
                 .notes
                 .get(note)
                 .is_some_and(|note| note.is_about_table),
-            None => self.scenario.note_on_table() == Some(note),
+            None => self.scenario.notes_on_table().contains(&note),
         }
     }
 

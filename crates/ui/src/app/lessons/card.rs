@@ -264,7 +264,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
             if let Some(seen) = end.and_then(CoursePosition::seen).filter(|_| !page.is_sandbox()) {
                 <p>{ seen }{ end.and_then(CoursePosition::question).map(|next| format!(" Next: {next}")) }</p>
             }
-            if let Some(suggestion) = page.suggestion().filter(|_| end.is_none()) {
+            if let Some(suggestion) = page.suggestion().filter(|_| end.is_none() && page.checked_run().is_none()) {
                 <p class="suggestion"><b>{ "Your turn: " }</b>{ visible(&suggestion) }</p>
             }
             { follow }

@@ -100,6 +100,15 @@ impl Axis {
             axis.stretch(MIN_WIDTH / width);
         }
         axis.strips = axis.split_into_strips(moments, strips);
+        // Let the widest strip fill the column.
+        let widest = axis
+            .strips
+            .iter()
+            .map(|strip| strip.to - strip.from)
+            .fold(0.0, f64::max);
+        if axis.strips.len() > 1 && widest < MIN_WIDTH {
+            axis.stretch(MIN_WIDTH / widest);
+        }
         axis
     }
 
@@ -141,9 +150,14 @@ impl Axis {
         self.places
             .iter_mut()
             .for_each(|(_, place)| *place *= factor);
-        for cut in &mut self.cuts {
-            cut.stretch.from *= factor;
-            cut.stretch.to *= factor;
+        for stretch in self
+            .cuts
+            .iter_mut()
+            .map(|cut| &mut cut.stretch)
+            .chain(&mut self.strips)
+        {
+            stretch.from *= factor;
+            stretch.to *= factor;
         }
     }
 

@@ -10,7 +10,7 @@ path{fill:none}.lanes{stroke:#e2dfd6}.axis{stroke:#8d929c}.cut{fill:#efece3}.pha
 .strokes .open{opacity:.45}.strokes .held{stroke-dasharray:1.5 4;stroke-linecap:round}.many .strokes path{stroke-width:.7}.many .strokes .two{stroke-width:1.4}
 .crosses,.moment,.mark{stroke:currentColor}.crosses{stroke-width:1.8}.moment{stroke-dasharray:2 4}
 .mark{stroke-width:3;stroke-linejoin:round;stroke-linecap:round}.mark.chosen{fill:currentColor;stroke:#fbfaf7;stroke-width:1.5}
-text.says{font-size:12px;fill:currentColor;paint-order:stroke;stroke:#fbfaf7;stroke-width:3px;stroke-linejoin:round;stroke-dasharray:none}.outcome{font-weight:700}
+text.says{font-size:12px;fill:currentColor;paint-order:stroke;stroke:#fbfaf7;stroke-width:4px;stroke-linejoin:round;stroke-dasharray:none}.outcome{font-weight:700}
 ";
 
 pub const DARK: &str = "\

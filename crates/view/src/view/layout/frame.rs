@@ -137,7 +137,7 @@ const MIN_SIZE: f64 = 0.45;
 const LARGE_CROWD: usize = 40;
 const MIN_CROWD_SIZE: f64 = 0.2;
 /// The most processes that keep their captions down to the size `MIN_SIZE`.
-const MAX_SMALL_CLUSTER: usize = 9;
+const MAX_SMALL_CLUSTER: usize = 10;
 /// The size above which a larger cluster has room for captions, as a fraction of the full size.
 const MIN_CAPTIONED_SIZE: f64 = 0.6;
 
@@ -432,16 +432,21 @@ impl Frame {
         }
     }
 
-    /// Returns the nearest point to `at` where a process with this outline is entirely on the stage.
+    /// Returns the nearest point to `at` where a process with this outline and its caption are on the stage.
     pub fn kept_inside(&self, at: Point, shape: Shape) -> Point {
         // In a zoomed view, processes may be off the stage.
         if self.view.scale > 1.0 {
             return at;
         }
-        let (w, h) = (shape.half_width(), shape.half_height());
+        let caption = self.caption((at, shape));
+        let (w, h) = (
+            caption.map_or(shape.half_width(), |caption| caption.w),
+            shape.half_height(),
+        );
+        let below = caption.map_or(3.0, |caption| 2.0 * caption.h);
         Point {
             x: within(at.x, w + 3.0, self.width - w - 3.0),
-            y: within(at.y, h + 3.0, self.height - h - 3.0),
+            y: within(at.y, h + 3.0, self.height - h - below),
         }
     }
 

@@ -1,6 +1,8 @@
 //! Chooses which moving messages show their labels in one frame of playback. The others are drawn as small markers
 //! without text.
 
+use std::cmp::Reverse;
+
 use crate::view::area::Area;
 
 /// The clearance in pixels that a label needs to appear. It is larger than `CLEARANCE_TO_STAY`, so that labels do not
@@ -8,6 +10,8 @@ use crate::view::area::Area;
 const CLEARANCE_TO_APPEAR: f64 = 8.0;
 /// The clearance in pixels that a label needs to stay visible. It keeps the borders of two labels from touching.
 const CLEARANCE_TO_STAY: f64 = 4.0;
+/// Labels whose half widths are within the same multiple of this have the same priority.
+const WIDTH_STEP: f64 = 20.0;
 /// With more messages than this, one label stands for all copies of a broadcast.
 const MAX_WITH_REPEATS: usize = 20;
 
@@ -26,10 +30,11 @@ pub struct Label {
 /// Decides which labels are shown. At most one per group is, and none that sticks out of a picture of this size, or
 /// covers a `taken` area or another label. Labels that are already shown have priority.
 pub fn choose(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
-    show(labels, taken, size, &[false]);
+    show(labels, taken, size, &[false], |_| 0);
 }
 
-/// Like [`choose`], but then also shows the other labels of each group that have room, unless the stage is busy.
+/// Like [`choose`], but then also shows the other labels of each group that have room, unless the stage is busy. A
+/// wider label has priority, because it carries a value.
 #[doc(hidden)]
 pub fn choose_all(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     let rounds: &[bool] = if labels.len() > MAX_WITH_REPEATS {
@@ -37,29 +42,35 @@ pub fn choose_all(labels: &mut [Label], taken: &[Area], size: (f64, f64)) {
     } else {
         &[false, true]
     };
-    show(labels, taken, size, rounds);
+    show(labels, taken, size, rounds, |label| {
+        (label.area.w / WIDTH_STEP) as u32
+    });
 }
 
-/// Each of the `rounds` says whether it may show a second label of a group.
-fn show(labels: &mut [Label], taken: &[Area], size: (f64, f64), rounds: &[bool]) {
+/// Each of the `rounds` says whether it may show a second label of a group. Labels of higher `rank` go first.
+fn show(
+    labels: &mut [Label],
+    taken: &[Area],
+    size: (f64, f64),
+    rounds: &[bool],
+    rank: fn(&Label) -> u32,
+) {
     let mut chosen: Vec<(usize, Label)> = Vec::new();
-    let passes = rounds.iter().flat_map(|&repeats| {
-        [
-            (repeats, true, CLEARANCE_TO_STAY),
-            (repeats, false, CLEARANCE_TO_APPEAR),
-        ]
-    });
-    for (repeats, was_shown, clearance) in passes {
-        for (index, label) in labels.iter().enumerate() {
+    let mut order = Vec::from_iter(labels.iter().enumerate());
+    order.sort_by_key(|(_, label)| Reverse((rank(label), label.shown)));
+    for &repeats in rounds {
+        for &(index, label) in &order {
+            let clearance = if label.shown {
+                CLEARANCE_TO_STAY
+            } else {
+                CLEARANCE_TO_APPEAR
+            };
             let area = label.area.grown(clearance);
             let is_clear = |other: &Area| area.covers(other) == 0.0;
             let allows = |(_, other): &(usize, Label)| {
                 (repeats || other.group != label.group) && is_clear(&other.area)
             };
-            if label.shown == was_shown
-                && label.area.is_inside(size)
-                && chosen.iter().all(allows)
-                && taken.iter().all(is_clear)
+            if label.area.is_inside(size) && chosen.iter().all(allows) && taken.iter().all(is_clear)
             {
                 chosen.push((index, *label));
             }

@@ -102,13 +102,12 @@ impl<'a> Floor<'a> {
                 }
                 true => OutlineKind::Rival,
             };
-            let (outline, tag) = outlines::outline(
-                Tag::new(names, &quorum, 0),
-                (&quorum, kind),
-                figures,
-                frame,
-                &floor.taken(),
-            );
+            let mut tag = Tag::new(names, &quorum, 0);
+            if kind == OutlineKind::Rival {
+                tag = Tag::saying(tag.text + " too", 0);
+            }
+            let (outline, tag) =
+                outlines::outline(tag, (&quorum, kind), figures, frame, &floor.taken());
             floor.written.extend(tag.as_ref().map(|tag| tag.area));
             floor.outlines.extend(outline);
             floor.tags.extend(tag);

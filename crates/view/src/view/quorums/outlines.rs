@@ -269,8 +269,8 @@ fn places(members: &[(Point, Shape)], half: f64, frame: Frame) -> impl Iterator<
     };
     let (width, height) = (frame.width, frame.height);
     let ends = [
-        top.map(|(at, shape)| (at, -shape.half_height() - PADDING - 1.0)),
-        bottom.map(|(at, shape)| (at, shape.half_height() + PADDING + 1.0 + captions)),
+        top.map(|(at, shape)| (at, -shape.half_height() - HALF_HEIGHT - 1.0)),
+        bottom.map(|(at, shape)| (at, shape.half_height() + HALF_HEIGHT + 1.0 + captions)),
     ];
     ends.into_iter().flatten().flat_map(move |(at, beyond)| {
         [0.0, 0.8, -0.8, 1.6, -1.6, 2.6, -2.6].map(|aside| Point {

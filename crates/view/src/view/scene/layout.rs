@@ -129,6 +129,14 @@ fn card_frame(
     if is_lower_than(MIN_HEIGHT_FOR_PROPOSER_ROWS) {
         wanted.proposer = 0;
     }
+    // A ballot has its proposer's name, so a long name needs room beside "promised".
+    let proposers = processes
+        .iter()
+        .filter(|spec| spec.roles.proposer)
+        .map(|spec| spec.name.chars().count());
+    if let Some(letters @ 4..) = proposers.max() {
+        wanted.name_width = wanted.name_width.max(36 + 8 * letters.min(8) as u8);
+    }
     let titles = processes
         .iter()
         .filter(|spec| spec.roles.acceptor)

@@ -98,7 +98,7 @@ impl Appearance {
             // On a wide label the arrowhead is at the end, unless the path is steep.
             let reach = (h + 1.0) / dx.abs().max(dy.abs()).max(0.8);
             let (x, y) = match w > h && dx.abs() > 0.6 {
-                true => (w.copysign(dx) - 2.0 * dx, h * dy),
+                true => (w.copysign(dx) - dx, h * dy),
                 false => (dx * reach, dy * reach),
             };
             let [x, y, dx, dy, back] = [x, y, dx, dy, -dy].map(px);
@@ -129,7 +129,7 @@ impl Appearance {
             )
         });
         Element::new("g", &[class])
-            .with(Element::path(&["heading"], "M-1 -5.5L7 0L-1 5.5Z"))
+            .with(Element::path(&["heading"], "M2.5 -5L10 0L2.5 5Z"))
             .with_all(behind)
             .with_all(bars)
             .with_all(hourglass)

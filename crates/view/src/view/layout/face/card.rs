@@ -323,7 +323,13 @@ impl Writer {
         // A single field is centered in the room for two.
         let first = slot(
             0.0,
-            if node.fields.len() == 1 {
+            if node
+                .fields
+                .iter()
+                .filter(|field| !field.name.is_empty())
+                .count()
+                == 1
+            {
                 plan.next.1 / 2.0
             } else {
                 0.0
@@ -398,7 +404,7 @@ impl Writer {
                 x: 0.0,
                 y: corner.y + slot + high / 2.0,
             },
-            w: w - if self.form == Form::Wide { 10.0 } else { 5.0 },
+            w: w - if self.form == Form::Wide { 10.0 } else { 3.0 },
             h: high / 2.0,
         };
         column(first, more, (high + 4.0).min(self.form.row())).collect()

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use crate::base::{Phrase, ProcessId, phrase};
+use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::AnyMessage;
 use crate::simulation::{Envelope, Millis, Names};
 
@@ -28,7 +28,7 @@ const FONT_SIZE: f64 = 13.0;
 pub const HALF_HEIGHT: f64 = 13.0;
 /// The largest fraction of the stage's width that a label may take: normally, and on an upright (portrait) stage, as on
 /// a phone.
-const MAX_WIDTH_SHARE: (f64, f64) = (0.23, 0.6);
+const MAX_WIDTH_SHARE: (f64, f64) = (0.24, 0.6);
 /// The number of characters to which names and values are shortened if a label is too wide.
 const SHORT_LENGTH: usize = 5;
 /// If more messages than this are in flight, only one message of each group has a label. A *group* is the copies of a
@@ -241,12 +241,21 @@ fn fitting_label<P: Described>(
             MAX_WIDTH_SHARE.0
         };
     let fits = |says: &Phrase| 2.0 * half(says, frame).0 <= room;
-    let labels = [
-        P::label(names, message, frame.compact()),
+    let (brief, mut short) = (
         P::label(names, message, true),
         P::label(&names.shortened(SHORT_LENGTH), message, true),
-    ];
-    let fitting = labels.into_iter().find(fits);
+    );
+    // A shortened ballot would be unrecognizable, so keep it whole, and drop what follows it instead.
+    let head = brief
+        .0
+        .iter()
+        .position(|token| matches!(token, Token::Ballot(..)))
+        .map(|ballot| Phrase(brief.0[..=ballot].into()));
+    for (token, whole) in short.0.iter_mut().zip(head.iter().flat_map(|head| &head.0)) {
+        token.clone_from(whole);
+    }
+    let labels = [P::label(names, message, frame.compact()), brief, short];
+    let fitting = labels.into_iter().chain(head).find(fits);
     let (first, rest) = style.kind.split_at(1);
     fitting.unwrap_or_else(|| {
         phrase![P::message_name(message).unwrap_or_else(|| first.to_ascii_uppercase() + rest)]

@@ -166,10 +166,18 @@ impl Ballots {
             }
             "promise-counted" | "promise-quorum" => {
                 let attempt = attempts.next()?;
-                let ballot = |vote: Option<Vote>| vote.map(|it| it.ballot);
-                if ballot(reported) > ballot(attempt.highest.map(|(_, vote)| vote)) {
-                    attempt.highest = reported.map(|vote| (sender, vote));
-                }
+                // Among equal votes, credit the first acceptor, as the stage does.
+                let reports = attempt
+                    .highest
+                    .into_iter()
+                    .chain(reported.map(|vote| (sender, vote)));
+                attempt.highest = reports.reduce(|best, next| {
+                    if next.1.ballot > best.1.ballot || next.1 == best.1 && next.0 < best.0 {
+                        next
+                    } else {
+                        best
+                    }
+                });
                 attempt.omitted = attempt.omitted.or(omitted.flatten().map(|it| (sender, it)));
                 attempt.proposal = step.value;
             }
