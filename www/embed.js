@@ -44,9 +44,9 @@
       const both = width > 640 ? one + 80 : 2 * one + 150;
       return Math.ceil(both + (controls === 'none' ? 0 : controls === 'full' ? 370 : 170));
     }
-    const stage = width <= 560 ? 440 : Math.min(Math.max(400, width * 0.5), 460);
+    const stage = width <= 560 ? 440 : Math.min(Math.max(380, width * 0.5), 460);
     if (controls === 'none') return Math.ceil(stage + 2);
-    const story = (width <= 440 && isLesson ? 150 : width <= 640 ? 118 : 92) + (asks && controls !== 'full' ? 54 : 0);
+    const story = (width <= 440 && isLesson ? 150 : width <= 640 ? 118 : isLesson ? 92 : 76) + (asks && controls !== 'full' ? 54 : 0);
     const legend = 36;
     const tools = controls !== 'full' ? 0 : Math.max(0, 470 - stage) + 110;
     return Math.ceil(stage + legend + story + 59 + tools);

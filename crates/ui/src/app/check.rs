@@ -83,7 +83,7 @@ pub fn Check(props: &CheckProps) -> Html {
         // twice.
         Status::Idle | Status::Failed(_) => Html::default(),
         Status::Running(statistics) => progress(statistics),
-        Status::Ended(outcome) => result(outcome, page, &play(dispatch, &props.onclose), &wider),
+        Status::Ended(outcome) => result(outcome, page, &play(dispatch), &wider),
     };
     let status = match &*search {
         Status::Ended(outcome) if outcome.contradiction(page).is_some() => "vacuous".into(),
@@ -119,11 +119,10 @@ pub fn Check(props: &CheckProps) -> Html {
 }
 
 /// Returns a callback that opens a counterexample as a lesson, whose caption replaces this panel and the tools.
-fn play(dispatch: &Dispatch, onclose: &Callback<()>) -> Callback<OpenAction> {
-    let (dispatch, onclose) = (dispatch.clone(), onclose.clone());
+fn play(dispatch: &Dispatch) -> Callback<OpenAction> {
+    let dispatch = dispatch.clone();
     Callback::from(move |open| {
         dispatch.dispatch(Action::Open(open));
-        onclose.emit(());
         dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
         focus_next_button();
         for pane in [".side", ".middle"].into_iter().filter_map(find::<Element>) {

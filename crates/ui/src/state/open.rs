@@ -248,10 +248,12 @@ impl Page {
             }
             OpenAction::Counterexample(scenario) => self.open_counterexample(&scenario),
             OpenAction::Loop(scenario, cycle) => {
+                let checked = self.session.borrow().run().id();
                 self.stage.selected = None;
                 self.begin_keeping_if(Scenario::clone(&scenario), None, true);
                 let run = self.session.borrow().run().id();
                 self.checks.cycle = Some((run, cycle));
+                self.checks.checked = Some((run, checked));
                 self.time.mode = Mode::Playing;
             }
             OpenAction::Import(input) => {

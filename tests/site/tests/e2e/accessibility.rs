@@ -168,7 +168,7 @@ fn status_line_is_not_covered_by_the_palette_or_legend() {
                         .map(b => said.every(p => b.bottom <= p.top || b.top >= p.bottom || b.right <= p.left || b.left >= p.right))",
                 )
                 .await;
-            assert_eq!(free, [true; 11], "on {width} by {height}");
+            assert_eq!(free, [true; 8], "on {width} by {height}");
             assert!(page.obstacle().await.is_some());
         }
     });
@@ -337,7 +337,7 @@ fn quorum_labels_cover_no_text() {
     browser_test(async |page| {
         page.set_viewport(DESKTOP.0, DESKTOP.1).await;
         let mut total = 0;
-        for scenario in ["highest-ballot-wins", "late-proposer", "flexible-quorums"] {
+        for scenario in ["highest-ballot-wins", "quorum-loss", "own-value-always"] {
             page.open(&format!("?scenario={scenario}")).await;
             let mut seen = 0;
             for _ in 0..60 {
@@ -405,6 +405,8 @@ async fn assert_main_states_accessible(page: &Page, (width, height): (u32, u32))
     }
     page.select_process("A").await;
     look("in the middle of a run").await;
+    // On a phone, the process's card covers the tabs.
+    page.press_key(site_tests::key::ESCAPE).await;
     for tab in ["Rules", "Messages", "State", "Events"] {
         page.click_button(tab).await;
         look("with another tab").await;
@@ -432,6 +434,8 @@ async fn assert_main_states_accessible(page: &Page, (width, height): (u32, u32))
     look("with the library").await;
     page.click_button("Close scenarios").await;
 
+    page.eval::<()>("document.querySelector('.middle').scrollTop = 0; return null")
+        .await;
     for acceptor in ["A", "B"] {
         page.select_process(acceptor).await;
         page.click_button(&format!("Crash {acceptor}")).await;

@@ -106,12 +106,6 @@ fn on_a_phone_a_challenge_keeps_its_task_and_next_actions_in_view() {
         for action in ["P will propose “X”", "Q will propose “Y”"] {
             page.click_button(action).await;
         }
-        wait_for_js(
-            &page,
-            "the table is shown",
-            "document.querySelector('.ballots')",
-        )
-        .await;
         let in_view = "['.goal .note p', '[data-process=L]', '.acts ul'].every(selector => {
             const element = document.querySelector(selector), box = element.getBoundingClientRect();
             return element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
@@ -126,7 +120,7 @@ fn narrated_embed_keeps_its_height_through_a_violation() {
         page.set_viewport(390, 844).await;
         page.emulate_media("prefers-reduced-motion", "reduce").await;
         page.open("?embed&scenario=why-promise").await;
-        let below = "return document.querySelector('.below').offsetHeight + document.querySelector('.ledger').offsetHeight";
+        let below = "return document.querySelector('.below').offsetHeight + document.querySelector('.card-stage').offsetHeight";
         let before: u32 = page.eval(below).await;
         for _ in 0..4 {
             page.click_button("Next").await;
@@ -169,5 +163,41 @@ fn the_focus_leaves_a_message_that_starts_to_move() {
         page.eval::<()>(&format!("{message}.focus(); {play}")).await;
         let has_moved = "document.activeElement.matches('svg.stage') && document.querySelector('.flights').ariaHidden === 'true'";
         wait_for_js(&page, "the stage has the focus", has_moved).await;
+    });
+}
+
+#[test]
+fn in_a_column_and_on_a_phone_the_table_takes_turns_with_a_stage_that_never_moves() {
+    browser_test(async |page| {
+        const BOXES: &str = "return ['P', 'A', 'L'].map(name => document.querySelector(`[data-process=${name}] .outline`).getBoundingClientRect())
+            .map(box => [box.left, box.top, box.right, box.bottom].map(Math.round))";
+        for (width, height, axis, least) in [(680, 640, 0, 150), (390, 700, 1, 130)] {
+            page.set_viewport(width, height).await;
+            open_at_step(&page, "late-proposer", 1).await;
+            let boxes: Vec<[i32; 4]> = page.eval(BOXES).await;
+            assert!(boxes[1][axis] - boxes[0][axis + 2] >= least, "{boxes:?}");
+            for step in 2..=7 {
+                page.go_to_step(step).await;
+                assert_eq!(
+                    page.eval::<bool>("return !!document.querySelector('.turned .ballots')")
+                        .await,
+                    step == 6,
+                    "step {step}"
+                );
+                assert_eq!(
+                    page.eval::<Vec<[i32; 4]>>(BOXES).await,
+                    boxes,
+                    "step {step}"
+                );
+            }
+            page.click_button("Table").await;
+            wait_for_js(
+                &page,
+                "the table is in front",
+                "document.querySelector('.turned .ballots')",
+            )
+            .await;
+            page.clear_storage().await;
+        }
     });
 }

@@ -181,6 +181,7 @@ fn counterexample_plays_as_an_ordinary_run() {
         assert_eq!(steps, 12);
 
         page.click_button("Play it").await;
+        page.click_button("Open in sandbox").await;
         page.wait_until("two values are chosen", async |page| {
             page.has_event("Two values are chosen!").await
         })
@@ -207,6 +208,12 @@ fn counterexample_has_notes_and_counts_as_the_checked_cluster() {
         wait_for_check(&page, "violated").await;
         let other = "This result is for a different cluster";
         page.click_button("Play it").await;
+        page.wait_until("only the caption is shown", async |page| {
+            page.eval("return !document.querySelector('.checker').checkVisibility()")
+                .await
+        })
+        .await;
+        page.click_button("Open in sandbox").await;
         page.wait_until("playback has stopped", async |page| {
             page.has_event("Two values are chosen!").await && !page.state().await.playing
         })

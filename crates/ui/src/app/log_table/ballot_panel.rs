@@ -58,7 +58,7 @@ pub fn BallotPanel(
     let recalled = pointed
         .filter(|&event| cells().any(|cell| cell.event == Some(event)))
         .and_then(|event| reply(run, event));
-    use_highlight(&painter.0, recalled, run.cursor().steps);
+    use_highlight(&painter.0, recalled);
     let onpoint = Callback::from(move |event| pointed.set(event));
     let is_active = !page.teaching.presents && page.embed != Some(Controls::None);
     let inputs = (table, ByScenario(run.scenario().clone()), is_active);
@@ -78,13 +78,12 @@ pub fn BallotPanel(
     }
 }
 
-/// Highlights `message` in the picture until it changes. The highlight is renewed after each simulation step, which may
-/// replace the message's DOM node.
+/// Highlights `message` in the picture until it changes.
 #[hook]
-fn use_highlight(painter: &Rc<Painter>, message: Option<Envelope>, steps: u64) {
+fn use_highlight(painter: &Rc<Painter>, message: Option<Envelope>) {
     let painter = painter.clone();
     let id = message.as_ref().map(|envelope| envelope.id);
-    use_effect_with((id, steps), move |_| {
+    use_effect_with(id, move |_| {
         if id.is_some() {
             painter.highlight(message);
         }

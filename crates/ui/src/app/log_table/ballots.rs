@@ -160,7 +160,7 @@ fn head(look: &Look, column: &Column) -> Html {
             <b>{ look.phrase(&column.title) }</b>
             <div>
                 if let Some(own) = &column.displaced {
-                    <span class="unseen">{ " gave up " }</span><bdi class="old" translate="no">{ own }</bdi><span aria-hidden="true">{ "→" }</span><span class="unseen">{ " for" }</span>
+                    <span class="unseen">{ " gave up " }</span><bdi class="old" translate="no">{ own }</bdi><span class="unseen">{ " for" }</span>
                 }
                 { " " }<bdi translate="no" title={column.value.clone()}>{ column.value.clone() }</bdi>
             </div>

@@ -24,13 +24,21 @@ pub fn legend(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Html {
     }
 }
 
-/// Draws the button that turns to a table behind the stage. In the sandbox, it also switches the table on and off.
+/// Draws the button that turns to a table behind the stage. In a sandbox with rival proposers, it also switches the
+/// table on and off.
 fn table_switch(page: &Page, dispatch: &Dispatch, place: TablePlace) -> Option<Html> {
     let is_on = page.shows_ballots();
+    let proposers = page
+        .scenario()
+        .setup
+        .processes
+        .iter()
+        .filter(|spec| spec.roles.proposer)
+        .count();
     let (is_pressed, action) = if is_on && place == TablePlace::Behind {
         let is_in_front = page.are_ballots_in_front();
         (is_in_front, ViewAction::TurnToBallots(!is_in_front))
-    } else if page.offers_ballots() && page.is_sandbox() {
+    } else if page.offers_ballots() && page.is_sandbox() && (is_on || proposers > 1) {
         (is_on, ViewAction::ShowBallots(!is_on))
     } else {
         return None;

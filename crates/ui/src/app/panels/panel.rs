@@ -39,6 +39,8 @@ pub enum Panel {
     Check,
     /// The model checker, in a mode that starts checking as soon as the panel opens.
     Proof,
+    /// The model checker, hidden while its counterexample plays. It keeps its result.
+    HiddenCheck,
     /// The settings for quorums, the network and timers.
     Settings,
 }
@@ -86,6 +88,7 @@ pub fn use_panel(page: &Page) -> OpenPanel {
             write(SAVED, &words.map(Option::unwrap_or_default).join(" "));
         }
     });
+    use_hiding_for_counterexample(page, panel.panel.clone());
     let close = panel.close();
     use_effect_with(panel.is(Panel::Settings), move |is_open| {
         let settings = find(".side .settings").filter(|_| *is_open);
@@ -95,6 +98,22 @@ pub fn use_panel(page: &Page) -> OpenPanel {
         move || drop(listener)
     });
     panel
+}
+
+/// Hides the model checker when its counterexample opens as a lesson, and shows it again in the sandbox.
+#[hook]
+fn use_hiding_for_counterexample(page: &Page, panel: UseStateHandle<Option<Panel>>) {
+    use_effect_with(
+        (page.checked_run(), page.is_sandbox()),
+        move |&shown| match (*panel, shown) {
+            (Some(Panel::Check | Panel::Proof), (Some(_), false)) => {
+                panel.set(Some(Panel::HiddenCheck))
+            }
+            (Some(Panel::HiddenCheck), (_, true)) => panel.set(Some(Panel::Check)),
+            (Some(Panel::HiddenCheck), (None, _)) => panel.set(None),
+            _ => {}
+        },
+    );
 }
 
 /// Calls back when Escape is pressed and no menu, popover, tool, dialog or code editor has handled it.

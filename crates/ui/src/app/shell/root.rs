@@ -168,14 +168,14 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, table: Option<Html>
     let close = panel.close();
     let (open, proves) = (panel.get(), panel.open(Panel::Proof));
     html! {
-        <aside class="side" aria-label="Details">
+        <aside class={classes!("side", (open == Some(Panel::HiddenCheck)).then_some("hides-check"))} aria-label="Details">
             { cards(page, dispatch, &proves) }
             if is_editing { { editor(page, dispatch) } }
             else if shows_notes { { lesson_card(page, dispatch) } }
             { match open {
                 None | Some(Panel::Details) => Html::default(),
                 Some(Panel::Settings) => settings(page, dispatch, &close),
-                Some(Panel::Check | Panel::Proof) => checker(page, dispatch, open == Some(Panel::Proof), close),
+                Some(Panel::Check | Panel::Proof | Panel::HiddenCheck) => checker(page, dispatch, open == Some(Panel::Proof), close),
             } }
             if details && open != Some(Panel::Settings) { { tabs(page, dispatch, &panel.make_room()) } }
             { table }

@@ -16,6 +16,7 @@ pub(crate) mod plans;
 pub(super) mod player;
 
 use std::cell::RefCell;
+use std::rc::Rc;
 
 use yew::prelude::*;
 
@@ -72,7 +73,7 @@ pub fn Stage(props: &StageProps) -> Html {
         dispatch,
         svg,
     } = props;
-    let recalled = use_recalled(&painter.0);
+
     let size = use_size(svg);
     let reduced = scaled_frame(page, size);
     let view_box = reduced.map(|frame| format!("0 0 {} {}", px(frame.width), px(frame.height)));
@@ -116,6 +117,7 @@ pub fn Stage(props: &StageProps) -> Html {
     };
     painter.0.network.set(run.cluster().network());
     let layers = use_layers(&scene, placement, &painter.0, motion, listeners);
+    let recalled = use_recalled(&painter.0);
     let class = classes!(stage_classes(frame, &scene), looks(page, run));
     html! {
         <>
@@ -141,12 +143,22 @@ pub fn Stage(props: &StageProps) -> Html {
 
 /// Returns the past message whose cell the user points at in the ballot table.
 #[hook]
-fn use_recalled(painter: &Painter) -> UseStateHandle<Option<Envelope>> {
+fn use_recalled(painter: &Rc<Painter>) -> UseStateHandle<Option<Envelope>> {
     let recalled = use_state(|| None);
     let setter = recalled.setter();
     painter
         .onrecall
         .replace(Callback::from(move |envelope| setter.set(envelope)));
+    // A rendering may have replaced the message's node, so highlight it again.
+    let (painter, id) = (
+        painter.clone(),
+        recalled.as_ref().map(|envelope: &Envelope| envelope.id),
+    );
+    use_effect(move || {
+        if id.is_some() {
+            painter.light(id);
+        }
+    });
     recalled
 }
 

@@ -11,7 +11,7 @@ use crate::view::diagram::{Fate, Stroke, tick};
 use super::moments::{Moment, Moments};
 
 /// The width of a message with the median delay.
-const MESSAGE_WIDTH: f64 = 150.0;
+const MESSAGE_WIDTH: f64 = 160.0;
 /// The area that a label needs with its margins, in square pixels.
 const LABEL_AREA: f64 = 7_000.0;
 /// The widest idle period that is drawn to scale.
@@ -25,7 +25,7 @@ pub const MAX_STRIP_WIDTH: f64 = 560.0;
 /// The minimum width of the axis.
 const MIN_WIDTH: f64 = 550.0;
 /// An axis up to this wide is compressed into one strip, instead of being wrapped.
-const MAX_SQUEEZED_WIDTH: f64 = 620.0;
+const MAX_SQUEEZED_WIDTH: f64 = 660.0;
 /// The width up to which the axis is never compressed, even if it must stay in one strip.
 const MAX_UNWRAPPED_WIDTH: f64 = 6_000.0;
 /// The maximum height of all strips together.

@@ -110,6 +110,8 @@ const GAP_SHARES: [f64; 5] = [1.0, 0.85, 0.67, 0.4, 0.0];
 const NATURAL_CANVAS: (f64, f64) = (1280.0, 620.0);
 /// On a canvas narrower than this, all cards are [`Form::Tall`], so that they keep their size as acceptors are added.
 const NARROW_CANVAS: f64 = 480.0;
+/// On a stage narrower than this, five acceptors stand closer to its sides.
+const NARROW_PHONE: f64 = 375.0;
 /// The height of the caption below a learner.
 const CAPTION_HEIGHT: f64 = 22.0;
 
@@ -300,10 +302,11 @@ pub(crate) fn cards_with(
     usual: Nodes,
     actual: &[(Roles, Point)],
 ) -> Option<(Cards, Edge)> {
-    let both = [usual.0, actual].concat();
     [actual, &[]].into_iter().find_map(|apart| {
         best_fitting(size, usual, scale(size, NATURAL_STAGE), &|cards, margin| {
-            Some(edge(cards, size, (&both, usual.1), margin))
+            let [one, other] =
+                [usual.0, actual].map(|nodes| edge(cards, size, (nodes, usual.1), margin));
+            Some(std::array::from_fn(|side| one[side].max(other[side])))
                 .filter(|&edge| fits(cards, edge, size, (apart, usual.1), 0.0))
         })
     })
@@ -415,6 +418,7 @@ fn best_fitting(
 /// Returns the margins that keep all processes on the stage, with `margin` above and below their cards.
 fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes, margin: f64) -> Edge {
     let mut edge: Edge = [0.0; 4];
+    let acceptors = nodes.iter().filter(|(roles, _)| roles.acceptor).count();
     for &(roles, at) in nodes {
         let (side, up, down) = cards.extent(roles, extra);
         // A process that is away from the edge needs less margin.
@@ -429,10 +433,10 @@ fn edge(cards: Cards, (width, height): (f64, f64), (nodes, extra): Nodes, margin
         let side = side
             + if roles.acceptor && !is_upright((width, height)) {
                 2.0 * GAP
-            } else if roles == Roles::PROPOSER {
+            } else if roles == Roles::PROPOSER || acceptors < 5 {
                 GAP
             } else {
-                margin.min(GAP)
+                within(width - NARROW_PHONE, GAP / 2.0, GAP)
             };
         let needs = [
             up + vertical - at.y * inner.1,
