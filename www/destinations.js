@@ -91,7 +91,7 @@ function site(say, warn) {
   const saveFigure = button('Download figure', say, async () => {
     const { name, says } = await download('html');
     const title = shown().title.replace(/[&"<{]/g, sign => `&#${sign.charCodeAt(0)};`);
-    show(`<iframe src="${name}" title="${title}" width="100%" height="640" frameborder="0" loading="lazy"></iframe>`);
+    show(`<iframe src="${name}" title="${title}" width="100%" height="680" frameborder="0" loading="lazy"></iframe>`);
     return `${says} Publish it beside your post and use this frame, or choose Copy HTML and paste the figure into the post.`;
   });
   saveFigure.className = 'primary';

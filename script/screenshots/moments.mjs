@@ -21,7 +21,11 @@ const FIVE_ACCEPTORS = {
 };
 
 /** @type {(names: string) => { title: string }} */
-const withAcceptors = names => ({ ...FIVE_ACCEPTORS, title: 'Many acceptors', processes: [...FIVE_ACCEPTORS.processes, ...processes(names, 'acceptor')] });
+const withAcceptors = names => ({
+  ...FIVE_ACCEPTORS,
+  title: 'Many acceptors',
+  processes: [...FIVE_ACCEPTORS.processes, ...processes(names, 'acceptor')],
+});
 
 const MANUAL = { ...FIVE_ACCEPTORS, network: { hand: true } };
 

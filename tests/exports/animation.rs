@@ -93,7 +93,11 @@ fn read(svg: &str) -> Film {
             )
         };
         let label = labels.iter().find(|label| times(label) == times(node));
-        let classes = class(&node.first_element_child().unwrap());
+        let classes = node
+            .descendants()
+            .map(|part| class(&part))
+            .find(|classes| classes.starts_with("flight"))
+            .unwrap();
         Flight {
             kind: classes.split(' ').nth(1).unwrap().to_owned(),
             label_text: label.map(text).unwrap_or_default(),

@@ -197,7 +197,7 @@ impl Described for Programmed {
                 tint => tint,
             };
             fields.push(Field::new(
-                "proposes",
+                "wants",
                 proposed.map(|it| (tint(it), vec![value(it)])),
             ));
         }
@@ -233,26 +233,26 @@ impl Described for Programmed {
     }
 
     fn extra_rows(cluster: &Cluster<Self>) -> ExtraRows {
-        let most = |has: fn(Roles) -> bool| {
+        let [acceptor, proposer] = [true, false].map(|is_acceptor| {
             let all = cluster.config().program.rows.get().into_iter().flatten();
-            all.filter(|it| has(it.0))
-                .map(|it| it.1.len().min(MAX_ROWS) as u8)
-                .max()
-                .unwrap_or(0)
-        };
-        let rows = cluster.config().program.rows.get().into_iter().flatten();
-        let names = rows
-            .filter(|(roles, _)| *roles != Roles::LEARNER)
-            .flat_map(|(_, names)| names);
+            let cards = all.filter(|(roles, _)| {
+                roles.acceptor == is_acceptor && (is_acceptor || roles.proposer)
+            });
+            let rows = cards
+                .clone()
+                .map(|(_, names)| names.len().min(MAX_ROWS) as u8)
+                .max();
+            let widths = cards
+                .flat_map(|(_, names)| names)
+                .map(|name| label_width(name).ceil() as u8);
+            (rows.unwrap_or(0), widths.max().unwrap_or(0))
+        });
         ExtraRows {
-            name_width: names
-                .map(|name| label_width(name).ceil() as u8)
-                .max()
-                .unwrap_or(0),
             // An acceptor's card has two rows already.
-            acceptor: most(|it| it.acceptor).saturating_sub(2),
-            proposer: most(|it| it.proposer && !it.acceptor),
-            ..ExtraRows::NONE
+            acceptor: acceptor.0.saturating_sub(2),
+            proposer: proposer.0,
+            name_widths: [acceptor.1, proposer.1],
+            title_width: 0,
         }
     }
 

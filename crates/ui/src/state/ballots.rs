@@ -2,6 +2,7 @@
 
 use super::features::Turn;
 use super::{Page, Screen};
+use crate::view::address::Controls;
 
 impl Page {
     /// Returns whether the shown run can have a ballot table. Users' programs have none, a replicated log has its own
@@ -49,7 +50,12 @@ impl Page {
         let session = self.session.borrow();
         let run = session.run();
         let shown = run.beats().get(self.shown_note(run)?)?;
-        (self.follows_notes() && !run.is_changed() && run.is_about_table(shown.note))
-            .then_some(shown.note)
+        // In the sandbox, a note stays in view after the user has moved on from its moment.
+        let is_read = if self.follows_notes() {
+            self.embed != Some(Controls::None)
+        } else {
+            !self.notes.is_editing && shown.steps == run.cursor().steps
+        };
+        (is_read && !run.is_changed() && run.is_about_table(shown.note)).then_some(shown.note)
     }
 }

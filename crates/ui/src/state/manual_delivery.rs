@@ -58,11 +58,16 @@ impl Page {
     /// are not listed while a script is running, or in a counterexample that still fails and that the user has not
     /// changed.
     pub fn lists_next_actions(&self) -> bool {
+        self.will_list_next_actions() && !(crate::PROGRAMS && self.is_scripted())
+    }
+
+    /// Returns whether the next actions are listed now or once the script has ended, and so need room.
+    pub fn will_list_next_actions(&self) -> bool {
         #[cfg(feature = "programs")]
         if self.shows_counterexample() && !self.is_fixed() {
             return false;
         }
-        self.is_manual() && !(crate::PROGRAMS && self.is_scripted())
+        self.is_manual()
     }
 
     /// Returns all possible next actions, starting with the proposals of the typed values.

@@ -69,6 +69,9 @@ impl Page {
             }
         }
         self.time.mode = Mode::Paused;
+        if let NarrateAction::PointAtTable(_) = action {
+            self.show_ballots(true);
+        }
         let (mut narration, here) = {
             let session = self.session.borrow();
             (

@@ -12,7 +12,6 @@ use std::sync::Arc;
 use paxos_scenario::question::matters_to_check;
 
 use crate::protocol::{AnyMutation, Extensions};
-
 use crate::scenario::{Authoring, Scenario};
 use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 

@@ -9,15 +9,14 @@ use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
+use crate::app::browser::dom::{get, object};
+use crate::app::embed::element_event;
+use crate::app::state::{Action, ClusterAction, OpenAction, Page, TimeAction};
 use crate::history::Run;
 use crate::protocol::Milestone;
 use crate::record::{ProcessState, Record, Snapshot};
 use crate::scenario::{Authoring, Scenario, built_in};
 use crate::simulation::{Event, Fact, Millis, shorten};
-
-use crate::app::browser::dom::{get, object};
-use crate::app::embed::element_event;
-use crate::app::state::{Action, ClusterAction, OpenAction, Page, TimeAction};
 
 /// Serializes a simulation event or a cluster state to a JavaScript value, as the JavaScript module does.
 fn to_js(value: &impl Serialize) -> JsValue {

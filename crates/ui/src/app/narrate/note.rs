@@ -117,7 +117,7 @@ fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_he
     let options: Vec<_> = [("".into(), "nothing".into())]
         .into_iter()
         .chain(
-            (!crate::PROGRAMS && run.shows_table() || note.is_about_table)
+            (!crate::PROGRAMS && run.scenario().offers_table())
                 .then(|| (TABLE.into(), "the ballot table".into())),
         )
         .chain(options)

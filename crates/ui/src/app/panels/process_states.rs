@@ -5,7 +5,6 @@ use yew::prelude::*;
 use crate::app::look::Look;
 use crate::app::state::Page;
 use crate::simulation::Phrase;
-
 use crate::view::counts::Counts;
 
 /// Draws the tab.

@@ -15,10 +15,8 @@ use crate::app::state::{
 };
 use crate::app::widgets::buttons::button;
 use crate::history::Run;
-
 use crate::protocol::{AnyMutation, Invariant};
 use crate::simulation::{Setup, shorten_name};
-
 use crate::view::pseudocode::{self, Line, ran};
 
 /// Returns the pseudocode of each role and of each enabled extension.

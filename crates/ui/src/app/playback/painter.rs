@@ -193,7 +193,8 @@ impl Painter {
         });
         let surroundings = self.surroundings.borrow();
         choose_all(&mut labels, &surroundings.taken, surroundings.size);
-        let (mut labels, mut below) = (labels.iter(), Vec::new());
+        let shown = labels.iter().filter(|label| label.shown);
+        let mut labels = labels.iter();
         self.nodes.each(|index, child| {
             let label = placed(index, child).and_then(|_| labels.next());
             let label = label.filter(|label| label.shown);
@@ -204,18 +205,16 @@ impl Painter {
             {
                 child.put(at);
             }
-            // A moving marker should pass behind a label. If its node comes later in the DOM it would be drawn on top,
-            // so hide it while the two overlap.
+            // Hide a moving marker while it overlaps a label, so that it neither covers the text nor sticks out.
             let marker = child.last.get().filter(|_| !still && label.is_none());
             let marker = marker.map(|at| Area {
                 at,
                 w: SIGN,
                 h: SIGN,
             });
-            let is_behind =
-                marker.is_some_and(|it| below.iter().any(|other| it.covers(other) > 0.0));
+            let is_behind = marker
+                .is_some_and(|marker| shown.clone().any(|label| marker.covers(&label.area) > 0.0));
             child.behind.set(&child.node, is_behind);
-            below.extend(label.map(|label| label.area));
         });
     }
 

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::markup::on_code;
 use crate::app::look::Look;
-
 use crate::app::sandbox::suggestions::{step_line, suggestions};
 use crate::app::state::program::{CodeAction, Request, sentence};
 use crate::app::state::{Dispatch, Page};

@@ -5,7 +5,6 @@ pub mod cards;
 #[cfg(not(feature = "programs"))]
 pub mod experiments;
 pub mod inspector;
-
 pub mod next_actions;
 pub mod partition;
 pub mod popover;

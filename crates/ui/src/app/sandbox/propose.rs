@@ -4,12 +4,11 @@
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::base::ProcessId;
-use crate::view::area::Area;
-
 use crate::app::browser::dom::{on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
+use crate::base::ProcessId;
+use crate::view::area::Area;
 
 /// Draws the form in the card of a process. Large clusters and Multi-Paxos have no field on the stage, so this form is
 /// their only way to propose.

@@ -103,7 +103,7 @@ fn App(props: &AppProps) -> Html {
                 <div class="bottom">
                     if snapshot.lists_next_actions() {
                         <NextActions page={snapshot.clone()} dispatch={dispatch.clone()} painter={painter.clone()} />
-                    }
+                    } else if snapshot.will_list_next_actions() { <div class="acts-room" /> }
                     if snapshot.shows_diagram() { { timeline } }
                     // A lesson has its own Play button on its card.
                     if builds || !snapshot.shows_notes() { { controls(&snapshot, &dispatch, &painter.0) } }

@@ -8,7 +8,6 @@ use crate::view::element::Element;
 use crate::view::geometry::Point;
 use crate::view::letters::{bold_width, fitting, width};
 use crate::view::profile::Symbol;
-
 use crate::view::table::Tone;
 use crate::view::title::changed_rules;
 

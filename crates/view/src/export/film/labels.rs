@@ -29,6 +29,8 @@ pub struct Candidate {
     pub half: (f64, f64),
     /// The path of its message.
     pub way: Way,
+    /// The index of the marker that it hides, if any.
+    pub marker: Option<usize>,
     /// A number that all copies of a broadcast share. Each group gets one label before any gets a second.
     pub group: usize,
     /// The start times of the pauses in which this label has room to be shown.
@@ -62,11 +64,19 @@ pub struct Surroundings {
     pub duration: u32,
 }
 
-/// Returns a piece for each label that is ever shown. Each piece moves with its message.
-pub fn labels(mut messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Vec<Piece> {
+/// Returns a piece for each label that is ever shown. Each piece moves with its message. A label with a path of its
+/// own hides its marker, which is among the `others`.
+pub fn labels(
+    mut messages: Vec<(Candidate, Trip)>,
+    around: &Surroundings,
+    others: &mut [Piece],
+) -> Vec<Piece> {
     let is_long = messages.len() > LONG_RUN;
     let choose = if is_long { choose } else { choose_all };
     for (candidate, trip) in messages.iter_mut().filter(|_| !is_long) {
+        candidate.marker = others
+            .iter()
+            .position(|piece| piece.trip.as_ref() == Some(trip));
         candidate.keep_between_processes(trip);
     }
     let mut times = Vec::from_iter((0..around.duration).step_by(INTERVAL));
@@ -116,6 +126,15 @@ pub fn labels(mut messages: Vec<(Candidate, Trip)>, around: &Surroundings) -> Ve
     }
     let piece = |((candidate, trip), mut spans): ((Candidate, Trip), Vec<Range<u32>>)| {
         spans.retain(|span| span.end - span.start >= MIN_LABEL_TIME);
+        if let Some(marker) = candidate.marker {
+            let starts = [0].into_iter().chain(spans.iter().map(|span| span.end));
+            let ends = spans.iter().map(|span| span.start).chain([FOREVER]);
+            others[marker].spans = starts
+                .zip(ends)
+                .filter(|(start, end)| start < end)
+                .map(|(start, end)| start..end)
+                .collect();
+        }
         (!spans.is_empty()).then(|| Piece {
             spans,
             ..Piece::moving(candidate.markup, trip)

@@ -257,7 +257,8 @@ impl<'a, P: Described> Recorder<'a, P> {
             }
         }
         pieces.extend(self.finished.into_iter().map(|(_, piece)| piece));
-        pieces.extend(labels(self.labels, &around));
+        let labels = labels(self.labels, &around, &mut pieces);
+        pieces.extend(labels);
         pieces.extend(above);
         Recording {
             pieces,
@@ -392,6 +393,7 @@ impl<'a, P: Described> Recorder<'a, P> {
             let label = (!style.is_quiet).then(|| Candidate {
                 markup: message(flight, true),
                 half: flight.half,
+                marker: None,
                 way: flight.way,
                 group: self.group_of(flight),
                 rests: Vec::new(),

@@ -131,15 +131,19 @@ impl<'a, P: Described> Stage<'a, P> {
         let (scenario, Size { width, height, .. }) = (&**run.scenario(), size);
         let footer =
             STATUS_HEIGHT + footer::broken_rules(&scenario.setup).map_or(0.0, |_| LEGEND_HEIGHT);
+        // A figure grows for the line about broken rules, so that its stage keeps its size.
+        let height = if size.is_figure {
+            height + footer - STATUS_HEIGHT
+        } else {
+            height
+        };
         let legend_height = if size.is_figure { 0.0 } else { LEGEND_HEIGHT };
         let (mut stage, mut bottom) = (
             Frame::new(width, height - legend_height - footer),
             height - footer,
         );
-        let (setup, tabulator) = (
-            &scenario.setup,
-            P::tabulator(&scenario.setup).zip(table_columns(run)),
-        );
+        let setup = &scenario.setup;
+        let tabulator = P::tabulator(setup).zip(table_columns(run));
         let takes_turns = size.is_figure
             && tabulator
                 .as_ref()
@@ -148,15 +152,9 @@ impl<'a, P: Described> Stage<'a, P> {
             let (left, top) = if takes_turns {
                 (0.0, 0.0)
             } else if stage.upright() {
+                let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
                 stage = Frame::new(width, RING_HEIGHT);
-                bottom = RING_HEIGHT
-                    + table::height_for(
-                        setup
-                            .processes
-                            .iter()
-                            .filter(|spec| spec.roles.acceptor)
-                            .count(),
-                    );
+                bottom = RING_HEIGHT + table::height_for(acceptors.count());
                 (0.0, RING_HEIGHT)
             } else {
                 let rest = width - table::width_for(setup, tabulator.columns());

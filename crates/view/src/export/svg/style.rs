@@ -4,7 +4,7 @@
 pub const STYLE: &str = "\
 text{font-size:12px}.lane{font-size:13px;text-anchor:end}.soft{fill:#565e6d}.roles{text-anchor:end;fill:#565e6d}
 .legend text,.phase text,.title{text-anchor:start}.title{font-size:16px;font-weight:600}
-path{fill:none}.lanes{stroke:#e2dfd6}.axis{stroke:#8d929c}.cut{fill:#efece3}.phase rect,.phase text{fill:currentColor}.phase rect{opacity:.07}
+path{fill:none}.lanes{stroke:#d5d1c6}.axis{stroke:#8d929c}.cut{fill:#efece3}.phase rect,.phase text{fill:currentColor}.phase rect{opacity:.04}
 .nack{color:#565e6d}.beside{color:#6b7280}.outcome,.chosen{color:#855c00}.wrong,.crash,.violated,.crosses{color:#a4262c}.learned,.healed,.moment.restart{color:#1b6e4b}.restart{color:#1d2330}
 .strokes path,.strokes circle{fill:none;stroke:currentColor;stroke-width:1.4}.strokes .two{stroke-width:2.6}.strokes .nack{stroke-width:1}
 .strokes .open{opacity:.45}.strokes .held{stroke-dasharray:1.5 4;stroke-linecap:round}.many .strokes path{stroke-width:.7}.many .strokes .two{stroke-width:1.4}
@@ -14,6 +14,6 @@ text.says{font-size:12px;fill:currentColor;paint-order:stroke;stroke:#fbfaf7;str
 ";
 
 pub const DARK: &str = "\
-.soft,.roles{fill:#a2aab8}.lanes{stroke:#2a2f39}.axis{stroke:#6c7380}.cut{fill:#1e232c}text.says,.mark.chosen{stroke:#14171d}
+.soft,.roles{fill:#a2aab8}.lanes{stroke:#3a414e}.axis{stroke:#6c7380}.cut{fill:#1e232c}text.says,.mark.chosen{stroke:#14171d}
 .nack,.beside{color:#a2aab8}.outcome,.chosen{color:#f0c04a}.wrong,.crash,.violated,.crosses{color:#ff9a94}.learned,.healed,.moment.restart{color:#6fd0a3}.restart{color:#e8e6df}
 ";

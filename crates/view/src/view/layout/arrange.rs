@@ -7,7 +7,6 @@
 use crate::scenario::{FIRST, PLANE_HEIGHT, PLANE_WIDTH, Place, Scenario, tidy};
 use crate::simulation::{ProcessSpec, Roles};
 use crate::view::cards::are_servers;
-
 use crate::view::profile::Arrangement;
 use crate::view::registry::profile;
 

@@ -10,7 +10,6 @@
 
 use crate::scenario::Place;
 use crate::simulation::Roles;
-
 use crate::view::area::Area;
 use crate::view::geometry::{Point, Shape, within};
 
@@ -45,8 +44,8 @@ pub struct Cards {
 pub struct ExtraRows {
     pub acceptor: u8,
     pub proposer: u8,
-    /// The width of the longest name of a variable, in pixels. Cards grow to fit it.
-    pub name_width: u8,
+    /// The width of the longest name of an acceptor's and of a proposer's variable, in pixels. Cards grow to fit it.
+    pub name_widths: [u8; 2],
     /// The width of the longest acceptor's name, if that is too long for its circle. Cards grow to fit it too.
     pub title_width: u8,
 }
@@ -55,13 +54,30 @@ impl ExtraRows {
     pub const NONE: Self = Self {
         acceptor: 0,
         proposer: 0,
-        name_width: 0,
+        name_widths: [0; 2],
         title_width: 0,
     };
 
     /// Returns whether cards should be wider than usual.
     pub(crate) fn grows(self) -> bool {
-        self.name_width > 0 || self.title_width > 0
+        self.name_widths != [0; 2] || self.title_width > 0
+    }
+
+    /// Returns the next smaller cards to try: with less room for variables' names, then for titles, then with fewer rows.
+    pub(crate) fn reduced(mut self) -> Option<Self> {
+        const STEP: u8 = 12;
+        (self != Self::NONE).then_some(())?;
+        if self.name_widths != [0; 2] {
+            self.name_widths = self.name_widths.map(|width| width.saturating_sub(STEP));
+        } else if self.title_width > 0 {
+            self.title_width = self.title_width.saturating_sub(STEP);
+        } else {
+            (self.acceptor, self.proposer) = (
+                self.acceptor.saturating_sub(1),
+                self.proposer.saturating_sub(1),
+            );
+        }
+        Some(self)
     }
 
     /// Returns the extra rows of a card with these roles.
@@ -156,7 +172,7 @@ impl Form {
         } else {
             1.0
         };
-        slots * (f64::from(extra.name_width) - room).max(0.0)
+        slots * (f64::from(extra.name_widths[usize::from(!roles.acceptor)]) - room).max(0.0)
     }
 
     /// Returns how much wider than usual a card must be to show an acceptor's name beside its slots.
@@ -304,9 +320,8 @@ pub(crate) fn cards_with(
 ) -> Option<(Cards, Edge)> {
     [actual, &[]].into_iter().find_map(|apart| {
         best_fitting(size, usual, scale(size, NATURAL_STAGE), &|cards, margin| {
-            let [one, other] =
-                [usual.0, actual].map(|nodes| edge(cards, size, (nodes, usual.1), margin));
-            Some(std::array::from_fn(|side| one[side].max(other[side])))
+            Some(edge(cards, size, usual, margin))
+                .filter(|_| cards.scale >= 1.0 || apart.is_empty())
                 .filter(|&edge| fits(cards, edge, size, (apart, usual.1), 0.0))
         })
     })
@@ -344,9 +359,7 @@ pub(crate) fn on_canvas(size: (f64, f64), (nodes, extra): Nodes) -> (Option<Card
             let at = inside(edge, size, at);
             Area { at, w, h }.is_inside(size)
         };
-        let is_allowed = width >= NARROW_CANVAS
-            || are_servers(nodes.iter().map(|(roles, _)| *roles))
-            || cards.form == Form::Tall;
+        let is_allowed = width >= NARROW_CANVAS || cards.form == Form::Tall;
         (is_allowed && nodes.iter().all(is_inside)).then_some(edge)
     };
     (
@@ -392,12 +405,14 @@ fn best_fitting(
         let cards = Cards { form, scale };
         // Tall and flat cards truncate text, so they are not worth a wider gap against the stage's direction.
         let is_suitable = match form {
-            Form::Tall => is_upright(size) && !is_ring,
+            Form::Tall => is_upright(size),
             Form::Flat => !is_upright(size) && !is_ring,
             _ => true,
         };
+        // The wider margin is only for room that messages do not need.
         let edges = MARGINS
             .into_iter()
+            .skip(usize::from(gap_share < 1.0))
             .filter(|_| is_suitable || gap_share == 0.0);
         let edge = edges
             .filter_map(|margin| edge_of(cards, margin))

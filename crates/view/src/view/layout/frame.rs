@@ -6,7 +6,6 @@
 
 use crate::scenario::{PLANE_HEIGHT, PLANE_WIDTH, Place};
 use crate::simulation::{ProcessSpec, Roles};
-
 use crate::view::area::Area;
 use crate::view::arrange::{ACCEPTOR_X, in_bow};
 use crate::view::cards::{

@@ -2,7 +2,6 @@
 //! outline is SVG path data, so that many markers can be drawn as one path.
 
 use crate::protocol::Kind;
-
 use crate::view::geometry::{Way, length};
 use crate::view::pose::SIGN;
 use crate::view::style::Outline;

@@ -8,7 +8,6 @@ use crate::history::Run;
 use crate::protocol::Protocol;
 use crate::scenario::About;
 use crate::simulation::{Cluster, Command, Envelope, Event, Fact, Names, Process, Setup};
-
 use crate::view::area::Area;
 use crate::view::cards::ExtraRows;
 use crate::view::floor::Floor;

@@ -4,7 +4,6 @@
 use std::borrow::Cow;
 
 use crate::base::{Phrase, phrase};
-
 use crate::view::face::parts::Tint;
 
 /// The description of a process. Each list of phrases holds alternative texts, of which the layout takes the first that

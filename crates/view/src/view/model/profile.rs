@@ -4,10 +4,8 @@
 
 use crate::protocol::Extensions;
 use crate::simulation::{Backoff, Millis, Roles, Setup};
-
 use crate::view::element::Element;
 use crate::view::geometry::Point;
-
 use crate::view::style::Outline;
 
 /// A line of pseudocode: its id, its indentation and its text.

@@ -7,7 +7,6 @@
 use crate::base::ProcessId;
 use crate::protocol::Protocol;
 use crate::simulation::{Cluster, Names};
-
 use crate::view::area::Area;
 use crate::view::captions;
 use crate::view::face::round::caption_area;

@@ -5,7 +5,6 @@
 
 use crate::base::ProcessId;
 use crate::simulation::Names;
-
 use crate::view::area::Area;
 use crate::view::frame::Frame;
 use crate::view::geometry::{Point, Shape, hull_path, within};

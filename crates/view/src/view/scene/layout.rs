@@ -107,8 +107,7 @@ impl Layout {
     }
 }
 
-/// Returns the frame whose cards show the most of a program's variables. It gives up the `extent` first, then the ends
-/// of long names, and then rows.
+/// Returns the frame whose cards show the most of a program's variables. It gives up the `extent` first.
 fn card_frame(
     size: Frame,
     processes: &[ProcessSpec],
@@ -135,7 +134,9 @@ fn card_frame(
         .filter(|spec| spec.roles.proposer)
         .map(|spec| spec.name.chars().count());
     if let Some(letters @ 4..) = proposers.max() {
-        wanted.name_width = wanted.name_width.max(36 + 8 * letters.min(8) as u8);
+        wanted.name_widths = wanted
+            .name_widths
+            .map(|width| width.max(36 + 8 * letters.min(8) as u8));
     }
     let titles = processes
         .iter()
@@ -145,30 +146,13 @@ fn card_frame(
         .filter(|&width| width > USUAL_TITLE_WIDTH)
         .fold(0.0, f64::max)
         .min(MAX_TITLE_WIDTH) as u8;
-    let smaller = |&extra: &ExtraRows| {
-        (extra != ExtraRows::NONE).then(|| {
-            if extra.grows() {
-                ExtraRows {
-                    name_width: extra.name_width.saturating_sub(16),
-                    title_width: extra.title_width.saturating_sub(16),
-                    ..extra
-                }
-            } else {
-                ExtraRows {
-                    acceptor: extra.acceptor.saturating_sub(1),
-                    proposer: extra.proposer.saturating_sub(1),
-                    ..extra
-                }
-            }
-        })
-    };
     let fits = |frame: &Frame| {
         let is_cramped = |cards: Cards| cards.form == Form::Tall && !size.upright();
         frame
             .cards()
             .is_some_and(|cards| frame.extra_rows() == ExtraRows::NONE || !is_cramped(cards))
     };
-    std::iter::successors(Some(wanted), smaller)
+    std::iter::successors(Some(wanted), |extra| extra.reduced())
         .flat_map(|extra| [(extra, is_canvas), (extra, !is_canvas)])
         .map(|(extra, is_canvas)| frame(extra, is_canvas))
         .find(fits)

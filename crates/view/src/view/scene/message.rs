@@ -129,7 +129,7 @@ impl Appearance {
             )
         });
         Element::new("g", &[class])
-            .with(Element::path(&["heading"], "M2.5 -5L10 0L2.5 5Z"))
+            .with(Element::path(&["heading"], "M0 -4.2L11 0L0 4.2Z"))
             .with_all(behind)
             .with_all(bars)
             .with_all(hourglass)

@@ -321,21 +321,8 @@ impl Writer {
             h: high / 2.0,
         };
         // A single field is centered in the room for two.
-        let first = slot(
-            0.0,
-            if node
-                .fields
-                .iter()
-                .filter(|field| !field.name.is_empty())
-                .count()
-                == 1
-            {
-                plan.next.1 / 2.0
-            } else {
-                0.0
-            },
-            wide,
-        );
+        let is_single = more == 0 && node.fields.get(1).is_none_or(|field| field.name.is_empty());
+        let first = slot(0.0, if is_single { plan.next.1 / 2.0 } else { 0.0 }, wide);
         match plan.next {
             (0.0, step) => column(first, 2 + more, step).collect(),
             // In the flat form, the first two slots share a line, and each further slot has its own.
@@ -421,7 +408,7 @@ impl Writer {
         let size = self.font_size;
         let current = field.texts.last().map(ToString::to_string);
         let changed = field.displaced.as_ref().zip(current);
-        let reach = area.w - if self.form == Form::Wide { 7.0 } else { 4.0 };
+        let reach = area.w - if self.form == Form::Wide { 7.0 } else { 3.0 };
         let needs_two_lines = changed.as_ref().is_some_and(|(old, new)| {
             let (old, new) = (bold_width(old, size), ARROW_WIDTH + bold_width(new, size));
             old + new > 2.0 * reach && old.max(new) <= 2.0 * reach

@@ -9,7 +9,6 @@ use std::rc::Rc;
 use crate::base::{Phrase, ProcessId, Token, phrase};
 use crate::protocol::AnyMessage;
 use crate::simulation::{Envelope, Millis, Names};
-
 use crate::view::area::Area;
 use crate::view::description::{Described, Moment, Placement};
 use crate::view::frame::Frame;

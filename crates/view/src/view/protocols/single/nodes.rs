@@ -80,16 +80,24 @@ pub fn node(
     node
 }
 
-/// Returns two texts for a ballot: the full one, and one in which a long proposer name is cut to its initial.
+/// Returns the texts for a ballot: the full one, and ones with only the first letters of a long proposer name.
 fn ballot_texts(names: &Names, ballot: Ballot) -> Vec<Phrase> {
     let name = names.name(ballot.proposer);
-    let initial =
-        String::from_iter(
-            name.chars()
-                .take(if name.chars().count() > 2 { 1 } else { 2 }),
-        );
-    let brief = Token::Ballot(ballot, format!("{}.{initial}", ballot.round.0));
-    let mut texts = vec![phrase![names.ballot(ballot)], phrase![brief]];
+    let brief = |letters| {
+        phrase![Token::Ballot(
+            ballot,
+            format!(
+                "{}.{}",
+                ballot.round.0,
+                String::from_iter(name.chars().take(letters))
+            )
+        )]
+    };
+    let mut texts = vec![
+        phrase![names.ballot(ballot)],
+        brief(3),
+        brief(if name.chars().count() > 2 { 1 } else { 2 }),
+    ];
     texts.dedup();
     texts
 }
