@@ -14,9 +14,10 @@ use crate::view::address::Controls;
 
 use super::edition::has_tools;
 use super::notices::MAX_NOTICES;
+use super::resume::Departure;
 use super::{
-    Action, ChallengeAction, ClusterAction, LessonAction, Mode, Notice, NoticeAction, Offer,
-    OpenAction, Page, Screen, StageItem, TimeAction, Tool, ViewAction,
+    Action, ChallengeAction, ClusterAction, HistoryAction, LessonAction, Mode, Notice,
+    NoticeAction, Offer, OpenAction, Page, Screen, StageItem, TimeAction, Tool, ViewAction,
 };
 
 impl Page {
@@ -63,7 +64,12 @@ impl Page {
         page.history.has_work |= action.is_work();
         page.update_bookmark();
         // If the action switches runs, this decides whether the bookmark of the lesson still applies.
-        let departure = action.departure();
+        let departure = match action {
+            Action::History(HistoryAction::ShowRun(run)) if page.checked_run() == Some(run) => {
+                Departure::Experiment
+            }
+            _ => action.departure(),
+        };
         let run = page.session.borrow().run().id();
         if !(arrived && matches!(action, Action::Lesson(LessonAction::Next))) {
             page.reduce_with(action);

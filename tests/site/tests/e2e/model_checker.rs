@@ -165,6 +165,19 @@ fn default_property_is_the_one_that_the_scenario_expects_to_fail() {
 }
 
 #[test]
+fn the_verdict_is_still_there_after_its_counterexample() {
+    browser_test(async |page| {
+        open_check(&page, "?scenario=quorums-that-do-not-meet").await;
+        page.click_button("Check").await;
+        wait_for_check(&page, "violated").await;
+        page.click_button("Play it").await;
+        page.click_button("Back to your cluster").await;
+        page.button("Play it").await;
+        assert!(check_status(&page).await.1.contains("Violated in 12 steps"));
+    });
+}
+
+#[test]
 fn counterexample_plays_as_an_ordinary_run() {
     browser_test(async |page| {
         open_check(&page, "?scenario=quorums-that-do-not-meet&speed=50").await;

@@ -15,8 +15,9 @@ use crate::app::state::{Dispatch, Page};
 
 /// The stage width in pixels below which the log goes under the canvas.
 const SIDE_BY_SIDE: f64 = 560.0;
-/// The log's fraction of the stage: of its width if the log is beside the canvas, and of its height if the log is
-/// below.
+/// The log's fraction of the stage's height if it is below the canvas, as in `log.css`.
+const STACKED_SHARE: f64 = 0.4;
+/// Its fraction of the stage's width if it is beside the canvas.
 const SHARE: f64 = 0.46;
 
 /// Draws a page's stage, with the table that its protocol has: the replicated log (`has_panel`), the ballot table, or
@@ -78,7 +79,7 @@ fn LogStage(props: &StageProps) -> Html {
     let room = match is_stacked {
         true => Room {
             width: size.width,
-            height: size.height * SHARE,
+            height: size.height * STACKED_SHARE,
         },
         false => Room {
             width: size.width * SHARE,

@@ -4,7 +4,7 @@
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::app::browser::dom::{on_typed, set_lengths};
+use crate::app::browser::dom::{closest, on_typed, set_lengths};
 use crate::app::browser::focus::focus_stage;
 use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
 use crate::base::ProcessId;
@@ -42,7 +42,12 @@ fn submit(dispatch: &Dispatch, id: ProcessId, is_done: bool) -> Callback<SubmitE
     Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         // Moving the focus out of the field uncovers the proposer's own value display, and closes a phone's keyboard.
-        if is_done {
+        // Read the field itself, because Enter can come before the typed text is rendered.
+        if is_done
+            && closest(&event, "form").is_some_and(|form| {
+                matches!(form.query_selector("input:placeholder-shown"), Ok(None))
+            })
+        {
             focus_stage();
         }
         dispatch.dispatch(Action::Cluster(ClusterAction::ProposeDraft(id)));
@@ -101,7 +106,7 @@ pub fn ValueField(props: &ValueFieldProps) -> Html {
         "Type a value"
     };
     html! {
-        <form ref={node} class={classes!(props.is_idle.then_some("vacant"))} onsubmit={submit(dispatch, *id, props.is_valid)}>
+        <form ref={node} class={classes!(props.is_idle.then_some("vacant"))} onsubmit={submit(dispatch, *id, !is_wrong)}>
             <input type="text" data-owner={&props.owner} aria-label={format!("Value for {}", props.name)} aria-invalid={is_wrong.to_string()}
                 title="Type a value and press Enter" {placeholder} autocomplete="off" autocapitalize="off" spellcheck="false"
                 enterkeyhint="go" value={&props.text} oninput={draft(dispatch, *id)} {onfocus} />

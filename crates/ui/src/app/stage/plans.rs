@@ -19,7 +19,7 @@ const ABOVE: f64 = 20.0;
 /// The approximate width of a character.
 const CHARACTER: f64 = 6.2;
 /// Half the height of a label.
-const HALF: f64 = 13.0;
+const HALF: f64 = 12.0;
 /// The padding at either end of a label.
 const ENDS: f64 = 10.0;
 
@@ -82,7 +82,11 @@ pub fn plans(
         let beside = |side: f64| Area {
             at: Point {
                 x: within(x, half + 2.0, frame.width - half - 2.0),
-                y: y + side * (shape.half_height() + ABOVE),
+                y: within(
+                    y + side * (shape.half_height() + ABOVE),
+                    HALF + 0.5,
+                    frame.height - HALF - 0.5,
+                ),
             },
             w: half,
             h: HALF,
@@ -92,7 +96,8 @@ pub fn plans(
             let mut taken = nodes
                 .chain(written.iter().copied())
                 .chain(plans.iter().map(|plan| plan.area));
-            area.is_inside((frame.width, frame.height))
+            (0.0..frame.height).contains(&y)
+                && area.is_inside((frame.width, frame.height))
                 && taken.all(|other| area.covers(&other) == 0.0)
         };
         let Some(area) = [-1.0, 1.0].map(beside).into_iter().find(is_free) else {
@@ -146,7 +151,7 @@ pub fn draw(plans: Vec<Plan>, setup: &Setup, dispatch: &Dispatch) -> Html {
         html! {
             <g key={name.clone()} class="plan" role="button" tabindex="0" data-plan={setup.spec(process).name.to_string()}
                 aria-label={name} transform={format!("translate({at})")} {onclick} {onkeydown} {onpointerdown}>
-                <rect x={px(-w)} y={px(-h)} width={px(2.0 * w)} height={px(2.0 * h)} rx="13" />
+                <rect x={px(-w)} y={px(-h)} width={px(2.0 * w)} height={px(2.0 * h)} rx="12" />
                 <text y="4.5">{ says }</text>
             </g>
         }

@@ -18,8 +18,8 @@ const INTERVAL: usize = 40;
 const MIN_LABEL_TIME: u32 = 280;
 
 /// In a run with more messages than this, one label stands for a moving broadcast, and shares its marker's keyframes.
-/// That keeps a figure below 40 KB.
-const LONG_RUN: usize = 100;
+/// That keeps the file small.
+const LONG_RUN: usize = 85;
 
 /// The label of a message, which is shown whenever it has room.
 pub struct Candidate {

@@ -50,6 +50,9 @@ const END_MARGIN: f64 = 0.08;
 /// The clearance around a message in pixels, which includes its arrowhead.
 const GAP: f64 = 5.0;
 
+/// With more messages than this, markers are not moved aside for a label.
+const MAX_TO_REARRANGE: usize = 20;
+
 struct Layout<'a> {
     messages: &'a [Resting],
     taken: &'a [Area],
@@ -77,11 +80,18 @@ pub fn poses(messages: &[Resting], taken: &[Area], size: (f64, f64)) -> Vec<Pose
             None => groups.push(vec![index]),
         }
     }
-    for group in &groups {
-        // Label the first message of the group that has room.
-        group.iter().any(|&index| layout.place(index, true));
+    // Wide labels carry values, and are the hardest to place.
+    while let Some(widest) =
+        (0..groups.len()).min_by_key(|&group| -messages[groups[group][0]].half.0 as i32)
+    {
+        let group = groups.remove(widest);
+        if !group.iter().any(|&index| layout.place(index, true))
+            && messages.len() <= MAX_TO_REARRANGE
+        {
+            group.iter().any(|&index| layout.make_room(index));
+        }
     }
-    for index in groups.concat() {
+    for index in 0..messages.len() {
         layout.place(index, true);
     }
     let pose = |(area, labelled): (Area, bool)| Pose {
@@ -126,6 +136,25 @@ impl Layout<'_> {
             self.placed[index] = Some((area, false));
         }
         false
+    }
+
+    /// Labels a message by placing the markers again around its label, and returns whether they all have room. If not,
+    /// nothing changes.
+    fn make_room(&mut self, index: usize) -> bool {
+        let before = self.placed.clone();
+        let markers = Vec::from_iter(
+            (0..before.len())
+                .filter(|&other| other != index && matches!(before[other], Some((_, false)))),
+        );
+        markers
+            .iter()
+            .for_each(|&marker| self.placed[marker] = None);
+        let fits =
+            self.place(index, true) && markers.iter().all(|&marker| self.place(marker, false));
+        if !fits {
+            self.placed = before;
+        }
+        fits
     }
 
     /// Returns how many square pixels of other things this message would cover.

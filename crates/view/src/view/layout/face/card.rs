@@ -391,7 +391,11 @@ impl Writer {
                 x: 0.0,
                 y: corner.y + slot + high / 2.0,
             },
-            w: w - if self.form == Form::Wide { 10.0 } else { 3.0 },
+            w: w - match self.form {
+                Form::Wide => 10.0,
+                Form::Compact | Form::Flat => 7.0,
+                Form::Small | Form::Tall => 4.0,
+            },
             h: high / 2.0,
         };
         column(first, more, (high + 4.0).min(self.form.row())).collect()
