@@ -250,6 +250,19 @@ fn messages_have_a_free_path_on_a_desktop_in_a_column_and_on_a_phone() {
 }
 
 #[test]
+fn five_acceptors_keep_their_cards_in_a_low_frame() {
+    let scenario = scenario_with(2, 5, 1, "", "cats");
+    for width in (570..1_000).step_by(10) {
+        for height in [240.0, 300.0, 340.0] {
+            for extent in [Extent::Processes, Extent::Plane] {
+                let frame = layout(&scenario, (width.into(), height), extent).frame;
+                assert!(frame.cards().is_some(), "{}", about(&scenario, frame));
+            }
+        }
+    }
+}
+
+#[test]
 fn a_ring_of_servers_never_turns_and_has_room_for_labels_on_a_desktop() {
     let servers = Vec::from_iter((1..=5).map(|number| {
         format!(r#"{{"id": "S{number}", "roles": ["proposer", "acceptor", "learner"]}}"#)

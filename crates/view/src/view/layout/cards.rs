@@ -188,7 +188,8 @@ impl Form {
     /// Returns half the width of the caption below a learner.
     fn caption(self) -> f64 {
         match self {
-            Form::Compact | Form::Flat => 50.0,
+            Form::Flat => 38.0,
+            Form::Compact => 50.0,
             Form::Wide | Form::Small | Form::Tall => 64.0,
         }
     }
@@ -424,10 +425,15 @@ fn best_fitting(
     if nodes.1.grows() {
         return GAP_SHARES[..3].iter().find_map(any_form);
     }
+    let smallest = if size.0 < NARROW_CANVAS {
+        Form::Tall
+    } else {
+        Form::Flat
+    };
     GAP_SHARES
         .iter()
         .find_map(any_form)
-        .or_else(|| fitting(0.0, (Form::Tall, MIN_SCALE)).filter(|_| size.0 < NARROW_CANVAS))
+        .or_else(|| fitting(0.0, (smallest, MIN_SCALE)).filter(|_| size.0 < NARROW))
 }
 
 /// Returns the margins that keep all processes on the stage, with `margin` above and below their cards.
