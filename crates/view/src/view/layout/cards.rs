@@ -165,7 +165,7 @@ impl Form {
             Form::Tall => 62.0,
             Form::Wide => 134.0 - VALUE_ROOM,
             Form::Compact | Form::Small => 110.0 - VALUE_ROOM,
-            Form::Flat => 93.0 - VALUE_ROOM,
+            Form::Flat => 86.0 - VALUE_ROOM,
         };
         let slots = if self == Form::Flat && roles.acceptor {
             2.0

@@ -65,7 +65,7 @@ impl Form {
             Form::Flat => plan(
                 (18.0, 16.0, 13.0),
                 (33.0, 4.0, 103.0, 24.0),
-                (105.0, 0.0),
+                (112.0, 0.0),
                 12.0,
             ),
             Form::Tall => plan(
@@ -326,9 +326,9 @@ impl Writer {
         match plan.next {
             (0.0, step) => column(first, 2 + more, step).collect(),
             // In the flat form, the first two slots share a line, and each further slot has its own.
-            (step, _) => [first, slot(step, 0.0, wide - 10.0)]
+            (step, _) => [first, slot(step, 0.0, wide - 17.0)]
                 .into_iter()
-                .chain(column(slot(0.0, 26.0, wide + step - 10.0), more, 26.0))
+                .chain(column(slot(0.0, 26.0, wide + step - 17.0), more, 26.0))
                 .collect(),
         }
     }
