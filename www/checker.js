@@ -12,7 +12,7 @@
 //           { answer }                  the end for a log, after { progress: { lines } }, with a scenario as JSON
 //           { error }                   the same, if something is wrong: a sentence
 //
-// crates/ui/src/app/check.rs and check.js speak with it.
+// crates/ui/src/app/built_in/check.rs and check.js speak with it.
 
 import { search, tryDuel } from "./search.js";
 import { team, usual } from "./team.js";

@@ -15,7 +15,7 @@
 
   const store = (act) => { try { return act(window.localStorage); } catch { return null; } };
 
-  // To where nothing was put aside before, as crates/ui/src/app/session/storage.rs does: whether it is there now.
+  // To where nothing was put aside before, as crates/ui/src/app/built_in/session/storage.rs does: whether it is there now.
   function aside() {
     return store((s) => {
       const kept = s.getItem(KEPT);

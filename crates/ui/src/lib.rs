@@ -14,22 +14,10 @@ pub mod state;
 #[cfg(target_arch = "wasm32")]
 use paxos_scenario::record;
 use paxos_scenario::{goals, prediction, scenario};
-#[cfg(any(target_arch = "wasm32", not(feature = "programs")))]
-use paxos_sim::clients;
 use paxos_sim::{base, protocol};
 use paxos_view::view;
-#[cfg(all(target_arch = "wasm32", not(feature = "programs")))]
-use {paxos_checker::checker, paxos_conform::conform, paxos_scenario::question};
 
-/// The protocol of all runs on the page.
-#[cfg(not(feature = "programs"))]
-pub type Active = protocol::Any;
-/// The protocol of all runs on the page.
-#[cfg(feature = "programs")]
-pub type Active = paxos_program::playground::Programmed;
-
-/// Whether this is the build for users' programs.
-const PROGRAMS: bool = cfg!(feature = "programs");
+pub use state::Active;
 
 mod simulation {
     use paxos_sim::simulation as generic;

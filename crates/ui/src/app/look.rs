@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use crate::Active;
+use crate::app::PARTS;
 use crate::base::{Ballot, ProcessId};
 use crate::history::Run;
 use crate::simulation::{Cluster, Envelope, Names, Phrase, Process, Setup, Token};
@@ -82,11 +83,7 @@ impl<'a> Look<'a> {
             Token::Message(None, text) => (classes!("ballot"), text.clone()),
         };
         if class.is_empty() {
-            if crate::PROGRAMS {
-                self.prose(&text)
-            } else {
-                text.into()
-            }
+            (PARTS.words)(self, &text)
         } else {
             // Isolate the text, so that right-to-left letters do not reorder the words around it.
             html! { <bdi {class} translate="no">{ text }</bdi> }

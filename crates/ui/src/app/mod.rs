@@ -16,9 +16,8 @@
 //! `www/rescue.js` needs no WebAssembly, so it can report a crash. `autosave` writes the session a second after each
 //! change.
 //!
-//! The page is built twice: for the built-in protocols, and with the feature `programs` for users' JavaScript. The
-//! modules `built_in` and `program` define the same items, each for one build, and `specific` is an alias of the one in
-//! use.
+//! The page is built twice: for the built-in protocols, and with the feature `programs` for users' JavaScript.
+//! `parts` declares what differs, and `built_in` and `program` define it.
 //!
 //! An embed (`embed`) is this page inside a frame of another site. It takes commands only from the window and origin
 //! that first greets it.
@@ -30,10 +29,6 @@
 //! and `data-to`.
 
 mod browser;
-#[cfg(not(feature = "programs"))]
-mod built_in;
-#[cfg(not(feature = "programs"))]
-mod check;
 mod compare;
 mod embed;
 mod import;
@@ -43,10 +38,9 @@ mod look;
 mod narrate;
 mod notices;
 mod panels;
+mod parts;
 mod playback;
 mod present;
-#[cfg(feature = "programs")]
-mod program;
 mod sandbox;
 mod session;
 mod shell;
@@ -54,16 +48,15 @@ mod stage;
 mod state;
 mod timeline;
 mod toolbar;
-#[cfg(not(feature = "programs"))]
-mod trace_check;
 mod widgets;
-#[cfg(not(feature = "programs"))]
-use built_in as specific;
-#[cfg(feature = "programs")]
-use program as specific;
 
 #[cfg(not(feature = "programs"))]
-pub use built_in::run_embed;
-pub use shell::root::run;
+mod built_in;
+#[cfg(feature = "programs")]
+mod program;
 #[cfg(not(feature = "programs"))]
-pub use stage::player::play;
+pub use built_in::*;
+#[cfg(feature = "programs")]
+use program::{PARTS, use_session};
+
+pub use shell::root::run;

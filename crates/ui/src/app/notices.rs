@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::scenario::FIRST;
 
 use crate::app::browser::focus::focus_stage;
-use crate::app::specific::{progress_notice, recovery_offer};
 use crate::app::state::{
     Action, Dispatch, HistoryAction, Notice, NoticeAction, Offer, OpenAction, Page,
 };
@@ -38,7 +38,7 @@ pub fn notices(page: &Page, dispatch: &Dispatch) -> Html {
                 // The live region is always present, because some screen readers ignore one that is inserted together
                 // with its text.
                 <div aria-live="polite">
-                    { progress_notice(page, dispatch) }
+                    { (PARTS.progress_notice)(page, dispatch) }
                     { for page.feedback.notices.iter().filter(|it| !it.is_error).map(notice) }
                 </div>
                 { for page.feedback.notices.iter().filter(|it| it.is_error).map(notice) }
@@ -63,7 +63,7 @@ fn offer(notice: &Notice, dispatch: &Dispatch) -> Html {
         Offer::Notes(run) => {
             html! { <button type="button" onclick={edit_notes(dispatch, run)}>{ "Open my notes" }</button> }
         }
-        Offer::SaveUnreadable | Offer::OpenOther => recovery_offer(notice, dispatch),
+        Offer::SaveUnreadable | Offer::OpenOther => (PARTS.recovery_offer)(notice, dispatch),
     }
 }
 

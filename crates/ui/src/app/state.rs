@@ -13,9 +13,8 @@ impl Reducible for Page {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
-        let page = Page::reduce(self, action);
-        #[cfg(feature = "programs")]
-        super::program::send_batch(&page);
+        let page = Build::reduce(self, action);
+        (super::PARTS.after_action)(&page);
         page
     }
 }

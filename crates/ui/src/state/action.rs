@@ -15,6 +15,7 @@ use crate::protocol::AnyMutation;
 use crate::protocol::ProtocolName;
 use crate::scenario::{Authoring, Place, Scenario, Subject};
 use crate::simulation::{Command, Millis, Roles, Setup, Uneven};
+use crate::state::Build;
 use crate::view::acts::HeldBack;
 use crate::view::broadcasts::Exchange;
 use crate::view::frame::View;
@@ -57,8 +58,7 @@ pub enum Action {
     /// Shows or dismisses a notice.
     Notice(NoticeAction),
     /// An input from the editor for users' JavaScript programs, or from the workers that run them.
-    #[cfg(feature = "programs")]
-    Code(super::program::CodeAction),
+    Code(<super::Page as super::Build>::EditorAction),
 }
 
 /// An action that switches screens.
@@ -473,7 +473,8 @@ impl Action {
                     | ClusterAction::Rename(..)
                     | ClusterAction::SetChaos(_)
             ) | Self::View(ViewAction::SetTool(_))
-        ) || !crate::PROGRAMS && matches!(self, Self::View(ViewAction::Draft(..)))
+        ) || !super::Page::PROPOSES_OUTSIDE_SANDBOX
+            && matches!(self, Self::View(ViewAction::Draft(..)))
     }
 
     /// Returns whether the action interacts with the stage.

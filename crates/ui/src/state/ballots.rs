@@ -1,14 +1,14 @@
 //! Decides when the page shows the ballot table, which lists each acceptor's promises and votes by ballot.
 
 use super::features::Turn;
-use super::{Page, Screen};
+use super::{Build, Page, Screen};
 use crate::view::address::Controls;
 
 impl Page {
     /// Returns whether the shown run can have a ballot table. Users' programs have none, a replicated log has its own
     /// panel instead, and a comparison of two runs has no room for one.
     pub fn offers_ballots(&self) -> bool {
-        !crate::PROGRAMS && self.scenario().offers_table() && self.screen != Screen::Compare
+        Self::has_ballot_table(&self.scenario()) && self.screen != Screen::Compare
     }
 
     /// Returns whether the table is on. That is part of the run, so links and exports keep it.

@@ -5,8 +5,7 @@
 use crate::history::{Run, Session};
 use crate::scenario::limits;
 
-use super::Page;
-use super::message_limit::{MAX_IN_FLIGHT, exceeds_message_limit};
+use super::{Build, Page};
 
 impl Page {
     /// Returns whether the session is too large to record another step, or the run has too many messages in flight. If
@@ -17,11 +16,11 @@ impl Page {
             is_full(session.run(), room(&session))
         };
         if full {
-            let text = match exceeds_message_limit(self.session.borrow().run()) {
-                true => format!(
-                    "Paused: the program has more than {MAX_IN_FLIGHT} messages in flight. Look for handlers that keep answering each other."
+            let text = match exceeded_message_limit(self.session.borrow().run()) {
+                Some(limit) => format!(
+                    "Paused: the program has more than {limit} messages in flight. Look for handlers that keep answering each other."
                 ),
-                false => format!(
+                None => format!(
                     "Paused: the session has {} events, the most that can be saved. Delete a branch or restart to continue.",
                     limits::KEPT_EVENTS
                 ),
@@ -43,5 +42,11 @@ pub(super) fn room(session: &Session) -> u64 {
 /// flight.
 pub(super) fn is_full(run: &Run, room: u64) -> bool {
     // Before the recorded end, the next step is already recorded and costs nothing, so the run is not full.
-    run.cursor().steps == run.end().steps && (run.work() >= room || exceeds_message_limit(run))
+    run.cursor().steps == run.end().steps
+        && (run.work() >= room || exceeded_message_limit(run).is_some())
+}
+
+/// Returns the limit on messages in flight, if the run has more than that.
+pub(super) fn exceeded_message_limit(run: &Run) -> Option<usize> {
+    Page::MAX_IN_FLIGHT.filter(|&limit| run.cluster().count_under_way() > limit)
 }

@@ -5,7 +5,7 @@ use crate::history::Run;
 use crate::simulation::Millis;
 
 use super::edition::has_tools;
-use super::{Mode, NoticeAction, Page};
+use super::{Build, Mode, NoticeAction, Page};
 
 /// Describes the first invariant that is violated, if any.
 pub(super) fn violation(run: &Run) -> Option<String> {
@@ -58,10 +58,8 @@ impl Page {
 
     /// Turns chaos on or off. If it cannot be turned on, shows a notice that says why.
     pub(super) fn set_chaos(&mut self, on: bool) {
-        // Chaos needs timed delivery. An example program may open in manual delivery without the user having chosen
-        // that, so switch modes instead of refusing.
-        if on && crate::PROGRAMS {
-            self.reduce_delivery(super::DeliveryAction::Timed);
+        if on {
+            self.prepare_for_chaos();
         }
         let (id, is_violated, is_empty) = {
             let session = self.session.borrow();

@@ -62,7 +62,6 @@ pub type BranchRef = (RunId, BranchId);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dialog {
     /// The solution of an exercise.
-    #[cfg(feature = "programs")]
     Solution,
     /// The list of scenarios, which also opens files.
     Scenarios,

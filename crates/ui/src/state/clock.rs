@@ -5,7 +5,7 @@
 
 use crate::view::flights::CROWD;
 
-use super::{Action, LessonAction, Mode, Page, SideBySide, TimeAction};
+use super::{Action, Build, LessonAction, Mode, Page, SideBySide, TimeAction};
 
 /// How long a single step is animated, in real milliseconds.
 const STEP_TIME: f64 = 320.0;
@@ -84,7 +84,6 @@ impl Page {
                     // A one-click experiment (such as “Crash the leader”) has too many events to show each one, so
                     // advance at least at the experiment's pace.
                     let leap = self
-                        .sandbox
                         .experiment_ahead(run)
                         .map_or(0.0, |(_, pace)| pace * JUMP_INTERVAL);
                     let instant = (due.0 as f64).max(self.time.instant.get() + leap);

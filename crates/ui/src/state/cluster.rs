@@ -1,8 +1,7 @@
 //! The reducer for actions on the cluster: the user's commands, and edits to the processes and settings.
 //!
 //! A *card* is the popover of the selected process, message or network link. In *manual delivery*, no message arrives
-//! until the user delivers it. `PROGRAMS` is true in the build that runs a user's JavaScript program in place of a
-//! built-in protocol.
+//! until the user delivers it.
 
 use crate::base::{Amnesia, ProcessId};
 use crate::history::Run;
@@ -10,7 +9,7 @@ use crate::simulation::{Command, Refusal, Uneven, refusal};
 
 use super::edition::has_tools;
 use super::undo_step::SavedState;
-use super::{ClusterAction, Mode, NoticeAction, Page, Tool};
+use super::{Build, ClusterAction, Mode, NoticeAction, Page, Tool};
 
 /// Returns the command for a crash that keeps the disk.
 pub(super) fn crash(process: ProcessId) -> Command {
@@ -42,7 +41,7 @@ impl Page {
             ClusterAction::SetTiming(timing) => self.set_timing(timing),
             ClusterAction::Experiment(experiment) => self.run_experiment(experiment),
             ClusterAction::SetRoles(id, roles) => self.set_roles(id, roles),
-            ClusterAction::Rename(id, name) if crate::PROGRAMS => {
+            ClusterAction::Rename(id, name) if !Self::CHANGES_PROCESSES_MID_RUN => {
                 self.begin_renamed(id, name.trim())
             }
             ClusterAction::Rename(..) if self.session.borrow().run().has_source() => self

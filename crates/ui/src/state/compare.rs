@@ -19,7 +19,7 @@ use crate::view::title::of_branch;
 
 use super::edition::has_tools;
 use super::{
-    Action, BranchRef, CompareAction, Dialog, DialogAction, Mode, Page, Screen, SideBySide,
+    Action, BranchRef, Build, CompareAction, Dialog, DialogAction, Mode, Page, Screen, SideBySide,
     TimeAction,
 };
 
@@ -292,14 +292,8 @@ impl Page {
         }
     }
 
-    /// Starts playback of the comparison.
-    #[cfg(not(feature = "programs"))]
-    pub(super) fn play_comparison(&mut self) {
-        self.reduce_comparison_time(TimeAction::Play);
-    }
-
     /// Applies a playback action to the clock that both sides share.
-    fn reduce_comparison_time(&mut self, action: TimeAction) {
+    pub(super) fn reduce_comparison_time(&mut self, action: TimeAction) {
         let Some(side_by_side) = self.comparing.shown.clone() else {
             return;
         };
@@ -401,10 +395,7 @@ impl Page {
         };
         self.time.mode = Mode::Paused;
         self.screen = side_by_side.from;
-        #[cfg(feature = "programs")]
-        {
-            self.editor.shows_pair = false;
-        }
+        self.on_comparison_closed();
         self.dialog = None;
         self.feedback.live_region = "".into();
         self.sync_clock();

@@ -7,7 +7,7 @@ use crate::view::address::{Controls, Wanted};
 use crate::view::frame::Frame;
 
 use super::cluster::crash;
-use super::{Mode, Page, Screen};
+use super::{Build, Mode, Page, Screen};
 
 /// Returns the coordinate frame in which the front page draws the cluster, for an element of this size. It is the
 /// `viewBox` of the still picture in `index.html`, so the first click moves no process.

@@ -10,14 +10,13 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::base::ProcessId;
-use crate::history::{Run, RunId};
+use crate::history::RunId;
 use crate::scenario::text::Compiled;
 use crate::simulation::Millis;
 use crate::view::acts::HeldBack;
 use crate::view::frame::View;
 
 use super::bookmark::Bookmark;
-use super::experiment_forecast::ExperimentForecast;
 use super::forecast::ForecastCache;
 use super::undo_step::UndoStep;
 use super::{Mode, Notice, StageItem, Tab, Tool, TraceState, UserInput};
@@ -115,21 +114,8 @@ pub struct SandboxState {
     pub(super) drafts: Drafts,
     /// The drafts that each other run had when the user left it.
     pub(super) left_drafts: Vec<(RunId, Drafts)>,
-    /// The latest one-click experiment, such as crashing the leader.
-    pub(super) experiment: Option<Rc<ExperimentForecast>>,
     /// The run into which random faults are being injected.
     pub(super) chaos: Option<RunId>,
-    /// The run that the user last left by switching to another protocol, and the label of that run's sandbox.
-    #[cfg(not(feature = "programs"))]
-    pub(super) left_by_switch: Option<(RunId, &'static str)>,
-}
-
-impl SandboxState {
-    /// Returns the step at which the running experiment pauses, and the minimum [pace](Time::pace) for getting there in
-    /// a few seconds.
-    pub(super) fn experiment_ahead(&self, run: &Run) -> Option<(u64, f64)> {
-        self.experiment.as_ref()?.ahead(run)
-    }
 }
 
 /// The user's position among the notes of a lesson or narration.
@@ -158,9 +144,6 @@ pub struct Notes {
 pub struct Checks {
     /// The run that shows a livelock, with the start and end of its last cycle.
     pub cycle: Option<(RunId, (Millis, Millis))>,
-    /// The counterexample that was opened last, and the run that was checked.
-    #[cfg(not(feature = "programs"))]
-    pub(super) checked: Option<(RunId, RunId)>,
     /// Counts how often the user has navigated to another lesson, share link, file or cluster. A counterexample is
     /// cleared when this changes.
     pub visits: u32,
@@ -176,9 +159,6 @@ pub struct EditHistory {
     pub(super) started_together: Vec<(RunId, Range<u64>)>,
     /// Whether the user has changed or written anything on this page, as opposed to only watching.
     pub has_work: bool,
-    /// The number of runs that were loaded from the saved session, alongside the runs that the URL names.
-    #[cfg(not(feature = "programs"))]
-    pub(super) included_runs: usize,
 }
 
 /// The files that the user has imported, including a trace: a file of events from their own Paxos implementation.

@@ -11,6 +11,7 @@ use crate::Active;
 use crate::history::{BranchId, Position, Run, RunId};
 use crate::scenario::Story;
 use crate::simulation::{Command, Fact, LossReason, Millis, Names};
+use crate::state::Build;
 use crate::view::description::{Described as _, Moment, legend_of};
 use crate::view::frame::Frame;
 use crate::view::profile::Symbol;
@@ -66,16 +67,11 @@ type Key = (
 
 /// Caches a `Forecast` until its `Key` or the run's notes change.
 #[derive(Default)]
-pub(super) struct ForecastCache(Cell<Option<Cached>>);
+pub(super) struct ForecastCache(pub(super) Cell<Option<Cached>>);
 
 type Cached = (Key, Arc<Story>, Rc<Forecast>);
 
 impl ForecastCache {
-    #[cfg(feature = "programs")]
-    pub(super) fn clear(&self) {
-        self.0.take();
-    }
-
     /// Returns the run's forecast, from the cache if that is still valid.
     pub(super) fn of(&self, run: &Run) -> Rc<Forecast> {
         let last = run.commands().enumerate().last();
@@ -99,8 +95,7 @@ impl Forecast {
         let scenario = run.scenario();
         // With clients that keep sending commands and no script, the run has no end to simulate to.
         let is_endless = scenario.setup.workload.is_some() && scenario.script.is_empty();
-        // Manual delivery is not simulated ahead, except for users' programs, whose scripts often use it.
-        if !is_endless && (crate::PROGRAMS || !run.cluster().is_in_hand()) {
+        if !is_endless && (super::Page::FORECASTS_MANUAL_DELIVERY || !run.cluster().is_in_hand()) {
             ahead.seek_to(run.end());
             for _ in 0..MAX_STEPS_AHEAD {
                 if ahead.next_due().is_none_or(|due| due > scenario.until) {

@@ -16,7 +16,7 @@ use crate::history::{Run, RunId, Session};
 use crate::simulation::{Command, NAME_LIMIT, Names, shorten};
 
 use super::undo_step::{Renaming, Replaced, SavedState, UndoStep, pop_last_possible};
-use super::{HistoryAction, Page};
+use super::{Build, HistoryAction, Page};
 
 /// The undo label for opening another run. A switch of runs with this label also switches to the new run's drafts.
 pub(super) const OPEN: &str = "open another run";
@@ -24,7 +24,6 @@ pub(super) const OPEN: &str = "open another run";
 impl Page {
     /// Returns a description of what Undo or Redo would change, or `None` if there is nothing to change.
     pub fn undo_label(&self, action: &HistoryAction) -> Option<String> {
-        #[cfg(feature = "programs")]
         if self.is_for_code(action) {
             return Some("edit the code".into());
         }

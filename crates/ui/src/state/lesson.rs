@@ -13,7 +13,7 @@ use crate::view::address::Controls;
 use crate::view::commentary::commentary;
 
 use super::capacity::room;
-use super::{LessonAction, Mode, Page, QuestionPhase, Screen};
+use super::{Build, LessonAction, Mode, Page, QuestionPhase, Screen};
 
 /// The duration of the animation that rewinds to a note, in real milliseconds.
 const REWIND_DURATION: f64 = 900.0;
@@ -326,10 +326,9 @@ impl Page {
             let continues = note + 1 < timed_notes.len()
                 || is_narrated && run.next_due().is_some() && self.forecast().terminates
                 || is_narrated
-                    && crate::PROGRAMS
+                    && Self::continues_after_script(run)
                     && self.is_manual()
-                    && !self.is_at_rest()
-                    && Self::violation(run).is_none();
+                    && !self.is_at_rest();
             timed_notes
                 .get(note)
                 .filter(|_| continues)

@@ -1,8 +1,7 @@
 //! Manual delivery, in which no message arrives until the user delivers it: switching it on and off, listing the
 //! possible actions, and picking one automatically during playback.
 //!
-//! The simulator calls this mode `in_hand`. An `Act` is one possible next action. `PROGRAMS` is true in the build that
-//! runs a user's JavaScript program in place of a built-in protocol.
+//! The simulator calls this mode `in_hand`. An `Act` is one possible next action.
 
 use crate::history::Run;
 use crate::scenario::Scenario;
@@ -14,7 +13,7 @@ use super::edition::has_tools;
 use super::forecast::is_fault;
 use super::new_run::Change;
 use super::new_run::has_paxos_servers;
-use super::{DeliveryAction, Mode, Page};
+use super::{Build, DeliveryAction, Mode, Page};
 
 /// A run with more steps than this cannot switch to manual delivery, because switching replays all of them.
 const MAX_STEPS: u64 = 20_000;
@@ -22,7 +21,7 @@ const MAX_STEPS: u64 = 20_000;
 const PROPOSAL_INTERVAL: u64 = 350;
 
 /// Returns whether the run's script has commands on single messages, such as deliveries.
-fn script_names_messages(run: &Run) -> bool {
+pub(super) fn script_names_messages(run: &Run) -> bool {
     let mut script = run.scenario().script.iter();
     script.any(|(_, command)| command.message().is_some())
 }
@@ -50,28 +49,6 @@ impl Page {
     /// Returns whether the shown run is in manual delivery.
     pub fn is_manual(&self) -> bool {
         self.session.borrow().run().cluster().is_in_hand()
-    }
-
-    /// Returns whether a script still decides which messages arrive.
-    fn is_scripted(&self) -> bool {
-        let session = self.session.borrow();
-        script_names_messages(session.run()) && session.run().cluster().planned().next().is_some()
-    }
-
-    /// Returns whether the possible next actions are listed. In the build for programs, the code takes up room, so they
-    /// are not listed while a script is running, or in a counterexample that still fails and that the user has not
-    /// changed.
-    pub fn lists_next_actions(&self) -> bool {
-        self.will_list_next_actions() && !(crate::PROGRAMS && self.is_scripted())
-    }
-
-    /// Returns whether the next actions are listed now or once the script has ended, and so need room.
-    pub fn will_list_next_actions(&self) -> bool {
-        #[cfg(feature = "programs")]
-        if self.shows_counterexample() && !self.is_fixed() {
-            return false;
-        }
-        self.is_manual()
     }
 
     /// Returns which messages are held back while playback delivers all others.
@@ -193,11 +170,8 @@ impl Page {
             } else {
                 let mut session = self.session.borrow_mut();
                 let run = session.run_mut();
-                // Playback stops at the end of a script that delivers messages. A program's run continues, unless it
-                // shows a violation.
-                let goes_on = |run: &Run| {
-                    !script_names_messages(run) || crate::PROGRAMS && Self::violation(run).is_none()
-                };
+                let goes_on =
+                    |run: &Run| !script_names_messages(run) || Self::continues_after_script(run);
                 let has_stepped = run.step();
                 ticks::finish(run);
                 has_stepped && (run.next_due().is_some() || goes_on(run))

@@ -3,8 +3,7 @@
 //!
 //! A *run* is a scenario plus the user's commands. A run is *fresh* until its first step, and *touched* once the user
 //! has given a command. The *stage* is the picture of the cluster. A `Place` is a position on it, and a *tidy* cluster
-//! has every process at its default place. `PROGRAMS` is true in the build that runs a user's JavaScript program in
-//! place of a built-in protocol.
+//! has every process at its default place.
 
 use crate::base::ProcessId;
 use crate::history::RunId;
@@ -16,7 +15,7 @@ use crate::view::free_place::free_place;
 use crate::view::seats::waiting;
 
 use super::new_run::Change;
-use super::{Mode, NoticeAction, Offer, Page, StageItem, Tool};
+use super::{Build, Mode, NoticeAction, Offer, Page, StageItem, Tool};
 
 /// The maximum number of commands that a notice lists as impossible to replay.
 const MAX_LISTED: usize = 3;
@@ -194,7 +193,7 @@ impl Page {
             .iter()
             .any(|spec| spec.roles.client);
         let alters_past = has_clients && roles.proposer && !roles.acceptor;
-        let may_join = !alters_past && !crate::PROGRAMS;
+        let may_join = !alters_past && Self::CHANGES_PROCESSES_MID_RUN;
         if may_join && (!fresh && !roles.acceptor || self.changes_through_log()) {
             return self.join(roles, place, None);
         }

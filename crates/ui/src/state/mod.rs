@@ -9,8 +9,8 @@
 //! each question (`quiz`). The screen that compares two runs (`compare`) makes a `Page` for each side, and allows only
 //! actions that do not change a cluster.
 //!
-//! The page is built twice: for the built-in protocols, and for users' JavaScript programs. What differs is in
-//! `built_in` and `program`, which implement the same methods.
+//! The page is built twice: for the built-in protocols, and for users' JavaScript programs. The trait [`Build`]
+//! declares what differs, and `built_in` and `program` implement it.
 //!
 //! # Terms
 //!
@@ -25,48 +25,31 @@
 mod action;
 mod advice;
 mod announce;
-#[cfg(not(feature = "programs"))]
-mod as_code;
 mod ballots;
 mod bookmark;
-#[cfg(not(feature = "programs"))]
-mod built_in;
+mod build;
 mod capacity;
 mod chaos;
 mod choices;
 mod clock;
 mod cluster;
 mod compare;
-#[cfg(not(feature = "programs"))]
-mod compare_rules;
 mod course;
 mod demo;
 mod edition;
-#[cfg_attr(
-    feature = "programs",
-    allow(dead_code, reason = "programs have no experiments")
-)]
-mod experiment_forecast;
-#[cfg(not(feature = "programs"))]
-mod experiments;
 mod features;
 mod forecast;
 mod history;
 mod lesson;
 mod manual_delivery;
 mod members;
-mod message_limit;
 mod narrating;
 mod new_run;
 mod next_actions;
 mod notices;
-#[cfg(not(feature = "programs"))]
-mod open;
 mod page;
 mod presentation_keys;
 mod presenting;
-#[cfg(feature = "programs")]
-pub mod program;
 mod quiz;
 mod reduce;
 mod resume;
@@ -82,6 +65,15 @@ mod trace;
 mod trace_import;
 mod undo_step;
 
+#[cfg(not(feature = "programs"))]
+mod built_in;
+#[cfg(feature = "programs")]
+pub mod program;
+#[cfg(not(feature = "programs"))]
+pub use built_in::Active;
+#[cfg(feature = "programs")]
+pub use program::Active;
+
 pub use crate::view::profile::Timing;
 pub use action::{
     Action, ChallengeAction, ClusterAction, CompareAction, DeliveryAction, DialogAction,
@@ -89,6 +81,7 @@ pub use action::{
     TimeAction, UserInput, ViewAction,
 };
 pub use advice::Advice;
+pub use build::Build;
 pub use choices::{
     BranchRef, Dialog, Experiment, HistoryEntry, Mode, Screen, StageItem, Tab, Tool,
 };

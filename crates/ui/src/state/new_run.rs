@@ -11,7 +11,6 @@ use std::sync::Arc;
 
 use paxos_scenario::question::matters_to_check;
 
-use crate::protocol::ProtocolName;
 use crate::protocol::{AnyMutation, Extensions};
 use crate::scenario::{Authoring, Scenario};
 use crate::simulation::Setup;
@@ -19,7 +18,7 @@ use crate::simulation::{Command, Fact, Millis, Names, Uneven};
 
 use super::history::OPEN;
 use super::undo_step::{Replaced, SavedState};
-use super::{Mode, Page, Timing};
+use super::{Build, Mode, Page, Timing};
 
 /// The description of a change that needs a new run.
 pub(super) struct Change {
@@ -55,8 +54,7 @@ impl Change {
 
 /// Returns whether a process of built-in single-decree Paxos both proposes and accepts.
 pub(super) fn has_paxos_servers(setup: &Setup) -> bool {
-    !crate::PROGRAMS
-        && setup.protocol == ProtocolName::Paxos
+    Page::is_single_decree(setup)
         && setup
             .processes
             .iter()
@@ -102,11 +100,7 @@ impl Page {
     ) -> bool {
         if let Some(change) = &change {
             scenario.forget_story();
-            // A counterexample of a user's program is recognized by its id. The changed run is no longer a
-            // counterexample, so clear the id.
-            if crate::PROGRAMS {
-                scenario.id.clear();
-            }
+            Self::mark_changed(&mut scenario);
             scenario.summary = change.summary.into();
             scenario.setup.extensions.starts_above_promise |= has_paxos_servers(&scenario.setup)
                 && scenario

@@ -3,12 +3,12 @@
 use crate::Active;
 use crate::base::Round;
 use crate::history::{Position, Run};
-use crate::protocol::{Protocol, ProtocolName};
+use crate::protocol::Protocol;
 use crate::simulation::{Command, Names};
 use crate::view::acts::{Act, acts, foreseen};
 use crate::view::broadcasts::Exchange;
 
-use super::Page;
+use super::{Build, Page};
 
 impl Page {
     /// Returns the possible actions. They include proposing the typed values, and a new value for each idle proposer.
@@ -62,10 +62,7 @@ impl Page {
 
     /// Returns whether the user can pick the round of the next ballot.
     pub fn offers_rounds(&self) -> bool {
-        !crate::PROGRAMS
-            && self.builds_freely()
-            && self.is_manual()
-            && self.scenario().setup.protocol == ProtocolName::Paxos
+        self.builds_freely() && self.is_manual() && Self::is_single_decree(&self.scenario().setup)
     }
 
     /// Returns the text of the field for the round. While every round is picked, it counts on as textbooks do.

@@ -23,7 +23,7 @@ use super::features::{
     Checks, EditHistory, Feedback, Imports, Notes, Panels, SandboxState, StageState, Time,
 };
 use super::forecast::Forecast;
-use super::{Dialog, DialogAction, Mode, Screen, Teaching};
+use super::{Build, Dialog, DialogAction, Mode, Screen, Teaching};
 
 /// Everything that the page shows.
 ///
@@ -73,9 +73,10 @@ pub struct Page {
     pub imports: Imports,
     /// Notices and screen reader announcements.
     pub feedback: Feedback,
-    /// The user's JavaScript program and its checks.
-    #[cfg(feature = "programs")]
-    pub editor: super::program::Editor,
+    /// The code editor, with the user's program and its checks.
+    pub editor: <Self as Build>::Editor,
+    /// The tools that only this build has.
+    pub tools: <Self as Build>::Tools,
 }
 
 /// The state of Compare.
@@ -85,10 +86,6 @@ pub struct Comparing {
     pub(super) shown: Option<Rc<SideBySide>>,
     /// On the page of one side: the items that differ from the other side.
     pub(super) differing: Option<Rc<[About]>>,
-    /// The rule of Paxos that an embed's URL names for comparison. Each scenario that the host page sends is compared
-    /// with and without breaking that rule.
-    #[cfg(not(feature = "programs"))]
-    pub(super) asked_rule: Option<crate::protocol::AnyMutation>,
 }
 
 /// A comparison as the page shows it: two runs side by side, at the same virtual time.
@@ -152,11 +149,7 @@ impl Page {
             screen: Screen::Build,
             dialog: None,
             time: Time::new(wanted.speed, reduced_motion),
-            comparing: Comparing {
-                #[cfg(not(feature = "programs"))]
-                asked_rule: wanted.compare_any.filter(|_| wanted.embed.is_some()),
-                ..Comparing::default()
-            },
+            comparing: Comparing::default(),
             teaching: Teaching {
                 quiz_choice: wanted.asks,
                 presents: wanted.presents && wanted.embed.is_none(),
@@ -171,8 +164,8 @@ impl Page {
             history: EditHistory::default(),
             imports: Imports::default(),
             feedback: Feedback::default(),
-            #[cfg(feature = "programs")]
             editor: Default::default(),
+            tools: Default::default(),
             embed: wanted.embed,
             authored: None,
             unavailable: None,
@@ -206,10 +199,7 @@ impl Page {
                 let wait = fault.map_or(0, |at| at.since(run.cluster().now()).0);
                 // A one-click experiment, such as crashing the leader, sets a minimum pace, so that it reaches its
                 // result in a few seconds.
-                let least = self
-                    .sandbox
-                    .experiment_ahead(run)
-                    .map_or(0.0, |(_, pace)| pace);
+                let least = self.experiment_ahead(run).map_or(0.0, |(_, pace)| pace);
                 self.time
                     .pace
                     .set(pace(run).max(least).max(wait as f64 / 1_000.0));

@@ -5,7 +5,7 @@
 use crate::scenario::{Narration, built_in};
 
 use super::capacity::{is_full, room};
-use super::{Page, Screen};
+use super::{Build, Page, Screen};
 
 impl Page {
     /// Enters or leaves presentation mode.

@@ -15,7 +15,7 @@ use crate::view::address::Controls;
 use super::capacity::{is_full, room};
 use super::teaching::{AskedQuestion, QuestionPhase};
 use super::{
-    Action, LessonAction, Mode, Page, Screen, StageItem, TeachAction, TimeAction, ViewAction,
+    Action, Build, LessonAction, Mode, Page, Screen, StageItem, TeachAction, TimeAction, ViewAction,
 };
 
 /// Returns whether a run is at or past the step at which a question stops playback.

@@ -3,8 +3,7 @@
 //! A *run* is a scenario plus the user's commands. The *session* holds all runs, of which one is shown. The *stage* is
 //! the picture of the cluster. A *card* is the popover of the selected process, message or network link. A *note* is a
 //! text attached to a moment of a run. An *embed* is this page inside a frame of another site, the *host page*.
-//! `has_tools` is false in the small executable for embeds, which lacks the sandbox and the panels. `PROGRAMS` is true
-//! in the build that runs a user's JavaScript program in place of a built-in protocol.
+//! `has_tools` is false in the small executable for embeds, which lacks the sandbox and the panels.
 
 use std::rc::Rc;
 
@@ -15,7 +14,7 @@ use crate::view::address::Controls;
 use super::edition::has_tools;
 use super::notices::MAX_NOTICES;
 use super::{
-    Action, ChallengeAction, ClusterAction, LessonAction, Mode, Notice, NoticeAction, Offer,
+    Action, Build, ChallengeAction, ClusterAction, LessonAction, Mode, Notice, NoticeAction, Offer,
     OpenAction, Page, Screen, StageItem, TimeAction, Tool, ViewAction,
 };
 
@@ -80,8 +79,8 @@ impl Page {
             );
         }
         // If an edit has made the notes obsolete, open the side panel with the event list in their place, so that the
-        // stage keeps its size. Not in the build for programs, where the panel beside the code would halve the stage.
-        page.panels.details |= had_notes && !page.shows_notes() && !crate::PROGRAMS;
+        // stage keeps its size.
+        page.panels.details |= had_notes && !page.shows_notes() && Self::EVENTS_REPLACE_NOTES;
         // The action may have removed the process or message of the open card.
         page.close_stale_card(subject);
         if page.stage.selected.is_none() && page.stage.tool == Tool::Drag {
@@ -173,8 +172,7 @@ impl Page {
             Action::View(action) => self.reduce_view(action),
             Action::Dialog(action) => self.reduce_dialog(action),
             Action::Notice(action) => self.reduce_notice(action),
-            #[cfg(feature = "programs")]
-            Action::Code(action) => self.reduce_code(action),
+            Action::Code(action) => self.reduce_editor(action),
         }
     }
 

@@ -17,7 +17,7 @@ use crate::view::seats::places;
 
 use super::edition::has_tools;
 use super::features::Drafts;
-use super::{Page, Screen, StageItem, Tab};
+use super::{Build, Page, Screen, StageItem, Tab};
 
 impl Page {
     /// Returns whether the page shows the tools for building a cluster.

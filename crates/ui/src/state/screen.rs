@@ -4,7 +4,7 @@ use crate::scenario::{LIVE, built_in};
 
 use super::history::OPEN;
 use super::{
-    Action, ChallengeAction, HistoryEntry, Mode, NarrateAction, OpenAction, Page, Screen,
+    Action, Build, ChallengeAction, HistoryEntry, Mode, NarrateAction, OpenAction, Page, Screen,
     ScreenAction, TraceAction,
 };
 

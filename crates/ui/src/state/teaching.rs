@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use crate::prediction::Prediction;
 use crate::scenario::Story;
+use crate::state::Build;
 
 /// An action of quiz mode or presentation mode.
 #[derive(Clone, Debug)]
@@ -67,7 +68,7 @@ pub enum QuestionPhase {
 impl Teaching {
     /// Returns whether quiz mode is on. It is on by default in presentation mode, and never on for users' programs.
     pub fn is_quiz_on(&self) -> bool {
-        self.quiz_choice.unwrap_or(self.presents) && !crate::PROGRAMS
+        self.quiz_choice.unwrap_or(self.presents) && super::Page::HAS_QUIZ
     }
 
     /// Returns whether the future must be hidden, because it would give away the answer.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use crate::scenario::Authoring;
 use crate::scenario::text::{Compiled, check_size};
 
-use super::{LessonAction, Page};
+use super::{Build, LessonAction, Page};
 
 impl Page {
     /// Returns the typed script, if it describes the current run.

@@ -11,7 +11,7 @@ use crate::view::ticks;
 use super::capacity::{is_full, room};
 use super::chaos::{inject, violation};
 use super::quiz::has_reached;
-use super::{Mode, Page, TimeAction};
+use super::{Build, Mode, Page, TimeAction};
 
 /// Playback pauses whenever the run's events reach a multiple of this number, to warn the user that every event stays
 /// in memory for seeking.
@@ -62,13 +62,7 @@ impl Page {
         match action {
             // Proposing the typed values counts as the step.
             TimeAction::Step if starts => self.pause(),
-            TimeAction::Play
-                if self.follows_notes()
-                    || self.source().is_some()
-                    || crate::PROGRAMS && self.shows_notes() =>
-            {
-                self.play_with_notes()
-            }
+            TimeAction::Play if self.plays_with_notes() => self.play_with_notes(),
             TimeAction::Play => self.time.mode = Mode::Playing,
             TimeAction::PlayThrough => self.time.mode = Mode::Playing,
             TimeAction::Pause => self.pause(),
@@ -151,7 +145,7 @@ impl Page {
         let is_at_question = |run: &Run| has_reached(run, question);
         let before = length(run);
         // The step at which a one-click experiment has its result.
-        let result = self.sandbox.experiment_ahead(run).map(|(steps, _)| steps);
+        let result = self.experiment_ahead(run).map(|(steps, _)| steps);
         // Execute one event at a time, because any of them may stop playback.
         while self.time.mode == Mode::Playing && self.next_due(run).is_some_and(|due| due <= time) {
             if is_full(run, room) {

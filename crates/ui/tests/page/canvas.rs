@@ -8,7 +8,8 @@ use paxos_scenario::scenario::Place;
 use paxos_sim::base::Value;
 use paxos_sim::simulation::{Command, Millis, Names, Roles};
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, Mode, OpenAction, StageItem, TimeAction, Tool, ViewAction,
+    Action, Build, ClusterAction, CompareAction, Mode, OpenAction, StageItem, TimeAction, Tool,
+    ViewAction,
 };
 use paxos_view::view::arrange::arranged;
 use paxos_view::view::narration::narrate;

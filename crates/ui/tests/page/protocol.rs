@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use paxos_ui::state::{Action, OpenAction, Page};
+use paxos_ui::state::{Action, Build, OpenAction, Page};
 use paxos_view::view::address::Wanted;
 
 use crate::user::User;

@@ -12,7 +12,7 @@ use paxos_scenario::scenario::{BUILT_IN, Scenario};
 use paxos_sim::base::ProcessId;
 use paxos_sim::simulation::{Command, Millis, Setup};
 use paxos_ui::state::{
-    Action, ClusterAction, CompareAction, DeliveryAction, DialogAction, LessonAction, Mode,
+    Action, Build, ClusterAction, CompareAction, DeliveryAction, DialogAction, LessonAction, Mode,
     NoticeAction, OpenAction, Page, QuestionPhase, Screen, ScreenAction, StageItem, TeachAction,
     TimeAction, ViewAction,
 };

@@ -1,5 +1,5 @@
-//! Thin wrappers around the DOM and other browser APIs (keyboard focus, element sizes, storage, the mouse wheel and
-//! workers), and helpers that spare Yew needless rendering.
+//! Thin wrappers around the DOM and other browser APIs (keyboard focus, element sizes, storage and the mouse
+//! wheel), and helpers that spare Yew needless rendering.
 
 pub mod dom;
 pub mod focus;
@@ -11,5 +11,3 @@ pub mod size;
 pub mod storage;
 pub mod throttle;
 pub mod wheel;
-#[cfg(not(feature = "programs"))]
-pub mod worker;

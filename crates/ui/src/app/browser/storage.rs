@@ -33,7 +33,6 @@ pub fn write(name: &str, text: &str) -> bool {
 }
 
 /// Deletes the text saved under this key.
-#[cfg(not(feature = "programs"))]
 pub fn delete(name: &str) {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(name);

@@ -3,10 +3,10 @@
 
 use yew::prelude::*;
 
+use super::session::storage::{session_of_other_page, unreadable_session};
 use crate::app::browser::focus::focus_stage;
 use crate::app::look::Look;
 use crate::app::session::file::save;
-use crate::app::session::storage::{session_of_other_page, unreadable_session};
 use crate::app::state::{Action, Dispatch, Notice, NoticeAction, Offer, OpenAction};
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, Process, Setup};

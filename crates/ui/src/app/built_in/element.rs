@@ -166,11 +166,6 @@ pub fn seek(time: Option<f64>) -> Result<Action, String> {
     Ok(Action::Time(TimeAction::RunTo(Millis(time as u64))))
 }
 
-/// Returns the action for the element's method `step` or `stepBack`.
-pub fn step(_: &Page, action: TimeAction) -> Action {
-    Action::Time(action)
-}
-
 /// Returns the action for the element's method `do`, which gives the cluster a command.
 pub fn command(page: &Page, name: &str, fields: &str) -> Result<Action, String> {
     let command = page

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::app::browser::storage::{LAST_PROGRAM, tab_storage};
-use crate::app::state::{Action, Dispatch, OpenAction, Page, Screen, ScreenAction};
+use crate::app::state::{Action, Build, Dispatch, OpenAction, Page, Screen, ScreenAction};
 use crate::app::widgets::buttons::press;
 use crate::view::registry::{SANDBOXES, profile};
 

@@ -7,8 +7,8 @@ use js_sys::{JsString, Reflect};
 use web_sys::CustomEvent;
 use yew::Html;
 
-use crate::app::session::comparison_url::comparison_url;
-use crate::app::state::{Dispatch, Page};
+use super::session::comparison_url::comparison_url;
+use crate::app::state::{Build, Dispatch, Page};
 use crate::history::{Run, Session};
 use crate::scenario::{Authoring, Narration, Scenario, built_in};
 

@@ -8,20 +8,21 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::session::autosave::use_autosave;
+use super::session::browser_history::{current_entry, use_browser_history};
+use super::session::progress::seen;
+use super::session::storage::{load_in_background, load_session};
+use super::session::tab_session;
+use super::shell::front_page::{is_open, show_front, use_front};
+use super::trace_check::trace_dialog;
 use crate::app::browser::dom::{fragment, on_window, prefers_reduced_motion};
 use crate::app::embed::{HostBridge, embedded};
 use crate::app::log_table::log_stage::stage_of;
 use crate::app::log_table::use_table_place;
-use crate::app::panels::panel::restore_panels;
-use crate::app::session::autosave::use_autosave;
-use crate::app::session::browser_history::{current_entry, use_browser_history};
-use crate::app::session::progress::seen;
-use crate::app::session::storage::{load_in_background, load_session};
-use crate::app::session::tab_session;
-use crate::app::shell::front_page::{is_open, show_front, use_front};
+use crate::app::panels::panel::was_open;
+use crate::app::panels::tabs::TABS;
 use crate::app::shell::launch::{AppProps, Extras, start, use_playback};
 use crate::app::state::{Action, OpenAction, Page, Screen, has_tools};
-use crate::app::trace_check::trace_dialog;
 use crate::history::{Run, Session};
 use crate::view::address::{self, Wanted};
 
@@ -143,4 +144,13 @@ pub fn open(wanted: &Wanted) -> Page {
         page.screen = Screen::Front;
     }
     page
+}
+
+/// Opens the panel with the tabs, and the space-time diagram, if the user left them open.
+fn restore_panels(page: &mut Page) {
+    if let Some(&(tab, _)) = TABS.iter().find(|(_, name)| was_open(name)) {
+        (page.panels.tab, page.panels.details) = (tab, true);
+    }
+    page.panels.diagram = was_open("Diagram");
+    page.panels.text = page.source().is_some();
 }

@@ -2,11 +2,14 @@
 
 use yew::prelude::*;
 
+use super::check::Check;
+use super::lessons::challenges::{challenge_card, challenges_dialog};
 use super::text_panel::TextPanel;
-use crate::app::check::Check;
-use crate::app::lessons::challenges::{challenge_card, challenges_dialog};
+use super::trace_check::trace_card;
+use crate::app::browser::focus::focus_soon;
+use crate::app::panels::panel::{OpenPanel, Panel};
+use crate::app::state::{Action, ViewAction};
 use crate::app::state::{Dialog, Dispatch, Page};
-use crate::app::trace_check::trace_card;
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::dialog;
 
@@ -30,4 +33,27 @@ pub fn cards(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -
 /// Draws the model checker's panel. `begins` starts a check at once.
 pub fn checker(page: &Page, dispatch: &Dispatch, begins: bool, onclose: Callback<()>) -> Html {
     html! { <Check page={page.clone()} dispatch={dispatch.clone()} {begins} {onclose} /> }
+}
+
+/// Draws the buttons that open the run as text, and the model checker.
+pub fn panel_buttons(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
+    html! {
+        <>
+            { text_button(page, dispatch) }
+            <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"
+                aria-expanded={panel.is(Panel::Check).to_string()} onclick={panel.toggle(Panel::Check)}>{ "Check" }</button>
+        </>
+    }
+}
+
+fn text_button(page: &Page, dispatch: &Dispatch) -> Html {
+    let is_open = page.panels.text;
+    let onclick =
+        press(dispatch, Action::View(ViewAction::ShowText(!is_open)), None).reform(move |event| {
+            if !is_open {
+                focus_soon(".script");
+            }
+            event
+        });
+    html! { <button type="button" title="Write, edit or copy this run as text" aria-expanded={is_open.to_string()} {onclick}>{ "Text" }</button> }
 }

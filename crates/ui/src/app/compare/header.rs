@@ -3,10 +3,10 @@
 
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::session::share::share;
-use crate::app::specific::{brand, pair_title};
 use crate::app::state::{
-    Action, BranchRef, CompareAction, Dispatch, Page, SideBySide, branch_name, shown_branch,
+    Action, BranchRef, Build, CompareAction, Dispatch, Page, SideBySide, branch_name, shown_branch,
 };
 use crate::app::widgets::buttons::button;
 use crate::app::widgets::choice::Choice;
@@ -20,7 +20,7 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
         let dispatch = dispatch.clone();
         Callback::from(move |_: MouseEvent| dispatch.dispatch(action.clone()))
     };
-    let (session, pair) = (page.session.borrow(), pair_title(page));
+    let (session, pair) = (page.session.borrow(), (PARTS.pair_title)(page));
     let about = match side_by_side.comparison.any_rule {
         Some(rule) => format!("What if… {}?", lower(rule.label())),
         None => pair
@@ -30,7 +30,7 @@ pub fn header(page: &Page, side_by_side: &SideBySide, dispatch: &Dispatch) -> Ht
     let swap = Action::Compare(CompareAction::Swap);
     html! {
         <header class="top lesson">
-            { brand(dispatch) }
+            { (PARTS.brand)(dispatch) }
             <p class="crumb"><b>{ "Compare" }</b><span>{ about }</span></p>
             <Menu label="More" sign="⋯">
                 { button(dispatch, swap, None, "Swap sides".into(), None) }
@@ -72,7 +72,7 @@ fn choose_other(session: &Session, side_by_side: &SideBySide, dispatch: &Dispatc
         .each_ref()
         .map(|side| shown_branch(&side.run));
     // Two versions of a user's program share one branch, so there is no other branch to offer.
-    if crate::PROGRAMS && left == right {
+    if Page::compares_versions(&side_by_side.comparison) {
         return Html::default();
     }
     let branches = session.runs().iter().flat_map(|run| {

@@ -13,14 +13,15 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::embed::open_in_playground;
 use crate::app::log_table::TablePlace;
+use crate::app::log_table::log_stage::stage_of;
 use crate::app::notices::notices;
 use crate::app::playback::clock::use_clock;
-use crate::app::specific::{pair_caption, pair_title, pair_tools, playground_url, stage_of};
-use crate::app::state::{Action, CompareAction, Dispatch, Page, SideBySide, shown_branch};
+use crate::app::state::{Action, Build, CompareAction, Dispatch, Page, SideBySide};
 use crate::compare::{Comparison, Parting};
 use crate::view::address::Controls;
 
@@ -54,8 +55,8 @@ pub fn Compare(props: &CompareProps) -> Html {
         Rc::new(move |instant| animator.animate(instant))
     });
     // Show the scrubber without the diagram in a small embed, and for a pair, whose runs have no events in common.
-    let alone =
-        embed.is_some_and(|controls| controls != Controls::Full) || pair_title(page).is_some();
+    let alone = embed.is_some_and(|controls| controls != Controls::Full)
+        || (PARTS.pair_title)(page).is_some();
     let rails = scrubber::rails(&side_by_side.comparison, size);
     // The diagram does not depend on the displayed time, so memoize it.
     let about = (
@@ -103,8 +104,8 @@ pub fn Compare(props: &CompareProps) -> Html {
                 <div class="pair">{ for halves(props, &animator, &stages) }</div>
                 if shown {
                     { scrubber.draw(&rails, &drawing) }
-                    { pair_tools(page, side_by_side, dispatch).unwrap_or_else(|| divergence(&side_by_side.comparison)) }
-                    if embed.is_some() { { open_in_playground(&playground_url(page)) } }
+                    { (PARTS.pair_tools)(page, side_by_side, dispatch).unwrap_or_else(|| divergence(&side_by_side.comparison)) }
+                    if embed.is_some() { { open_in_playground(&(PARTS.playground_url)(page)) } }
                 }
             </main>
         </>
@@ -126,12 +127,8 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
     let standings = side_by_side.standings();
     // “Keep this one” chooses between branches of the user's run. Do not offer it for two versions of a program's code,
     // which share one branch, or for a pair, which is not the user's run.
-    let [left, right] = side_by_side
-        .comparison
-        .sides
-        .each_ref()
-        .map(|it| shown_branch(&it.run));
-    let is_about_code = crate::PROGRAMS && left == right || pair_title(&props.page).is_some();
+    let is_about_code = Page::compares_versions(&side_by_side.comparison)
+        || (PARTS.pair_title)(&props.page).is_some();
     let half = |(index, standing): (usize, &crate::compare::Standing)| {
         let side = &side_by_side.comparison.sides[index];
         let keep = {
@@ -155,7 +152,7 @@ fn halves(props: &CompareProps, animator: &Animator, stages: &[NodeRef; 2]) -> V
                 <div class="seen" inert={true}>
                     { stage_of(&side_by_side.pages[index], &painter, dispatch, &stages[index], TablePlace::Behind) }
                 </div>
-                { pair_caption(&props.page, side_by_side, index).unwrap_or(ending) }
+                { (PARTS.pair_caption)(&props.page, side_by_side, index).unwrap_or(ending) }
             </section>
         }
     };

@@ -4,10 +4,10 @@
 
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::lessons::note::Ring;
 use crate::app::playback::painter::Painter;
 use crate::app::playback::scrubber::scrubber;
-use crate::app::specific::playground_url;
 use crate::app::state::{Action, Dispatch, LessonAction, Page, TimeAction};
 use crate::app::widgets::buttons::{press, shape_icon};
 use crate::history::Run;
@@ -149,7 +149,7 @@ fn progress(at: Option<usize>, count: usize) -> Html {
 /// Draws the link that opens the shown run in the full playground. If `page` is `None`, the link opens the playground
 /// without a run.
 pub(super) fn open(page: Option<&Page>) -> Html {
-    open_in_playground(&page.map_or("./".into(), playground_url))
+    open_in_playground(&page.map_or("./".into(), PARTS.playground_url))
 }
 
 /// Draws the link that opens this URL of the playground in a new tab.

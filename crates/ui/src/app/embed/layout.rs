@@ -3,6 +3,7 @@
 
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::{caption, note_aloud};
 use crate::app::lessons::quiz::answers;
@@ -13,7 +14,6 @@ use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
 use crate::app::sandbox::partition::partition_bar;
-use crate::app::specific::{banner, status};
 use crate::app::state::{Action, Dispatch, Page, ViewAction, violation};
 use crate::app::toolbar::tools::build_tools;
 use crate::app::widgets::buttons::press;
@@ -58,7 +58,7 @@ pub fn embedded(
             <h1 class="unseen">{ title }</h1>
             if full { { build_tools(page, dispatch, svg) } }
             if !hidden { { notices(page, dispatch) } }
-            if !hidden { { banner(page) } }
+            if !hidden { { (PARTS.banner)(page) } }
             { stage.clone() }
             if !hidden { { legend(page, dispatch, place) } }
             { note_aloud(page) }
@@ -115,7 +115,7 @@ fn caption_section(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     html! {
         <section class={classes!("say", (!notes_apply).then_some("own"))} aria-label="Note">
             if full { { lesson_card(page, dispatch) } } else { { caption(page, session.run()) } }
-            if notes_apply { { violation_line(page) } } else { { status(page, dispatch) } }
+            if notes_apply { { violation_line(page) } } else { { (PARTS.status)(page, dispatch) } }
         </section>
     }
 }

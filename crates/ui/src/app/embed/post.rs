@@ -35,11 +35,11 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlElement, MessageEvent, Window};
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::browser::dom::{find, get, number, object, on_window, root, text};
 use crate::app::browser::focus::focus_stage;
-use crate::app::specific::{answer_author, element, open_files};
 use crate::app::state::{
-    Action, Dispatch, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction, has_tools,
+    Action, Build, Dispatch, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction, has_tools,
 };
 use crate::base::hundredths;
 use crate::history::RunId;
@@ -125,7 +125,7 @@ pub fn HostBridge(props: &HostBridgeProps) -> Html {
         if let Some(input) = page.imports.unread.take()
             && has_tools()
         {
-            open_files(input, &page, &host.dispatch);
+            (PARTS.open_files)(input, &page, &host.dispatch);
         }
         // In quiz mode, use a generic title, because a scenario's title would often give away the answer.
         let title = match page.teaching.is_quiz_on() {
@@ -185,7 +185,7 @@ impl Host {
         if has_tools() && wanted.embed.is_none() {
             load_print_styles();
             return on_window(dialog::REQUEST_EVENT, move |event| {
-                answer_author(&host.page.borrow(), event.unchecked_ref());
+                (PARTS.answer_author)(&host.page.borrow(), event.unchecked_ref());
             });
         }
         // In an embed, the host page picks the theme, and the reader's saved choice does not apply.
@@ -224,7 +224,7 @@ impl Host {
         let reply = match answer {
             Ok(()) => (
                 "value",
-                element::current_state(&self.page.borrow(), self.resumes.get()),
+                (PARTS.element.state)(&self.page.borrow(), self.resumes.get()),
             ),
             Err(why) => ("error", why.into()),
         };
@@ -256,7 +256,7 @@ impl Host {
                     || {
                         element_event(
                             "ready",
-                            element::current_state(&page, self.resumes.get() && crate::PROGRAMS),
+                            (PARTS.element.ready_state)(&page, self.resumes.get()),
                         )
                     },
                     error,
@@ -274,7 +274,7 @@ impl Host {
                 0
             };
             if absent.is_none() {
-                element::report_events(run, from, &events);
+                (PARTS.element.report_events)(run, from, &events);
                 self.reported.set((seen.len(), this));
             }
         }
@@ -353,10 +353,9 @@ impl Host {
         self.execute_commands();
     }
 
-    /// Executes the queued commands. In the build for programs, a command may have to wait for the worker, so each
-    /// command starts only once the previous one is answered.
+    /// Executes the queued commands.
     fn execute_commands(&self) {
-        while !(crate::PROGRAMS
+        while !(PARTS.element.takes_turns
             && (self.page.borrow().is_stalled() || !self.pending_replies.borrow().is_empty()))
         {
             let Some((verb, data)) = self.commands.borrow_mut().pop_front() else {
@@ -409,7 +408,7 @@ impl Host {
     /// Returns the action for a command, or `None` if the command is already complete.
     fn action_for(&self, verb: &str, data: &JsValue) -> Result<Option<Action>, String> {
         if verb == "load" {
-            let action = element::load(
+            let action = (PARTS.element.load)(
                 &self.page.borrow(),
                 &text(data, "scenario").unwrap_or_default(),
             )?;
@@ -434,17 +433,19 @@ impl Host {
                 Action::Time(TimeAction::Pause)
             }
             // A hidden page gets no animation frames, so skip the step's animation.
-            "step" if hidden => element::step(&self.page.borrow(), TimeAction::FinishStep),
-            "step" => element::step(&self.page.borrow(), TimeAction::Step),
-            "stepBack" => element::step(&self.page.borrow(), TimeAction::StepBack),
-            "seek" => element::seek(number(data, "time").filter(|it| (0.0..=1e12).contains(it)))?,
+            "step" if hidden => (PARTS.element.step)(&self.page.borrow(), TimeAction::FinishStep),
+            "step" => (PARTS.element.step)(&self.page.borrow(), TimeAction::Step),
+            "stepBack" => (PARTS.element.step)(&self.page.borrow(), TimeAction::StepBack),
+            "seek" => {
+                (PARTS.element.seek)(number(data, "time").filter(|it| (0.0..=1e12).contains(it)))?
+            }
             "command" if self.page.borrow().side_by_side().is_some() => {
                 return Err("do: a comparison of two runs is read-only.".into());
             }
             "command" => {
                 let [name, needs] =
                     ["name", "needs"].map(|field| text(data, field).unwrap_or_default());
-                element::command(&self.page.borrow(), &name, &needs)?
+                (PARTS.element.command)(&self.page.borrow(), &name, &needs)?
             }
             "speed" => match text(data, "speed").and_then(|text| crate::base::decimal(&text)) {
                 Some(speed) if (SLOWEST..=FASTEST).contains(&speed) => {

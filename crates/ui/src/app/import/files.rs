@@ -5,16 +5,13 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Blob, DataTransfer, DragEvent, Element, FileReader};
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::browser::dom::get;
 use crate::app::state::{Action, Dispatch, OpenAction, ReadError, UserInput};
 
-/// Queues files or text for reading. Unless the field with the trace validation options is visible, this clears those
-/// options, because they were meant for an earlier trace.
+/// Queues files or text for reading.
 pub fn take(input: UserInput, dispatch: &Dispatch) {
-    #[cfg(not(feature = "programs"))]
-    if crate::app::browser::dom::find::<Element>("dialog[open] .flags").is_none() {
-        super::validator::FLAGS.take();
-    }
+    (PARTS.before_import)();
     dispatch.dispatch(Action::Open(OpenAction::Import(input)));
 }
 

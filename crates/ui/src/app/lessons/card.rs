@@ -7,8 +7,8 @@
 
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::history::Run;
-use crate::scenario::built_in;
 use crate::simulation::visible;
 
 use super::note::{Ring, caption};
@@ -16,8 +16,8 @@ use super::quiz::{self, answers};
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::{focus_next_button, focus_soon, focus_stage};
 use crate::app::state::{
-    Action, ChallengeAction, CoursePosition, Dispatch, HistoryAction, LessonAction, NarrateAction,
-    OpenAction, Page, Screen, ScreenAction, Suggestion, Tab, TimeAction, ViewAction,
+    Action, Build, ChallengeAction, CoursePosition, Dispatch, HistoryAction, LessonAction,
+    NarrateAction, Page, Screen, ScreenAction, TimeAction,
 };
 use crate::app::widgets::buttons::press;
 
@@ -131,29 +131,6 @@ fn play(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
     }
 }
 
-/// Draws the button that leads to where the reader can follow the lesson's suggestion.
-fn follow_suggestion(page: &Page, dispatch: &Dispatch) -> Option<Html> {
-    let suggestion = Suggestion::of(page.lesson()?)?;
-    let label = match suggestion {
-        Suggestion::Scenario(id) => format!("Open “{}”", built_in(id)?.title),
-        _ if !page.is_sandbox() => "Try it in the sandbox".into(),
-        Suggestion::Rule(_) | Suggestion::Sandbox => return None,
-    };
-    let dispatch = dispatch.clone();
-    let onclick = Callback::from(move |_| {
-        if let Suggestion::Scenario(id) = suggestion {
-            focus_next_button();
-            return dispatch.dispatch(Action::Open(OpenAction::Next(id)));
-        }
-        dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Build)));
-        if let Suggestion::Rule(_) = suggestion {
-            dispatch.dispatch(Action::View(ViewAction::ShowTab(Tab::Rules)));
-            focus_soon(".switch.suggested input");
-        }
-    });
-    Some(html! { <button type="button" {onclick}>{ label }</button> })
-}
-
 /// Returns whether the lesson has reached its last note.
 fn ends(page: &Page, run: &Run) -> bool {
     let has_question = page.teaching.asked.is_some();
@@ -255,10 +232,7 @@ fn alternatives(page: &Page, run: &Run, dispatch: &Dispatch) -> Html {
         let onclick = press(dispatch, Action::Challenge(ChallengeAction::Start(Some(challenge))), None);
         html! { <button type="button" {onclick}>{ format!("Challenge: {}", challenge.title) }</button> }
     });
-    // A program has no lesson, and its build must not include the library.
-    let follow = end
-        .filter(|_| !crate::PROGRAMS)
-        .and_then(|_| follow_suggestion(page, dispatch));
+    let follow = end.and_then(|_| (PARTS.follow_suggestion)(page, dispatch));
     html! {
         <div class="alternatives">
             if let Some(seen) = end.and_then(CoursePosition::seen).filter(|_| !page.is_sandbox()) {

@@ -7,11 +7,11 @@ use std::ops::Range;
 use yew::prelude::*;
 
 use crate::base::{ProcessId, hundredths, shorten, shorten_name};
-use crate::clients::{Answer, Linearizability};
 use crate::history::Run;
 use crate::simulation::Millis;
 use crate::view::ledger::{Ledger, Operation, window_of};
 use crate::view::letters::width;
+use paxos_sim::clients::{Answer, Linearizability};
 
 /// The maximum number of operations that are described in words, per client or per conflict.
 const MAX_DESCRIBED: usize = 4;

@@ -5,21 +5,21 @@ use yew::prelude::*;
 
 /// The parts of a table. `draw` adds a first column, for the acceptors' names.
 #[derive(Default)]
-pub(super) struct Grid {
+pub struct Grid {
     /// The `col` elements.
-    pub(super) columns: Html,
+    pub columns: Html,
     /// The heading of the column of names, and the headings of the other columns.
-    pub(super) head: (Html, Html),
+    pub head: (Html, Html),
     /// A second row of headings.
-    pub(super) subhead: Option<Html>,
-    pub(super) rows: Html,
-    pub(super) foot: Option<Html>,
-    pub(super) legend: Html,
+    pub subhead: Option<Html>,
+    pub rows: Html,
+    pub foot: Option<Html>,
+    pub legend: Html,
 }
 
 impl Grid {
     /// Draws the children of the `table` element.
-    pub(super) fn draw(self) -> Html {
+    pub fn draw(self) -> Html {
         html! {
             <>
                 <colgroup><col class="names" />{ self.columns }</colgroup>
@@ -33,7 +33,7 @@ impl Grid {
 }
 
 /// Draws the row of an acceptor.
-pub(super) fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Html {
+pub fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Html {
     html! {
         <tr class={classes!(class, (!is_up).then_some("down"))}>
             <th scope="row" aria-label={(!is_up).then(|| format!("{name}, down"))}><span translate="no">{ &name }</span></th>
@@ -43,18 +43,18 @@ pub(super) fn row(name: String, is_up: bool, class: Classes, cells: Html) -> Htm
 }
 
 /// The width of a slot, in pixels.
-pub(super) const SLOT: f64 = 60.0;
+pub const SLOT: f64 = 60.0;
 
 /// The space that the replicated log's table shares with the clients' timeline, in pixels.
 #[derive(Clone, Copy)]
-pub(super) struct Room {
-    pub(super) width: f64,
-    pub(super) height: f64,
+pub struct Room {
+    pub width: f64,
+    pub height: f64,
 }
 
 impl Room {
     /// Returns whether this many rows leave no height for a second line in each.
-    pub(super) fn is_tight(self, rows: usize) -> bool {
+    pub fn is_tight(self, rows: usize) -> bool {
         // In pixels, the height of a row with two lines, and the height of everything but the rows.
         const ROW: f64 = 42.0;
         const REST: f64 = 110.0;
@@ -63,22 +63,22 @@ impl Room {
 }
 
 #[derive(Properties, PartialEq)]
-pub(super) struct EntryProps {
-    pub(super) slot: u32,
-    pub(super) class: Classes,
+pub struct EntryProps {
+    pub slot: u32,
+    pub class: Classes,
     /// The symbol of the entry's state, and its meaning.
-    pub(super) sign: (&'static str, &'static str),
-    pub(super) title: Option<String>,
-    pub(super) words: String,
+    pub sign: (&'static str, &'static str),
+    pub title: Option<String>,
+    pub words: String,
     /// The " #n" suffix that distinguishes equal commands. It follows `words`, and only screen readers get it.
     #[prop_or_default]
-    pub(super) number: String,
-    pub(super) ballot: String,
+    pub number: String,
+    pub ballot: String,
 }
 
 /// A cell of the replicated log. It is a component because most events change no cell, and Yew then skips it.
 #[component]
-pub(super) fn Entry(props: &EntryProps) -> Html {
+pub fn Entry(props: &EntryProps) -> Html {
     html! {
         <td data-slot={props.slot.to_string()}>
             <div class={props.class.clone()} title={props.title.clone()}>

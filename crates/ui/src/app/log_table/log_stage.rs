@@ -1,17 +1,21 @@
 //! The *stage* of a replicated log: the *canvas*, which is the picture of the cluster, with the log and its clients
 //! beside or below it.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::TablePlace;
 use super::clients::{timeline, verdict};
 use super::grid::Room;
-use super::source::{Reader, ledger, table, trouble};
+use crate::app::PARTS;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
-use crate::app::state::{Dispatch, Page};
+use crate::app::state::{Build, Dispatch, Page};
+use crate::history::Run;
+use crate::view::ledger::Ledger;
 
 /// The stage width in pixels below which the log goes under the canvas.
 const SIDE_BY_SIDE: f64 = 560.0;
@@ -36,7 +40,7 @@ pub fn stage_of(
         svg: svg.clone(),
     };
     if page.profile().has_panel {
-        return html! { <LogStage ..props /> };
+        return (PARTS.log_stage)(props);
     }
     let shared = match place {
         TablePlace::Beside if page.shows_ballots() => Some("with-table"),
@@ -45,36 +49,36 @@ pub fn stage_of(
     };
     // The canvas stays mounted while the table comes and goes, so that its processes stay where they are.
     html! {
-        <div class={classes!(if crate::PROGRAMS { "bare-stage" } else { "card-stage" }, shared)}>
+        <div class={classes!(PARTS.stage_class, shared)}>
             <div class="canvas"><Stage ..props /></div>
-            if shared.is_some() { { ballot_panel(page, painter, dispatch) } }
+            if shared.is_some() { { (PARTS.ballot_panel)(page, painter, dispatch) } }
         </div>
     }
 }
 
-/// Draws the ballot table.
-#[cfg(not(feature = "programs"))]
-pub fn ballot_panel(page: &Page, painter: &ByAddress<Painter>, dispatch: &Dispatch) -> Html {
-    html! { <super::ballot_panel::BallotPanel page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} /> }
+/// Reads a protocol's replicated log from a run.
+pub trait LogReader: Default + 'static {
+    /// Reads the run's new events, and returns what the clients have sent and received.
+    fn read(&mut self, run: &Run) -> &Ledger;
+
+    /// Returns whether a property is violated, and describes the conflict unless the status line does.
+    fn trouble(run: &Run) -> (bool, Option<String>);
+
+    /// Draws the table, with as many of the newest slots as fit.
+    fn table(page: &Page, run: &Run, ledger: &Ledger, painter: &Rc<Painter>, room: Room) -> Html;
 }
 
-/// Draws nothing, because the playground cannot tell which of a program's variables are ballots.
-#[cfg(feature = "programs")]
-pub fn ballot_panel(_: &Page, _: &ByAddress<Painter>, _: &Dispatch) -> Html {
-    Html::default()
-}
-
+/// The stage of a replicated log.
 #[component]
-fn LogStage(props: &StageProps) -> Html {
+pub fn LogStage<R: LogReader>(props: &StageProps) -> Html {
     let StageProps { page, painter, .. } = props;
     let place = use_node_ref();
     let size = use_size(&place);
-    let reader = use_mut_ref(Reader::default);
+    let reader = use_mut_ref(R::default);
     let session = page.session.borrow();
     let run = session.run();
-    reader.borrow_mut().update(run);
-    let reader = reader.borrow();
-    let ledger = ledger(&reader);
+    let mut reader = reader.borrow_mut();
+    let ledger = reader.read(run);
     let is_stacked = size.width < SIDE_BY_SIDE;
     let room = match is_stacked {
         true => Room {
@@ -91,10 +95,10 @@ fn LogStage(props: &StageProps) -> Html {
             <div class="canvas"><Stage ..props.clone() /></div>
             <div class="ledger">
                 <div class="sheets" role="group" aria-label="Replicated log and clients" tabindex="0">
-                    { table(page, run, ledger, &painter.0, room) }
+                    { R::table(page, run, ledger, &painter.0, room) }
                     { timeline(run, ledger, room.width) }
                 </div>
-                { verdict(run, ledger, trouble(run)) }
+                { verdict(run, ledger, R::trouble(run)) }
             </div>
         </div>
     }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::app::browser::dom::on_typed;
 use crate::app::browser::focus::focus_soon;
-use crate::app::state::{Action, Dispatch, NarrateAction, Page};
+use crate::app::state::{Action, Build, Dispatch, NarrateAction, Page};
 use crate::app::widgets::buttons::press;
 use crate::app::widgets::choice::Choice;
 use crate::history::Run;
@@ -117,7 +117,7 @@ fn pointer(run: &Run, dispatch: &Dispatch, index: usize, note: &EventNote, is_he
     let options: Vec<_> = [("".into(), "nothing".into())]
         .into_iter()
         .chain(
-            (!crate::PROGRAMS && run.scenario().offers_table())
+            Page::has_ballot_table(run.scenario())
                 .then(|| (TABLE.into(), "the ballot table".into())),
         )
         .chain(options)

@@ -1,5 +1,5 @@
 //! The side panels beside the picture of the cluster: the list of events, the messages in flight, each process's state,
-//! the switches that break rules of Paxos, and the cluster's settings.
+//! and the cluster's settings.
 
 pub mod event_list;
 pub mod message_entries;
@@ -7,9 +7,6 @@ pub mod message_list;
 pub mod network;
 pub mod panel;
 pub mod process_states;
-pub mod quorums;
-#[cfg(not(feature = "programs"))]
-pub mod rules;
 pub mod settings;
 pub mod spoken_messages;
 pub mod tabs;

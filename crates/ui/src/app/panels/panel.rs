@@ -8,27 +8,19 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::tabs::TABS;
+use crate::app::PARTS;
 use crate::app::browser::dom::{closest, find, reveal};
 use crate::app::browser::focus::focus_stage;
 use crate::app::browser::storage::{read, write};
-use crate::app::state::Page;
+use crate::app::state::{Build, Page};
 use crate::app::widgets::menu::opener;
 
 /// The storage key for which panels are open on the sandbox screen, saved as words such as `Events Diagram Check`.
 const SAVED: &str = "paxos-panels";
 
-fn was_open(word: &str) -> bool {
+/// Returns whether the user left the panel with this name open.
+pub fn was_open(word: &str) -> bool {
     read(SAVED).is_some_and(|words| words.split(' ').any(|saved| saved == word))
-}
-
-/// Opens the panel with the tabs, and the space-time diagram, if the user left them open.
-#[cfg(not(feature = "programs"))]
-pub fn restore_panels(page: &mut Page) {
-    if let Some(&(tab, _)) = TABS.iter().find(|(_, name)| was_open(name)) {
-        (page.panels.tab, page.panels.details) = (tab, true);
-    }
-    page.panels.diagram = was_open("Diagram");
-    page.panels.text = page.source().is_some();
 }
 
 /// A panel beside the picture of the cluster.
@@ -68,11 +60,9 @@ pub struct OpenPanel {
 /// saves which panels are open whenever that changes.
 #[hook]
 pub fn use_panel(page: &Page) -> OpenPanel {
-    let is_own = page.is_sandbox() && page.embed.is_none();
+    let is_saved = PARTS.saves_panels && page.is_sandbox() && page.embed.is_none();
     let panel = OpenPanel {
-        panel: use_state_eq(|| {
-            (is_own && !crate::PROGRAMS && was_open("Check")).then_some(Panel::Check)
-        }),
+        panel: use_state_eq(|| (is_saved && was_open("Check")).then_some(Panel::Check)),
         opener: use_mut_ref(|| None),
     };
     let tab = TABS
@@ -85,7 +75,7 @@ pub fn use_panel(page: &Page) -> OpenPanel {
     ];
     let is_first = use_mut_ref(|| true);
     use_effect_with(words, move |words| {
-        if !is_first.replace(false) && is_own && !crate::PROGRAMS {
+        if !is_first.replace(false) && is_saved {
             write(SAVED, &words.map(Option::unwrap_or_default).join(" "));
         }
     });

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::network::network;
-use super::quorums::quorums;
-use crate::app::state::{Action, ClusterAction, Dispatch, Page, Timing};
+use crate::app::PARTS;
+use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, Timing};
 use crate::app::widgets::choice::Choice;
 use crate::simulation::{Millis, Setup};
 use crate::view::profile::{Setting, Target};
@@ -24,11 +24,7 @@ pub fn settings(page: &Page, dispatch: &Dispatch, onclose: &Callback<()>) -> Htm
             <div class="choices">
                 { for (page.profile().settings)(setup).into_iter().map(|setting| choice(setting, setup, dispatch)) }
             </div>
-            if crate::PROGRAMS {
-                <p class="nothing">{ "Quorums and timeouts are up to your code." }</p>
-            } else {
-                { quorums(run.cluster(), setup, dispatch) }
-            }
+            { (PARTS.quorums)(run.cluster(), setup, dispatch) }
             <h3>{ "Network" }</h3>
             { network(page, run.cluster(), dispatch) }
         </section>

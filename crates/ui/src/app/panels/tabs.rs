@@ -7,8 +7,8 @@ use super::event_list::EventList;
 use super::message_list::in_flight;
 use super::process_states::process_states;
 use super::spoken_messages::spoken_messages;
+use crate::app::PARTS;
 use crate::app::browser::dom::{find, reveal};
-use crate::app::specific::rules;
 use crate::app::stage::plans::plan_list;
 use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
 use crate::app::widgets::buttons::press;
@@ -75,7 +75,7 @@ pub fn tabs(page: &Page, dispatch: &Dispatch, onshow: &Callback<()>) -> Html {
             <div class="panel" role="tabpanel" id="tab-panel" aria-labelledby={format!("tab-{name}")}>
                 { match page.panels.tab {
                     Tab::Events => html! { <EventList playback={page.playback()} dispatch={dispatch.clone()} /> },
-                    Tab::Rules => rules(page, dispatch),
+                    Tab::Rules => (PARTS.rules)(page, dispatch),
                     Tab::State => process_states(page),
                     Tab::Messages => html! { <>{ in_flight(page, dispatch) }{ plan_list(page, dispatch) }</> },
                 } }

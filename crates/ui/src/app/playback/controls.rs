@@ -10,7 +10,7 @@ use super::painter::Painter;
 use super::scrubber::scrubber;
 use crate::app::browser::dom::find;
 use crate::app::browser::focus::after_rendering;
-use crate::app::state::{Action, Dispatch, HistoryAction, NarrateAction, Page, TimeAction};
+use crate::app::state::{Action, Build, Dispatch, HistoryAction, NarrateAction, Page, TimeAction};
 use crate::app::widgets::buttons::{press, shape_icon as icon};
 use crate::app::widgets::choice::Choice;
 

@@ -349,15 +349,6 @@ impl Painter {
         });
     }
 
-    /// Highlights a message on the stage and in the diagram.
-    #[cfg(not(feature = "programs"))]
-    pub fn highlight(&self, envelope: Option<Envelope>) {
-        let message = envelope.as_ref().map(|envelope| envelope.id);
-        self.onrecall.borrow().emit(envelope);
-        self.light(message);
-        self.onpoint.borrow().emit(message);
-    }
-
     /// Returns the slot that a message on the stage is about.
     pub fn slot_of(&self, id: MessageId) -> Option<u32> {
         let flights = self.flights.borrow();

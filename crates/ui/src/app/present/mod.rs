@@ -7,10 +7,10 @@ mod strip;
 
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::note_aloud;
 use crate::app::notices::notices;
-use crate::app::specific::banner;
 use crate::app::state::{Action, Dispatch, Page, TeachAction};
 use crate::app::widgets::buttons::press;
 
@@ -31,7 +31,7 @@ pub fn presentation(page: &Page, dispatch: &Dispatch, stage: &Html) -> Html {
             <div class="theatre">
                 { notices(page, dispatch) }
                 { note_aloud(page) }
-                { banner(page) }
+                { (PARTS.banner)(page) }
                 { stage.clone() }
             </div>
             // Magnification leaves little width, so the caption is below the stage instead of beside it.

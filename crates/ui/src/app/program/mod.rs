@@ -1,12 +1,11 @@
-//! The parts of the page that are specific to users' JavaScript programs, including the code editor's pane. In the
-//! build for the built-in protocols, the module `built_in` defines items with the same names instead.
+//! The parts of the page that are specific to users' JavaScript programs, including the code editor's pane.
 
-mod absent;
 mod brief;
-pub mod element;
+mod element;
 mod glue;
 mod help;
 mod library;
+mod log_table;
 mod markup;
 mod navigation;
 mod pair;
@@ -19,17 +18,87 @@ mod state_views;
 mod storage;
 mod verdict;
 
-pub use crate::app::log_table::log_stage::stage_of;
-pub use absent::{
-    cards, checker, nothing as badge, nothing as experiments, nothing as more_tools,
-    nothing as progress_notice, recovery_offer,
-};
-pub use glue::send_batch;
-pub use help::{checks_help, explanation, rules};
-pub use library::library;
-pub use navigation::{open, open_files};
-pub use pair::{pair_caption, pair_title, pair_tools};
+use paxos_program::playground::Clients;
+use yew::{Html, html};
+
+use super::log_table::log_stage::LogStage;
+use super::parts::{ElementApi, Parts};
+use super::state::{Build, Dialog};
+use crate::simulation::Roles;
+
 pub use session::use_session;
-pub use sharing::{answer_author, playground_url, share_link, sharing_hint};
-pub use site_links::{brand, protocols};
-pub use state_views::{banner, condition, status};
+
+/// The verdict below the code takes the place of the invariants' badge and of the model checker's panel. Programs have
+/// no lessons, traces or experiments, and the page cannot tell which of their variables are ballots.
+pub const PARTS: Parts = Parts {
+    open: navigation::open,
+    after_action: glue::send_batch,
+    before_import: || {},
+    open_files: navigation::open_files,
+    intercepts_key: |_, _, _| false,
+    dialog_words: |dialog| match dialog {
+        Dialog::Scenarios => Some(("Programs", "Examples, the course and your programs")),
+        Dialog::Help => Some(("Help", "How programs work")),
+        _ => None,
+    },
+    // A program's names and values may stand anywhere in a phrase.
+    words: |look, text| look.prose(text),
+
+    lesson_header: |_, _, _, _| None,
+    brand: site_links::brand,
+    library: library::library,
+    protocols: site_links::protocols,
+    badge: |_, _| Html::default(),
+    panel_buttons: |_, _, _| Html::default(),
+    more_tools: |_, _| Html::default(),
+    compare_label: "Compare: the same run with the code that last passed",
+    explanation: help::explanation,
+    checks_help: help::checks_help,
+
+    stage_class: "bare-stage",
+    screen_class: None,
+    // A program can flood the network by mistake, which would stall the editor.
+    max_drawn_messages: 200,
+    log_stage: |props| html! { <LogStage<Clients> ..props /> },
+    ballot_panel: |_, _, _| Html::default(),
+    experiments: |_, _| Html::default(),
+    banner: state_views::banner,
+    status: state_views::status,
+    progress_notice: |_, _| Html::default(),
+    recovery_offer: |_, _| Html::default(),
+
+    condition: state_views::condition,
+    see_as: |_, _, _, _| Html::default(),
+    amnesia: |_, _, _, _| Html::default(),
+    // If a program runs on servers, each has every role.
+    edits_roles: |page| page.profile().offers(Roles::ACCEPTOR),
+    message_meaning: |_| Html::default(),
+
+    saves_panels: false,
+    cards: |_, _, _| Html::default(),
+    follow_suggestion: |_, _| None,
+    checker: |_, _, _, _| Html::default(),
+    rules: help::rules,
+    quorums: |_, _, _| html! { <p class="nothing">{ "Quorums and timeouts are up to your code." }</p> },
+
+    pair_title: pair::pair_title,
+    pair_caption: pair::pair_caption,
+    pair_tools: pair::pair_tools,
+
+    share_link: sharing::share_link,
+    link_contents: "Anyone who opens this link gets the code and this run, with its notes.",
+    links_comparisons: false,
+    sharing_hint: sharing::sharing_hint,
+    playground_url: sharing::playground_url,
+    answer_author: sharing::answer_author,
+    element: ElementApi {
+        state: element::current_state,
+        ready_state: element::current_state,
+        report_events: element::report_events,
+        load: element::load,
+        seek: element::seek,
+        step: element::step,
+        command: element::command,
+        takes_turns: true,
+    },
+};

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use web_sys::Storage;
 
+use crate::app::browser::storage::delete;
 use crate::app::browser::storage::{keys, storage as local_storage, tab_storage};
 use crate::app::state::program::{Catalog, Document};
 use crate::base::shorten;
@@ -105,7 +106,7 @@ pub fn save(id: &str, json: String) {
 /// Deletes a document.
 pub fn remove(id: &str) {
     PENDING.with_borrow_mut(|it| it.remove(id));
-    storage().map(|it| it.remove_item(&format!("{PREFIX}{id}")));
+    delete(&format!("{PREFIX}{id}"));
     save_pending();
 }
 

@@ -6,8 +6,8 @@
 use yew::prelude::*;
 
 use crate::Active;
-use crate::base::{Amnesia, ProcessId};
-use crate::protocol::Kind;
+use crate::app::PARTS;
+use crate::base::ProcessId;
 use crate::simulation::{
     Cluster, Command, Envelope, Link, MessageId, Names, Phrase, Refusal, Selector, Setup,
     shorten_name,
@@ -30,7 +30,7 @@ pub fn card_name(setup: &Setup, process: ProcessId) -> String {
     shorten_name(&setup.spec(process).name, MAX_NAME_CHARS)
 }
 
-/// Draws the buttons for one process, except the crashes with amnesia.
+/// Draws the buttons for one process.
 pub fn process_actions(
     setup: &Setup,
     cluster: &Cluster,
@@ -40,54 +40,6 @@ pub fn process_actions(
     let button = |(label, command): (String, _)| command_button(cluster, dispatch, command, label);
     let actions = Active::actions(setup, cluster, process);
     actions.into_iter().map(button).collect()
-}
-
-/// Draws the buttons that crash an acceptor and erase its stored state.
-pub fn amnesia_actions(
-    setup: &Setup,
-    cluster: &Cluster,
-    dispatch: &Dispatch,
-    process: ProcessId,
-) -> Html {
-    let kinds = [
-        (Amnesia::ALL, "everything"),
-        (Amnesia::PROMISE, "the promise"),
-        (Amnesia::VOTE, "the vote"),
-    ];
-    let has_ballots = setup.protocol.has_ballots();
-    // A protocol without ballots has no promise to forget, so offer only the vote.
-    kinds
-        .into_iter()
-        .filter(|(amnesia, _)| has_ballots || *amnesia == Amnesia::VOTE)
-        .map(|(amnesia, what)| {
-            let crash = Command::Crash { process, amnesia };
-            command_button(
-                cluster,
-                dispatch,
-                crash,
-                format!("Crash, forgetting {what}"),
-            )
-        })
-        .collect()
-}
-
-/// Explains a kind of message, in its sender's words.
-pub fn meaning(kind: Kind) -> &'static str {
-    match kind {
-        Kind::Prepare => "Phase 1a: will you promise to ignore every lower ballot?",
-        Kind::Promise => "Phase 1b: I promise. Here is my last vote, if I have one.",
-        Kind::Accept => "Phase 2a: vote for this value.",
-        Kind::Accepted => "Phase 2b: I voted.",
-        Kind::Nack => "No: I have promised a higher ballot.",
-        Kind::Suggest => "Vote for this value.",
-        Kind::Voted => "I voted for this value and will not vote again.",
-        Kind::Ask => "I am missing the log from this slot on. What was chosen?",
-        Kind::Tell => "This command is chosen for this slot.",
-        Kind::Request => "Please execute this command.",
-        Kind::Reply => "Your command is done.",
-        Kind::Heartbeat => "I am the leader, and the log is chosen up to here.",
-        Kind::Grant => "Until this grant expires, I will not promise or vote for anyone else.",
-    }
 }
 
 /// Draws the buttons for one message.
@@ -180,9 +132,7 @@ pub fn message_card(page: &Page, dispatch: &Dispatch, id: MessageId) -> Html {
         html! {
             <>
                 <p>{ look.phrase(&way) }</p>
-                if !crate::PROGRAMS {
-                    <p class="nothing">{ meaning(message.kind()) }</p>
-                }
+                { (PARTS.message_meaning)(message.kind()) }
                 { message_actions(cluster, dispatch, envelope) }
                 if cluster.is_in_hand() { { holds_only(&look.names, dispatch, envelope) } }
             </>

@@ -1,25 +1,20 @@
 //! The *card* of one process, which is the popover that opens when it is selected: its state, its roles, and the
 //! actions on it.
-//!
-//! `PROGRAMS` is true in the build that runs a user's JavaScript program in place of a built-in protocol.
 
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::browser::dom::{closest, find};
 use crate::app::browser::focus::start_typing;
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, Command, NAME_LIMIT, Roles, Setup, refusal, shorten};
 
-use super::cards::{amnesia_actions, card_name, link_actions, process_actions};
+use super::cards::{card_name, link_actions, process_actions};
 use super::propose::propose_form;
-use super::see_as::see_as_button;
-use crate::PROGRAMS;
-use crate::app::specific::condition;
 use crate::app::state::has_tools;
-use crate::app::state::{Action, ClusterAction, Dispatch, Page, ViewAction};
+use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, ViewAction};
 use crate::app::widgets::buttons::{button, command_button, press};
-use crate::view::barriers::talk;
 
 /// The maximum number of network links that are listed.
 const MAX_PEERS: usize = 24;
@@ -38,8 +33,6 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
     let remove = Action::Cluster(ClusterAction::Remove(id));
     let can_edit = has_tools() && (page.embed.is_none() || page.is_sandbox());
     let is_server = spec.roles.acceptor && page.changes_through_log();
-    // If a program runs on servers, each has every role, so the roles cannot be edited.
-    let has_fixed_roles = PROGRAMS && !page.profile().offers(Roles::ACCEPTOR);
     let peers = peers(setup, cluster, id);
     html! {
         <section class="card inspector" aria-labelledby="inspector-title">
@@ -48,12 +41,12 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
                 <button type="button" class="icon" aria-label={format!("Close the card of {name}")} onclick={close}>{ "×" }</button>
             </header>
             // A client has no state to list here. Its replies are shown in its timeline instead.
-            if !spec.roles.client { { condition(setup, cluster, id, process) } }
+            if !spec.roles.client { { (PARTS.condition)(setup, cluster, id, process) } }
             // A proposer or a client gets a form to propose a value or send a command.
-            if spec.roles.can_be_asked() && page.takes_proposals() && (page.is_sandbox() || PROGRAMS || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
+            if spec.roles.can_be_asked() && page.takes_proposals() && (page.is_sandbox() || Page::PROPOSES_OUTSIDE_SANDBOX || page.profile().input.is_sequence && page.embed.is_none()) { { propose_form(page, dispatch, id) } }
             <div class="actions">
                 { process_actions(setup, cluster, dispatch, id) }
-                if page.embed.is_none() && !PROGRAMS { { see_as_button(page, run, dispatch, id) } }
+                if page.embed.is_none() { { (PARTS.see_as)(page, run, dispatch, id) } }
                 if can_edit && is_server { { membership_actions(cluster, dispatch, id, name) } }
                 else if can_edit { { button(dispatch, remove, None, format!("Remove {name}").into(), None) } }
             </div>
@@ -62,14 +55,8 @@ pub fn inspector(page: &Page, dispatch: &Dispatch, id: ProcessId) -> Html {
             }
             if can_edit {
                 // A client is not a server, and cannot become one.
-                if !spec.roles.client && !has_fixed_roles { { roles(dispatch, id, spec.roles) } }
-                if spec.roles.acceptor && !PROGRAMS {
-                    <details>
-                        <summary>{ "Crash with amnesia" }</summary>
-                        <p class="nothing">{ "It loses its stored state." }</p>
-                        <div class="actions">{ amnesia_actions(setup, cluster, dispatch, id) }</div>
-                    </details>
-                }
+                if !spec.roles.client && (PARTS.edits_roles)(page) { { roles(dispatch, id, spec.roles) } }
+                if spec.roles.acceptor { { (PARTS.amnesia)(setup, cluster, dispatch, id) } }
                 if !peers.is_empty() {
                     <details>
                         <summary>{ "Links" }</summary>
@@ -110,7 +97,7 @@ fn peers(setup: &Setup, cluster: &Cluster, id: ProcessId) -> Vec<ProcessId> {
     let roles = |id| setup.spec(id).roles;
     let peers = setup
         .ids()
-        .filter(|&other| other != id && (crate::PROGRAMS || talk(roles(id), roles(other))))
+        .filter(|&other| other != id && Page::may_talk(roles(id), roles(other)))
         .filter(|&other| cluster.process(other).is_some());
     peers.take(MAX_PEERS).collect()
 }

@@ -3,15 +3,10 @@
 
 mod action_rows;
 pub mod cards;
-#[cfg(not(feature = "programs"))]
-pub mod experiments;
 pub mod inspector;
 pub mod next_actions;
 pub mod partition;
 pub mod popover;
 pub mod process_keys;
 pub mod propose;
-pub mod see_as;
-#[cfg(not(feature = "programs"))]
-pub mod status;
 pub mod suggestions;

@@ -10,7 +10,9 @@ use crate::app::browser::dom::find;
 use crate::app::browser::identity::ByAddress;
 use crate::app::look::Look;
 use crate::app::playback::painter::Painter;
-use crate::app::state::{Action, ClusterAction, DeliveryAction, Dispatch, NoticeAction, Page};
+use crate::app::state::{
+    Action, Build, ClusterAction, DeliveryAction, Dispatch, NoticeAction, Page,
+};
 use crate::app::widgets::buttons::button;
 use crate::simulation::MessageId;
 use crate::view::acts::{Act, HeldBack};

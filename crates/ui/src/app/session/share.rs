@@ -11,7 +11,8 @@ use yew::prelude::*;
 use crate::simulation::Millis;
 
 use super::file::object_url;
-use crate::app::specific::{share_link, sharing_hint};
+use crate::app::PARTS;
+use crate::app::state::Build;
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::{button, manual_link};
 use crate::app::widgets::dialog::{dialog, loading_placeholder, open};
@@ -23,7 +24,7 @@ const COMFORTABLE: usize = 2_000;
 pub fn share(page: &Page, dispatch: &Dispatch) -> Html {
     dialog(Dialog::Share, None, page, dispatch, || {
         let key = format!("{:?}", page.session.borrow().run().id());
-        html! { <>{ sharing_hint(page, dispatch) }<Share {key} page={page.clone()} dispatch={dispatch.clone()} /></> }
+        html! { <>{ (PARTS.sharing_hint)(page, dispatch) }<Share {key} page={page.clone()} dispatch={dispatch.clone()} /></> }
     })
 }
 
@@ -55,7 +56,7 @@ impl Shared {
                 run.apply(command);
             }
         });
-        match share_link(page, run) {
+        match (PARTS.share_link)(page, run) {
             Ok(link) => Self::Link(here() + &link),
             Err((why, name, text)) => Self::File {
                 why,
@@ -136,7 +137,7 @@ pub fn Share(props: &ShareProps) -> Html {
             move || revoke(&shared)
         });
     }
-    let compares = props.page.side_by_side().is_some() && !crate::PROGRAMS;
+    let compares = props.page.side_by_side().is_some() && PARTS.links_comparisons;
     let moment = match &*shared {
         Shared::Link(link) => link_section(link, compares, *copied, field, &again),
         Shared::File { why, name, url } => html! {
@@ -188,11 +189,7 @@ fn link_section(
     };
     html! {
         <>
-            <p>{ match compares {
-                true => "Anyone who opens this link sees these two runs side by side.",
-                false if crate::PROGRAMS => "Anyone who opens this link gets the code and this run, with its notes.",
-                false => "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
-            } }</p>
+            <p>{ if compares { "Anyone who opens this link sees these two runs side by side." } else { PARTS.link_contents } }</p>
             <p class="address">
                 <input ref={field} type="text" readonly=true aria-label="Link" value={link.to_owned()} />
                 <button type="button" onclick={again.reform(|_: MouseEvent| ())}>{ "Copy" }</button>

@@ -1,14 +1,11 @@
 //! The page's header: the toolbar of the sandbox (the screen on which the user builds a cluster), or a smaller header
 //! during a lesson.
-//!
-//! `PROGRAMS` is true in the build that runs users' JavaScript programs in place of the built-in protocols.
 
 use yew::prelude::*;
 
 use super::help::help;
 use super::theme::Theme;
-use crate::PROGRAMS;
-use crate::app::browser::focus::focus_soon;
+use crate::app::PARTS;
 use crate::app::browser::focus::focus_stage;
 use crate::app::embed::author;
 use crate::app::lessons::quiz::quiz_switch;
@@ -17,8 +14,7 @@ use crate::app::panels::tabs::reveal_tabs;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
-use crate::app::specific::{badge, brand, library, more_tools, protocols};
-use crate::app::state::{Action, Dispatch, Page, Tab, ViewAction};
+use crate::app::state::{Action, Build, Dispatch, Page, Tab, ViewAction};
 use crate::app::timeline::any_rule;
 use crate::app::toolbar::tools::{build_tools, chaos, view_tools};
 use crate::app::widgets::buttons::press;
@@ -94,10 +90,9 @@ fn Header(props: &HeaderProps) -> Html {
         let is_shown = page.shows_ballots();
         shows("Ballot table", is_shown, ViewAction::ShowBallots(!is_shown))
     });
-    #[cfg(not(feature = "programs"))]
-    if page.screen != crate::app::state::Screen::Build {
-        let views = html! { <>{ diagram }{ ballots }{ opens(Panel::Details, "Events") }{ opens(Panel::Check, "Check") }</> };
-        return super::lesson_header::header(page, dispatch, views, theme);
+    let views = || html! { <>{ diagram.clone() }{ ballots.clone() }{ opens(Panel::Details, "Events") }{ opens(Panel::Check, "Check") }</> };
+    if let Some(header) = (PARTS.lesson_header)(page, dispatch, &views, theme) {
+        return header;
     }
     let tab = |name: &'static str, tab: Tab| tab_button(props, name, tab);
     // These buttons are in both the toolbar and the menu, and the style sheet shows whichever copy has room.
@@ -105,38 +100,34 @@ fn Header(props: &HeaderProps) -> Html {
         <div class="panels">
             { tab("Rules", Tab::Rules) }
             { opens(Panel::Settings, "Settings") }
-            if !PROGRAMS {
-                { text_button(page, dispatch) }
-            <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"
-                aria-expanded={panel.is(Panel::Check).to_string()} onclick={panel.toggle(Panel::Check)}>{ "Check" }</button>
-            }
+            { (PARTS.panel_buttons)(page, dispatch, panel) }
         </div>
     };
     let skip = Callback::from(|_: MouseEvent| focus_stage());
     html! {
         <header class="top toolbar">
             <button type="button" class="skip" onclick={skip}>{ "Skip to the cluster" }</button>
-            { brand(dispatch) }
-            { library(page, dispatch) }
+            { (PARTS.brand)(dispatch) }
+            { (PARTS.library)(page, dispatch) }
             { build_tools(page, dispatch, svg) }
             <p class="summary"><span>{ &scenario.summary }</span></p>
-            { badge(page, dispatch) }
+            { (PARTS.badge)(page, dispatch) }
             { panels.clone() }
             { share(page, dispatch) }
             <Menu label="More" sign="⋯" class="popup">
-                { protocols(page, dispatch) }
+                { (PARTS.protocols)(page, dispatch) }
                 if !page.has_chaos_switch_in_view() { { chaos(page, dispatch) } }
                 { panels }
                 { tab("Events", Tab::Events) }
                 { diagram }
                 { ballots }
-                { badge(page, dispatch) }
+                { (PARTS.badge)(page, dispatch) }
                 { any_rule(dispatch) }
-                if page.shows_notes() && !PROGRAMS { { quiz_switch(page, dispatch) } }
+                if page.shows_notes() && Page::HAS_QUIZ { { quiz_switch(page, dispatch) } }
                 { speed(page, dispatch) }
                 { presents(dispatch) }
                 { view_tools(page, dispatch) }
-                { more_tools(page, dispatch) }
+                { (PARTS.more_tools)(page, dispatch) }
                 { author(page, dispatch, true) }
                 <Theme wanted={theme} />
                 { help(page, dispatch) }
@@ -172,16 +163,4 @@ fn tab_button(props: &HeaderProps, name: &'static str, tab: Tab) -> Html {
             html! { <button type="button" aria-expanded="false" {onclick}>{ name }</button> }
         }
     }
-}
-
-fn text_button(page: &Page, dispatch: &Dispatch) -> Html {
-    let is_open = page.panels.text;
-    let onclick =
-        press(dispatch, Action::View(ViewAction::ShowText(!is_open)), None).reform(move |event| {
-            if !is_open {
-                focus_soon(".script");
-            }
-            event
-        });
-    html! { <button type="button" title="Write, edit or copy this run as text" aria-expanded={is_open.to_string()} {onclick}>{ "Text" }</button> }
 }

@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::protocol::ProtocolName;
 
 use super::keys::KEYS;
 use crate::app::session::shortcuts::{are_on, switch};
-use crate::app::specific::{checks_help, explanation};
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::manual_link;
 use crate::app::widgets::dialog::dialog;
@@ -44,7 +44,7 @@ fn Help(props: &HelpProps) -> Html {
     html! {
         <>
             <p>{ "This is a summary. " }{ manual_link("index.html", "The manual") }{ " has examples and a search." }</p>
-            { explanation(props.protocol) }
+            { (PARTS.explanation)(props.protocol) }
             <h3>{ "Keyboard shortcuts" }</h3>
             <dl>
                 { for KEYS.iter().map(|&(name, does)| key(name, does)) }
@@ -57,7 +57,7 @@ fn Help(props: &HelpProps) -> Html {
             <p>{ "Time is virtual: playback slows down while messages are in flight, and hurries through waits." }</p>
             <h3>{ "Try things out" }</h3>
             <p>{ "In the sandbox, type a value on one or more proposers, then press Enter or Play to start them together. Select a process, message or link to see its actions. With a mouse, a double click renames a process, and a moving message waits for a moment when you move the pointer onto it. Drag the slider to go to another moment; its marks are • a note, × a fault and ◆ a chosen value. Changing the past starts a new branch and keeps the old one." }</p>
-            { checks_help() }
+            { (PARTS.checks_help)() }
             <h3>{ "Put a run in your blog" }</h3>
             <p>{ "In the sandbox, pause and choose Add note to caption that moment. Share then saves the run with your notes as one HTML file, an animated SVG, a GIF or a video. Present steps through the notes with a clicker." }</p>
             <p><a href="./THIRD-PARTY-NOTICES.txt" target="_blank">{ "Third-party licenses" }</a></p>

@@ -6,6 +6,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::playback::controls::toggle_manual_delivery;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};
@@ -16,7 +17,7 @@ use crate::app::playback::controls::SPEEDS;
 use crate::app::sandbox::next_actions;
 use crate::app::session::shortcuts::are_on;
 use crate::app::state::{
-    Action, ClusterAction, CompareAction, CoursePosition, Dialog, Dispatch, HistoryAction,
+    Action, Build, ClusterAction, CompareAction, CoursePosition, Dialog, Dispatch, HistoryAction,
     LessonAction, Mode, Page, Screen, Tab, TeachAction, TimeAction, Tool, ViewAction,
 };
 use crate::app::toolbar::palette::NEW_VALUE_FIELD;
@@ -138,13 +139,7 @@ fn on_key(event: &KeyboardEvent, latest: &RefCell<Page>, dispatch: &Dispatch) {
     if is_for_control(event, &key) || (event.repeat() && !matches!(key.as_str(), "." | ",")) {
         return;
     }
-    // The front page covers the playground, so ignore all keys except `?` for Help, and Space, which presses Play.
-    #[cfg(not(feature = "programs"))]
-    if page.screen == Screen::Front && key != "?" {
-        if key == " " {
-            event.prevent_default();
-            super::front_page::enter(dispatch, "play");
-        }
+    if (PARTS.intercepts_key)(&page, dispatch, event) {
         return;
     }
     if matches!(key.as_str(), "[" | "]") && page.is_manual() {

@@ -16,7 +16,7 @@ use crate::app::import::files::use_dropping;
 use crate::app::lessons::quiz::use_teaching_attributes;
 use crate::app::playback::clock::use_clock;
 use crate::app::playback::painter::Painter;
-use crate::app::state::{Mode, Page};
+use crate::app::state::{Build, Mode, Page};
 use crate::view::address::{self, Wanted};
 
 /// Reads the URL, and renders a root component into `#playground`.

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use super::header::header;
 use super::launch::{AppProps, Extras, start, use_playback};
+use crate::app::PARTS;
 use crate::app::browser::identity::ByAddress;
 use crate::app::compare::Compare;
 use crate::app::embed::{HostBridge, embedded};
@@ -15,7 +16,7 @@ use crate::app::import::files::use_pasting;
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::note_aloud;
 use crate::app::log_table::legend::legend;
-use crate::app::log_table::{TablePlace, log_stage::ballot_panel, use_table_place};
+use crate::app::log_table::{TablePlace, log_stage::stage_of, use_table_place};
 use crate::app::narrate::editor;
 use crate::app::notices::notices;
 use crate::app::panels::panel::{OpenPanel, Panel, use_panel};
@@ -26,11 +27,9 @@ use crate::app::playback::controls::controls;
 use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
 use crate::app::sandbox::next_actions::NextActions;
 use crate::app::sandbox::partition::partition_bar;
-use crate::app::specific::{
-    banner, cards, checker, experiments, open, stage_of, status, use_session,
-};
-use crate::app::state::{Dispatch, Page, Screen, enable_tools};
+use crate::app::state::{Build, Dispatch, Page, Screen, enable_tools};
 use crate::app::timeline::Timeline;
+use crate::app::use_session;
 
 /// Starts the page in the element `#playground`.
 pub fn run() {
@@ -43,7 +42,7 @@ fn App(props: &AppProps) -> Html {
     let wanted = &props.wanted;
     let page = {
         let wanted = wanted.clone();
-        use_reducer_eq(move || open(&wanted))
+        use_reducer_eq(move || (PARTS.open)(&wanted))
     };
     // All hooks come before the first `return`, because Yew identifies them by their order.
     let Extras { before, after } = use_session(&page, wanted);
@@ -83,7 +82,7 @@ fn App(props: &AppProps) -> Html {
     }
     let builds = snapshot.screen == Screen::Build;
     let table = (place == TablePlace::SideColumn && snapshot.shows_ballots())
-        .then(|| ballot_panel(&snapshot, &painter, &dispatch));
+        .then(|| (PARTS.ballot_panel)(&snapshot, &painter, &dispatch));
 
     html! {
         <>
@@ -91,12 +90,12 @@ fn App(props: &AppProps) -> Html {
             { before }
             <main class={screen_classes(&snapshot)}>
                 <div class="theatre">
-                    { experiments(&snapshot, &dispatch) }
-                    { banner(&snapshot) }
+                    { (PARTS.experiments)(&snapshot, &dispatch) }
+                    { (PARTS.banner)(&snapshot) }
                     { notices(&snapshot, &dispatch) }
                     { note_aloud(&snapshot) }
                     { stage }
-                    { status(&snapshot, &dispatch) }
+                    { (PARTS.status)(&snapshot, &dispatch) }
                     { partition_bar(&snapshot, &dispatch) }
                     { legend(&snapshot, &dispatch, place) }
                 </div>
@@ -127,7 +126,7 @@ fn screen_classes(page: &Page) -> Classes {
     classes!(
         "middle",
         screen,
-        (!crate::PROGRAMS && !page.profile().has_panel).then_some("stage-first")
+        PARTS.screen_class.filter(|_| !page.profile().has_panel)
     )
 }
 
@@ -170,13 +169,13 @@ fn side(page: &Page, dispatch: &Dispatch, panel: &OpenPanel, table: Option<Html>
     let (open, proves) = (panel.get(), panel.open(Panel::Proof));
     html! {
         <aside class={classes!("side", (open == Some(Panel::HiddenCheck)).then_some("hides-check"))} aria-label="Details">
-            { cards(page, dispatch, &proves) }
+            { (PARTS.cards)(page, dispatch, &proves) }
             if is_editing { { editor(page, dispatch) } }
             else if shows_notes { { lesson_card(page, dispatch) } }
             { match open {
                 None | Some(Panel::Details) => Html::default(),
                 Some(Panel::Settings) => settings(page, dispatch, &close),
-                Some(Panel::Check | Panel::Proof | Panel::HiddenCheck) => checker(page, dispatch, open == Some(Panel::Proof), close),
+                Some(Panel::Check | Panel::Proof | Panel::HiddenCheck) => (PARTS.checker)(page, dispatch, open == Some(Panel::Proof), close),
             } }
             if details && open != Some(Panel::Settings) { { tabs(page, dispatch, &panel.make_room()) } }
             // An `Option` would change the number of children, and Yew would then replace the focused panel.

@@ -56,12 +56,12 @@ impl Drag {
 
 /// The pointer handlers for the group that contains all processes.
 #[derive(Clone, Default)]
-pub(super) struct Gestures {
-    pub(super) down: Callback<PointerEvent>,
-    pub(super) pointer_move: Callback<PointerEvent>,
-    pub(super) up: Callback<PointerEvent>,
-    pub(super) cancel: Callback<PointerEvent>,
-    pub(super) click: Callback<MouseEvent>,
+pub struct Gestures {
+    pub down: Callback<PointerEvent>,
+    pub pointer_move: Callback<PointerEvent>,
+    pub up: Callback<PointerEvent>,
+    pub cancel: Callback<PointerEvent>,
+    pub click: Callback<MouseEvent>,
 }
 
 #[derive(Clone)]

@@ -7,6 +7,7 @@ use web_sys::{Document, Element};
 use yew::prelude::*;
 
 use crate::Active;
+use crate::app::PARTS;
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::keyed::Templates;
@@ -24,10 +25,8 @@ use crate::view::style::Style;
 
 use super::background::message;
 
-/// The maximum number of messages that are drawn and listed; those that arrive next are preferred. More DOM nodes would
-/// make the page too slow. The limit is lower for users' programs, which can flood the network by mistake and would
-/// stall the editor.
-pub const MAX_DRAWN_MESSAGES: usize = if crate::PROGRAMS { 200 } else { 2_000 };
+/// The maximum number of messages that are drawn and listed. Those that arrive next are preferred.
+pub const MAX_DRAWN_MESSAGES: usize = PARTS.max_drawn_messages;
 
 /// Adds the page's selection, dimming and accessible names to the messages of a scene, which are sorted by id.
 pub fn on_page(

@@ -7,13 +7,11 @@
 
 mod arrivals;
 mod background;
-mod canvas;
-mod drag;
+pub(super) mod canvas;
+pub(super) mod drag;
 pub(super) mod flights;
 mod overlays;
 pub(crate) mod plans;
-#[cfg(not(feature = "programs"))]
-pub(super) mod player;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -28,7 +26,7 @@ use crate::simulation::{Cluster, Envelope, Fact, MessageId, Process, Setup};
 use crate::view::broadcasts::left_behind;
 
 use super::state::{
-    Action, ClusterAction, Dispatch, Mode, Page, StageItem, Tool, ViewAction, front_frame,
+    Action, Build, ClusterAction, Dispatch, Mode, Page, StageItem, Tool, ViewAction, front_frame,
 };
 use crate::app::browser::dom::{prefers_reduced_motion, window_size};
 use crate::app::browser::focus::{enter_card, focus_stage};

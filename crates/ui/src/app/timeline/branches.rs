@@ -4,6 +4,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
 use crate::app::widgets::buttons::{button, press};
 use crate::app::widgets::choice::Choice;
@@ -126,14 +127,10 @@ pub fn compare(session: &Session, dispatch: &Dispatch) -> Html {
 /// Draws the button that compares the run with and without a rule of Paxos. For a user's program, it compares the
 /// current code with the code that last passed its check.
 pub fn any_rule(dispatch: &Dispatch) -> Html {
-    let name = match crate::PROGRAMS {
-        true => "Compare: the same run with the code that last passed",
-        false => "Compare: the same run with and without a rule",
-    };
     labelled(
         dispatch,
         Action::Compare(CompareAction::AnyRule),
-        name.into(),
+        PARTS.compare_label.into(),
     )
 }
 

@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
+use crate::app::PARTS;
 use crate::app::browser::dom::has_focus;
 use crate::app::browser::layout_effect::use_layout_effect;
 use crate::app::state::{Action, Dialog, DialogAction, Dispatch, Page};
@@ -14,9 +15,10 @@ use crate::app::state::{Action, Dialog, DialogAction, Dispatch, Page};
 impl Dialog {
     /// Returns the dialog's name, which is the default label of its button.
     fn name(self) -> &'static str {
+        if let Some((name, _)) = (PARTS.dialog_words)(self) {
+            return name;
+        }
         match self {
-            Self::Scenarios if crate::PROGRAMS => "Programs",
-            #[cfg(feature = "programs")]
             Self::Solution => "Solution",
             Self::Scenarios => "Scenarios",
             Self::Challenges => "Challenges",
@@ -29,10 +31,10 @@ impl Dialog {
 
     /// Returns the dialog's heading.
     fn title(self) -> &'static str {
+        if let Some((_, title)) = (PARTS.dialog_words)(self) {
+            return title;
+        }
         match self {
-            Self::Scenarios if crate::PROGRAMS => "Examples, the course and your programs",
-            Self::Help if crate::PROGRAMS => "How programs work",
-            #[cfg(feature = "programs")]
             Self::Solution => "A solution",
             Self::Scenarios => "Lessons and scenarios",
             Self::Challenges => "Challenges",

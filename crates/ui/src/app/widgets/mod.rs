@@ -1,8 +1,6 @@
 //! Reusable pieces of markup: buttons, dropdowns, menus, dialogs and cached drawings.
 
 pub mod buttons;
-#[cfg(not(feature = "programs"))]
-pub mod cached;
 pub mod choice;
 pub mod dialog;
 pub mod drawing;

@@ -18,7 +18,7 @@ use super::model::Editor;
 use crate::history::{Position, Run, Session};
 use crate::scenario::Scenario;
 use crate::simulation::{Fact, Millis};
-use crate::state::{LessonAction, Mode, Page, Screen, StageItem};
+use crate::state::{Build, LessonAction, Mode, Page, Screen, StageItem};
 use crate::view::address::Wanted;
 
 /// The lines that the editor highlights.
@@ -192,7 +192,7 @@ impl Page {
         marks
     }
 
-    pub(in crate::state) fn reduce_code(&mut self, action: CodeAction) {
+    pub(super) fn reduce_code(&mut self, action: CodeAction) {
         // In a run with manual delivery, such as a counterexample, only the script or the user fires timers. Such a run
         // cannot show that code which relies on timers works, even though the code has passed its checks. In that case
         // the Run button starts the code's default run instead.

@@ -4,7 +4,7 @@ use paxos_program::playground::{export, scenario_file};
 use paxos_view::export::{ExportFile, Film, stem};
 
 use crate::history::Run;
-use crate::state::Page;
+use crate::state::{Build, Page};
 
 impl Page {
     /// Returns the shown run with the document's title. With `is_whole`, it extends as far as the worker has computed

@@ -1,5 +1,4 @@
-//! The methods of `Page` that are specific to users' JavaScript programs. `built_in` has their counterparts for the
-//! built-in protocols.
+//! How the page behaves with users' JavaScript programs.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -9,29 +8,87 @@ use paxos_program::playground::{differing, empty_run, outcome, start_run, violat
 
 use super::loading::program_of;
 use super::profile::{CLIENTS, ROLES, SERVERS};
+use super::{CodeAction, Editor};
+use crate::compare::Comparison;
 use crate::compare::{Side, Standing};
-use crate::history::{Run, RunId};
+use crate::history::Run;
 use crate::protocol::AnyMutation;
 use crate::scenario::{About, Narration, Origin, Scenario};
 use crate::simulation::Millis;
-use crate::state::{Experiment, HistoryEntry, NoticeAction, OpenAction, Page};
+use crate::simulation::{Cluster, Names, Roles};
+use crate::state::manual_delivery::script_names_messages;
+use crate::state::{Action, Advice, Build, DeliveryAction, HistoryAction, shown_branch};
+use crate::state::{Experiment, NoticeAction, OpenAction, Page};
 use crate::view::address::Wanted;
 use crate::view::profile::Profile;
 use crate::view::table::Tone;
 
 impl Page {
+    /// Returns whether a script still decides which messages arrive.
+    fn is_scripted(&self) -> bool {
+        let session = self.session.borrow();
+        script_names_messages(session.run()) && session.run().cluster().planned().next().is_some()
+    }
+
     /// Returns the shown run's program, which is the last version of the code that could be loaded.
     pub fn program(&self) -> Rc<Program> {
         program_of(self.session.borrow().run()).clone()
     }
 
-    /// Returns the title of the browser tab.
-    pub fn title(&self) -> String {
-        format!("{} – Paxos Playground", self.editor.document.title)
+    /// Returns whether the shown run is a counterexample that the user has not changed.
+    pub(super) fn shows_counterexample(&self) -> bool {
+        violated_by(self.session.borrow().run()).is_some()
+            && !self.session.borrow().run().is_touched()
     }
 
-    /// Returns whether the page has something to show: a run, or the reason that there is none.
-    pub fn is_loaded(&self) -> bool {
+    /// Returns whether the shown run was a counterexample, but has no violation with the current code.
+    pub(super) fn is_fixed(&self) -> bool {
+        violated_by(self.session.borrow().run()).is_some() && self.forecast().violation.is_none()
+    }
+}
+
+impl Build for Page {
+    type Editor = Editor;
+    type EditorAction = CodeAction;
+    type Tools = ();
+
+    /// Each step copies the messages, in case it has to be retried once the worker has computed its result.
+    const MAX_IN_FLIGHT: Option<usize> = Some(1_000);
+    const HAS_QUIZ: bool = false;
+    /// A program knows its processes from the start.
+    const CHANGES_PROCESSES_MID_RUN: bool = false;
+    const PROPOSES_OUTSIDE_SANDBOX: bool = true;
+    const FORECASTS_MANUAL_DELIVERY: bool = true;
+    /// Beside the code, a panel would halve the stage.
+    const EVENTS_REPLACE_NOTES: bool = false;
+
+    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        self.reduce_or_wait(action)
+    }
+
+    fn reduce_editor(&mut self, action: CodeAction) {
+        self.reduce_code(action);
+    }
+
+    fn is_for_code(&self, action: &HistoryAction) -> bool {
+        self.is_code_next(action)
+    }
+
+    fn reduce_open(&mut self, action: OpenAction) {
+        match action {
+            OpenAction::Nothing(why) => self.unavailable = Some(why.into()),
+            OpenAction::Import(input) => {
+                self.dialog = None;
+                self.imports.unread.set(Some(input));
+            }
+            OpenAction::Blank => self.open_sandbox(true),
+            OpenAction::Trace(action) => self.reduce_trace(action),
+            // The other actions open built-in protocols, which this build does not have.
+            _ => {}
+        }
+    }
+
+    fn is_loaded(&self) -> bool {
         let editor = &self.editor;
         editor.has_run
             || editor.problem.is_some()
@@ -39,69 +96,14 @@ impl Page {
             || self.unavailable.is_some()
     }
 
-    /// Returns the roles and settings that the page offers for this program.
-    pub fn profile(&self) -> &'static Profile {
-        match self.program() {
-            program if program.takes_requests() => &CLIENTS,
-            program if program.uses_servers() => &SERVERS,
-            _ => &ROLES,
-        }
-    }
-
-    /// Returns whether values can be proposed. They cannot if the program defines neither `propose` nor `request`, and
-    /// only runs on timers.
-    pub fn takes_proposals(&self) -> bool {
-        self.program().has_entry()
-    }
-
-    /// Returns the notes (captions) that the user wrote on the shown run, without those that an example or a
-    /// counterexample came with.
-    pub fn own_narration(&self) -> Option<Narration> {
-        let mut narration = self.narration()?;
-        let has_notes = !narration.notes.is_empty();
-        narration.notes.retain(|note| note.origin == Origin::Author);
-        Some(narration).filter(|it| !has_notes || *it != Narration::default())
-    }
-
-    /// Returns whether the shown run is a counterexample that the user has not changed.
-    pub(in crate::state) fn shows_counterexample(&self) -> bool {
-        violated_by(self.session.borrow().run()).is_some()
-            && !self.session.borrow().run().is_touched()
-    }
-
-    /// Returns whether the shown run was a counterexample, but has no violation with the current code.
-    pub(in crate::state) fn is_fixed(&self) -> bool {
-        violated_by(self.session.borrow().run()).is_some() && self.forecast().violation.is_none()
-    }
-
-    /// Returns the name of the first property that a run has violated, and `None` for the time, which is not recorded
-    /// for programs.
-    pub fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
-        Some((
-            run.cluster().observer().violations.first()?.property.name(),
-            None,
-        ))
-    }
-
-    /// Returns the chosen value and the learned value. For a program, both are the first value that is learned.
-    pub fn decided(&self) -> [Option<String>; 2] {
-        let session = self.session.borrow();
-        let first = session.run().cluster().observer().first.as_ref();
-        [first; 2].map(|it| Some(it?.1.value()))
-    }
-
-    pub(in crate::state) fn is_decided(run: &Run) -> bool {
-        outcome(run.cluster()).is_some()
-    }
-
     /// Returns a placeholder, because no program is loaded yet.
-    pub(in crate::state) fn first_run(_: &Wanted) -> Run {
+    fn first_run(_: &Wanted) -> Run {
         empty_run()
     }
 
     /// Starts a run of the shown program. If the scenario has different processes than the shown run, the program is
     /// loaded again for them.
-    pub(in crate::state) fn start_run(&self, scenario: Arc<Scenario>) -> Result<Run, String> {
+    fn start_run(&self, scenario: Arc<Scenario>) -> Result<Run, String> {
         if !self.editor.has_run {
             return Err("the code has to run first".into());
         }
@@ -122,13 +124,73 @@ impl Page {
             .map_err(|why| why.cause)
     }
 
-    pub(in crate::state) fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
+    fn as_scenario(&self) -> Scenario {
+        Scenario::clone(&self.scenario())
+    }
+
+    fn is_own(&self) -> bool {
+        self.editor.has_run
+    }
+
+    fn title(&self) -> String {
+        format!("{} – Paxos Playground", self.editor.document.title)
+    }
+
+    fn profile(&self) -> &'static Profile {
+        match self.program() {
+            program if program.takes_requests() => &CLIENTS,
+            program if program.uses_servers() => &SERVERS,
+            _ => &ROLES,
+        }
+    }
+
+    /// Returns whether values can be proposed. They cannot if the program defines neither `propose` nor `request`, and
+    /// only runs on timers.
+    fn takes_proposals(&self) -> bool {
+        self.program().has_entry()
+    }
+
+    fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
+        Some((
+            run.cluster().observer().violations.first()?.property.name(),
+            None,
+        ))
+    }
+
+    /// Returns the chosen value and the learned value. For a program, both are the first value that is learned.
+    fn decided(&self) -> [Option<String>; 2] {
+        let session = self.session.borrow();
+        let first = session.run().cluster().observer().first.as_ref();
+        [first; 2].map(|it| Some(it?.1.value()))
+    }
+
+    fn is_decided(run: &Run) -> bool {
+        outcome(run.cluster()).is_some()
+    }
+
+    fn own_narration(&self) -> Option<Narration> {
+        let mut narration = self.narration()?;
+        let has_notes = !narration.notes.is_empty();
+        narration.notes.retain(|note| note.origin == Origin::Author);
+        Some(narration).filter(|it| !has_notes || *it != Narration::default())
+    }
+
+    fn run_experiment(&mut self, _: Experiment) {
+        self.reduce_notice(NoticeAction::Explain(
+            "the experiments need the built-in Multi-Paxos",
+        ));
+    }
+
+    /// Compares the code with its last version that passed, because a program has no rules to switch off.
+    fn compare_rule(&mut self, _: AnyMutation) {
+        self.compare_any_rule();
+    }
+
+    fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
         differing(runs)
     }
 
-    /// Returns the outcome so far of the shown run, as one side of a comparison: whether a value is chosen, whether an
-    /// invariant is violated, and a summary in words.
-    pub(in crate::state) fn standing_as(&self, _: &Side) -> Standing {
+    fn standing_as(&self, _: &Side) -> Standing {
         let outcome = outcome(self.session.borrow().run().cluster());
         let nothing = match self.program().takes_requests() {
             true => "No command is answered",
@@ -142,46 +204,92 @@ impl Page {
         }
     }
 
-    pub(in crate::state) fn reduce_open(&mut self, action: OpenAction) {
-        match action {
-            OpenAction::Nothing(why) => self.unavailable = Some(why.into()),
-            OpenAction::Import(input) => {
-                self.dialog = None;
-                self.imports.unread.set(Some(input));
-            }
-            OpenAction::Blank => self.open_sandbox(true),
-            OpenAction::Trace(action) => self.reduce_trace(action),
-            // The other actions open built-in protocols, which this build does not have.
-            _ => {}
+    fn is_stalled(&self) -> bool {
+        let runner = &self.editor.runner;
+        runner.urgent.borrow().is_some() || !runner.actions.borrow().is_empty()
+    }
+
+    fn without_waiting<T>(&self, look: impl FnOnce() -> T) -> (T, bool) {
+        let remote = &self.editor.runner.remote;
+        let was_missing = remote.is_missing();
+        let result = look();
+        (result, !was_missing && remote.take_missing().is_none())
+    }
+
+    fn compares_programs(&self) -> bool {
+        self.shown_pair().is_some()
+    }
+
+    fn next_caption(&self, comparison: &Comparison, now: Millis) -> Option<Millis> {
+        let captions = comparison
+            .sides
+            .iter()
+            .flat_map(|it| self.captions_of(&it.name));
+        captions
+            .map(|it| Millis(it.at))
+            .filter(|it| *it > now)
+            .min()
+    }
+
+    /// Compares the code with its last version that passed, on the counterexample if there is one.
+    fn compare_any_rule(&mut self) {
+        match self
+            .unshown_counterexample()
+            .filter(|_| self.editor.before_edit.is_some())
+        {
+            Some(stage) => self.load_counterexample(stage, true),
+            None => self.compare_shown_run(),
         }
     }
 
-    /// Returns whether the shown run must stay in the session when another one is opened.
-    pub fn is_own(&self) -> bool {
-        self.editor.has_run
+    /// A counterexample is recognized by its id.
+    fn mark_changed(scenario: &mut Scenario) {
+        scenario.id.clear();
     }
 
-    /// Returns the scenario. The quiz code needs this method to compile, although programs have no quiz.
-    pub(in crate::state) fn as_scenario(&self) -> Scenario {
-        Scenario::clone(&self.scenario())
+    fn may_talk(_: Roles, _: Roles) -> bool {
+        true
     }
 
-    /// Returns `None`, because a program's checks start from its code and not from a run.
-    pub fn checked_run(&self) -> Option<RunId> {
-        None
+    /// The simulator cannot see why a program is stuck, so the advice is generic.
+    fn advise(&self, cluster: &Cluster, names: &Names, mut advice: Advice) -> Advice {
+        if self.is_at_rest() && !self.prepared().is_empty() {
+            advice.why = "Press Play to propose.".into();
+        } else if self.is_at_rest() && cluster.values().is_empty() && self.takes_proposals() {
+            advice.why = self.profile().input.prompt.into();
+        }
+        self.offer_restarts(cluster, names, &mut advice);
+        advice
     }
 
-    /// Does nothing, because programs have no challenges.
-    pub(in crate::state) fn restore_challenge(&mut self, _: &HistoryEntry) {}
-
-    pub(in crate::state) fn run_experiment(&mut self, _: Experiment) {
-        self.reduce_notice(NoticeAction::Explain(
-            "the experiments need the built-in Multi-Paxos",
-        ));
+    fn plays_with_notes(&self) -> bool {
+        self.follows_notes() || self.shows_notes()
     }
 
-    /// Compares the code with its last version that passed, because a program has no rules to switch off.
-    pub(in crate::state) fn compare_rule(&mut self, _: AnyMutation) {
-        self.compare_any_rule();
+    fn continues_after_script(run: &Run) -> bool {
+        Self::violation(run).is_none()
+    }
+
+    /// The code takes up room, so a counterexample that still fails has no list.
+    fn will_list_next_actions(&self) -> bool {
+        self.is_manual() && (!self.shows_counterexample() || self.is_fixed())
+    }
+
+    fn lists_next_actions(&self) -> bool {
+        self.will_list_next_actions() && !self.is_scripted()
+    }
+
+    /// An example may open in manual delivery without the user having chosen that.
+    fn prepare_for_chaos(&mut self) {
+        self.reduce_delivery(DeliveryAction::Timed);
+    }
+
+    fn compares_versions(comparison: &Comparison) -> bool {
+        let [left, right] = &comparison.sides;
+        shown_branch(&left.run) == shown_branch(&right.run)
+    }
+
+    fn on_comparison_closed(&mut self) {
+        self.editor.shows_pair = false;
     }
 }

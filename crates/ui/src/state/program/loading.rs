@@ -21,8 +21,8 @@ use super::origins::{origin_of, violated_property};
 use crate::history::{Position, Run, Unplayed};
 use crate::scenario::{EventNote, Narration, Note, Origin, Scenario, When, limits};
 use crate::simulation::{Command, Millis};
+use crate::state::capacity::exceeded_message_limit;
 use crate::state::forecast::violation;
-use crate::state::message_limit::exceeds_message_limit;
 use crate::view::acts::next_act;
 
 /// The budget for replaying a stored run, in events.
@@ -74,7 +74,7 @@ async fn play_ahead(remote: &Remote, run: &mut Run, steps: u64) {
     let (last, until) = (run.end().steps + steps, run.scenario().until);
     retry(remote, || {
         while run.end().steps < last
-            && !exceeds_message_limit(run)
+            && !exceeded_message_limit(run).is_some()
             && run.next_due().is_some_and(|due| due <= until)
             && run.step()
         {}
@@ -95,10 +95,12 @@ async fn reach(remote: &Remote, run: &mut Run, at: Position) -> bool {
         // Raise the budget by only one event at a time, so that the message limit is checked in between. Stop once the
         // cursor no longer moves.
         let mut before = None;
-        while !exceeds_message_limit(run) && before.replace(run.cursor()) != Some(run.cursor()) {
+        while !exceeded_message_limit(run).is_some()
+            && before.replace(run.cursor()) != Some(run.cursor())
+        {
             run.reach(at, MAX_WORK.min(run.work() + 1));
         }
-        !exceeds_message_limit(run)
+        !exceeded_message_limit(run).is_some()
     })
     .await
 }
@@ -281,7 +283,7 @@ async fn open_file(
 async fn completed_script(remote: &Remote, mut run: Run) -> Vec<(Millis, Command)> {
     play_ahead(remote, &mut run, SCRIPT).await;
     for _ in 0..MAX_DELIVERIES {
-        let is_over = violation(&run).is_some() || exceeds_message_limit(&run);
+        let is_over = violation(&run).is_some() || exceeded_message_limit(&run).is_some();
         let Some(command) = next_act(run.cluster(), None).filter(|_| !is_over) else {
             break;
         };

@@ -39,3 +39,6 @@ pub use model::Editor;
 pub use order::{Rewind, fingerprint};
 pub use pair::aligned;
 pub use verdict::{Verdict, sentence};
+
+/// The protocol of all runs on the page.
+pub type Active = paxos_program::playground::Programmed;

@@ -12,7 +12,7 @@ use crate::compare::{Comparison, Side};
 use crate::history::Run;
 use crate::scenario::{Scenario, limits};
 use crate::simulation::{Command, Millis};
-use crate::state::{Action, Page, TimeAction};
+use crate::state::{Action, Build, Page, TimeAction};
 
 /// How long both runs go on after the last added command, in milliseconds.
 const AFTERMATH: u64 = 4_000;
@@ -149,10 +149,6 @@ impl Page {
             .filter(|_| self.editor.shows_pair && self.side_by_side().is_some())
     }
 
-    pub(in crate::state) fn compares_programs(&self) -> bool {
-        self.shown_pair().is_some()
-    }
-
     /// Returns the captions of the side with this name that are still true. They end where the user has changed the
     /// script (`departure`).
     pub fn captions_of(&self, name: &str) -> &[Caption] {
@@ -167,22 +163,6 @@ impl Page {
             .and_then(|it| it.sides.iter().find(|it| is_named(&it.example)));
         let notes = side.map_or(&[][..], |it| &it.notes);
         &notes[..notes.partition_point(|it| self.editor.departure.is_none_or(|end| it.at < end))]
-    }
-
-    /// Returns when the comparison pauses next for a caption.
-    pub(in crate::state) fn next_caption(
-        &self,
-        comparison: &Comparison,
-        now: Millis,
-    ) -> Option<Millis> {
-        let captions = comparison
-            .sides
-            .iter()
-            .flat_map(|it| self.captions_of(&it.name));
-        captions
-            .map(|it| Millis(it.at))
-            .filter(|it| *it > now)
-            .min()
     }
 
     /// Applies an action to the pair's script, and starts the task that simulates the script with both programs.

@@ -12,7 +12,7 @@ use paxos_program::playground::Batch;
 use super::action::CodeAction;
 use super::loading::{Loaded, play_on};
 use super::queues::{Runner, Task};
-use crate::state::{Action, Page};
+use crate::state::{Action, Build, Page};
 
 /// How many steps of a run's future are computed in the background, for the time slider and for exported files.
 const FORECAST_STEPS: u64 = 400;
@@ -23,7 +23,7 @@ const PREFETCH_AFTER_STEPS: u64 = 16;
 
 impl Page {
     /// Returns the page after an action. If the action has to wait for the worker, the page stays unchanged until then.
-    pub fn reduce(mut self: Rc<Self>, action: Action) -> Rc<Self> {
+    pub(super) fn reduce_or_wait(mut self: Rc<Self>, action: Action) -> Rc<Self> {
         let runner = self.editor.runner.clone();
         let is_passive = matches!(
             action,
@@ -94,7 +94,7 @@ impl Page {
         }
         self.start_forecast(runner);
         matches!(runner.poll(&runner.forecast), Poll::Ready(Some(_))).then(|| {
-            self.time.forecast.clear();
+            self.time.forecast.0.take();
             self.changed(|_| {})
         })
     }
@@ -131,7 +131,7 @@ impl Page {
         *self.session.borrow_mut() = session;
         clock.into_iter().for_each(|(cell, value)| cell.set(value));
         time.latest_mode.set(mode);
-        time.forecast.clear();
+        time.forecast.0.take();
         runner.actions.borrow_mut().push_front(action);
         None
     }
@@ -155,7 +155,7 @@ impl Page {
     /// Discards the forecast, because the run has another program.
     pub(super) fn forget_forecast(&self) {
         self.editor.runner.forecast_of.take();
-        self.time.forecast.clear();
+        self.time.forecast.0.take();
     }
 
     /// Returns a new revision of the page with this change.
@@ -171,20 +171,5 @@ impl Page {
     /// Takes the batch that the worker has to answer with [`CodeAction::Answered`].
     pub fn take_batch(&self) -> Option<Batch> {
         self.editor.runner.outgoing.take()
-    }
-
-    /// Returns whether an action or the shown run waits for the worker.
-    pub fn is_stalled(&self) -> bool {
-        let runner = &self.editor.runner;
-        runner.urgent.borrow().is_some() || !runner.actions.borrow().is_empty()
-    }
-
-    /// Calls `look` without waiting for the worker. Returns its result, and whether all steps that it needed were
-    /// known.
-    pub fn without_waiting<T>(&self, look: impl FnOnce() -> T) -> (T, bool) {
-        let remote = &self.editor.runner.remote;
-        let was_missing = remote.is_missing();
-        let result = look();
-        (result, !was_missing && remote.take_missing().is_none())
     }
 }

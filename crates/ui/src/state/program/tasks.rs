@@ -21,7 +21,9 @@ use crate::compare::{Comparison, Side};
 use crate::history::{Position, Run};
 use crate::scenario::limits;
 use crate::state::history::OPEN;
-use crate::state::{Action, LessonAction, Mode, NoticeAction, Offer, Page, StageItem, TimeAction};
+use crate::state::{
+    Action, Build, LessonAction, Mode, NoticeAction, Offer, Page, StageItem, TimeAction,
+};
 
 impl Page {
     /// Starts a task to bring the session up to date with the document, if one is needed. Returns whether it started
@@ -124,19 +126,8 @@ impl Page {
         }));
     }
 
-    /// Compares the code with its last version that passed, on the counterexample if there is one.
-    pub(in crate::state) fn compare_any_rule(&mut self) {
-        match self
-            .unshown_counterexample()
-            .filter(|_| self.editor.before_edit.is_some())
-        {
-            Some(stage) => self.load_counterexample(stage, true),
-            None => self.compare_shown_run(),
-        }
-    }
-
     /// Compares the shown run under the current code and under the last code that passed.
-    fn compare_shown_run(&mut self) {
+    pub(super) fn compare_shown_run(&mut self) {
         let Some(passed) = self
             .editor
             .before_edit

@@ -19,7 +19,7 @@ impl Page {
 
     /// Returns whether this is an Undo or Redo that the code editor must handle: a code edit is next in order, or the
     /// run has nothing to undo or redo.
-    pub fn is_for_code(&self, action: &HistoryAction) -> bool {
+    pub(super) fn is_code_next(&self, action: &HistoryAction) -> bool {
         let (changes, for_run) = match action {
             HistoryAction::Undo => (&self.editor.order.done, self.undoable()),
             HistoryAction::Redo => (&self.editor.order.undone, self.redoable()),

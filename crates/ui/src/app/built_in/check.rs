@@ -1,0 +1,245 @@
+//! The model checker's panel, which checks every schedule of the shown cluster.
+//!
+//! The search runs in a worker, so that the page stays responsive. Stopping the search terminates the worker at once.
+//! An `Outline` summarizes the model that the checker builds from a scenario. A scenario with an `Extension` (leases or
+//! membership changes) is checked on a fixed model instead.
+
+mod about;
+mod choices;
+mod outcome;
+mod questions;
+mod worker;
+
+use std::rc::Rc;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::app::browser::focus::focus_next_button;
+use paxos_scenario::question::{Extension, outline};
+
+use crate::app::browser::dom::{find, reveal};
+use crate::app::browser::layout_effect::use_layout_effect;
+use crate::app::state::{
+    Action, ChallengeAction, Dispatch, OpenAction, Page, Screen, ScreenAction, ViewAction,
+};
+use about::{about, about_extension};
+use choices::choices;
+use outcome::{Outcome, Statistics, progress, result};
+use questions::questions;
+use worker::{Bounds, Running, Status, start};
+
+/// The props of [`Check`].
+#[derive(Properties, PartialEq)]
+pub struct CheckProps {
+    pub page: Page,
+    pub dispatch: Dispatch,
+    /// Whether the check starts as soon as the panel opens.
+    pub begins: bool,
+    /// Closes the panel.
+    pub onclose: Callback<()>,
+}
+
+/// The model checker's panel.
+#[component]
+pub fn Check(props: &CheckProps) -> Html {
+    let CheckProps { page, dispatch, .. } = props;
+    let bounds = use_state_eq(Bounds::default);
+    let (search, begin, stop) = use_search(page, dispatch);
+    let title = use_node_ref();
+    let says = use_verdict_in_view(&search);
+    use_focus(&title, page, dispatch);
+    {
+        let (begin, bounds) = (begin.clone(), (*bounds).clone());
+        use_effect_with(props.begins, move |begins| {
+            if *begins {
+                begin.emit(bounds);
+            }
+        });
+    }
+    let onclick = {
+        let (begin, bounds) = (begin.clone(), (*bounds).clone());
+        Callback::from(move |_: MouseEvent| begin.emit(bounds.clone()))
+    };
+    // Checks again with more ballots.
+    let wider = {
+        let (bounds, begin) = (bounds.clone(), begin.clone());
+        Callback::from(move |more: u32| {
+            let wider = Bounds {
+                ballots: Some(more),
+                ..(*bounds).clone()
+            };
+            // The `bounds` handle returns the new value only after the next rendering, so pass that value to the search
+            // directly.
+            bounds.set(wider.clone());
+            begin.emit(wider);
+        })
+    };
+    let onclose = props.onclose.reform(|_: MouseEvent| ());
+    let scenario = page.as_played();
+    let (outline, extension) = (outline(&scenario), Extension::of_scenario(&scenario));
+    let state = match &*search {
+        // Show nothing for a failure. It is shown below as an alert, and screen readers would otherwise announce it
+        // twice.
+        Status::Idle | Status::Failed(_) => Html::default(),
+        Status::Running(statistics) => progress(statistics),
+        Status::Ended(outcome) => result(outcome, page, &play(dispatch), &wider),
+    };
+    let status = match &*search {
+        Status::Ended(outcome) if outcome.contradiction(page).is_some() => "vacuous".into(),
+        other => other.name(),
+    };
+    html! {
+        <section class="checker" aria-labelledby="check-title" data-check={status}>
+            <header>
+                <h2 id="check-title" ref={title} tabindex="-1">{ "Check every schedule" }</h2>
+                <button type="button" class="icon" aria-label="Close the model checker" onclick={onclose}>{ "×" }</button>
+            </header>
+            if matches!(*search, Status::Running(_)) {
+                <button type="button" class="primary" onclick={stop}>{ "Stop" }</button>
+            } else {
+                <button type="button" class="primary" {onclick}>{ "Check" }</button>
+            }
+            <div role="status" ref={says}>{ state }</div>
+            if let Status::Failed(why) = &*search {
+                <p class="verdict bad" role="alert">{ why }</p>
+            }
+            <p class="soft about">{ extension.map_or_else(|| about(&scenario, &outline, &bounds), about_extension) }</p>
+            if extension.is_none() {
+                <details class="asks">
+                    <summary>{ "Bounds and property" }</summary>
+                    <div class="fields">{ choices(scenario.setup.protocol, outline.as_ref().ok(), &bounds) }</div>
+                </details>
+            }
+            if let Some(outline) = outline.as_ref().ok().filter(|_| scenario.setup.protocol.has_ballots() && extension.is_none()) {
+                { questions(outline, &begin) }
+            }
+        </section>
+    }
+}
+
+/// Returns a callback that opens a counterexample as a lesson, whose caption replaces this panel and the tools.
+fn play(dispatch: &Dispatch) -> Callback<OpenAction> {
+    let dispatch = dispatch.clone();
+    Callback::from(move |open| {
+        dispatch.dispatch(Action::Open(open));
+        dispatch.dispatch(Action::Screen(ScreenAction::Enter(Screen::Lesson)));
+        focus_next_button();
+        for pane in [".side", ".middle"].into_iter().filter_map(find::<Element>) {
+            pane.set_scroll_top(0);
+        }
+    })
+}
+
+/// Returns a reference for the result's element, and scrolls that into view when a search ends.
+#[hook]
+fn use_verdict_in_view(search: &Status) -> NodeRef {
+    let says = use_node_ref();
+    let verdict = says.clone();
+    use_effect_with(search.name(), move |name| {
+        if let Some(verdict) = verdict.cast::<web_sys::Element>()
+            && !matches!(name.as_str(), "idle" | "running")
+        {
+            verdict.scroll_into_view_with_bool(false);
+            // If the result is taller than the panel, show its first line, which matters most.
+            if let Some(first) = verdict.first_element_child() {
+                reveal(&first);
+            }
+        }
+    });
+    says
+}
+
+/// Moves the focus into the panel when it opens, and closes the selected item's popover, which could cover the panel on
+/// a phone.
+#[hook]
+fn use_focus(title: &NodeRef, page: &Page, dispatch: &Dispatch) {
+    let (has_card, dispatch) = (page.has_card(), dispatch.clone());
+    use_effect_with((), move |()| {
+        if has_card {
+            dispatch.dispatch(Action::View(ViewAction::Select(None)));
+        }
+    });
+    let title = title.clone();
+    let focus = move || {
+        if let Some(title) = title.cast::<web_sys::HtmlElement>() {
+            let _ = title.focus();
+        }
+        if let Some(button) = find(".checker > .primary") {
+            reveal(&button);
+        }
+    };
+    use_layout_effect(true, Box::new(focus));
+}
+
+/// Returns the status of the search, a callback that starts one with given bounds, and a callback that stops it.
+#[hook]
+fn use_search(
+    page: &Page,
+    dispatch: &Dispatch,
+) -> (
+    UseStateHandle<Status>,
+    Callback<Bounds>,
+    Callback<MouseEvent>,
+) {
+    let search = use_state_eq(|| Status::Idle);
+    let running = use_mut_ref(|| None::<Running>);
+    {
+        // Clear a counterexample when the user navigates to an unrelated cluster.
+        let search = search.clone();
+        use_effect_with(page.checks.visits, move |_| {
+            if matches!(&*search, Status::Ended(outcome) if outcome.has_counterexample()) {
+                search.set(Status::Idle);
+            }
+        });
+    }
+    let report = {
+        // A weak reference, so that the worker does not keep itself alive after the panel closes.
+        let (search, running) = (search.setter(), Rc::downgrade(&running));
+        let dispatch = dispatch.clone();
+        Callback::from(move |now: Status| {
+            if let Status::Ended(outcome) = &now
+                && let Some(says) = outcome.proof()
+            {
+                dispatch.dispatch(Action::Challenge(ChallengeAction::Proved(
+                    outcome.setup.clone().into(),
+                    says,
+                )));
+            }
+            let ended = !matches!(now, Status::Running(_));
+            search.set(now);
+            if ended && let Some(running) = running.upgrade() {
+                // Defer the drop, because the worker owns the closure that is running now.
+                gloo_timers::callback::Timeout::new(0, move || {
+                    running.replace(None);
+                })
+                .forget();
+            }
+        })
+    };
+    let begin = {
+        let (page, search, running) = (page.clone(), search.setter(), running.clone());
+        Callback::from(move |bounds: Bounds| {
+            search.set(Status::Running(Statistics::default()));
+            match start(&page.as_played(), &bounds, report.clone()) {
+                Ok(worker) => {
+                    // This terminates any search that is still running.
+                    running.replace(Some(worker));
+                }
+                Err(_) => search.set(Status::Failed(
+                    "This browser does not support workers.".into(),
+                )),
+            }
+        })
+    };
+    let stop = {
+        let search = search.clone();
+        Callback::from(move |_: MouseEvent| {
+            let stopped = running.replace(None).map(|running| running.setup.clone());
+            if let (Status::Running(statistics), Some(setup)) = (&*search, stopped) {
+                search.set(Status::Ended(Rc::new(Outcome::stopped(*statistics, setup))));
+            }
+        })
+    };
+    (search, begin, stop)
+}

@@ -1,0 +1,91 @@
+//! Describes in words what the model checker would check.
+//!
+//! An `Outline` summarizes the model that the checker builds from a scenario.
+
+use crate::base::Quorum;
+use crate::scenario::Scenario;
+use crate::view::terms::of_check;
+use paxos_checker::checker::ModelError;
+use paxos_scenario::question::{Extension, Outline, most_ballots};
+
+use super::worker::Bounds;
+
+/// Describes the check of this scenario's cluster within these bounds.
+pub(super) fn about(
+    scenario: &Scenario,
+    outline: &Result<Outline, ModelError>,
+    bounds: &Bounds,
+) -> String {
+    let setup = &scenario.setup;
+    let acceptors = setup
+        .ids()
+        .filter(|&id| setup.spec(id).roles.acceptor && !setup.late.contains(id));
+    let count = acceptors.count();
+    let quorums = match setup.quorums() {
+        Ok(quorums) if !setup.protocol.has_ballots() => format!("{} votes", quorums.phase2()),
+        Ok(quorums) => match [quorums.promises(), quorums.votes()] {
+            [Quorum::Size(promises), Quorum::Size(votes)] => {
+                format!("{promises} in phase 1 and {votes} in phase 2")
+            }
+            _ => String::from("custom sets or weights"),
+        },
+        Err(_) => String::from("majorities"),
+    };
+    let acceptors = if count == 1 { "acceptor" } else { "acceptors" };
+    let details = match outline {
+        Ok(outline) if setup.protocol.has_ballots() => {
+            rules(outline) + &describe_bounds(outline, bounds)
+        }
+        Ok(outline) => rules(outline),
+        Err(why) => format!(" {}", of_check(&why.to_string())),
+    };
+    format!(
+        "Explores every order, delay, loss and duplication of messages in this cluster: {count} {acceptors}, quorums of {quorums}.{details}"
+    )
+}
+
+/// Describes the check of a cluster that changes its membership or uses leases.
+pub(super) fn about_extension(extension: Extension) -> String {
+    format!(
+        "Explores every schedule of a small model of {}. The result says what it leaves out of this cluster.",
+        extension.subject()
+    )
+}
+
+/// Lists the rules that are broken, and those that are replaced by safe variants.
+fn rules(outline: &Outline) -> String {
+    let say = |what: &str, variants: bool| {
+        let rules = outline
+            .rules
+            .iter()
+            .filter(|rule| rule.is_variant() == variants);
+        match rules.map(|rule| rule.name()).collect::<Vec<_>>().join(", ") {
+            names if names.is_empty() => names,
+            names => format!(" {what}: {names}."),
+        }
+    };
+    say("Broken rules", false) + &say("Variants", true)
+}
+
+/// Says how many ballots are tried, and how many slots of a replicated log.
+fn describe_bounds(outline: &Outline, bounds: &Bounds) -> String {
+    if let Some(slots) = outline.slots {
+        let (ballots, slots) = (
+            bounds.ballots.unwrap_or(outline.ballots),
+            bounds.slots.unwrap_or(slots),
+        );
+        let plural = |count| if count == 1 { "" } else { "s" };
+        return format!(
+            " Tries up to {ballots} ballot{} and {slots} slot{}.",
+            plural(ballots),
+            plural(slots)
+        );
+    }
+    match (bounds.ballots, most_ballots(outline.acceptors.len())) {
+        (Some(1), _) => String::from(" Tries 1 ballot."),
+        (Some(most), _) | (None, most @ 2) => format!(" Tries up to {most} ballots."),
+        (None, most) => format!(
+            " Each proposal gets one ballot, with at least 2 and at most {most} ballots in all."
+        ),
+    }
+}

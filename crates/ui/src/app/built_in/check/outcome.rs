@@ -1,0 +1,450 @@
+//! The result of a model check, and how the panel displays it.
+
+use std::rc::Rc;
+
+use wasm_bindgen::prelude::*;
+use yew::prelude::*;
+
+use crate::app::browser::dom::{get, number, text};
+use crate::app::state::{OpenAction, Page};
+use crate::protocol::AnyMutation;
+use crate::scenario::Scenario;
+use crate::simulation::{Millis, Setup};
+use paxos_scenario::question::{violation, voids_check};
+
+/// The statistics of a search.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub(super) struct Statistics {
+    /// The number of distinct states so far.
+    distinct: f64,
+    depth: f64,
+    bytes: f64,
+    seconds: f64,
+    /// The estimated total number of states, or 0 if there is no estimate yet.
+    expected: f64,
+    threads: f64,
+}
+
+/// The result of a search, read from the worker's report.
+#[derive(Default, PartialEq)]
+pub(super) struct Outcome {
+    /// `holds`, `violated`, `reachable`, `unreachable` or `incomplete`.
+    verdict: String,
+    /// Why a passing result proves nothing, if that is so.
+    vacuous: Option<String>,
+    /// Sentences that describe what was checked.
+    says: Vec<String>,
+    advice: Vec<String>,
+    /// The property that was checked or violated.
+    property: String,
+    /// The length of the counterexample.
+    steps: f64,
+    /// The name of the limit that ended an incomplete search.
+    limit: String,
+    statistics: Statistics,
+    counterexample: Option<Scenario>,
+    /// The steps of the counterexample, as sentences.
+    trace: Vec<String>,
+    /// The steps of a shortest path to a terminal state in which nothing is chosen, if there is one.
+    stuck: Vec<String>,
+    /// The cluster that was checked.
+    pub(super) setup: Setup,
+    /// The number of commands that not every model covers, such as lost disks, that the scenario had when it was
+    /// checked (see the function `hazards`). If the user adds another, the result is out of date.
+    pub(super) hazards: usize,
+    /// The bound on the number of ballots, or 0 if the report has none.
+    ballots: f64,
+    /// The number of slots, if the protocol has a replicated log.
+    slots: Option<f64>,
+    /// The number of ballots that a broken rule needs to cause a violation, if the check tried fewer than that.
+    more_ballots: Option<f64>,
+    /// The bounds and the model, in words.
+    scope: String,
+    /// The names of the broken rules.
+    broken: Vec<String>,
+    /// For a livelock, the number of steps in its cycle.
+    cycle: Option<f64>,
+    /// The times at which that cycle starts and ends in the counterexample.
+    cycle_times: Option<(Millis, Millis)>,
+}
+
+impl Statistics {
+    pub(super) fn of(object: &JsValue) -> Self {
+        let number = |name| number(object, name).unwrap_or_default();
+        Self {
+            distinct: number("distinct"),
+            depth: number("depth"),
+            bytes: number("bytes"),
+            seconds: number("seconds"),
+            expected: number("expected"),
+            threads: number("threads"),
+        }
+    }
+}
+
+/// Reads each item of an array field with `read`.
+fn list(object: &JsValue, name: &str, read: fn(&JsValue) -> Option<String>) -> Vec<String> {
+    let list = get(object, name);
+    let items = list.dyn_ref::<js_sys::Array>().map(js_sys::Array::iter);
+    let items = items.into_iter().flatten();
+    items.filter_map(|item| read(&item)).collect()
+}
+
+impl Outcome {
+    pub(super) fn has_counterexample(&self) -> bool {
+        self.counterexample.is_some()
+    }
+
+    /// Reads a worker's report on this cluster.
+    pub(super) fn of(result: &JsValue, counterexample: Option<Scenario>, setup: Setup) -> Self {
+        let about = get(result, "about");
+        let string_field = |name| text(result, name).unwrap_or_default();
+        Self {
+            verdict: string_field("verdict"),
+            vacuous: text(result, "vacuous"),
+            says: list(&about, "says", JsValue::as_string),
+            advice: list(result, "advice", JsValue::as_string),
+            property: string_field("property"),
+            steps: number(result, "steps").unwrap_or_default(),
+            limit: string_field("limit"),
+            statistics: Statistics::of(result),
+            counterexample,
+            // The check of two dueling proposers reports its steps as plain strings.
+            trace: list(result, "trace", |step| {
+                text(step, "says").or_else(|| step.as_string())
+            }),
+            stuck: list(result, "stuck", |step| text(step, "says")),
+            setup,
+            cycle: number(result, "cycle"),
+            cycle_times: None,
+            hazards: 0,
+            ballots: number(&about, "ballots").unwrap_or_default(),
+            scope: text(&about, "scope").unwrap_or_default(),
+            broken: list(&about, "broken", JsValue::as_string),
+            slots: number(&about, "slots"),
+            more_ballots: number(&about, "takesMoreBallots"),
+        }
+    }
+
+    /// Adds the start and end of a livelock's cycle, from a JavaScript array.
+    pub(super) fn with_cycle_times(mut self, cycle_times: &JsValue) -> Self {
+        let at = |place: &str| number(cycle_times, place).map(|time| Millis(time as u64));
+        self.cycle_times = at("0").zip(at("1"));
+        self
+    }
+
+    /// Creates the result of a search that the user has stopped.
+    pub(super) fn stopped(statistics: Statistics, setup: Setup) -> Self {
+        Self {
+            verdict: "incomplete".into(),
+            limit: "stopped".into(),
+            statistics,
+            setup,
+            ..Self::default()
+        }
+    }
+
+    /// Returns the verdict for the `data-check` attribute. A pass that proves nothing is `vacuous`, not `holds`.
+    pub(super) fn name(&self) -> String {
+        match self.vacuous {
+            Some(_) => "vacuous".into(),
+            None => self.verdict.clone(),
+        }
+    }
+
+    /// Explains why a passing result does not apply to the shown run, if that is so. The user may have changed the
+    /// cluster or its faults since the check. Or the run, for example one in which the user delivers each message by
+    /// hand, may reach a violation that is outside the checked model or its bounds.
+    pub(super) fn contradiction(&self, page: &Page) -> Option<String> {
+        if self.name() != "holds" {
+            return None;
+        }
+        let shown = page.as_played();
+        if !self.setup.is_like(&shown.setup) || hazards(&shown) > self.hazards {
+            return Some(
+                "Out of date: the cluster or its faults have changed. Check again.".into(),
+            );
+        }
+        let session = page.session.borrow();
+        let invariants = session.run().cluster().invariants();
+        let mut violated =
+            invariants.filter_map(|(invariant, failure)| failure.map(|_| invariant.name()));
+        // A pass of `agreement` or `all` claims safety as a whole, so any violation contradicts it. A pass of another
+        // property is contradicted only by a violation of that property.
+        let name =
+            violated.find(|name| ["agreement", "all", name].contains(&self.property.as_str()))?;
+        Some(format!(
+            "Not safe: the run on the stage violates {name}, and this check did not cover that run."
+        ))
+    }
+
+    /// Describes what was proved, if the property holds.
+    pub(super) fn proof(&self) -> Option<String> {
+        let (states, bounds) = (with_separators(self.statistics.distinct), &self.scope);
+        (self.name() == "holds").then(|| {
+            format!("It is impossible. The model checker tried every schedule of {bounds}, {states} states.")
+        })
+    }
+}
+
+/// Counts the commands that can invalidate a result, such as lost disks, slow clocks and membership changes.
+pub(super) fn hazards(scenario: &Scenario) -> usize {
+    scenario
+        .commands()
+        .filter(|(_, command)| voids_check(command))
+        .count()
+}
+
+/// Formats a number with thousands separators.
+fn with_separators(number: f64) -> String {
+    let digits = format!("{}", number as u64);
+    let mut text = String::new();
+    for (place, digit) in digits.chars().enumerate() {
+        if place > 0 && (digits.len() - place) % 3 == 0 {
+            text.push(',');
+        }
+        text.push(digit);
+    }
+    text
+}
+
+/// Formats an estimate with two significant digits.
+fn rounded(number: f64) -> String {
+    let mut unit = 1.0;
+    while number / unit >= 100.0 {
+        unit *= 10.0;
+    }
+    with_separators((number / unit).round() * unit)
+}
+
+fn draw_statistics(statistics: &Statistics) -> Html {
+    let row =
+        |name: &'static str, value: String| html! { <><dt>{ name }</dt><dd>{ value }</dd></> };
+    html! {
+        // The statistics change ten times a second, so keep screen readers from announcing them.
+        <dl class="figures" aria-live="off">
+            { row("states", with_separators(statistics.distinct)) }
+            { row("depth", with_separators(statistics.depth)) }
+            { row("seconds", one_decimal(statistics.seconds)) }
+            { row("MiB", with_separators((statistics.bytes / 1_048_576.0).ceil())) }
+            if statistics.threads > 0.0 {
+                { row("threads", with_separators(statistics.threads)) }
+            }
+        </dl>
+    }
+}
+
+fn one_decimal(number: f64) -> String {
+    let tenths = (number * 10.0).round() as u64;
+    format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+pub(super) fn progress(statistics: &Statistics) -> Html {
+    let says = match statistics.expected {
+        0.0 => "Trying every schedule…".into(),
+        all => {
+            let left = (all - statistics.distinct).max(0.0) * statistics.seconds
+                / statistics.distinct.max(1.0);
+            format!(
+                "Trying every schedule: about {} states in total, {} s left.",
+                rounded(all),
+                with_separators(left.ceil())
+            )
+        }
+    };
+    html! { <>{ draw_statistics(statistics) }<p class="soft" aria-live="off">{ says }</p></> }
+}
+
+/// Draws the result. `wider` checks again with the given number of ballots.
+pub(super) fn result(
+    outcome: &Rc<Outcome>,
+    page: &Page,
+    play: &Callback<OpenAction>,
+    wider: &Callback<u32>,
+) -> Html {
+    // The result is outdated unless the shown cluster is equivalent to the checked cluster or to the counterexample's.
+    // Names and delays may differ, because they do not matter to a check.
+    let found = outcome.counterexample.as_ref().map(|found| &found.setup);
+    let shown = page.as_played().setup;
+    let mut known = [Some(&outcome.setup), found].into_iter().flatten();
+    let changed = !known.any(|known| known.is_like(&shown));
+    html! {
+        <>
+            if changed {
+                <p class="outdated">{ "This result is for a different cluster from the one on the stage." }</p>
+            }
+            { verdict(outcome, outcome.contradiction(page)) }
+            if !outcome.stuck.is_empty() {
+                <p class="verdict bad">
+                    { format!("✗ It can get stuck: after {} steps nothing is chosen, and nothing more can happen.", outcome.stuck.len()) }
+                </p>
+            }
+            { play_counterexample(outcome, play) }
+            { check_wider(outcome, wider) }
+            { steps(&outcome.trace) }
+            { steps(&outcome.stuck) }
+            { sentences("What was checked:", &outcome.says) }
+            { draw_statistics(&outcome.statistics) }
+        </>
+    }
+}
+
+fn verdict(outcome: &Outcome, contradiction: Option<String>) -> Html {
+    let vacuous = outcome
+        .vacuous
+        .as_ref()
+        .map(|why| format!("Inconclusive: {why}. Nothing was found in any schedule of {}, but that proves nothing.", outcome.scope));
+    if let Some(says) = contradiction.or(vacuous) {
+        return html! { <p class="verdict">{ says }</p> };
+    }
+    let statistics = &outcome.statistics;
+    let states = with_separators(statistics.distinct);
+    match outcome.name().as_str() {
+        "holds" => holds(outcome, &states),
+        "reachable" => html! {
+            <p class="verdict ok">{ format!("✓ Possible. The shortest run has {} steps.", with_separators(outcome.steps)) }</p>
+        },
+        "unreachable" => html! {
+            <p class="verdict bad">
+                { format!("✗ Not possible: {states} states, every schedule of {}.", outcome.scope) }
+            </p>
+        },
+        "violated" if outcome.property == "decides" => liveness_violation(outcome),
+        "violated" => {
+            let broken = outcome.broken.iter().map(|rule| {
+                format!(
+                    " Broken rule: {}.",
+                    AnyMutation::named(rule).map_or(&**rule, |rule| rule.label())
+                )
+            });
+            html! {
+                <>
+                    <p class="verdict bad">
+                        { format!("✗ Violated in {} steps: {}.", with_separators(outcome.steps), outcome.property) }
+                    </p>
+                    // The search is breadth-first, so the first counterexample is a shortest one.
+                    <p>{ violation(&outcome.property) }{ broken.collect::<String>() }{ " No counterexample is shorter." }</p>
+                </>
+            }
+        }
+        _ => {
+            let why = match outcome.limit.as_str() {
+                "stopped" => "Stopped",
+                "max-memory" => "Out of memory",
+                _ => "Too many states",
+            };
+            // The search did not finish its deepest level, so claim only the levels before that one.
+            let steps = (statistics.depth - 1.0).max(0.0);
+            html! {
+                <>
+                    <p class="verdict">
+                        { format!("{why}: no violation in the {states} states explored, which include all states within {} steps.", with_separators(steps)) }
+                    </p>
+                    { sentences("What to try:", &outcome.advice) }
+                </>
+            }
+        }
+    }
+}
+
+/// Draws the verdict that the property holds. `states` is the formatted number of states.
+fn holds(outcome: &Outcome, states: &str) -> Html {
+    let what = match outcome.property.as_str() {
+        "agreement" if outcome.slots.is_none() => "Safe".into(),
+        "all" => "Safe".into(),
+        "decides" if outcome.ballots == 0.0 => {
+            let says =
+                format!("✓ It always terminates: {states} states, and every run chooses a value.");
+            return html! { <p class="verdict ok">{ says }</p> };
+        }
+        "decides" if outcome.slots.is_some() => "Every gap in the log is eventually filled".into(),
+        "decides" => "A value is eventually chosen".into(),
+        other => format!("{other} holds"),
+    };
+    html! {
+        <p class="verdict ok">
+            { format!("✓ {what}: {states} states, every schedule of {}.", outcome.scope) }
+            if outcome.property == "decides" { { " This assumes that proposers then stop outbidding each other, and that the last ballot’s messages arrive." } }
+        </p>
+    }
+}
+
+/// Draws the verdict that a run can fail to decide, through a livelock or a terminal state. A process is *fair* if the
+/// check assumes that it keeps taking steps.
+fn liveness_violation(outcome: &Outcome) -> Html {
+    let says = match outcome.cycle {
+        Some(cycle) => format!(
+            "✗ Livelock: after {} steps, the same {} steps can repeat forever.",
+            with_separators(outcome.steps),
+            with_separators(cycle)
+        ),
+        None => format!(
+            "✗ After {} steps {}, and no fair process can take another step.",
+            with_separators(outcome.steps),
+            match outcome.slots {
+                Some(_) => "the log is empty or has a gap",
+                None => "nothing is chosen",
+            }
+        ),
+    };
+    html! { <p class="verdict bad">{ says }</p> }
+}
+
+fn play_counterexample(outcome: &Outcome, play: &Callback<OpenAction>) -> Option<Html> {
+    let (scenario, cycle_times) = (
+        Rc::new(outcome.counterexample.clone()?),
+        outcome.cycle_times,
+    );
+    let onclick = play.reform(move |_: MouseEvent| match cycle_times {
+        Some(cycle_times) => OpenAction::Loop(scenario.clone(), cycle_times),
+        None => OpenAction::Counterexample(scenario.clone()),
+    });
+    let label = if cycle_times.is_some() {
+        "Play the livelock"
+    } else {
+        "Play it"
+    };
+    Some(html! { <button type="button" class="primary" {onclick}>{ label }</button> })
+}
+
+/// Offers to check again if nothing was found, but more ballots might find something.
+fn check_wider(outcome: &Outcome, wider: &Callback<u32>) -> Option<Html> {
+    // After a violation, more ballots would tell nothing new.
+    let more = outcome
+        .more_ballots
+        .filter(|_| outcome.verdict == "holds")?;
+    let onclick = wider.reform(move |_: MouseEvent| more as u32);
+    Some(html! {
+        <>
+            if outcome.vacuous.is_none() {
+                <p>{ format!("The broken rule needs {} ballots to cause a violation.", with_separators(more)) }</p>
+            }
+            <button type="button" {onclick}>{ format!("Check {} ballots", with_separators(more)) }</button>
+        </>
+    })
+}
+
+fn steps(steps: &[String]) -> Html {
+    if steps.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <details>
+            <summary>{ format!("All {} steps", steps.len()) }</summary>
+            <ol>{ for steps.iter().map(|says| html! { <li>{ says }</li> }) }</ol>
+        </details>
+    }
+}
+
+fn sentences(title: &'static str, sentences: &[String]) -> Html {
+    if sentences.is_empty() {
+        return Html::default();
+    }
+    html! {
+        // Screen readers should announce the verdict, but not all of these sentences.
+        <div class="soft" aria-live="off">
+            { title }
+            <ul>{ for sentences.iter().map(|says| html! { <li>{ says }</li> }) }</ul>
+        </div>
+    }
+}

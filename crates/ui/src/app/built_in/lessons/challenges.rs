@@ -1,0 +1,217 @@
+//! Challenges: the box that shows the active one, the list of all, and the saved record of which are solved.
+//!
+//! A `Goal` is a challenge, and a `Standing` is the status of an attempt at it. A challenge that is `by_hand` uses
+//! manual delivery, in which the user delivers each message.
+
+use yew::prelude::*;
+
+use crate::goals::{Attempt, GOALS, Goal, Standing, StartedGoal};
+use crate::simulation::{Command, Event};
+
+use crate::app::browser::storage::{read, write};
+use crate::app::lessons::card::next_lesson;
+use crate::app::state::{
+    Action, ChallengeAction, CoursePosition, Dialog, DialogAction, Dispatch, Page,
+};
+use crate::app::widgets::buttons::button;
+use crate::app::widgets::dialog::dialog;
+
+/// The storage key of the solved challenges.
+const STORAGE_KEY: &str = "paxos-goals";
+
+/// Returns the status of the challenge in the shown run.
+fn standing(page: &Page, started: &StartedGoal) -> Standing {
+    let session = page.session.borrow();
+    let run = session.run();
+    let events: Vec<&Event> = run.events().iter().collect();
+    // Only commands before the displayed moment count.
+    let given = |&(at, _): &(crate::history::Position, &Command)| at < run.cursor();
+    let commands: Vec<&Command> = run
+        .commands()
+        .filter(given)
+        .map(|(_, command)| command)
+        .collect();
+    started.standing(&Attempt {
+        setup: &run.scenario().setup,
+        cluster: run.cluster(),
+        events: &events,
+        commands: &commands,
+    })
+}
+
+/// Counts the user's commands in the shown run, up to the displayed moment.
+fn moves(page: &Page) -> usize {
+    let session = page.session.borrow();
+    let run = session.run();
+    run.commands().filter(|(at, _)| *at < run.cursor()).count()
+}
+
+/// Returns the saved record of solved challenges, each with its fewest moves (the user's commands), such as `overtake:5
+/// unheard:1`. Entries that an earlier release has saved have no number.
+fn solved_record() -> String {
+    read(STORAGE_KEY).unwrap_or_default()
+}
+
+/// Returns the fewest moves with which a challenge was solved: 0 if they were not counted, and `None` if it is
+/// unsolved.
+fn fewest(record: &str, id: &str) -> Option<usize> {
+    let mut entries = record
+        .split(' ')
+        .map(|entry| entry.split_once(':').unwrap_or((entry, "0")));
+    let (_, moves) = entries.find(|&(known, _)| known == id)?;
+    Some(moves.parse().unwrap_or_default())
+}
+
+#[derive(Properties, PartialEq)]
+struct ReachedProps {
+    id: &'static str,
+    /// The number of moves in the solution.
+    moves: usize,
+}
+
+/// Saves that a challenge was solved. Draws nothing.
+#[component]
+fn Reached(props: &ReachedProps) -> Html {
+    use_effect_with((props.id, props.moves), |&(id, moves)| {
+        let record = solved_record();
+        let before = fewest(&record, id);
+        // Keep an existing record unless this solution is shorter. A record of 0 was not counted, so any number
+        // replaces it.
+        if before.is_some_and(|before| before != 0 && before <= moves) {
+            return;
+        }
+        // Keep the entries of all other challenges.
+        let others = record
+            .split(' ')
+            .filter(|entry| fewest(entry, id).is_none());
+        let all: Vec<String> = others
+            .map(str::to_owned)
+            .chain([format!("{id}:{moves}")])
+            .collect();
+        write(STORAGE_KEY, all.join(" ").trim_start());
+    });
+    Html::default()
+}
+
+/// Draws the box that shows the active challenge. `oncheck` opens the model checker, to prove that a task is
+/// impossible.
+pub fn challenge_card(page: &Page, dispatch: &Dispatch, oncheck: &Callback<MouseEvent>) -> Html {
+    let Some(started) = &page.challenge else {
+        return Html::default();
+    };
+    let (challenge, standing) = (started.goal, standing(page, started));
+    let (class, text) = match &standing {
+        Standing::Reached(how) => ("fine", format!("✓ Solved{}: {how}", in_moves(moves(page)))),
+        Standing::Open(how) => ("open", how.clone()),
+        Standing::Void(why) => ("wrong", (*why).to_owned()),
+    };
+    let is_solved = matches!(standing, Standing::Reached(_));
+    let again = Action::Challenge(ChallengeAction::Start(Some(challenge)));
+    html! {
+        <section class="story goal" aria-labelledby="goal-title" data-goal={challenge.id} data-standing={class}>
+            <div class="notes">
+                <div class="note shown">
+                    <h2 id="goal-title">{ format!("Challenge: {}", challenge.title) }</h2>
+                    <p>{ challenge.task }</p>
+                    <p class={classes!("standing", class)} role="status">{ text }</p>
+                    if is_solved {
+                        <p class="explanation">{ challenge.explanation }</p>
+                    } else {
+                        <details><summary>{ "Hint" }</summary><p>{ challenge.hint }</p></details>
+                    }
+                </div>
+            </div>
+            <div class="walk">
+                { button(dispatch, Action::Challenge(ChallengeAction::Start(None)), None, "Leave the challenge".into(), None) }
+                if challenge.impossible && !is_solved {
+                    <button type="button" onclick={oncheck.clone()}>{ "Ask the model checker" }</button>
+                }
+                { button(dispatch, again, None, "Retry".into(), None) }
+            </div>
+            { next_buttons(challenge, is_solved, dispatch) }
+            if is_solved {
+                <Reached key={challenge.id} id={challenge.id} moves={moves(page)} />
+            }
+        </section>
+    }
+}
+
+/// Returns a phrase such as " in 3 moves". It is empty for 0 moves, as when the model checker has proved the task
+/// impossible.
+fn in_moves(moves: usize) -> String {
+    match moves {
+        0 => String::new(),
+        1 => " in 1 move".into(),
+        moves => format!(" in {moves} moves"),
+    }
+}
+
+/// Draws the button for the next lesson and, once the challenge is solved, those for the next challenge and for
+/// sharing.
+fn next_buttons(challenge: &'static Goal, is_solved: bool, dispatch: &Dispatch) -> Html {
+    let share = Action::Dialog(DialogAction::Open(Dialog::Share));
+    let following = GOALS.iter().skip_while(|its| *its != challenge).nth(1);
+    let (next, label) = match following {
+        Some(next) => (
+            Action::Challenge(ChallengeAction::Start(Some(next))),
+            "Next challenge",
+        ),
+        None => (
+            Action::Dialog(DialogAction::Open(Dialog::Challenges)),
+            "All challenges",
+        ),
+    };
+    let lesson = CoursePosition::after_challenge(challenge);
+    html! {
+        <div class="alternatives">
+            if is_solved { { button(dispatch, next, None, label.into(), None) } }
+            { for lesson.map(|lesson| next_lesson(lesson, dispatch, None)) }
+            if is_solved && challenge.by_hand { { button(dispatch, share, None, "Share solution".into(), None) } }
+        </div>
+    }
+}
+
+/// Draws the Challenges dialog and its button.
+pub fn challenges_dialog(page: &Page, dispatch: &Dispatch) -> Html {
+    dialog(Dialog::Challenges, None, page, dispatch, || {
+        challenge_list(page, dispatch)
+    })
+}
+
+/// Draws the list of all challenges.
+pub fn challenge_list(page: &Page, dispatch: &Dispatch) -> Html {
+    let record = solved_record();
+    let entry = |challenge: &'static Goal| {
+        let dispatch = dispatch.clone();
+        let onclick = Callback::from(move |_: MouseEvent| {
+            dispatch.dispatch(Action::Challenge(ChallengeAction::Start(Some(challenge))));
+        });
+        let fewest = fewest(&record, challenge.id);
+        let is_open = page
+            .challenge
+            .as_ref()
+            .is_some_and(|now| now.goal == challenge);
+        html! {
+            <li key={challenge.id}>
+                <button type="button" {onclick} class={classes!(fewest.is_some().then_some("seen"))} aria-current={is_open.then_some("true")}>
+                    <strong>{ challenge.title }</strong>
+                    <span>{ challenge.task }</span>
+                    <span class="state">{ match fewest {
+                        None => html! { "Not solved yet" },
+                        Some(moves) => html! { <><b>{ "✓ Solved" }</b>{ in_moves(moves) }</> },
+                    } }</span>
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <p>{ "Solve each challenge in as few moves as you can. A move is anything you do to the cluster." }</p>
+            <div class="shelf">
+                <ol>{ for GOALS.iter().filter(|challenge| !challenge.by_hand).map(entry) }</ol>
+                <h3>{ "Manual delivery: you are the network" }</h3>
+                <ol>{ for GOALS.iter().filter(|challenge| challenge.by_hand).map(entry) }</ol>
+            </div>
+        </>
+    }
+}

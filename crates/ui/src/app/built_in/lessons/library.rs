@@ -1,0 +1,330 @@
+//! The library dialog: the built-in scenarios, the user's other runs and files, and an editor for the scenario's JSON.
+
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use crate::app::browser::dom::lowercase;
+use crate::history::Run;
+use crate::scenario::text::EXAMPLE;
+use crate::scenario::{Authoring, BUILT_IN, COURSE, GROUPS, Scenario, built_in};
+
+use super::scenario_list::ScenarioList;
+use crate::app::browser::dom::{find, on_typed};
+use crate::app::browser::storage;
+use crate::app::built_in::session::storage::recovered_sessions;
+use crate::app::built_in::sharing::{file_of_run, to_json};
+use crate::app::import::file_picker::OpenFiles;
+use crate::app::session::file::save;
+use crate::app::state::{
+    Action, Build, Dialog, Dispatch, HistoryAction, NoticeAction, OpenAction, Page, matches_query,
+};
+use crate::app::widgets::buttons::{edit_notes, press};
+use crate::app::widgets::dialog::{self, dialog};
+use crate::simulation::shorten;
+
+/// Draws the library and its button, which shows the title of the open scenario.
+pub fn library(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let label = shown_title(page, session.run()).to_owned();
+    button(page, dispatch, label.into())
+}
+
+/// Returns a scenario's title, or a default if it has none.
+fn title(scenario: &Scenario) -> &str {
+    match scenario.title.as_str() {
+        "" => "Your own cluster",
+        title => title,
+    }
+}
+
+/// Returns the title to show for a run. In quiz mode it is the lesson's question, because the title may give away the
+/// answer.
+pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
+    let scenario = run.scenario();
+    if run.narration().is_some() && !run.title().is_empty() {
+        return run.title();
+    }
+    let is_shown = run.id() == page.session.borrow().run().id();
+    let mut lessons = COURSE.iter();
+    let lesson = lessons.find(|lesson| page.teaching.is_quiz_on() && lesson.id == scenario.id);
+    match lesson {
+        Some(lesson) => lesson.question,
+        None if is_shown && page.teaching.hides_future() => "Your guess",
+        None => title(scenario),
+    }
+}
+
+/// Draws the library with a button labeled “Lessons”, for a lesson's header.
+pub fn lessons_button(page: &Page, dispatch: &Dispatch) -> Html {
+    button(page, dispatch, "Lessons".into())
+}
+
+fn button(page: &Page, dispatch: &Dispatch, label: AttrValue) -> Html {
+    dialog(Dialog::Scenarios, Some(label), page, dispatch, || {
+        html! { <Library page={page.clone()} dispatch={dispatch.clone()} /> }
+    })
+}
+
+/// The props of [`Library`].
+#[derive(Properties, PartialEq)]
+pub struct LibraryProps {
+    pub page: Page,
+    pub dispatch: Dispatch,
+}
+
+/// The content of the library dialog.
+#[component]
+pub fn Library(props: &LibraryProps) -> Html {
+    let LibraryProps { page, dispatch } = props;
+    // Parse the scenarios once, and not for each letter that is typed.
+    let all = use_memo((), |()| {
+        let scenarios = BUILT_IN.iter().filter_map(|(id, _)| built_in(id));
+        scenarios.collect::<Vec<_>>()
+    });
+    let word = use_state_eq(String::new);
+    let wanted = lowercase(word.trim());
+    // Search everything that a user may remember of a scenario, including its notes.
+    let meets = |scenario: &Scenario, group: &str| {
+        let notes = scenario
+            .notes
+            .iter()
+            .map(|note| scenario.filled_in(&note.text));
+        let texts = [&scenario.title, &scenario.summary, &scenario.id];
+        let texts = texts
+            .into_iter()
+            .map(|text| &**text)
+            .chain([group])
+            .chain(
+                COURSE
+                    .iter()
+                    .filter(|lesson| lesson.id == scenario.id)
+                    .flat_map(|lesson| [lesson.question, lesson.seen]),
+            )
+            .map(str::to_owned)
+            .chain(notes);
+        let all: String = texts.map(|text| lowercase(&text) + " ").collect();
+        matches_query(&all, &wanted)
+    };
+    let oninput = {
+        let word = word.setter();
+        on_typed(move |typed| word.set(typed))
+    };
+    let open = page.session.borrow().run().scenario().id.clone();
+    let onopen = {
+        let dispatch = dispatch.clone();
+        Callback::from(move |index: usize| {
+            let id = BUILT_IN[index].0;
+            dispatch.dispatch(Action::Open(OpenAction::BuiltIn(id)));
+        })
+    };
+    // Yields the title of each scenario's group, in the order of the library.
+    let mut groups = GROUPS
+        .iter()
+        .flat_map(|&(title, count)| std::iter::repeat_n(title, count));
+    let found: Vec<(usize, Scenario)> = all
+        .iter()
+        .enumerate()
+        .filter(|(_, scenario)| meets(scenario, groups.next().unwrap_or_default()))
+        .map(|(index, scenario)| (index, scenario.clone()))
+        .collect();
+    html! {
+        <>
+            <p>{ "Each lesson builds on the previous one. Prefer to read? " }<a href="./paxos-explained.html">{ "Paxos, explained by breaking it" }</a>{ " and " }<a href="./paxos-log.html">{ "From one value to a log" }</a></p>
+            { starting_points(dispatch) }
+            { other_runs(page, dispatch) }
+            <input type="search" aria-label="Search scenarios" placeholder="search: crash, duel, quorum" value={(*word).clone()} {oninput} />
+            <p class="unseen" role="status">
+                { if wanted.is_empty() { String::new() } else { format!("{} scenario{}", found.len(), if found.len() == 1 { "" } else { "s" }) } }
+            </p>
+            if found.is_empty() {
+                <p class="nothing">{ "No scenario matches." }</p>
+            }
+            <ScenarioList {found} open={open} {onopen} />
+            <FilesSection page={page.clone()} dispatch={dispatch.clone()} />
+        </>
+    }
+}
+
+/// Returns the details that distinguish a run from others with the same title.
+fn run_details(run: &Run) -> String {
+    let setup = &run.scenario().setup;
+    let acceptors = setup.processes.iter().filter(|spec| spec.roles.acceptor);
+    let has_log = setup.protocol.has_log();
+    let role = if has_log { "server" } else { "acceptor" };
+    let mut details = vec![match acceptors.count() {
+        1 => format!("1 {role}"),
+        count => format!("{count} {role}s"),
+    }];
+    // In a replicated log's run, the first value is the built-in no-op, so skip it.
+    let values = run.values().iter().skip(has_log.into()).take(3);
+    details.extend(values.map(|value| format!("“{}”", shorten(value, 16))));
+    details.extend(setup.rules().iter().map(|rule| rule.label().to_string()));
+    details.extend(run.has_notes().then(|| "with notes".into()));
+    details.join(" · ")
+}
+
+/// Draws buttons for the user's other runs, newest first. A run with notes opens in the note editor.
+fn other_runs(page: &Page, dispatch: &Dispatch) -> Html {
+    let session = page.session.borrow();
+    let others = session.runs().iter().enumerate().rev();
+    let others = others.filter(|(_, run)| run.id() != session.run().id() && Page::is_own_run(run));
+    let runs = others.map(|(index, run)| {
+        let show = Action::History(HistoryAction::ShowRun(run.id()));
+        let onclick = match run.has_notes() {
+            true => edit_notes(dispatch, run.id()),
+            false => press(dispatch, show, None),
+        };
+        let title = format!("Run {}: {} ", index + 1, shorten(shown_title(page, run), 60));
+        html! { <button type="button" {onclick}>{ title }<small>{ run_details(run) }</small></button> }
+    });
+    let buttons = Vec::from_iter(runs);
+    html! {
+        if !buttons.is_empty() {
+            <section class="own" aria-label="Your other runs">
+                <h3>{ "Your other runs" }</h3>
+                <div class="other-runs">{ buttons }</div>
+            </section>
+        }
+    }
+}
+
+/// The library's section for opening, saving and editing files.
+#[component]
+fn FilesSection(props: &LibraryProps) -> Html {
+    let LibraryProps { page, dispatch } = props;
+    let editing = use_state_eq(|| false);
+    let onsave = {
+        let (page, dispatch) = (page.clone(), dispatch.clone());
+        Callback::from(move |_: MouseEvent| save_scenario(&page, &dispatch))
+    };
+    let edit = {
+        let (editing, next) = (editing.setter(), !*editing);
+        Callback::from(move |_: MouseEvent| editing.set(next))
+    };
+    let opens = |dialog: Dialog| {
+        let dispatch = dispatch.clone();
+        Callback::from(move |_: MouseEvent| dispatch.dispatch(dialog::open(dialog)))
+    };
+    html! {
+        <section class="own" aria-label="Your files">
+            <h3>{ "Your files" }</h3>
+            <div class="actions">
+                <OpenFiles label="Open a file" dispatch={dispatch.clone()} />
+                <button type="button" onclick={onsave}>{ "Save scenario" }</button>
+                <button type="button" aria-expanded={editing.to_string()} onclick={edit}>{ "Edit scenario" }</button>
+                // The Share dialog has the buttons that export a run.
+                <button type="button" onclick={opens(Dialog::Share)}>{ "Export this run" }</button>
+                <button type="button" onclick={opens(Dialog::Trace)}>{ "Check your implementation" }</button>
+            </div>
+            if *editing {
+                <Editor page={page.clone()} dispatch={dispatch.clone()} />
+            } else {
+                <p>{ "A scenario is a JSON file with the processes, a script and notes. You can also drop or paste scenarios, saved sessions and traces of your implementation anywhere on the page." }</p>
+            }
+            <RecoveredSessions />
+        </section>
+    }
+}
+
+/// Saves the shown run as a file, and reports whether that worked.
+fn save_scenario(page: &Page, dispatch: &Dispatch) {
+    let scenario = page.as_scenario();
+    let name = match scenario.id.as_str() {
+        "" => "scenario".to_owned(),
+        id => id.to_owned(),
+    };
+    let run = page.session.borrow().run().clone();
+    let (file, text) = file_of_run(&name, Some(scenario), run);
+    let saved = save(&file, "application/json", &text);
+    dispatch.dispatch(Action::Notice(match saved {
+        true => NoticeAction::Announce(format!("Saved {file}.")),
+        false => NoticeAction::Warn(format!("This browser could not save {file}.")),
+    }));
+}
+
+/// A text editor for the JSON of the scenario that was shown when it opened.
+#[component]
+fn Editor(props: &LibraryProps) -> Html {
+    let LibraryProps { page, dispatch } = props;
+    let text = use_state_eq(|| to_json(&page.as_scenario(), page.session.borrow().run()));
+    let wrong = use_state_eq(String::new);
+    let oninput = {
+        let text = text.setter();
+        on_typed(move |typed| text.set(typed))
+    };
+    let take = {
+        let (text, wrong, dispatch) = (text.clone(), wrong.setter(), dispatch.clone());
+        Callback::from(move |_: MouseEvent| {
+            match Scenario::parse(&text).and_then(|it| Ok((it, Authoring::parse(&text)?))) {
+                Ok((scenario, authoring)) => dispatch.dispatch(Action::Open(OpenAction::Own(
+                    scenario.into(),
+                    authoring.into(),
+                ))),
+                Err(error) => {
+                    wrong.set(error.to_string());
+                    if let Some(area) = find::<HtmlElement>(".own textarea") {
+                        let _ = area.focus();
+                    }
+                }
+            }
+        })
+    };
+    html! {
+        <>
+            <textarea aria-label="Scenario as JSON" aria-invalid={(!wrong.is_empty()).to_string()} aria-describedby="scenario-wrong"
+                rows="14" spellcheck="false" autocomplete="off" value={(*text).clone()} {oninput} />
+            <p id="scenario-wrong" class="wrong" role="alert">{ &*wrong }</p>
+            <div class="actions"><button type="button" class="primary" onclick={take}>{ "Apply changes" }</button></div>
+        </>
+    }
+}
+
+/// The list of recovered sessions in this browser, each of which can be saved as a file or deleted. These are sessions
+/// that the page could not read, or that another tab replaced.
+#[component]
+fn RecoveredSessions() -> Html {
+    let names = use_state(recovered_sessions);
+    let entry = |name: &String| {
+        let (saved, gone, names) = (name.clone(), name.clone(), names.setter());
+        let onsave = Callback::from(move |_: MouseEvent| {
+            if let Some(text) = storage::read(&saved) {
+                save(&format!("{saved}.json"), "application/json", &text);
+            }
+        });
+        let ondelete = Callback::from(move |_: MouseEvent| {
+            storage::delete(&gone);
+            names.set(recovered_sessions());
+            // The clicked button disappears, so move the focus.
+            if let Some(own) = find::<HtmlElement>(".own button") {
+                let _ = own.focus();
+            }
+        });
+        html! {
+            <div key={name.clone()} class="actions">
+                <button type="button" onclick={onsave}>{ format!("Save {name}") }</button>
+                <button type="button" onclick={ondelete}>{ format!("Delete {name}") }</button>
+            </div>
+        }
+    };
+    if names.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <>
+            <h3>{ "Recovered sessions" }</h3>
+            <p>{ "This page could not read these sessions, or another tab replaced them. You can save each one as a file. The runs of another tab also join this session when the page next loads, if they fit." }</p>
+            { for names.iter().map(entry) }
+        </>
+    }
+}
+
+fn starting_points(dispatch: &Dispatch) -> Html {
+    let start = |label: &'static str, action| html! { <button type="button" onclick={press(dispatch, Action::Open(action), None)}>{ label }</button> };
+    html! {
+        <div class="actions">
+            { start("Start with a blank canvas", OpenAction::Blank) }
+            { start("Five servers, S1 to S5", OpenAction::Servers) }
+            { start("Write a run as text", OpenAction::Script(EXAMPLE.into())) }
+        </div>
+    }
+}

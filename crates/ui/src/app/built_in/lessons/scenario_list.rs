@@ -1,0 +1,121 @@
+//! The library's list of scenarios: the lessons in order, with the user's progress, and then the other scenarios by
+//! group.
+
+use yew::prelude::*;
+
+use crate::scenario::{BUILT_IN, COURSE, GROUPS, Lesson, Scenario};
+
+use super::picture::picture;
+use crate::app::built_in::session::progress::Progress;
+
+/// The estimated reading time per word, in seconds.
+const PER_WORD: f64 = 0.25;
+/// The minimum reading time per note (one caption of a lesson), in seconds.
+const PER_NOTE: f64 = 2.5;
+/// The estimated playback time between two notes, in seconds.
+const PER_STRETCH: f64 = 1.5;
+
+/// The props of [`ScenarioList`].
+#[derive(Properties, PartialEq)]
+pub struct ScenarioListProps {
+    /// The scenarios to list, each with its index in `BUILT_IN`.
+    pub found: Vec<(usize, Scenario)>,
+    /// The id of the open scenario.
+    pub open: AttrValue,
+    /// Opens the scenario with this index.
+    pub onopen: Callback<usize>,
+}
+
+/// The numbered lessons, followed by the other scenarios by group.
+#[component]
+pub fn ScenarioList(props: &ScenarioListProps) -> Html {
+    let progress = use_memo((), |()| Progress::read());
+    let next = progress.next();
+    let entry = |&(index, ref scenario): &(usize, Scenario)| {
+        let onclick = props.onopen.reform(move |_: MouseEvent| index);
+        let id = scenario.id.as_str();
+        let lesson = COURSE.iter().position(|lesson| lesson.id == id);
+        let (seen, is_next) = (progress.has_seen(id), next == Some(id));
+        html! {
+            <li key={id.to_owned()}>
+                <button type="button" data-scenario={id.to_owned()} {onclick}
+                    class={classes!(seen.then_some("seen"), is_next.then_some("next"))}
+                    aria-current={(props.open == id).then_some("true")}>
+                    <Picture scenario={scenario.clone()} />
+                    <strong>{ for lesson.map(|place| format!("{}. ", place + 1)) }{ &scenario.title }</strong>
+                    <span>{ about(lesson.map(|place| &COURSE[place]), scenario, seen) }</span>
+                    <span class="state">
+                        if is_next { <b>{ "Next" }</b>{ " · " } }
+                        if seen { <b>{ "✓ Seen" }</b>{ " · " } }
+                        { length(scenario) }
+                    </span>
+                </button>
+            </li>
+        }
+    };
+    let is_searching = props.found.len() < BUILT_IN.len();
+    let section = |title: &'static str, open: bool, entries: Vec<Html>| {
+        html! {
+            if !entries.is_empty() {
+                <details class="fold" open={open || is_searching}>
+                    <summary><h3>{ title }</h3><small>{ entries.len() }</small></summary>
+                    <ol>{ entries }</ol>
+                </details>
+            }
+        }
+    };
+    let find = |id: &str| props.found.iter().find(|(_, scenario)| scenario.id == id);
+    let lessons = COURSE.iter().filter_map(|lesson| find(lesson.id));
+    let is_other = |scenario: &Scenario| COURSE.iter().all(|lesson| lesson.id != scenario.id);
+    // Each group consists of `count` consecutive entries of `BUILT_IN`.
+    let mut first = 0;
+    let groups = GROUPS.iter().map(|&(title, count)| {
+        let these = first..first + count;
+        first = these.end;
+        let others = props.found.iter();
+        // Lessons have a section of their own, and are not listed twice.
+        let others = others.filter(|(index, one)| these.contains(index) && is_other(one));
+        let has_shown = others.clone().any(|(_, one)| props.open == one.id);
+        section(title, has_shown, others.map(entry).collect())
+    });
+    html! {
+        <div class="shelf">
+            { section("Lessons", true, lessons.map(entry).collect()) }
+            { for groups }
+        </div>
+    }
+}
+
+/// Draws the question that a lesson answers, or the answer once the user has seen the lesson. Other scenarios show
+/// their summary.
+fn about(lesson: Option<&'static Lesson>, scenario: &Scenario, seen: bool) -> Html {
+    match lesson {
+        Some(lesson) if seen => html! { lesson.seen },
+        Some(lesson) => html! { lesson.question },
+        None => html! { &scenario.summary },
+    }
+}
+
+/// Estimates how long a scenario takes to watch and read.
+fn length(scenario: &Scenario) -> String {
+    let notes = scenario.notes.iter().map(|note| {
+        let words = note.text.split_whitespace().count() as f64;
+        (words * PER_WORD).max(PER_NOTE) + PER_STRETCH
+    });
+    match notes.sum::<f64>() {
+        seconds if seconds < 55.0 => format!("{} seconds", (seconds / 10.0).round() as u32 * 10),
+        seconds if seconds < 90.0 => "a minute".into(),
+        seconds => format!("{} minutes", (seconds / 60.0).round() as u32),
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct PictureProps {
+    scenario: Scenario,
+}
+
+/// A scenario's thumbnail. It is memoized, because drawing it simulates the whole scenario.
+#[component]
+fn Picture(props: &PictureProps) -> Html {
+    (*use_memo((), |()| picture(&props.scenario))).clone()
+}

@@ -1,0 +1,67 @@
+//! The parts of a process's or message's popover that depend on the rules of Paxos.
+
+use yew::prelude::*;
+
+use crate::app::state::Dispatch;
+use crate::app::widgets::buttons::command_button;
+use crate::base::{Amnesia, ProcessId};
+use crate::protocol::Kind;
+use crate::simulation::{Cluster, Command, Setup};
+
+/// Draws the section with the buttons that crash an acceptor and erase its stored state.
+pub fn amnesia(setup: &Setup, cluster: &Cluster, dispatch: &Dispatch, process: ProcessId) -> Html {
+    html! {
+        <details>
+            <summary>{ "Crash with amnesia" }</summary>
+            <p class="nothing">{ "It loses its stored state." }</p>
+            <div class="actions">{ amnesia_actions(setup, cluster, dispatch, process) }</div>
+        </details>
+    }
+}
+
+fn amnesia_actions(
+    setup: &Setup,
+    cluster: &Cluster,
+    dispatch: &Dispatch,
+    process: ProcessId,
+) -> Html {
+    let kinds = [
+        (Amnesia::ALL, "everything"),
+        (Amnesia::PROMISE, "the promise"),
+        (Amnesia::VOTE, "the vote"),
+    ];
+    let has_ballots = setup.protocol.has_ballots();
+    // A protocol without ballots has no promise to forget, so offer only the vote.
+    kinds
+        .into_iter()
+        .filter(|(amnesia, _)| has_ballots || *amnesia == Amnesia::VOTE)
+        .map(|(amnesia, what)| {
+            let crash = Command::Crash { process, amnesia };
+            command_button(
+                cluster,
+                dispatch,
+                crash,
+                format!("Crash, forgetting {what}"),
+            )
+        })
+        .collect()
+}
+
+/// Explains a kind of message, in its sender's words.
+pub fn meaning(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Prepare => "Phase 1a: will you promise to ignore every lower ballot?",
+        Kind::Promise => "Phase 1b: I promise. Here is my last vote, if I have one.",
+        Kind::Accept => "Phase 2a: vote for this value.",
+        Kind::Accepted => "Phase 2b: I voted.",
+        Kind::Nack => "No: I have promised a higher ballot.",
+        Kind::Suggest => "Vote for this value.",
+        Kind::Voted => "I voted for this value and will not vote again.",
+        Kind::Ask => "I am missing the log from this slot on. What was chosen?",
+        Kind::Tell => "This command is chosen for this slot.",
+        Kind::Request => "Please execute this command.",
+        Kind::Reply => "Your command is done.",
+        Kind::Heartbeat => "I am the leader, and the log is chosen up to here.",
+        Kind::Grant => "Until this grant expires, I will not promise or vote for anyone else.",
+    }
+}

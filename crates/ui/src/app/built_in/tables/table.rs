@@ -1,0 +1,244 @@
+//! The newest slots of the Multi-Paxos log as a table, with a column per slot and a row per server.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::app::browser::dom::closest;
+use crate::app::log_table::grid::{self, Entry, Grid, Room, SLOT};
+use crate::app::log_table::log_stage::LogReader;
+use crate::app::look::Look;
+use crate::app::playback::painter::Painter;
+use crate::app::state::{Page, StageItem};
+use crate::base::{Phrase, shorten_name};
+use crate::history::Run;
+use crate::protocol::Any;
+use crate::scenario::About;
+use crate::simulation::{Cluster, Names};
+use crate::view::description::Described;
+use crate::view::ledger::Ledger;
+use crate::view::log_status::conflicting_commands;
+use crate::view::log_table::{Column, LogTable, Row, State, in_cell};
+use crate::view::server::{Role, shortfall};
+
+/// The width of the columns beside the slots, in pixels: the servers' names, and the contents of their state machines.
+const MARGIN: f64 = 104.0;
+
+impl LogReader for Ledger {
+    fn read(&mut self, run: &Run) -> &Ledger {
+        self.update(run);
+        self
+    }
+
+    fn trouble(run: &Run) -> (bool, Option<String>) {
+        let (cluster, names) = (
+            run.cluster(),
+            Names::new(&run.scenario().setup, run.cluster()),
+        );
+        let is_violated = cluster.invariants().any(|(_, failure)| failure.is_some());
+        (is_violated, conflicting_commands(cluster, &names))
+    }
+
+    fn table(page: &Page, run: &Run, ledger: &Ledger, painter: &Rc<Painter>, room: Room) -> Html {
+        let viewer = page.seen_as(run);
+        let known = viewer.map(|id| run.known_by(id));
+        let cluster = known.as_ref().unwrap_or(run.cluster());
+        // Whether there is room for the column with each server's state machine.
+        let has_stores = room.width >= MARGIN + 3.0 * SLOT;
+        let most = ((room.width - MARGIN) / SLOT).max(3.0) as usize;
+        let Some(table) = LogTable::newest(cluster, most) else {
+            return Html::default();
+        };
+        let setup = &run.scenario().setup;
+        let (look, about) = (Look::new(setup, cluster), page.spotlight(run));
+        let is_selected = |id| page.stage.selected == Some(StageItem::Message(id));
+        let selected = cluster
+            .under_way()
+            .find(|envelope| is_selected(envelope.id));
+        let selected = selected.and_then(|envelope| envelope.message.slot());
+        let column = |column: &Column| {
+            let class = classes!(
+                (column.is_gap || cluster.has_conflict_in(column.slot)).then_some("gap"),
+                (selected == Some(column.slot)).then_some("selected")
+            );
+            html! { <col {class} data-slot={column.slot.to_string()} /> }
+        };
+        let row = |row: &Row| {
+            let is_removed = Any::has_left(cluster, row.id);
+            let class = row_classes(cluster, row, is_removed, about);
+            // Show the state machine's contents. For a former member, show only that it was removed: its last state would
+            // look like that of a lagging server.
+            let state = if is_removed {
+                Role::Removed.name().to_owned()
+            } else {
+                let numbers: Vec<String> = ledger
+                    .numbers(row.id)
+                    .filter(|_| viewer.is_none_or(|viewer| viewer == row.id))
+                    .take(8)
+                    .map(|(key, number)| format!("{key}={number}"))
+                    .collect();
+                numbers.join(" ")
+            };
+            let cells = html! {
+                <>
+                    { for (0..table.slots.len()).map(|place| cell(&table, row, place, cluster, &look)) }
+                    if has_stores { <td class="numbers" title={state.clone()}><div>{ state }</div></td> }
+                </>
+            };
+            grid::row(
+                shorten_name(&setup.spec(row.id).name, 6),
+                row.up,
+                class,
+                cells,
+            )
+        };
+        let point = |is_over| highlight_slot(painter, is_over);
+        let is_tight = room.is_tight(table.rows.len());
+        let heads = html! {
+            <>
+                { for table.slots.iter().map(|column| head(column, cluster)) }
+                if has_stores { <th scope="col">{ "state" }</th> }
+            </>
+        };
+        let grid = Grid {
+            columns: html! { <>{ for table.slots.iter().map(column) }if has_stores { <col class="stores" /> }</> },
+            head: ("slot".into(), heads),
+            subhead: configurations(&table, cluster, &look),
+            rows: table.rows.iter().map(row).collect(),
+            foot: None,
+            legend: legend(),
+        };
+        html! {
+            <table class={classes!(is_tight.then_some("tight"))} ref={painter.table.clone()} aria-label="Replicated log"
+                onpointerover={point(true)} onpointerout={point(false)}>{ grid.draw() }</table>
+        }
+    }
+}
+
+/// Returns the classes that mark a server's row as removed, as leading with a quorum, or as dimmed because the lesson's
+/// current caption is `about` other processes.
+fn row_classes(cluster: &Cluster, row: &Row, is_removed: bool, about: &[About]) -> Classes {
+    classes!(
+        is_removed.then_some("removed"),
+        row.leads
+            .filter(|&(_, leads)| leads
+                && row.up
+                && shortfall(cluster, row.id, Role::Leader).is_none())
+            .map(|_| "leads"),
+        (!about.is_empty() && !about.contains(&About::Process(row.id))).then_some("dim"),
+    )
+}
+
+/// Returns the handler for the pointer entering (`is_over`) or leaving a column, which highlights its slot.
+fn highlight_slot(painter: &Rc<Painter>, is_over: bool) -> Callback<PointerEvent> {
+    let painter = painter.clone();
+    Callback::from(move |event: PointerEvent| {
+        let slot = closest(&event, "[data-slot]").filter(|_| is_over);
+        painter.light_slot(slot.and_then(|it| it.get_attribute("data-slot")?.parse().ok()));
+    })
+}
+
+/// Draws the legend of an entry's states.
+fn legend() -> Html {
+    let sign = |state: State| html! { <span class={state.name()}><i>{ state.sign() }</i>{ state.name() }</span> };
+    [State::Voted, State::Chosen, State::Executed]
+        .map(sign)
+        .into_iter()
+        .collect()
+}
+
+/// Draws the row that shows each slot's acceptors, once the membership has changed.
+fn configurations(table: &LogTable, cluster: &Cluster, look: &Look) -> Option<Html> {
+    let all = cluster
+        .membership()
+        .filter(|all| all.configurations().len() > 1)?;
+    // The first slot of the column's configuration, or `None` if that is not known yet.
+    let first_slot =
+        |column: &Column| (column.slot <= all.horizon()).then(|| all.at(column.slot).from);
+    let span = |columns: &[Column]| {
+        let members = first_slot(&columns[0]).map_or("not known yet".into(), |from| {
+            let members = all.at(from).quorums.acceptors().iter();
+            members
+                .map(|id| look.names.process(id))
+                .map(|name| Phrase(vec![name]).to_string())
+                .collect::<Vec<_>>()
+                .join(" ")
+        });
+        html! { <td colspan={columns.len().to_string()} title={members.clone()}><div>{ members }</div></td> }
+    };
+    let spans = table
+        .slots
+        .chunk_by(|one, other| first_slot(one) == first_slot(other));
+    Some(
+        html! { <tr class="configurations"><th scope="row">{ "voters" }</th>{ for spans.map(span) }</tr> },
+    )
+}
+
+/// Draws a slot's heading: its number, and whether a command is chosen there.
+fn head(column: &Column, cluster: &Cluster) -> Html {
+    let chosen = column.chosen.map(|value| cluster.text(value).to_string());
+    let (class, says) = match (&chosen, column.is_gap) {
+        _ if cluster.has_conflict_in(column.slot) => ("gap", ": conflict".into()),
+        (Some(command), _) => ("chosen", format!(": {command} is chosen")),
+        (None, true) => ("gap", ": gap".into()),
+        (None, false) => ("open", ": nothing is chosen yet".into()),
+    };
+    html! {
+        <th scope="col" {class} data-slot={column.slot.to_string()} data-chosen={chosen}>
+            { column.slot }<span class={(class != "gap").then_some("unseen")}>{ says }</span>
+        </th>
+    }
+}
+
+/// Draws a server's entry in the column with the index `place`.
+fn cell(table: &LogTable, row: &Row, place: usize, cluster: &Cluster, look: &Look) -> Html {
+    let (cell, column) = (&row.cells[place], &table.slots[place]);
+    let is_change = cell
+        .vote
+        .zip(cluster.membership())
+        .is_some_and(|(vote, all)| all.is_change(vote.value));
+    let class = classes!(
+        "entry",
+        cell.state.name(),
+        cell.vote.map(|vote| look.hue(vote.ballot)),
+        table.is_wrong(row, place, cluster).then_some("wrong"),
+        (cluster.roles(row.id).acceptor && !cluster.quorums_in(column.slot).is_acceptor(row.id))
+            .then_some("outside"),
+        is_change.then_some("change"),
+        // An Accept for this cell is in flight.
+        cell.messages
+            .iter()
+            .any(|chip| !chip.kind.is_answer())
+            .then_some("awaited"),
+    );
+    // Say which slot a lagging server has reached, because a row without entries would look as if the server had lost
+    // its log.
+    let lags = |executed: &u32| {
+        place == 0
+            && (1..column.slot).contains(executed)
+            && row.cells.iter().all(|it| it.vote.is_none())
+    };
+    let empty = || {
+        (
+            row.executed
+                .filter(lags)
+                .map_or(String::new(), |slot| format!("← at slot\u{a0}{slot}")),
+            String::new(),
+        )
+    };
+    let (command, ballot) = cell.vote.map_or_else(empty, |vote| {
+        (
+            cluster.text(vote.value).to_string(),
+            look.names.ballot_text(vote.ballot),
+        )
+    });
+    let (words, number) = match cell.vote {
+        Some(vote) => in_cell(cluster, vote.value),
+        None => (command.clone(), ""),
+    };
+    let (slot, state, number) = (column.slot, cell.state, number.to_owned());
+    let title = cell
+        .vote
+        .map(|_| format!("{command}, {} in {ballot}", state.name()));
+    html! { <Entry {slot} {class} sign={(state.sign(), state.name())} {title} {words} {number} {ballot} /> }
+}

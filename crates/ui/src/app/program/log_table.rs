@@ -1,0 +1,106 @@
+//! The newest slots of the replicated log of a user's JavaScript program, as a table with a column per slot and a row
+//! per server. The program reports its log through its `status()` function.
+
+use std::rc::Rc;
+
+use paxos_program::playground::{Clients, log_table, reaches_majority};
+use yew::prelude::*;
+
+use crate::Active;
+use crate::app::log_table::grid::{self, Entry, Grid, Room, SLOT};
+use crate::app::log_table::log_stage::LogReader;
+use crate::app::playback::painter::Painter;
+use crate::app::state::{Build, Page};
+use crate::base::shorten_name;
+use crate::history::Run;
+use crate::view::description::Described;
+use crate::view::hues::CLASSES;
+use crate::view::ledger::Ledger;
+use crate::view::table::{Cell, Column, Mark, Row, Tone};
+
+/// The width of the names beside the slots, in pixels.
+const MARGIN: f64 = 56.0;
+
+/// The class, the symbol and the meaning of an entry that is stored. `COMMITTED` has the same for a committed one.
+const STORED: (&str, (&str, &str)) = ("voted", ("◇", "stored"));
+const COMMITTED: (&str, (&str, &str)) = ("chosen", ("◆", "known to be committed"));
+
+impl LogReader for Clients {
+    fn read(&mut self, run: &Run) -> &Ledger {
+        self.update(run);
+        &self.ledger
+    }
+
+    fn trouble(run: &Run) -> (bool, Option<String>) {
+        (Page::violation(run).is_some(), None)
+    }
+
+    fn table(_: &Page, run: &Run, _: &Ledger, _: &Rc<Painter>, room: Room) -> Html {
+        let cluster = run.cluster();
+        let table = log_table(cluster, ((room.width - MARGIN) / SLOT).max(3.0) as usize);
+        let row = |row: &Row| {
+            let leads = cluster
+                .process(row.id)
+                .is_some_and(|it| it.up && it.node.is_leader());
+            let class = (leads && reaches_majority(cluster, row.id)).then_some("leads");
+            let name = shorten_name(&run.scenario().setup.spec(row.id).name, 6);
+            let cells = table.columns.iter().zip(&row.cells).map(cell).collect();
+            grid::row(name, row.is_up, classes!(class), cells)
+        };
+        let column =
+            |it: &Column| html! { <col class={(!it.summary.is_empty()).then_some("gap")} /> };
+        let sign = |(class, (sign, meaning)): (&'static str, (&str, &str))| html! { <span {class}><i>{ sign }</i>{ meaning }</span> };
+        let grid = Grid {
+            columns: table.columns.iter().map(column).collect(),
+            head: ("slot".into(), table.columns.iter().map(head).collect()),
+            rows: table.rows.iter().map(row).collect(),
+            legend: [STORED, COMMITTED].map(sign).into_iter().collect(),
+            ..Grid::default()
+        };
+        let statuses = cluster
+            .processes()
+            .filter_map(|it| it.1.node.status.as_ref());
+        let error = statuses.filter_map(|it| it.error.as_ref()).next();
+        html! {
+            <>
+                if let Some((cause, line)) = error {
+                    <p class="sees" role="status"><b class="wrong">{ format!("Cannot draw status(), line {line}:") }</b>{ format!(" {}.", cause.replace('`', "")) }</p>
+                }
+                if Active::has_table(cluster) {
+                    <table class={classes!("terms", room.is_tight(table.rows.len()).then_some("tight"))} aria-label="Replicated log">{ grid.draw() }</table>
+                }
+            </>
+        }
+    }
+}
+
+fn head(column: &Column) -> Html {
+    let (class, says) = match column.tone {
+        _ if !column.summary.is_empty() => ("gap", &*column.summary),
+        Tone::Chosen => ("chosen", "committed"),
+        _ => ("open", "nothing is committed yet"),
+    };
+    html! {
+        <th scope="col" {class} data-slot={column.key.to_string()}>
+            { column.key }<span class={(class != "gap").then_some("unseen")}>{ ": " }{ says }</span>
+        </th>
+    }
+}
+
+fn cell((column, cell): (&Column, &Cell)) -> Html {
+    let (state, sign) = match cell.mark {
+        Mark::Empty => ("empty", ("", "empty")),
+        Mark::Pale => STORED,
+        Mark::Wrong => ("wrong", ("✗", "committed, in conflict")),
+        _ => COMMITTED,
+    };
+    let class = classes!("entry", state, cell.hue.map_or("no-term", |it| CLASSES[it]));
+    let (words, ballot) = (cell.text.clone(), cell.detail.to_string());
+    let term = if ballot.is_empty() {
+        String::new()
+    } else {
+        format!(" from term or ballot {ballot}")
+    };
+    let title = (cell.mark != Mark::Empty).then(|| format!("{words}{term}, {}", sign.1));
+    html! { <Entry slot={column.key as u32} {class} {sign} {title} {words} {ballot} /> }
+}

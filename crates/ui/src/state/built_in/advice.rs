@@ -1,0 +1,167 @@
+//! Explains what blocks a run of a built-in protocol, and suggests what the user can do about it.
+
+use std::sync::Arc;
+
+use crate::base::ProcessId;
+use crate::simulation::{Cluster, Command, Names, Obstacle, Roles, shorten};
+use crate::state::{Action, Advice, Build, ClusterAction, Page, TimeAction};
+use crate::view::log_status::stranded;
+
+impl Advice {
+    /// Adds a button that proposes `value` again, if any process can.
+    fn offer_proposal(&mut self, cluster: &Cluster, names: &Names, value: &Arc<str>) {
+        let can_propose = |&process: &ProcessId| {
+            let value = value.clone();
+            cluster.check(&Command::Propose { process, value }).is_ok()
+        };
+        if let Some(process) = cluster.processes().map(|(id, _)| id).find(can_propose) {
+            // Append a tag to the value if necessary, so that a server does not take it for a retry of the earlier
+            // command.
+            let value = cluster.asked_anew(process, value);
+            let label = format!("Have {} propose again", names.name(process));
+            self.offer(cluster, label, Command::Propose { process, value });
+        }
+    }
+}
+
+/// Returns whether some running proposer has working network links to enough running acceptors for both phases.
+fn reaches_quorum(cluster: &Cluster) -> bool {
+    let running = || {
+        cluster
+            .processes()
+            .filter(|(_, process)| process.up)
+            .map(|(id, _)| id)
+    };
+    running()
+        .filter(|&id| cluster.roles(id).proposer)
+        .any(|proposer| {
+            let is_reachable = |&id: &ProcessId| {
+                cluster.quorums().is_acceptor(id)
+                    && !cluster.is_cut(proposer, id)
+                    && !cluster.is_cut(id, proposer)
+            };
+            let reached = running().filter(is_reachable).collect();
+            cluster.quorums().promises().is_filled_by(&reached)
+                && cluster.quorums().votes().is_filled_by(&reached)
+        })
+}
+
+/// Returns whether some learner is running, and none of those that are has learned a value.
+fn have_learners_missed_the_value(cluster: &Cluster) -> bool {
+    let running = cluster.processes().filter(|(_, process)| process.up);
+    let mut learners = running
+        .filter_map(|(_, process)| process.node.learner())
+        .peekable();
+    learners.peek().is_some() && learners.all(|learner| learner.learned().is_none())
+}
+
+impl Page {
+    /// Completes `advice` with what blocks a decision, and with the actions that would unblock it.
+    pub(super) fn explain_obstacles(
+        &self,
+        cluster: &Cluster,
+        names: &Names,
+        mut advice: Advice,
+    ) -> Advice {
+        if cluster.chosen().is_some() || self.scenario().setup.workload.is_some() {
+            // A replicated log never finishes, so keep offering to repair the cluster.
+            if self.profile().input.is_sequence {
+                // A stranded server is running but has never been a member, so offer to add it.
+                if let Some(id) = stranded(cluster) {
+                    let add = Command::change_server(Some(id), None);
+                    advice.offer(cluster, format!("Add {}", names.name(id)), add);
+                }
+                self.offer_restarts(cluster, names, &mut advice);
+            } else if let Some(value) = cluster.values().last()
+                && self.is_at_rest()
+                && have_learners_missed_the_value(cluster)
+            {
+                advice.offer_proposal(cluster, names, value);
+            }
+            return advice;
+        }
+        self.advise_undecided(cluster, names, advice)
+    }
+
+    /// Completes the advice for a run in which nothing is chosen yet.
+    fn advise_undecided(&self, cluster: &Cluster, names: &Names, mut advice: Advice) -> Advice {
+        let obstacle = advice.obstacle;
+        let add = |what: &str, roles| {
+            (
+                format!("Add {what}"),
+                Action::Cluster(ClusterAction::Add(roles, None)),
+            )
+        };
+        let can_add = |roles| self.is_sandbox() && self.profile().offers(roles);
+        match obstacle {
+            Some(Obstacle::NoAcceptor) if can_add(Roles::ACCEPTOR) => {
+                advice.moves.push(add("an acceptor", Roles::ACCEPTOR))
+            }
+            Some(Obstacle::NoProposer) if can_add(Roles::PROPOSER) => {
+                advice.moves.push(add("a proposer", Roles::PROPOSER))
+            }
+            Some(Obstacle::SplitVote { .. }) => advice
+                .moves
+                .push(("Start over".into(), Action::Time(TimeAction::Restart))),
+            None if !self.is_at_rest() => {
+                // Events are still pending. The only possible button so far is Heal, so a button means that the network
+                // is impaired.
+                advice.why = match (self.time.resumes, advice.moves.is_empty()) {
+                    (true, _) => "Paused while you choose; playback resumes afterward.",
+                    (_, true) => "",
+                    _ if reaches_quorum(cluster) => "Some links are cut.",
+                    _ => "No proposer can reach a quorum of running acceptors.",
+                }
+                .into();
+                return advice;
+            }
+            _ => {}
+        }
+        if obstacle.is_none() {
+            let why = self.why_stopped(cluster, names, &mut advice);
+            advice.why = why;
+        }
+        // Do not offer restarts before the first proposal.
+        if obstacle.is_some() || !cluster.values().is_empty() {
+            self.offer_restarts(cluster, names, &mut advice);
+        }
+        advice
+    }
+
+    /// Explains why nothing is happening although a value could still be chosen, and may add a button to `advice`.
+    fn why_stopped(&self, cluster: &Cluster, names: &Names, advice: &mut Advice) -> String {
+        match self.prepared()[..] {
+            [] => {}
+            [id] => return format!("Press Play to propose “{}”.", shorten(self.draft(id), 24)),
+            _ => return "Press Play to propose the values together.".into(),
+        }
+        // Blame held messages, except in manual delivery (`is_in_hand`), where every message is held.
+        if cluster.held().next().is_some() && !cluster.is_in_hand() {
+            advice.offer(
+                cluster,
+                "Release them".into(),
+                Command::Release { message: None },
+            );
+            return "The remaining messages are held.".into();
+        }
+        let ids = cluster.processes().map(|(id, _)| id);
+        let mut waiting =
+            ids.filter(|&process| cluster.check(&Command::Timeout { process }).is_ok());
+        if let Some(process) = waiting.next().filter(|_| !cluster.values().is_empty()) {
+            let who = names.name(process);
+            advice.offer(
+                cluster,
+                format!("Retry {who} now"),
+                Command::Timeout { process },
+            );
+            return format!("{who} did not hear from a quorum and has no retry timer.");
+        }
+        let Some(value) = cluster.values().last() else {
+            // The list of next actions has its own instruction.
+            let prompt = (!cluster.is_in_hand()).then_some(self.profile().input.prompt);
+            return prompt.unwrap_or_default().into();
+        };
+        advice.offer_proposal(cluster, names, value);
+        "No proposal is in progress.".into()
+    }
+}

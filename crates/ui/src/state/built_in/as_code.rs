@@ -1,0 +1,79 @@
+//! Carries the cluster of a built-in protocol over to the code editor.
+
+use crate::history::Run;
+use crate::scenario::Scenario;
+use crate::simulation::{Command, Millis, Network, ProcessSpec, Roles, Setup};
+
+use crate::state::Page;
+
+/// The time between proposals that have no time of their own, in milliseconds.
+const PROPOSAL_INTERVAL: u64 = 400;
+const LEARNER: &str = "L";
+
+impl Page {
+    /// Returns the URL of this protocol's example program, with this run's processes and values.
+    pub fn code_url(&self) -> String {
+        let (session, shown) = (self.session.borrow(), self.scenario());
+        let given = session
+            .run()
+            .commands()
+            .map(|(at, command)| (at.time, command));
+        let proposals = shown
+            .commands()
+            .chain(given)
+            .filter(|(_, command)| matches!(command, Command::Propose { .. }));
+        let is_timed = !shown.setup.network.hand && !shown.setup.network.hold;
+        let mut script: Vec<(Millis, Command)> = Vec::new();
+        let typed = self
+            .prepared()
+            .into_iter()
+            .filter_map(|process| Some((Millis(0), self.proposal(process).ok()?)));
+        for (at, command) in proposals
+            .map(|(at, command)| (at, command.clone()))
+            .chain(typed)
+        {
+            let at = if is_timed {
+                at
+            } else {
+                Millis(script.len() as u64 * PROPOSAL_INTERVAL)
+            };
+            script.insert(script.partition_point(|entry| entry.0 <= at), (at, command));
+        }
+        // A program's result is what its learners learn.
+        let mut processes = shown.setup.processes.clone();
+        if processes
+            .iter()
+            .all(|process| !process.roles.learner && &*process.name != LEARNER)
+        {
+            processes.push(ProcessSpec {
+                name: LEARNER.into(),
+                roles: Roles::LEARNER,
+            });
+        }
+        let setup = Setup {
+            protocol: shown.setup.protocol,
+            seed: shown.setup.seed,
+            processes,
+            network: if is_timed {
+                shown.setup.network
+            } else {
+                Network::default()
+            },
+            workload: shown.setup.workload,
+            ..Setup::default()
+        };
+        let scenario = Scenario {
+            places: shown.places.clone(),
+            until: shown
+                .until
+                .max(Scenario::new(setup.clone(), Vec::new()).until),
+            ..Scenario::new(setup, script)
+        };
+        let link = Run::new(scenario.into()).map(|run| format!("#{}", run.to_link()));
+        format!(
+            "./?code={}{}",
+            shown.setup.protocol.name(),
+            link.unwrap_or_default()
+        )
+    }
+}

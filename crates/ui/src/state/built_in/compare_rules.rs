@@ -1,0 +1,121 @@
+//! Starts comparisons for the built-in protocols: of a run with and without a rule, or of the runs of two share links.
+//!
+//! An `AnyMutation` names the rule to break. A comparison's `parting` is the point where its runs diverge. An *embed*
+//! is this page inside a frame of another site, the *host page*.
+
+use crate::compare::Comparison;
+use crate::history::Run;
+use crate::protocol::AnyMutation;
+use crate::scenario::built_in;
+
+use crate::state::{Build, Page, shown_branch};
+
+impl Page {
+    /// Compares the run with and without the rule that changes it most. If no rule changes the run, compares the
+    /// protocol's example lesson instead.
+    pub(super) fn compare_most_telling_rule(&mut self) {
+        let compare = |run: &Run| Comparison::of_any_rule(run, Comparison::most_telling(run));
+        let compared = compare(self.session.borrow().run());
+        match compared {
+            Ok(same) if same.parting.is_none() => {
+                let example = built_in(self.profile().example)
+                    .and_then(|scenario| Run::new(scenario.into()).ok());
+                let Some(example) = example else { return };
+                if let Ok(comparison) = compare(&example) {
+                    let text = format!(
+                        "No broken rule changes your run, so this compares the lesson “{}”.",
+                        example.scenario().title
+                    );
+                    self.show_comparison(comparison, None);
+                    self.notify(text, false);
+                }
+            }
+            Ok(comparison) => self.show_comparison(comparison, None),
+            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
+        }
+    }
+
+    /// Returns the run of the protocol's example lesson, while `compare_any_rule` compares that in place of the user's
+    /// run.
+    pub fn compared_example(&self) -> Option<&Run> {
+        let comparison = &self.side_by_side()?.comparison;
+        let is_example = |run: &&Run| {
+            run.scenario().id == self.profile().example && run.scenario().setup.rules().is_empty()
+        };
+        let example = comparison
+            .sides
+            .iter()
+            .map(|side| &side.run)
+            .find(is_example);
+        example.filter(|_| {
+            comparison.any_rule.is_some() && self.scenario().id != self.profile().example
+        })
+    }
+
+    /// Compares the run with and without this rule.
+    pub(super) fn compare_without(&mut self, rule: AnyMutation) {
+        let compared = Comparison::of_any_rule(
+            self.compared_example()
+                .unwrap_or(self.session.borrow().run()),
+            rule,
+        );
+        match compared {
+            Ok(comparison) => {
+                if self.embed.is_some() {
+                    self.adopt_played_run(&comparison);
+                }
+                self.show_comparison(comparison, None);
+            }
+            Err(error) => self.notify(format!("Cannot compare: {error}."), true),
+        }
+    }
+
+    /// Replaces an embed's run with the comparison's copy, which has been simulated to its end. The embed reports that
+    /// run's events to the host page, so they must all be recorded.
+    fn adopt_played_run(&mut self, comparison: &Comparison) {
+        let mut session = self.session.borrow_mut();
+        let shown = session.run().id();
+        if let Some(side) = comparison.sides.iter().find(|side| side.run.id() == shown) {
+            *session.run_mut() = side.run.clone();
+        }
+    }
+
+    /// Compares the runs of two links. If a link is invalid, shows a notice and returns `false`.
+    pub(in crate::state) fn compare_links(&mut self, one: &str, other: &str) -> bool {
+        let other = match Run::from_link(other) {
+            Ok(other) => other,
+            Err(error) => {
+                self.notify(format!("Cannot open this run: {error}."), true);
+                return false;
+            }
+        };
+        if !self.open_link(one) {
+            return false;
+        }
+        let branches = {
+            let mut session = self.session.borrow_mut();
+            let first = shown_branch(session.run());
+            // Links to two branches of one run have the same scenario and commands, and differ only in which branch is
+            // shown.
+            let is_branch = session.run().is_same_choice(&other);
+            let second = match is_branch {
+                true => (first.0, other.branch().id()),
+                false => shown_branch(&other),
+            };
+            if !is_branch {
+                session.add(other);
+                session.show(first.0);
+            }
+            [first, second]
+        };
+        self.compare_branches(branches);
+        true
+    }
+
+    /// Compares the shown run with and without the rule that the embed's URL names, if any.
+    pub(in crate::state) fn compare_as_asked(&mut self) {
+        if let Some(rule) = self.tools.asked_rule {
+            self.compare_rule(rule);
+        }
+    }
+}

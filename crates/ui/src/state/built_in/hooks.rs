@@ -1,0 +1,174 @@
+//! How the page behaves with the built-in protocols.
+
+use std::convert::Infallible;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use super::experiment_forecast::ExperimentForecast;
+use crate::compare::{Side, Standing, differing};
+use crate::history::{Run, RunId};
+use crate::protocol::{AnyMutation, ProtocolName};
+use crate::scenario::{About, Narration, Scenario};
+use crate::simulation::{Cluster, Millis, Names, Roles, Setup};
+use crate::state::{Action, Advice, Build, Experiment, HistoryEntry, OpenAction, Page};
+use crate::view::address::Wanted;
+use crate::view::barriers::talk;
+use crate::view::profile::Profile;
+use crate::view::registry::profile;
+
+/// The state of the tools that only the built-in protocols have.
+#[derive(Clone, Default)]
+pub struct Tools {
+    /// The latest one-click experiment, such as crashing the leader.
+    pub(super) experiment: Option<Rc<ExperimentForecast>>,
+    /// The run that the user last left by switching to another protocol, and the label of that run's sandbox.
+    pub(super) left_by_switch: Option<(RunId, &'static str)>,
+    /// The counterexample that was opened last, and the run that was checked.
+    pub(super) checked: Option<(RunId, RunId)>,
+    /// The number of runs that were loaded from the saved session, alongside the runs that the URL names.
+    pub(super) included_runs: usize,
+    /// The rule of Paxos that an embed's URL names for comparison. Each scenario that the host page sends is compared
+    /// with and without breaking that rule.
+    pub(super) asked_rule: Option<AnyMutation>,
+}
+
+impl Build for Page {
+    type Editor = ();
+    type EditorAction = Infallible;
+    type Tools = Tools;
+
+    const MAX_IN_FLIGHT: Option<usize> = None;
+    const HAS_QUIZ: bool = true;
+    const CHANGES_PROCESSES_MID_RUN: bool = true;
+    const PROPOSES_OUTSIDE_SANDBOX: bool = false;
+    const FORECASTS_MANUAL_DELIVERY: bool = false;
+    const EVENTS_REPLACE_NOTES: bool = true;
+
+    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        self.reduce_now(action)
+    }
+
+    fn first_run(wanted: &Wanted) -> Run {
+        Run::new(Arc::new(wanted.scenario.clone())).expect("a scenario is checked when it is read")
+    }
+
+    fn start_run(&self, scenario: Arc<Scenario>) -> Result<Run, String> {
+        Run::new(scenario).map_err(|error| error.to_string())
+    }
+
+    /// Returns the shown run as a scenario that replays all commands, and then continues as long as the original would
+    /// have.
+    fn as_scenario(&self) -> Scenario {
+        let session = self.session.borrow();
+        let run = session.run();
+        let played = run.played().ok();
+        let played = played.filter(|_| run.is_touched());
+        let unplayed = || Scenario::clone(run.scenario());
+        let mut shown = played.map_or_else(unplayed, |played| Scenario {
+            until: run.scenario().until.max(run.end().time),
+            // Drop the original expectations, which need not hold after the user's commands.
+            expect: Default::default(),
+            ..played.scenario().clone()
+        });
+        // Remove the processes that were meant to join during the run, but that no command starts.
+        shown.settle_unscripted(&|_| false);
+        shown
+    }
+
+    fn title(&self) -> String {
+        crate::view::title::title(&self.session.borrow())
+    }
+
+    fn profile(&self) -> &'static Profile {
+        profile(self.scenario().setup.protocol)
+    }
+
+    fn violation(run: &Run) -> Option<(&'static str, Option<Millis>)> {
+        let mut invariants = run.cluster().invariants();
+        invariants.find_map(|(invariant, failure)| Some((invariant.name(), Some(failure?.at))))
+    }
+
+    fn decided(&self) -> [Option<String>; 2] {
+        let session = self.session.borrow();
+        let cluster = session.run().cluster();
+        let learned = cluster.processes().find_map(|(_, it)| it.node.learned()?);
+        [cluster.chosen(), learned].map(|vote| Some(cluster.text(vote?.value).to_string()))
+    }
+
+    fn is_decided(run: &Run) -> bool {
+        run.cluster().chosen().is_some()
+    }
+
+    fn own_narration(&self) -> Option<Narration> {
+        self.narration()
+    }
+
+    fn differing(runs: [&Run; 2]) -> [Vec<About>; 2] {
+        differing(runs)
+    }
+
+    fn standing_as(&self, side: &Side) -> Standing {
+        side.standing(self.session.borrow().run().events().len())
+    }
+
+    fn is_own(&self) -> bool {
+        Self::is_own_run(self.session.borrow().run())
+    }
+
+    fn checked_run(&self) -> Option<RunId> {
+        let (session, (counterexample, checked)) = (self.session.borrow(), self.tools.checked?);
+        (session.run().id() == counterexample && session.get(checked).is_some()).then_some(checked)
+    }
+
+    fn reduce_open(&mut self, action: OpenAction) {
+        self.open_requested(action);
+    }
+
+    fn reduce_editor(&mut self, action: Infallible) {
+        match action {}
+    }
+
+    fn is_single_decree(setup: &Setup) -> bool {
+        setup.protocol == ProtocolName::Paxos
+    }
+
+    fn has_ballot_table(scenario: &Scenario) -> bool {
+        scenario.offers_table()
+    }
+
+    fn may_talk(one: Roles, other: Roles) -> bool {
+        talk(one, other)
+    }
+
+    fn advise(&self, cluster: &Cluster, names: &Names, advice: Advice) -> Advice {
+        self.explain_obstacles(cluster, names, advice)
+    }
+
+    fn plays_with_notes(&self) -> bool {
+        self.follows_notes() || self.source().is_some()
+    }
+
+    fn will_list_next_actions(&self) -> bool {
+        self.is_manual()
+    }
+
+    fn run_experiment(&mut self, experiment: Experiment) {
+        self.start_experiment(experiment);
+    }
+
+    fn experiment_ahead(&self, run: &Run) -> Option<(u64, f64)> {
+        self.tools.experiment.as_ref()?.ahead(run)
+    }
+
+    fn restore_challenge(&mut self, entry: &HistoryEntry) {
+        self.resume_challenge(entry);
+    }
+
+    fn compare_any_rule(&mut self) {
+        self.compare_most_telling_rule();
+    }
+
+    fn compare_rule(&mut self, rule: AnyMutation) {
+        self.compare_without(rule);
+    }
+}

@@ -1,0 +1,14 @@
+//! The page's state when it runs the built-in protocols.
+
+mod advice;
+mod as_code;
+mod compare_rules;
+mod embed;
+mod experiment_forecast;
+mod experiments;
+mod hooks;
+mod open;
+mod starters;
+
+/// The protocol of all runs on the page.
+pub type Active = crate::protocol::Any;
