@@ -46,22 +46,21 @@ fn transitive_imports<'a>(
 
 /// The folders of the user interface, from the lowest layer up. Each may import only from itself and the folders before
 /// it.
-const PAGE_LAYERS: [&str; 22] = [
+const PAGE_LAYERS: [&str; 21] = [
     "state",
     "browser",
     "look",
     "widgets",
+    "playback",
+    "parts",
     "session",
     "import",
-    "playback",
     "sandbox",
     "stage",
     "toolbar",
     "log_table",
     "timeline",
     "panels",
-    "check",
-    "trace_check",
     "notices",
     "lessons",
     "narrate",
@@ -78,8 +77,7 @@ fn page_folders_import_only_from_lower_layers() {
         let folder = file.strip_prefix("src/app/")?.split(['/', '.']).next()?;
         let rank = PAGE_LAYERS.iter().position(|known| *known == folder);
         // `built_in` and `program` hold the code that differs between the page for built-in protocols and the page for
-        // users' programs. Every layer uses that code, so these two folders belong to no layer, and only the cycle test
-        // above covers them.
+        // users' programs. They belong to no layer, and only the cycle test above covers them.
         assert!(
             rank.is_some() || ["mod", "built_in", "program"].contains(&folder),
             "{folder} is missing from the list of layers"

@@ -4,10 +4,10 @@
 use yew::prelude::*;
 
 use crate::Active;
-use crate::app::PARTS;
 use crate::base::{Ballot, ProcessId};
 use crate::history::Run;
 use crate::simulation::{Cluster, Envelope, Names, Phrase, Process, Setup, Token};
+use crate::state::{Build, Page};
 use crate::view::description::{Described as _, Moment};
 use crate::view::hues::{CLASSES, Hues};
 use crate::view::verbatim;
@@ -83,7 +83,11 @@ impl<'a> Look<'a> {
             Token::Message(None, text) => (classes!("ballot"), text.clone()),
         };
         if class.is_empty() {
-            (PARTS.words)(self, &text)
+            if Page::HAS_NAMES_IN_WORDS {
+                self.prose(&text)
+            } else {
+                text.into()
+            }
         } else {
             // Isolate the text, so that right-to-left letters do not reorder the words around it.
             html! { <bdi {class} translate="no">{ text }</bdi> }

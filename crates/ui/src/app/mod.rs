@@ -57,6 +57,6 @@ mod program;
 #[cfg(not(feature = "programs"))]
 pub use built_in::*;
 #[cfg(feature = "programs")]
-use program::{PARTS, use_session};
+use program::use_session;
 
 pub use shell::root::run;

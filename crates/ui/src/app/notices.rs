@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::scenario::FIRST;
 
 use crate::app::browser::focus::focus_stage;

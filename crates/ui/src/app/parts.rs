@@ -6,11 +6,8 @@ use web_sys::CustomEvent;
 use yew::prelude::*;
 
 use super::browser::identity::ByAddress;
-use super::look::Look;
-use super::panels::panel::OpenPanel;
 use super::playback::painter::Painter;
-use super::stage::StageProps;
-use super::state::{Action, Dialog, Dispatch, Notice, Page, SideBySide, TimeAction, UserInput};
+use super::state::{Action, Dispatch, Notice, Page, SideBySide, Tab, TimeAction, UserInput};
 use crate::base::ProcessId;
 use crate::history::Run;
 use crate::protocol::{Kind, ProtocolName};
@@ -23,23 +20,25 @@ type Draw = fn(&Page, &Dispatch) -> Html;
 /// A run's link, or else why it has none, with the name and text of a file that holds the run.
 type LinkOrFile = Result<String, (String, String, String)>;
 
-/// The markup and behavior that differ between the builds. Each build defines the constant `PARTS`, and the hook
-/// `use_session`, which connects the page to the URL and the browser's storage.
+/// Each build implements this for `Page`, so that no shared module imports a build.
+pub trait HasParts {
+    const PARTS: Parts;
+}
+
+/// The parts of the build that is being compiled.
+pub const PARTS: Parts = <Page as HasParts>::PARTS;
+
+/// The markup and behavior that differ between the builds. Each build also implements `Reducible` for `Page`, and
+/// defines the hook `use_session`, which connects the page to the URL and the browser's storage.
 pub struct Parts {
     /// Creates the page that the URL requests.
     pub open: fn(&Wanted) -> Page,
-    /// Runs after each action.
-    pub after_action: fn(&Page),
     /// Runs when the user picks, drops or pastes input, before it is read.
     pub before_import: fn(),
     /// Reads that input and opens it.
     pub open_files: fn(UserInput, &Page, &Dispatch),
     /// Handles a key before the shared shortcuts, and returns whether those must ignore it.
     pub intercepts_key: fn(&Page, &Dispatch, &KeyboardEvent) -> bool,
-    /// Returns the label of a dialog's button and its heading, if the build has its own.
-    pub dialog_words: fn(Dialog) -> Option<(&'static str, &'static str)>,
-    /// Draws the plain words of a phrase.
-    pub words: fn(&Look, &str) -> Html,
 
     /// Draws the header that replaces the sandbox's, if the screen has one. It takes the buttons for the views, and the
     /// theme that the URL requests.
@@ -52,8 +51,11 @@ pub struct Parts {
     pub protocols: Draw,
     /// The badge that says whether the invariants hold.
     pub badge: Draw,
-    /// The buttons that open the build's own panels.
-    pub panel_buttons: fn(&Page, &Dispatch, &OpenPanel) -> Html,
+    /// The tab that the toolbar opens and the one that the menu opens, each with its label.
+    pub header_tabs: [(Tab, &'static str); 2],
+    /// The buttons that open the build's own panels. The flag says whether the model checker's is open, and the
+    /// callback toggles it.
+    pub panel_buttons: fn(&Page, &Dispatch, bool, Callback<MouseEvent>) -> Html,
     /// The menu entries for the build's own tools.
     pub more_tools: Draw,
     /// The accessible name of the Compare button.
@@ -70,7 +72,7 @@ pub struct Parts {
     /// The most messages that are drawn and listed. More DOM nodes would make the page too slow.
     pub max_drawn_messages: usize,
     /// The stage of a replicated log.
-    pub log_stage: fn(StageProps) -> Html,
+    pub log_stage: fn(&Page, &ByAddress<Painter>, &Dispatch, &NodeRef) -> Html,
     /// The ballot table.
     pub ballot_panel: fn(&Page, &ByAddress<Painter>, &Dispatch) -> Html,
     /// The one-click experiments above the stage.

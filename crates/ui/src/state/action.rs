@@ -15,7 +15,6 @@ use crate::protocol::AnyMutation;
 use crate::protocol::ProtocolName;
 use crate::scenario::{Authoring, Place, Scenario, Subject};
 use crate::simulation::{Command, Millis, Roles, Setup, Uneven};
-use crate::state::Build;
 use crate::view::acts::HeldBack;
 use crate::view::broadcasts::Exchange;
 use crate::view::frame::View;
@@ -58,7 +57,7 @@ pub enum Action {
     /// Shows or dismisses a notice.
     Notice(NoticeAction),
     /// An input from the editor for users' JavaScript programs, or from the workers that run them.
-    Code(<super::Page as super::Build>::EditorAction),
+    Code(super::EditorAction),
 }
 
 /// An action that switches screens.
@@ -463,7 +462,8 @@ impl Action {
     }
 
     /// Returns whether the action needs the sandbox's tools, which only an embed with full controls offers.
-    pub(super) fn needs_tools(&self) -> bool {
+    /// `has_drafts` says that values can be typed without them.
+    pub(super) fn needs_tools(&self, has_drafts: bool) -> bool {
         matches!(
             self,
             Self::Cluster(
@@ -473,8 +473,7 @@ impl Action {
                     | ClusterAction::Rename(..)
                     | ClusterAction::SetChaos(_)
             ) | Self::View(ViewAction::SetTool(_))
-        ) || !super::Page::PROPOSES_OUTSIDE_SANDBOX
-            && matches!(self, Self::View(ViewAction::Draft(..)))
+        ) || !has_drafts && matches!(self, Self::View(ViewAction::Draft(..)))
     }
 
     /// Returns whether the action interacts with the stage.

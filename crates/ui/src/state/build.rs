@@ -1,6 +1,5 @@
 //! What the page's state needs from a *build*: the page for the built-in protocols, or the one for users' programs.
 
-use std::fmt::Debug;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -12,7 +11,9 @@ use crate::simulation::{Cluster, Millis, Names, Roles, Setup};
 use crate::view::address::Wanted;
 use crate::view::profile::Profile;
 
-use super::{Action, Advice, Experiment, HistoryAction, HistoryEntry, OpenAction};
+use super::{
+    Action, Advice, Dialog, EditorAction, Experiment, HistoryAction, HistoryEntry, OpenAction,
+};
 
 /// The behavior of a [`Page`] that differs between the builds. Each build implements it in its module `hooks`.
 ///
@@ -20,8 +21,6 @@ use super::{Action, Advice, Experiment, HistoryAction, HistoryEntry, OpenAction}
 pub trait Build {
     /// The state of the code editor.
     type Editor: Clone + Default;
-    /// An input from the code editor or its workers.
-    type EditorAction: Clone + Debug;
     /// The state of the tools that only this build has.
     type Tools: Clone + Default;
 
@@ -37,6 +36,8 @@ pub trait Build {
     const FORECASTS_MANUAL_DELIVERY: bool;
     /// Whether the event list takes the place of notes that an edit has made obsolete.
     const EVENTS_REPLACE_NOTES: bool;
+    /// Whether the plain words of a phrase can hold names and values, which a translator must leave alone.
+    const HAS_NAMES_IN_WORDS: bool;
 
     /// Returns the page after an action.
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self>;
@@ -45,7 +46,7 @@ pub trait Build {
     fn reduce_open(&mut self, action: OpenAction);
 
     /// Applies an input from the code editor or its workers.
-    fn reduce_editor(&mut self, action: Self::EditorAction);
+    fn reduce_editor(&mut self, action: EditorAction);
 
     /// Returns whether the code editor must handle this Undo or Redo.
     fn is_for_code(&self, _: &HistoryAction) -> bool {
@@ -84,6 +85,11 @@ pub trait Build {
 
     /// Returns the title of the browser tab.
     fn title(&self) -> String;
+
+    /// Returns the label of a dialog's button and its heading, if the build has its own.
+    fn dialog_words(_: Dialog) -> Option<(&'static str, &'static str)> {
+        None
+    }
 
     /// Returns the roles, settings and pseudocode that the page offers for the shown run.
     fn profile(&self) -> &'static Profile;

@@ -11,7 +11,6 @@ use crate::Active;
 use crate::history::{BranchId, Position, Run, RunId};
 use crate::scenario::Story;
 use crate::simulation::{Command, Fact, LossReason, Millis, Names};
-use crate::state::Build;
 use crate::view::description::{Described as _, Moment, legend_of};
 use crate::view::frame::Frame;
 use crate::view::profile::Symbol;
@@ -72,8 +71,9 @@ pub(super) struct ForecastCache(pub(super) Cell<Option<Cached>>);
 type Cached = (Key, Arc<Story>, Rc<Forecast>);
 
 impl ForecastCache {
-    /// Returns the run's forecast, from the cache if that is still valid.
-    pub(super) fn of(&self, run: &Run) -> Rc<Forecast> {
+    /// Returns the run's forecast, from the cache if that is still valid. A run in manual delivery is simulated
+    /// ahead only if `includes_manual`.
+    pub(super) fn of(&self, run: &Run, includes_manual: bool) -> Rc<Forecast> {
         let last = run.commands().enumerate().last();
         let last = last.map(|(index, (at, command))| (index, at, command.clone()));
         let steps = run.cluster().is_in_hand().then(|| run.end().steps);
@@ -81,7 +81,10 @@ impl ForecastCache {
         let cached = self.0.take();
         let cached =
             cached.filter(|(known, run_notes, _)| *known == key && run_notes == run.story());
-        let forecast = cached.map_or_else(|| Rc::new(Forecast::of(run)), |(.., forecast)| forecast);
+        let forecast = cached.map_or_else(
+            || Rc::new(Forecast::of(run, includes_manual)),
+            |(.., forecast)| forecast,
+        );
         self.0
             .set(Some((key, run.story().clone(), forecast.clone())));
         forecast
@@ -90,12 +93,12 @@ impl ForecastCache {
 
 impl Forecast {
     /// Computes the forecast by simulating a copy of the shown branch to its end.
-    fn of(run: &Run) -> Self {
+    fn of(run: &Run, includes_manual: bool) -> Self {
         let mut ahead = run.clone();
         let scenario = run.scenario();
         // With clients that keep sending commands and no script, the run has no end to simulate to.
         let is_endless = scenario.setup.workload.is_some() && scenario.script.is_empty();
-        if !is_endless && (super::Page::FORECASTS_MANUAL_DELIVERY || !run.cluster().is_in_hand()) {
+        if !is_endless && (includes_manual || !run.cluster().is_in_hand()) {
             ahead.seek_to(run.end());
             for _ in 0..MAX_STEPS_AHEAD {
                 if ahead.next_due().is_none_or(|due| due > scenario.until) {

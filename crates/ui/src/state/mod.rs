@@ -24,6 +24,7 @@
 
 mod action;
 mod advice;
+mod advising;
 mod announce;
 mod ballots;
 mod bookmark;
@@ -70,9 +71,9 @@ mod built_in;
 #[cfg(feature = "programs")]
 pub mod program;
 #[cfg(not(feature = "programs"))]
-pub use built_in::Active;
+pub use built_in::{Active, EditorAction};
 #[cfg(feature = "programs")]
-pub use program::Active;
+pub use program::{Active, EditorAction};
 
 pub use crate::view::profile::Timing;
 pub use action::{

@@ -151,6 +151,7 @@ impl Page {
             time: Time::new(wanted.speed, reduced_motion),
             comparing: Comparing::default(),
             teaching: Teaching {
+                lacks_quiz: !Self::HAS_QUIZ,
                 quiz_choice: wanted.asks,
                 presents: wanted.presents && wanted.embed.is_none(),
                 ..Teaching::default()
@@ -265,7 +266,11 @@ impl Page {
 
     /// Returns the forecast of the whole shown branch, for the time slider.
     pub fn forecast(&self) -> Rc<Forecast> {
-        let forecast = || self.time.forecast.of(self.session.borrow().run());
+        let forecast = || {
+            self.time
+                .forecast
+                .of(self.session.borrow().run(), Self::FORECASTS_MANUAL_DELIVERY)
+        };
         self.without_waiting(forecast).0
     }
 

@@ -284,8 +284,10 @@ impl Page {
         }
         match self.embed {
             None | Some(Controls::Full) => true,
-            Some(Controls::None) => !action.needs_tools() && !action.uses_stage(),
-            Some(Controls::Minimal) => !action.needs_tools(),
+            Some(Controls::None) => {
+                !action.needs_tools(Self::PROPOSES_OUTSIDE_SANDBOX) && !action.uses_stage()
+            }
+            Some(Controls::Minimal) => !action.needs_tools(Self::PROPOSES_OUTSIDE_SANDBOX),
         }
     }
 

@@ -8,7 +8,6 @@ use std::sync::Arc;
 
 use crate::prediction::Prediction;
 use crate::scenario::Story;
-use crate::state::Build;
 
 /// An action of quiz mode or presentation mode.
 #[derive(Clone, Debug)]
@@ -28,6 +27,8 @@ pub enum TeachAction {
 /// The state of quiz mode and presentation mode. None of it is saved or shared in a link.
 #[derive(Clone, Default)]
 pub struct Teaching {
+    /// Whether the page cannot ask quiz questions.
+    pub(super) lacks_quiz: bool,
     /// Whether quiz mode is on, or `None` if neither the user nor the URL has chosen.
     pub quiz_choice: Option<bool>,
     /// Whether presentation mode is on.
@@ -66,9 +67,9 @@ pub enum QuestionPhase {
 }
 
 impl Teaching {
-    /// Returns whether quiz mode is on. It is on by default in presentation mode, and never on for users' programs.
+    /// Returns whether quiz mode is on. It is on by default in presentation mode.
     pub fn is_quiz_on(&self) -> bool {
-        self.quiz_choice.unwrap_or(self.presents) && super::Page::HAS_QUIZ
+        self.quiz_choice.unwrap_or(self.presents) && !self.lacks_quiz
     }
 
     /// Returns whether the future must be hidden, because it would give away the answer.

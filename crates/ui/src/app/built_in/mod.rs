@@ -18,11 +18,13 @@ mod tools;
 mod trace_check;
 mod worker;
 
-use yew::html;
+use std::rc::Rc;
 
-use super::log_table::log_stage::LogStage;
-use super::parts::{ElementApi, Parts};
-use super::state::{Action, Screen};
+use yew::{Reducible, html};
+
+use super::log_table::log_stage::log_stage;
+use super::parts::{ElementApi, HasParts, Parts};
+use super::state::{Action, Build, Page, Screen, Tab};
 use crate::view::ledger::Ledger;
 use tables::ballot_panel::BallotPanel;
 
@@ -30,71 +32,79 @@ pub use player::play;
 pub use start::run_embed;
 pub(super) use start::use_session;
 
-pub(super) const PARTS: Parts = Parts {
-    open: start::open,
-    after_action: |_| {},
-    before_import: import::validator::clear_hidden_flags,
-    open_files: import::open::open_files,
-    intercepts_key: shell::front_page::intercepts_key,
-    dialog_words: |_| None,
-    words: |_, text| text.into(),
+impl Reducible for Page {
+    type Action = Action;
 
-    lesson_header: |page, dispatch, views, theme| {
-        (page.screen != Screen::Build)
-            .then(|| shell::lesson_header::header(page, dispatch, views(), theme))
-    },
-    brand: navigation::brand,
-    library: lessons::library::library,
-    protocols: navigation::protocols,
-    badge: sandbox::rules::badge,
-    panel_buttons: tools::panel_buttons,
-    more_tools: tools::more_tools,
-    compare_label: "Compare: the same run with and without a rule",
-    explanation: shell::protocol_help::explanation,
-    checks_help: shell::protocol_help::checks_help,
+    fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
+        Build::reduce(self, action)
+    }
+}
 
-    stage_class: "card-stage",
-    screen_class: Some("stage-first"),
-    max_drawn_messages: 2_000,
-    log_stage: |props| html! { <LogStage<Ledger> ..props /> },
-    ballot_panel: |page, painter, dispatch| html! { <BallotPanel page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} /> },
-    experiments: sandbox::experiments::experiments,
-    banner: sandbox::status::changed_rules_banner,
-    status: sandbox::status::status,
-    progress_notice: trace_check::progress_notice,
-    recovery_offer: details::recovery_offer,
+impl HasParts for Page {
+    const PARTS: Parts = Parts {
+        open: start::open,
+        before_import: import::validator::clear_hidden_flags,
+        open_files: import::open::open_files,
+        intercepts_key: shell::front_page::intercepts_key,
 
-    condition: details::condition,
-    see_as: sandbox::see_as::see_as_button,
-    amnesia: sandbox::cards::amnesia,
-    edits_roles: |_| true,
-    message_meaning: |kind| html! { <p class="nothing">{ sandbox::cards::meaning(kind) }</p> },
+        lesson_header: |page, dispatch, views, theme| {
+            (page.screen != Screen::Build)
+                .then(|| shell::lesson_header::header(page, dispatch, views(), theme))
+        },
+        brand: navigation::brand,
+        library: lessons::library::library,
+        protocols: navigation::protocols,
+        badge: sandbox::rules::badge,
+        header_tabs: [(Tab::Rules, "Rules"), (Tab::Events, "Events")],
+        panel_buttons: tools::panel_buttons,
+        more_tools: tools::more_tools,
+        compare_label: "Compare: the same run with and without a rule",
+        explanation: shell::protocol_help::explanation,
+        checks_help: shell::protocol_help::checks_help,
 
-    saves_panels: true,
-    cards: tools::cards,
-    follow_suggestion: lessons::suggestion::follow_suggestion,
-    checker: tools::checker,
-    rules: sandbox::rules::rules,
-    quorums: sandbox::quorums::quorums,
+        stage_class: "card-stage",
+        screen_class: Some("stage-first"),
+        max_drawn_messages: 2_000,
+        log_stage: log_stage::<Ledger>,
+        ballot_panel: |page, painter, dispatch| html! { <BallotPanel page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} /> },
+        experiments: sandbox::experiments::experiments,
+        banner: sandbox::status::changed_rules_banner,
+        status: sandbox::status::status,
+        progress_notice: trace_check::progress_notice,
+        recovery_offer: details::recovery_offer,
 
-    pair_title: |_| None,
-    pair_caption: |_, _, _| None,
-    pair_tools: |_, _, _| None,
+        condition: details::condition,
+        see_as: sandbox::see_as::see_as_button,
+        amnesia: sandbox::cards::amnesia,
+        edits_roles: |_| true,
+        message_meaning: |kind| html! { <p class="nothing">{ sandbox::cards::meaning(kind) }</p> },
 
-    share_link: sharing::share_link,
-    link_contents: "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
-    links_comparisons: true,
-    sharing_hint: sharing::sharing_hint,
-    playground_url: sharing::playground_url,
-    answer_author: sharing::answer_author,
-    element: ElementApi {
-        state: element::current_state,
-        ready_state: |page, _| element::current_state(page, false),
-        report_events: element::report_events,
-        load: element::load,
-        seek: element::seek,
-        step: |_, action| Action::Time(action),
-        command: element::command,
-        takes_turns: false,
-    },
-};
+        saves_panels: true,
+        cards: tools::cards,
+        follow_suggestion: lessons::suggestion::follow_suggestion,
+        checker: tools::checker,
+        rules: sandbox::rules::rules,
+        quorums: sandbox::quorums::quorums,
+
+        pair_title: |_| None,
+        pair_caption: |_, _, _| None,
+        pair_tools: |_, _, _| None,
+
+        share_link: sharing::share_link,
+        link_contents: "Anyone who opens this link sees this run at this moment, with all its branches, and can continue from there.",
+        links_comparisons: true,
+        sharing_hint: sharing::sharing_hint,
+        playground_url: sharing::playground_url,
+        answer_author: sharing::answer_author,
+        element: ElementApi {
+            state: element::current_state,
+            ready_state: |page, _| element::current_state(page, false),
+            report_events: element::report_events,
+            load: element::load,
+            seek: element::seek,
+            step: |_, action| Action::Time(action),
+            command: element::command,
+            takes_turns: false,
+        },
+    };
+}

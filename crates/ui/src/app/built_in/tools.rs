@@ -7,7 +7,6 @@ use super::lessons::challenges::{challenge_card, challenges_dialog};
 use super::text_panel::TextPanel;
 use super::trace_check::trace_card;
 use crate::app::browser::focus::focus_soon;
-use crate::app::panels::panel::{OpenPanel, Panel};
 use crate::app::state::{Action, ViewAction};
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::press;
@@ -36,12 +35,17 @@ pub fn checker(page: &Page, dispatch: &Dispatch, begins: bool, onclose: Callback
 }
 
 /// Draws the buttons that open the run as text, and the model checker.
-pub fn panel_buttons(page: &Page, dispatch: &Dispatch, panel: &OpenPanel) -> Html {
+pub fn panel_buttons(
+    page: &Page,
+    dispatch: &Dispatch,
+    is_checker_open: bool,
+    onclick: Callback<MouseEvent>,
+) -> Html {
     html! {
         <>
             { text_button(page, dispatch) }
             <button type="button" aria-label="Check every schedule" title="Check every schedule with the model checker"
-                aria-expanded={panel.is(Panel::Check).to_string()} onclick={panel.toggle(Panel::Check)}>{ "Check" }</button>
+                aria-expanded={is_checker_open.to_string()} {onclick}>{ "Check" }</button>
         </>
     }
 }

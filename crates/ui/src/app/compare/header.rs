@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::app::session::share::share;
 use crate::app::state::{
     Action, BranchRef, Build, CompareAction, Dispatch, Page, SideBySide, branch_name, shown_branch,

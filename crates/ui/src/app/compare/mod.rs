@@ -13,13 +13,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::app::PARTS;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
 use crate::app::embed::open_in_playground;
 use crate::app::log_table::TablePlace;
 use crate::app::log_table::log_stage::stage_of;
 use crate::app::notices::notices;
+use crate::app::parts::PARTS;
 use crate::app::playback::clock::use_clock;
 use crate::app::state::{Action, Build, CompareAction, Dispatch, Page, SideBySide};
 use crate::compare::{Comparison, Parting};

@@ -4,8 +4,8 @@
 
 use yew::prelude::*;
 
-use crate::app::PARTS;
 use crate::app::lessons::note::Ring;
+use crate::app::parts::PARTS;
 use crate::app::playback::painter::Painter;
 use crate::app::playback::scrubber::scrubber;
 use crate::app::state::{Action, Dispatch, LessonAction, Page, TimeAction};

@@ -3,7 +3,6 @@
 
 use yew::prelude::*;
 
-use crate::app::PARTS;
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::{caption, note_aloud};
 use crate::app::lessons::quiz::answers;
@@ -11,6 +10,7 @@ use crate::app::log_table::TablePlace;
 use crate::app::log_table::legend::legend;
 use crate::app::notices::notices;
 use crate::app::panels::spoken_messages::spoken_messages;
+use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::playback::painter::Painter;
 use crate::app::sandbox::partition::partition_bar;

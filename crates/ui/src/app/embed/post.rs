@@ -35,9 +35,9 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlElement, MessageEvent, Window};
 use yew::prelude::*;
 
-use crate::app::PARTS;
 use crate::app::browser::dom::{find, get, number, object, on_window, root, text};
 use crate::app::browser::focus::focus_stage;
+use crate::app::parts::PARTS;
 use crate::app::state::{
     Action, Build, Dispatch, Mode, NoticeAction, OpenAction, Page, StageItem, TimeAction, has_tools,
 };

@@ -5,8 +5,8 @@ use wasm_bindgen::prelude::*;
 use web_sys::{Blob, DataTransfer, DragEvent, Element, FileReader};
 use yew::prelude::*;
 
-use crate::app::PARTS;
 use crate::app::browser::dom::get;
+use crate::app::parts::PARTS;
 use crate::app::state::{Action, Dispatch, OpenAction, ReadError, UserInput};
 
 /// Queues files or text for reading.

@@ -7,7 +7,7 @@
 
 use yew::prelude::*;
 
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::history::Run;
 use crate::simulation::visible;
 

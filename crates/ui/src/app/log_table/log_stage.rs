@@ -8,9 +8,9 @@ use yew::prelude::*;
 use super::TablePlace;
 use super::clients::{timeline, verdict};
 use super::grid::Room;
-use crate::app::PARTS;
 use crate::app::browser::identity::ByAddress;
 use crate::app::browser::size::use_size;
+use crate::app::parts::PARTS;
 use crate::app::playback::painter::Painter;
 use crate::app::stage::{Stage, StageProps};
 use crate::app::state::{Build, Dispatch, Page};
@@ -33,14 +33,8 @@ pub fn stage_of(
     svg: &NodeRef,
     place: TablePlace,
 ) -> Html {
-    let props = StageProps {
-        page: page.clone(),
-        painter: painter.clone(),
-        dispatch: dispatch.clone(),
-        svg: svg.clone(),
-    };
     if page.profile().has_panel {
-        return (PARTS.log_stage)(props);
+        return (PARTS.log_stage)(page, painter, dispatch, svg);
     }
     let shared = match place {
         TablePlace::Beside if page.shows_ballots() => Some("with-table"),
@@ -50,7 +44,7 @@ pub fn stage_of(
     // The canvas stays mounted while the table comes and goes, so that its processes stay where they are.
     html! {
         <div class={classes!(PARTS.stage_class, shared)}>
-            <div class="canvas"><Stage ..props /></div>
+            <div class="canvas"><Stage page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} svg={svg.clone()} /></div>
             if shared.is_some() { { (PARTS.ballot_panel)(page, painter, dispatch) } }
         </div>
     }
@@ -68,9 +62,18 @@ pub trait LogReader: Default + 'static {
     fn table(page: &Page, run: &Run, ledger: &Ledger, painter: &Rc<Painter>, room: Room) -> Html;
 }
 
-/// The stage of a replicated log.
+/// Draws the stage of a replicated log.
+pub fn log_stage<R: LogReader>(
+    page: &Page,
+    painter: &ByAddress<Painter>,
+    dispatch: &Dispatch,
+    svg: &NodeRef,
+) -> Html {
+    html! { <LogStage<R> page={page.clone()} painter={painter.clone()} dispatch={dispatch.clone()} svg={svg.clone()} /> }
+}
+
 #[component]
-pub fn LogStage<R: LogReader>(props: &StageProps) -> Html {
+fn LogStage<R: LogReader>(props: &StageProps) -> Html {
     let StageProps { page, painter, .. } = props;
     let place = use_node_ref();
     let size = use_size(&place);

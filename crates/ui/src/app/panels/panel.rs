@@ -8,10 +8,10 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use super::tabs::TABS;
-use crate::app::PARTS;
 use crate::app::browser::dom::{closest, find, reveal};
 use crate::app::browser::focus::focus_stage;
 use crate::app::browser::storage::{read, write};
+use crate::app::parts::PARTS;
 use crate::app::state::{Build, Page};
 use crate::app::widgets::menu::opener;
 

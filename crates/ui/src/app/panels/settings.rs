@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::network::network;
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::app::state::{Action, Build, ClusterAction, Dispatch, Page, Timing};
 use crate::app::widgets::choice::Choice;
 use crate::simulation::{Millis, Setup};

@@ -7,10 +7,10 @@ mod strip;
 
 use yew::prelude::*;
 
-use crate::app::PARTS;
 use crate::app::lessons::card::lesson_card;
 use crate::app::lessons::note::note_aloud;
 use crate::app::notices::notices;
+use crate::app::parts::PARTS;
 use crate::app::state::{Action, Dispatch, Page, TeachAction};
 use crate::app::widgets::buttons::press;
 

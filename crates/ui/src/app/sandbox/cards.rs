@@ -6,7 +6,7 @@
 use yew::prelude::*;
 
 use crate::Active;
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::base::ProcessId;
 use crate::simulation::{
     Cluster, Command, Envelope, Link, MessageId, Names, Phrase, Refusal, Selector, Setup,

@@ -4,9 +4,9 @@
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::app::PARTS;
 use crate::app::browser::dom::{closest, find};
 use crate::app::browser::focus::start_typing;
+use crate::app::parts::PARTS;
 use crate::base::ProcessId;
 use crate::simulation::{Cluster, Command, NAME_LIMIT, Roles, Setup, refusal, shorten};
 

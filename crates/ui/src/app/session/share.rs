@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::simulation::Millis;
 
 use super::file::object_url;
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::app::state::Build;
 use crate::app::state::{Dialog, Dispatch, Page};
 use crate::app::widgets::buttons::{button, manual_link};

@@ -5,12 +5,12 @@ use yew::prelude::*;
 
 use super::help::help;
 use super::theme::Theme;
-use crate::app::PARTS;
 use crate::app::browser::focus::focus_stage;
 use crate::app::embed::author;
 use crate::app::lessons::quiz::quiz_switch;
 use crate::app::panels::panel::{OpenPanel, Panel};
 use crate::app::panels::tabs::reveal_tabs;
+use crate::app::parts::PARTS;
 use crate::app::playback::controls::speed;
 use crate::app::present::presents;
 use crate::app::session::share::share;
@@ -94,13 +94,13 @@ fn Header(props: &HeaderProps) -> Html {
     if let Some(header) = (PARTS.lesson_header)(page, dispatch, &views, theme) {
         return header;
     }
-    let tab = |name: &'static str, tab: Tab| tab_button(props, name, tab);
+    let tab = |(tab, name)| tab_button(props, name, tab);
     // These buttons are in both the toolbar and the menu, and the style sheet shows whichever copy has room.
     let panels = html! {
         <div class="panels">
-            { tab("Rules", Tab::Rules) }
+            { tab(PARTS.header_tabs[0]) }
             { opens(Panel::Settings, "Settings") }
-            { (PARTS.panel_buttons)(page, dispatch, panel) }
+            { (PARTS.panel_buttons)(page, dispatch, panel.is(Panel::Check), panel.toggle(Panel::Check)) }
         </div>
     };
     let skip = Callback::from(|_: MouseEvent| focus_stage());
@@ -118,7 +118,7 @@ fn Header(props: &HeaderProps) -> Html {
                 { (PARTS.protocols)(page, dispatch) }
                 if !page.has_chaos_switch_in_view() { { chaos(page, dispatch) } }
                 { panels }
-                { tab("Events", Tab::Events) }
+                { tab(PARTS.header_tabs[1]) }
                 { diagram }
                 { ballots }
                 { (PARTS.badge)(page, dispatch) }

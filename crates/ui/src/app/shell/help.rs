@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::protocol::ProtocolName;
 
 use super::keys::KEYS;

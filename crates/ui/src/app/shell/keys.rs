@@ -6,7 +6,7 @@ use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::app::playback::controls::toggle_manual_delivery;
 use crate::history::Run;
 use crate::simulation::{Command, Roles};

@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use super::header::header;
 use super::launch::{AppProps, Extras, start, use_playback};
-use crate::app::PARTS;
 use crate::app::browser::identity::ByAddress;
 use crate::app::compare::Compare;
 use crate::app::embed::{HostBridge, embedded};
@@ -23,6 +22,7 @@ use crate::app::panels::panel::{OpenPanel, Panel, use_panel};
 use crate::app::panels::settings::settings;
 use crate::app::panels::spoken_messages::spoken_messages;
 use crate::app::panels::tabs::tabs;
+use crate::app::parts::PARTS;
 use crate::app::playback::controls::controls;
 use crate::app::present::{presentation, use_full_screen, use_presentation_keys};
 use crate::app::sandbox::next_actions::NextActions;

@@ -7,10 +7,10 @@ use web_sys::{Document, Element};
 use yew::prelude::*;
 
 use crate::Active;
-use crate::app::PARTS;
 use crate::app::browser::dom::closest;
 use crate::app::browser::focus::{enter_card, focus_stage};
 use crate::app::browser::keyed::Templates;
+use crate::app::parts::PARTS;
 use crate::app::playback::painter::{Flight, Painter};
 use crate::app::state::{Action, Dispatch, Page, StageItem, ViewAction};
 use crate::app::widgets::drawing::append;

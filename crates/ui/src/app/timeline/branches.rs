@@ -4,7 +4,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::app::PARTS;
+use crate::app::parts::PARTS;
 use crate::app::state::{Action, CompareAction, Dispatch, HistoryAction};
 use crate::app::widgets::buttons::{button, press};
 use crate::app::widgets::choice::Choice;

@@ -7,15 +7,14 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
-use crate::app::PARTS;
 use crate::app::browser::dom::has_focus;
 use crate::app::browser::layout_effect::use_layout_effect;
-use crate::app::state::{Action, Dialog, DialogAction, Dispatch, Page};
+use crate::app::state::{Action, Build, Dialog, DialogAction, Dispatch, Page};
 
 impl Dialog {
     /// Returns the dialog's name, which is the default label of its button.
     fn name(self) -> &'static str {
-        if let Some((name, _)) = (PARTS.dialog_words)(self) {
+        if let Some((name, _)) = Page::dialog_words(self) {
             return name;
         }
         match self {
@@ -31,7 +30,7 @@ impl Dialog {
 
     /// Returns the dialog's heading.
     fn title(self) -> &'static str {
-        if let Some((_, title)) = (PARTS.dialog_words)(self) {
+        if let Some((_, title)) = Page::dialog_words(self) {
             return title;
         }
         match self {

@@ -34,7 +34,6 @@ pub struct Tools {
 
 impl Build for Page {
     type Editor = ();
-    type EditorAction = Infallible;
     type Tools = Tools;
 
     const MAX_IN_FLIGHT: Option<usize> = None;
@@ -43,6 +42,7 @@ impl Build for Page {
     const PROPOSES_OUTSIDE_SANDBOX: bool = false;
     const FORECASTS_MANUAL_DELIVERY: bool = false;
     const EVENTS_REPLACE_NOTES: bool = true;
+    const HAS_NAMES_IN_WORDS: bool = false;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         self.reduce_now(action)

@@ -12,3 +12,5 @@ mod starters;
 
 /// The protocol of all runs on the page.
 pub type Active = crate::protocol::Any;
+/// There is no code editor.
+pub type EditorAction = std::convert::Infallible;

@@ -81,3 +81,6 @@ pub enum PairAction {
     /// Has a client send a command.
     Send(ProcessId),
 }
+
+/// The input of the code editor, as shared code names it.
+pub type EditorAction = CodeAction;

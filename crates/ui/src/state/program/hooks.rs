@@ -17,7 +17,7 @@ use crate::scenario::{About, Narration, Origin, Scenario};
 use crate::simulation::Millis;
 use crate::simulation::{Cluster, Names, Roles};
 use crate::state::manual_delivery::script_names_messages;
-use crate::state::{Action, Advice, Build, DeliveryAction, HistoryAction, shown_branch};
+use crate::state::{Action, Advice, Build, DeliveryAction, Dialog, HistoryAction, shown_branch};
 use crate::state::{Experiment, NoticeAction, OpenAction, Page};
 use crate::view::address::Wanted;
 use crate::view::profile::Profile;
@@ -49,7 +49,6 @@ impl Page {
 
 impl Build for Page {
     type Editor = Editor;
-    type EditorAction = CodeAction;
     type Tools = ();
 
     /// Each step copies the messages, in case it has to be retried once the worker has computed its result.
@@ -61,6 +60,7 @@ impl Build for Page {
     const FORECASTS_MANUAL_DELIVERY: bool = true;
     /// Beside the code, a panel would halve the stage.
     const EVENTS_REPLACE_NOTES: bool = false;
+    const HAS_NAMES_IN_WORDS: bool = true;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         self.reduce_or_wait(action)
@@ -134,6 +134,14 @@ impl Build for Page {
 
     fn title(&self) -> String {
         format!("{} – Paxos Playground", self.editor.document.title)
+    }
+
+    fn dialog_words(dialog: Dialog) -> Option<(&'static str, &'static str)> {
+        match dialog {
+            Dialog::Scenarios => Some(("Programs", "Examples, the course and your programs")),
+            Dialog::Help => Some(("Help", "How programs work")),
+            _ => None,
+        }
     }
 
     fn profile(&self) -> &'static Profile {

@@ -30,7 +30,7 @@ mod undo;
 mod verdict;
 mod violation;
 
-pub use action::{CodeAction, PairAction, Request};
+pub use action::{CodeAction, EditorAction, PairAction, Request};
 pub use catalog::{Caption, Catalog, Entry};
 pub use checks::{Checks, Job, Problem, Stage};
 pub use document::{Document, Kind, LINK_PREFIX};

@@ -106,9 +106,9 @@ pub fn rules(page: &Page, dispatch: &Dispatch) -> Html {
             { for parts.iter().map(group) }
             <Fold title="Pseudocode" remark="" open={validation.is_some()}>
                 { for parts.iter().map(listing) }
-                { edit_as_code(page) }
             </Fold>
             <Fold title="Invariants" {remark} open=false>{ invariants(run, dispatch) }</Fold>
+            { edit_as_code(page) }
         </section>
     }
 }

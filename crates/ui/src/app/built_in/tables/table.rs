@@ -66,8 +66,8 @@ impl LogReader for Ledger {
         let row = |row: &Row| {
             let is_removed = Any::has_left(cluster, row.id);
             let class = row_classes(cluster, row, is_removed, about);
-            // Show the state machine's contents. For a former member, show only that it was removed: its last state would
-            // look like that of a lagging server.
+            // Show the state machine's contents. For a former member, show only that it was removed: its last state
+            // would look like that of a lagging server.
             let state = if is_removed {
                 Role::Removed.name().to_owned()
             } else {
