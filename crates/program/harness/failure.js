@@ -2,15 +2,13 @@
 // Records the exception that ends a step, with a hint at its likely cause.
 
 import { lineOf, needLiveState, refuseIfExhausted, usage } from './budget.js';
-import { intrinsics, ownKeys } from './realm.js';
+import { intrinsics, isUnsupported, ownKeys } from './realm.js';
 import { show } from './show.js';
 import { step } from './step.js';
 
-/** Standard functions and globals that the engine leaves out. */
+/** Standard functions that the engine leaves out. */
 const UNSUPPORTED_CALL =
   /\.(to(Locale)?(Date|Time)String|to(UTC|GMT)String|getTimezoneOffset|fromAsync)$|^Date\.(parse|UTC)$|^(console|performance)\.\w+$/;
-const UNSUPPORTED_GLOBAL =
-  /^(alert|atob|btoa|(en|de)codeURI(Component)?|Text(En|De)coder|URL|AbortController|Event(Target)?|Buffer|requestAnimationFrame)$/;
 const WORKING_CALL = /^console\.(log|debug|info|warn|error|table|assert)$|^performance\.now$/;
 const MAX_SUSPECTS = 3;
 
@@ -50,7 +48,7 @@ function explain({ message }, line) {
   if (message === 'not a function') return explainCall(line);
   const [, name] = /^'?([\w$]+)'? is not defined$/.exec(message) ?? [];
   if (!name) return message;
-  return UNSUPPORTED_GLOBAL.test(name)
+  return isUnsupported(name)
     ? `\`${name}\` is standard in browsers or Node.js, but is not supported here`
     : `${name} is not defined. Check its spelling, or declare it. A program gets \`send\`, \`learn\`, \`me\`, \`sender\`, \`acceptors\` and the rest of the contract`;
 }

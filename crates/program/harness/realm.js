@@ -41,7 +41,13 @@ const KEPT =
 
 export const isGlobal = (/** @type {string} */ name) => KEPT.includes(name);
 
-/** The names that a program cannot use, grouped with the reason and the alternative. */
+/** Globals of browsers and Node.js that have no alternative here. A program fails only if it reaches one. */
+const UNSUPPORTED =
+  /^(alert|atob|btoa|(en|de)codeURI(Component)?|Text(En|De)coder|URL|AbortController|Event(Target)?|Buffer|requestAnimationFrame)$/;
+
+export const isUnsupported = (/** @type {string} */ name) => UNSUPPORTED.test(name);
+
+/** The names that a program cannot mention, grouped with the reason and the alternative. */
 const UNAVAILABLE = [
   ['Temporal', 'there is no calendar. Write `Date.now()`'],
   ['Intl', 'there are no locales. Compare texts with `<` or `localeCompare`'],

@@ -36,7 +36,7 @@ use crate::reply::Variable;
 pub use clients::Clients;
 pub use console::console;
 pub use ring::reaches_majority;
-pub use table::log_table;
+pub use table::{COMMITTED, STORED, log_table};
 pub use variables::used_variables;
 use variables::{BRIEF, LONG, value, vote};
 
@@ -86,13 +86,13 @@ fn violated_liveness(cluster: &Cluster<Programmed>) -> Option<Property> {
 }
 
 /// Returns the cluster's status line and its tone, or `None` if nothing is decided or violated.
-pub fn outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
+pub fn unmarked_outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
     let monitor = cluster.observer();
     if let Some(property) = violated_liveness(cluster).filter(|_| monitor.violations.is_empty()) {
         let text = match property {
-            Property::Termination => "✗ Termination is violated: a learner never learns",
-            _ if monitor.commands.is_empty() => "✗ Progress is violated: nothing is learned",
-            _ => "✗ Progress is violated: a command has no reply",
+            Property::Termination => "Termination is violated: a learner never learns",
+            _ if monitor.commands.is_empty() => "Progress is violated: nothing is learned",
+            _ => "Progress is violated: a command has no reply",
         };
         return Some((text.into(), Tone::Violation));
     }
@@ -106,41 +106,52 @@ pub fn outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
     Some(match (monitor.violations.first(), first, &monitor.second) {
         (Some(_), Some(first), Some(second)) => (
             format!(
-                "✗ Agreement is violated: {first} and {} are learned",
+                "Agreement is violated: {first} and {} are learned",
                 shorten(&second.text, 24)
             ),
             Tone::Violation,
         ),
         (Some(violation), ..) => {
             let text = match (violation.property, violation.line) {
-                (Property::Exception, Some(line)) => format!("✗ Line {line} throws"),
+                (Property::Exception, Some(line)) => format!("Line {line} throws"),
                 (Property::Assertion, Some(line)) => {
-                    format!("✗ The assertion in line {line} fails")
+                    format!("The assertion in line {line} fails")
                 }
                 (Property::Agreement, _) if monitor.conflict.is_some() => {
                     format!(
-                        "✗ Agreement is violated for {}",
+                        "Agreement is violated for {}",
                         describe_key(&monitor.conflict.as_ref()?.0)
                     )
                 }
-                (property, _) => format!("✗ Violated: {}", property.name()),
+                (property, _) => format!("Violated: {}", property.name()),
             };
             (text, Tone::Violation)
         }
-        (None, Some(first), _) => (format!("◆ {first} is learned"), Tone::Chosen),
+        (None, Some(first), _) => (format!("{first} is learned"), Tone::Chosen),
         _ if answered > 0 => (
             format!(
-                "◆ {answered} of {} commands are answered",
+                "{answered} of {} commands are answered",
                 monitor.commands.len()
             ),
             Tone::Chosen,
         ),
         _ if !monitor.committed.is_empty() && !cluster.config().program.traits.takes_requests => (
-            format!("◆ Committed: {}", monitor.committed.len()),
+            format!("Committed: {}", monitor.committed.len()),
             Tone::Chosen,
         ),
         _ => return None,
     })
+}
+
+/// Returns the outcome with a symbol for its tone.
+pub fn outcome(cluster: &Cluster<Programmed>) -> Option<(String, Tone)> {
+    let (text, tone) = unmarked_outcome(cluster)?;
+    let symbol = if tone == Tone::Violation {
+        '✗'
+    } else {
+        '◆'
+    };
+    Some((format!("{symbol} {text}"), tone))
 }
 
 impl Described for Programmed {

@@ -21,7 +21,10 @@ pub use crate::engine::STOPPED;
 pub use crate::explain::{Difference, explain, first_change, headline};
 pub use crate::export::export;
 pub use crate::file::check_supported;
-pub use crate::picture::{Clients, console, log_table, outcome, reaches_majority, used_variables};
+pub use crate::picture::{
+    COMMITTED, Clients, STORED, console, log_table, outcome, reaches_majority, unmarked_outcome,
+    used_variables,
+};
 pub use crate::protocol::{Cause, Message, Programmed, Step, start_run, violated_by};
 pub use crate::remote::{Batch, Remote, Request};
 

@@ -96,7 +96,6 @@ fn with_status(cluster: &Cluster<Programmed>, id: ProcessId, status: &Status) ->
 /// Returns whether a server can exchange messages with a majority, counting itself.
 pub fn reaches_majority(cluster: &Cluster<Programmed>, id: ProcessId) -> bool {
     let servers = || cluster.processes().filter(|it| !cluster.roles(it.0).client);
-    let reached = servers()
-        .filter(|&(other, it)| it.up && !cluster.is_cut(id, other) && !cluster.is_cut(other, id));
+    let reached = servers().filter(|&(other, it)| it.up && cluster.are_linked(id, other));
     2 * reached.count() > servers().count()
 }

@@ -4,17 +4,19 @@
 use paxos_sim::base::{ProcessId, phrase};
 use paxos_sim::simulation::{Cluster, Process};
 use paxos_view::view::description::{Moment, Tabulator};
-use paxos_view::view::log_table::numbered;
+use paxos_view::view::log_table::{ending, numbered};
 use paxos_view::view::table::{Cell, Column, Mark, Row, Table, Tone};
 
 use crate::protocol::Programmed;
 use crate::reply::Learned;
 use crate::status::{LogEntry, hue_of, slot_of};
 
-const LEGEND: [(Mark, &str); 2] = [
-    (Mark::Pale, "stored"),
-    (Mark::Framed, "known to be committed"),
-];
+/// The legend's words for an entry that a server has stored.
+pub const STORED: &str = "stored";
+/// The legend's words for an entry that a server has committed.
+pub const COMMITTED: &str = "known to be committed";
+
+const LEGEND: [(Mark, &str); 2] = [(Mark::Pale, STORED), (Mark::Framed, COMMITTED)];
 
 /// The log's [`Tabulator`]. It reads the cluster's state, and needs no events.
 pub struct Log;
@@ -36,11 +38,9 @@ pub fn log_table(cluster: &Cluster<Programmed>, most: usize) -> Table {
     let servers = || cluster.processes().filter(|it| !cluster.roles(it.0).client);
     let lengths = servers().filter_map(|(_, it)| it.node.status.as_ref()?.length);
     let used = lengths.fold(monitor.slots.last(), u32::max);
-    let most = most.clamp(1, 15) as u32;
-    // A table of more than four columns ends with an empty column for the next command. A short log is padded to four
-    // slots, if they fit.
-    let last = (used + u32::from(most > 4)).max(most.min(4));
-    let mut slots = Vec::from_iter(last.saturating_sub(most) + 1..=last);
+    let most = most.clamp(1, 15);
+    // A table of more than four columns ends with an empty column for the next command.
+    let mut slots = ending(used + u32::from(most > 4), most);
     // The first column shows an earlier slot if one matters more: a conflict (two values committed for one slot), or
     // else the first uncommitted slot, which holds up execution.
     let conflict = monitor.conflict.as_ref().and_then(|it| slot_of(&it.0));
@@ -88,9 +88,14 @@ fn cell(
     let (monitor, node, key) = (cluster.observer(), &process.node, slot.to_string());
     let conflict = monitor.conflict.as_ref().filter(|it| it.0 == key);
     let is_committed = node.committed.contains(slot);
+    let first = monitor.committed.get(&key).map(|(_, value)| value);
+    // The value that this server has committed, if it has committed one.
+    let own = conflict
+        .filter(|(_, second, _)| *second == id)
+        .map(|(.., value)| value)
+        .or(first);
     let committed = || {
-        let own = conflict.filter(|it| it.1 == id).map(|it| &it.2);
-        let value = own.or(monitor.committed.get(&key).map(|it| &it.1))?;
+        let value = own?;
         Some(LogEntry {
             term: String::new(),
             command: as_command(value).into(),
@@ -115,11 +120,10 @@ fn cell(
         },
         hue: hue_of(&entry.term),
         // If the conflicting commands have the same text, show their ids too.
-        text: match (conflict, monitor.committed.get(&key)) {
-            (Some((_, second, value)), Some((_, first)))
-                if is_committed && as_command(first) == as_command(value) =>
+        text: match (conflict, first.zip(own)) {
+            (Some((.., second)), Some((first, own)))
+                if is_committed && as_command(first) == as_command(second) =>
             {
-                let own = if *second == id { value } else { first };
                 own.command
                     .as_deref()
                     .map_or(own.text.clone(), |[id, text]| format!("#{id} {text}"))

@@ -272,6 +272,12 @@ impl<P: Protocol> Cluster<P> {
         self.links.is_cut(from, to)
     }
 
+    /// Returns whether two processes can reach each other.
+    #[doc(hidden)]
+    pub fn are_linked(&self, one: ProcessId, other: ProcessId) -> bool {
+        !self.is_cut(one, other) && !self.is_cut(other, one)
+    }
+
     /// Returns, for each sender, the processes that it cannot reach. Empty if nothing is cut.
     ///
     /// Senders may share a set, so a set may contain its own sender. A process always reaches itself nonetheless.

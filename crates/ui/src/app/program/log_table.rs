@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use paxos_program::playground::{Clients, log_table, reaches_majority};
+use paxos_program::playground::{COMMITTED, Clients, STORED, log_table, reaches_majority};
 use yew::prelude::*;
 
 use crate::Active;
@@ -20,10 +20,6 @@ use crate::view::table::{Cell, Column, Mark, Row, Tone};
 
 /// The width of the names beside the slots, in pixels.
 const MARGIN: f64 = 56.0;
-
-/// The class, the symbol and the meaning of an entry that is stored. `COMMITTED` has the same for a committed one.
-const STORED: (&str, (&str, &str)) = ("voted", ("◇", "stored"));
-const COMMITTED: (&str, (&str, &str)) = ("chosen", ("◆", "known to be committed"));
 
 impl LogReader for Clients {
     fn read(&mut self, run: &Run) -> &Ledger {
@@ -54,7 +50,11 @@ impl LogReader for Clients {
             columns: table.columns.iter().map(column).collect(),
             head: ("slot".into(), table.columns.iter().map(head).collect()),
             rows: table.rows.iter().map(row).collect(),
-            legend: [STORED, COMMITTED].map(sign).into_iter().collect(),
+            legend: table
+                .legend
+                .iter()
+                .map(|&(mark, _)| sign(style(mark)))
+                .collect(),
             ..Grid::default()
         };
         let statuses = cluster
@@ -87,13 +87,18 @@ fn head(column: &Column) -> Html {
     }
 }
 
-fn cell((column, cell): (&Column, &Cell)) -> Html {
-    let (state, sign) = match cell.mark {
+/// Returns the class, the symbol and the meaning of a mark.
+fn style(mark: Mark) -> (&'static str, (&'static str, &'static str)) {
+    match mark {
         Mark::Empty => ("empty", ("", "empty")),
-        Mark::Pale => STORED,
+        Mark::Pale => ("voted", ("◇", STORED)),
         Mark::Wrong => ("wrong", ("✗", "committed, in conflict")),
-        _ => COMMITTED,
-    };
+        _ => ("chosen", ("◆", COMMITTED)),
+    }
+}
+
+fn cell((column, cell): (&Column, &Cell)) -> Html {
+    let (state, sign) = style(cell.mark);
     let class = classes!("entry", state, cell.hue.map_or("no-term", |it| CLASSES[it]));
     let (words, ballot) = (cell.text.clone(), cell.detail.to_string());
     let term = if ballot.is_empty() {

@@ -31,6 +31,7 @@ pub fn pair_caption(page: &Page, side_by_side: &SideBySide, side: usize) -> Opti
     let captions_apply = captions_apply(page, now) && !captions.is_empty();
     let ending = (now >= side_by_side.comparison.end.0)
         .then_some(" The run is cut off here, even if commands are under way.");
+    let standing = &side_by_side.standings()[side];
     let content = match captions.iter().rfind(|it| it.at <= now) {
         Some(caption) if captions_apply => {
             html! { <><b>{ &caption.title }{ ". " }</b>{ prose(&caption.text) }</> }
@@ -39,16 +40,13 @@ pub fn pair_caption(page: &Page, side_by_side: &SideBySide, side: usize) -> Opti
         None if captions_apply => {
             "Press Play, which pauses at each caption. The code of both is below.".into()
         }
-        _ if captions.is_empty() && page.editor.departure.is_none() => {
-            side_by_side.standings()[side].says.clone().into()
-        }
+        _ if captions.is_empty() && page.editor.departure.is_none() => standing.says.clone().into(),
         _ => {
-            html! { <><b>{ "Your script. " }</b>{ &side_by_side.standings()[side].says }{ ending }</> }
+            html! { <><b>{ "Your script. " }</b>{ &standing.says }{ ending }</> }
         }
     };
-    let is_wrong = side_by_side.standings()[side].wrong;
     Some(
-        html! { <p class={classes!("ending", (!is_wrong).then_some("caption"))} aria-live="polite">{ content }</p> },
+        html! { <p class={classes!("ending", (!standing.wrong).then_some("caption"))} aria-live="polite">{ content }</p> },
     )
 }
 

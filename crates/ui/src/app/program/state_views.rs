@@ -1,7 +1,7 @@
 //! Displays the state of the run of a user's JavaScript program: the banner, the status line, and the variables of a
 //! process.
 
-use paxos_program::playground::{console, outcome, used_variables};
+use paxos_program::playground::{console, outcome, unmarked_outcome, used_variables};
 use yew::prelude::*;
 
 use super::markup::on_code;
@@ -60,17 +60,19 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let (session, advice) = (page.session.borrow(), page.advice());
     let run = session.run();
     let look = Look::new(&run.scenario().setup, run.cluster());
-    let stopped = page.stopped().map(|it| {
-        (
-            format!("The run stops here. {}", sentence(&it.message)),
-            Tone::Violation,
-        )
+    let stopped = page.stopped().map(|problem| {
+        let text = format!("The run stops here. {}", sentence(&problem.message));
+        (text, Tone::Violation)
     });
-    let (text, class) = match stopped.or_else(|| outcome(run.cluster())) {
-        Some((text, Tone::Violation)) if !page.is_current() => (
-            format!("Before your edit: {}", text.trim_start_matches("✗ ")),
-            "open",
-        ),
+    let describe = if page.is_current() {
+        outcome
+    } else {
+        unmarked_outcome
+    };
+    let (text, class) = match stopped.or_else(|| describe(run.cluster())) {
+        Some((text, Tone::Violation)) if !page.is_current() => {
+            (format!("Before your edit: {text}"), "open")
+        }
         Some((text, Tone::Violation)) => (text, "obstacle"),
         Some((text, _)) => (text, "chosen"),
         None if page.program().takes_requests() => (

@@ -36,9 +36,7 @@ fn reaches_quorum(cluster: &Cluster) -> bool {
         .filter(|&id| cluster.roles(id).proposer)
         .any(|proposer| {
             let is_reachable = |&id: &ProcessId| {
-                cluster.quorums().is_acceptor(id)
-                    && !cluster.is_cut(proposer, id)
-                    && !cluster.is_cut(id, proposer)
+                cluster.quorums().is_acceptor(id) && cluster.are_linked(proposer, id)
             };
             let reached = running().filter(is_reachable).collect();
             cluster.quorums().promises().is_filled_by(&reached)

@@ -5,6 +5,7 @@
 //! replaced. An exercise usually starts from the *previous answer*: the code that solved the exercise before it. An
 //! entry opens as a `Document`, which is a program with its runs.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use paxos_program::playground::find_code;
@@ -25,6 +26,9 @@ pub struct Catalog {
     pub course: Vec<Entry>,
     /// The exercises that are not part of the course, because they have their own starting code.
     pub puzzles: Vec<Entry>,
+    /// The words of each example, once they are needed.
+    #[serde(skip)]
+    example_words: OnceCell<Vec<Vec<String>>>,
 }
 
 /// An example, a pair of examples, a bug or an exercise. Its JSON file, or the comment after its code, has these
@@ -152,7 +156,9 @@ impl Catalog {
 
     /// Returns the example whose words are most like those of this code. A word counts more if few examples have it.
     pub fn nearest_example(&self, source: &str) -> Option<&Entry> {
-        let all = Vec::from_iter(self.examples.iter().map(|example| words(&example.source)));
+        let all = self.example_words.get_or_init(|| {
+            Vec::from_iter(self.examples.iter().map(|example| words(&example.source)))
+        });
         let mut scores = vec![0; all.len()];
         for word in words(source) {
             let having = Vec::from_iter((0..all.len()).filter(|&index| all[index].contains(&word)));

@@ -278,7 +278,8 @@ impl LogTable {
 }
 
 /// Returns at most `most` consecutive slots that end with `last`. A short log is padded to four slots.
-fn ending(last: u32, most: usize) -> Vec<u32> {
+#[doc(hidden)]
+pub fn ending(last: u32, most: usize) -> Vec<u32> {
     let most = u32::try_from(most.max(1)).unwrap_or(u32::MAX);
     let last = last.max(most.min(4));
     (last.saturating_sub(most) + 1..=last).collect()

@@ -197,10 +197,9 @@ fn crash_note(cluster: &Cluster, id: ProcessId, process: &Process) -> &'static s
 
 /// If a server cannot reach a quorum, returns the number of acceptors that it can reach and the number that it needs.
 pub fn shortfall(cluster: &Cluster, id: ProcessId, role: Role) -> Option<(u16, u16)> {
-    let is_linked = |other| !cluster.is_cut(id, other) && !cluster.is_cut(other, id);
-    let reached = cluster
-        .processes()
-        .filter(|&(other, its)| its.up && cluster.quorums().is_acceptor(other) && is_linked(other));
+    let reached = cluster.processes().filter(|&(other, its)| {
+        its.up && cluster.quorums().is_acceptor(other) && cluster.are_linked(id, other)
+    });
     let reached: ProcessSet = reached.map(|(other, _)| other).collect();
     let quorum = match role {
         Role::Leader => cluster.quorums().votes(),
