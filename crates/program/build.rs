@@ -4,7 +4,7 @@
 use std::{env, fs, io, path::Path};
 
 /// The modules, in the order in which they are evaluated.
-const MODULES: [&str; 23] = [
+const MODULES: [&str; 24] = [
     "budget",
     "step",
     "meter",
@@ -13,6 +13,7 @@ const MODULES: [&str; 23] = [
     "promises",
     "scopes",
     "instrument",
+    "spelling",
     "compile",
     "snapshot",
     "show",

@@ -44,9 +44,6 @@ export function resetUsage() {
   usage.loopLine = usage.thrown = usage.refusal = usage.iterated = undefined;
 }
 
-/** The work that takes as long as an ordinary step. src/reply.rs has the same number. */
-export const WORK_PER_STEP = 256;
-
 /** What the program's own code has done in the current call. Every engine counts the same. */
 export const work = () => (usage.calls + usage.iterations + 10 * usage.promises + usage.elements / 4) | 0;
 

@@ -5,6 +5,7 @@ import { refuse } from './budget.js';
 import { instrument } from './instrument.js';
 import { evaluate, isGlobal, whyUnavailable } from './realm.js';
 import { resolve } from './scopes.js';
+import { Words } from './spelling.js';
 
 /**
  * @typedef {import('./scopes.js').Binding} Binding
@@ -196,9 +197,14 @@ export function compile(source) {
   const calls = [];
   const isFunctionName = (/** @type {string} */ name) =>
     isPredefined(name) || bindings.some(binding => binding.name === name && binding.kind === 'function');
+  const words = new Words();
+  for (const { name, line } of bindings) words.add('variable', name, 'defined', line);
+  for (const { node } of free)
+    if (!isPredefined(node.name)) words.add('variable', node.name, 'used', node.loc.start.line);
   const { text, functions, sent, isAsync, hasObjectRest } = instrument(source, tree, names, node => {
     if (node.type === 'CallExpression' && !isFunctionName(node.callee.name)) calls.push(describeCall(node, source));
     const cause = checkSyntax(node);
+    words.note(node);
     mentionsValues ||= namesValue(node);
     countsServers ||= node.object?.name === 'servers' && node.property?.name === 'length';
     if (cause) unstorable ??= { cause, line: node.loc.start.line };
@@ -229,7 +235,7 @@ export function compile(source) {
     name === entry || name.startsWith('receive') ? `case ${index}: return ${name};` : '',
   );
   const parameters = [...RESERVED, ...PROVIDED].filter(name => name !== 'disk');
-  /** @type {(hooks: object, usage: object, reached: boolean[], contract: object, disk: object) => Scope} */
+  /** @type {(hooks: object, usage: object, reached: (boolean | number)[], contract: object, disk: object) => Scope} */
   const run = evaluate(
     `"use strict"; (function (__paxos, __paxosUsage, __paxosReached, { ${parameters} }, disk) { { ${hoisted.join('')} ${text}
     ; return { all: () => [${list(bindings)}], get: () => [${list(variables)}], handler: __paxosIndex => { switch (__paxosIndex) { ${cases.join('')} } },
@@ -241,8 +247,10 @@ export function compile(source) {
     variables,
     functions,
     calls,
+    words,
     sent,
     entry,
+    /** @type {(boolean | number)[]} Whether each function has run, or the line at which its last call has returned. */
     reached: functions.map(info => !info.isCallable || isForPicture(info)),
     unstorable,
     hasObjectRest,

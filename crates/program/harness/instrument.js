@@ -119,6 +119,8 @@ export function instrument(original, tree, { captured, free }, check) {
       );
     }
     const wrappers = [...(outer ? [outer] : []), ...hooksFor(node, parent, statementLine)];
+    if (node.type === 'ReturnStatement')
+      wrappers.push(around(node, `{__paxosReached[${enclosing.at(-1)}]=${line};`, '}'));
     if (node.type === 'AwaitExpression' || node.await) {
       if (depth === 0) refuse('top-level code cannot `await`. Put it in an `async` function, and call that', line);
       if (!node.await)

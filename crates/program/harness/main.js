@@ -4,7 +4,7 @@
 //
 // An empty reply means that promises are pending: the host runs the engine's jobs, and then sends an empty request.
 
-import { lineOf, Refusal, refuse, resetUsage, usage, work, WORK_PER_STEP } from './budget.js';
+import { lineOf, Refusal, refuse, resetUsage, usage, work } from './budget.js';
 import { cluster, listHandlers, refuseUnhandled } from './cluster.js';
 import { compile } from './compile.js';
 import { contract, post, virtualClock } from './contract.js';
@@ -149,6 +149,7 @@ const operations = {
     if (typeof handler !== 'function')
       refuse(`\`${name}\` is ${show(handler)} on this process, but must be a function`, line);
     const returned = invoke(handler, undefined, args);
+    if (step.isDetailed) step.reply.returnLine = process.returnLine(handler);
     if (id !== undefined) answerCall(returned, Number(result), String(sender), id);
   },
 
@@ -160,6 +161,7 @@ const operations = {
     /** @type {number} */ clock,
     /** @type {number} */ until,
     /** @type {number} */ most,
+    /** @type {number} */ maxWork,
   ) {
     const { reply } = step,
       limit = most < BATCH ? most : BATCH;
@@ -184,7 +186,7 @@ const operations = {
         enter(among[next], clock).fire();
       } while (
         fired < limit &&
-        work() < WORK_PER_STEP &&
+        work() < maxWork &&
         !(step.sends || reply.learns || reply.commits || reply.replies || reply.failure || usage.refusal)
       );
     } finally {
@@ -197,6 +199,10 @@ const operations = {
   horizon(/** @type {number} */ slot, /** @type {number} */ delay) {
     const horizon = slots[slot].horizon(delay);
     if (horizon !== undefined) step.reply.horizon = horizon;
+  },
+
+  words() {
+    step.reply.words = program.words.list();
   },
 
   /** Lists the functions that have never run, each with its name, its line and the function around it. */

@@ -130,6 +130,13 @@ export class Process {
     return this.program.functions[parseInt(text.slice(text.lastIndexOf('/*@') + 3))];
   }
 
+  /** The line of the `return` that has ended the last call of a function, if one has. */
+  returnLine(/** @type {Function} */ target) {
+    const { functions, reached } = this.program,
+      line = reached[functions.indexOf(/** @type {any} */ (this.info(target)))];
+    return typeof line === 'number' ? line : undefined;
+  }
+
   /**
    * Encodes a value so that another process, or this one after a restart, can decode it.
    * @param {unknown} value

@@ -103,6 +103,7 @@ export function storedOperations(program, contracts) {
         usage.iterations = usage.elements = 0;
         try {
           handler(...args);
+          if (step.isDetailed) result.returnLine = instance.returnLine(handler);
         } catch (error) {
           fail(error);
         }

@@ -16,9 +16,9 @@ use crate::diff::{code_of, hunks};
 use crate::picture::{still_violates, used_variables};
 use crate::program::Program;
 use crate::property::Property;
-use crate::protocol::{Message, Step, violated_by};
+use crate::protocol::{Message, Step, step_of, violated_by};
 use crate::words::{MAX_SHOWN, list};
-use events::{MAX_VARIABLES, Played, delivered, describe_variables, step_of};
+use events::{MAX_VARIABLES, Played, delivered, describe_variables};
 use remarks::{decision, log_milestone, remark, second_choice};
 use topic::Topic;
 
@@ -247,17 +247,12 @@ fn outputs(step: &Step) -> String {
         .messages
         .iter()
         .map(|(_, it)| format!("sends {}", it.label(MAX_SHOWN)));
-    let learned = step
-        .outcome
-        .learns
-        .iter()
-        .map(|it| format!("learns {}", shorten(&it.text, MAX_SHOWN)));
     let failure = step
         .outcome
         .failure
         .iter()
         .map(|it| format!("fails in line {}", it.line));
-    let mut all = Vec::from_iter(sent.chain(learned).chain(step.decisions()).chain(failure));
+    let mut all = Vec::from_iter(sent.chain(step.decisions()).chain(failure));
     all.dedup();
     all.truncate(MAX_VARIABLES);
     Some(list(&all))

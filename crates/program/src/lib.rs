@@ -38,6 +38,7 @@ mod stored;
 mod stored_state;
 mod support;
 mod test;
+mod typos;
 mod values;
 mod words;
 

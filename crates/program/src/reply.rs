@@ -13,6 +13,7 @@ use serde_json::value::RawValue;
 
 use crate::property::Property;
 use crate::status::Status;
+use crate::typos::Word;
 
 /// The work of a program that takes as long as an ordinary step. `harness/budget.js` counts it.
 pub const WORK_PER_STEP: u64 = 256;
@@ -174,6 +175,8 @@ pub struct Effects {
     /// In a detailed step that a timer has caused, the name and line of the timer's function. If the step settles a
     /// `call`, the line is that of the `call`.
     pub callback: Option<(String, u32)>,
+    /// In a detailed step, the line of the `return` that has ended the handler.
+    pub return_line: Option<u32>,
     /// The variables after a detailed step of a *live* process, whose state stays in the engine.
     pub variables: Rc<[Rc<Variable>]>,
     /// The result of `status()` after a detailed step of a live process.
@@ -285,6 +288,7 @@ pub struct Reply {
     /// When the short timers of a process will have fired.
     pub horizon: Option<u64>,
     pub unreached: Vec<Unreached>,
+    pub words: Vec<Word>,
     unchecked: Vec<(i64, String)>,
     #[serde(skip)]
     sends: Vec<Sent>,
@@ -297,6 +301,7 @@ pub struct Reply {
     asserts: bool,
     learns_pairs: bool,
     work: u64,
+    return_line: Option<u32>,
     callback: Option<(String, u32)>,
     status: Option<Status>,
 }
@@ -376,6 +381,7 @@ impl Reply {
             cost: 1 + self.work / WORK_PER_STEP,
             spare_work: self.work % WORK_PER_STEP,
             callback: self.callback,
+            return_line: self.return_line,
             ..Effects::default()
         };
         if let Some(failure) = self.failure {

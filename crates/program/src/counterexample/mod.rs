@@ -18,6 +18,7 @@ use crate::playback::Playback;
 use crate::program::Program;
 use crate::property::Property;
 use crate::protocol::{Cause, Step, describe_ticks};
+use crate::typos::likely_typos;
 use crate::words::list;
 pub use script::{Act, Move, Route};
 use traced::{Traced, traced};
@@ -86,8 +87,8 @@ impl Schedule {
         file: &ProgramFile,
         program: &Rc<Program>,
     ) -> Result<Option<Counterexample>, ProgramError> {
-        let (mut playback, mut scenario) = self.play(file, program, &self.moves)?;
-        let mut violations = playback.summary().violations.into_iter();
+        let (whole, mut scenario) = self.play(file, program, &self.moves)?;
+        let mut violations = whole.summary().violations.into_iter();
         let Some(violation) = violations.find(|it| it.invariant == self.property) else {
             return Ok(None);
         };
@@ -97,7 +98,8 @@ impl Schedule {
         } else {
             0
         };
-        let steps = traced(&playback);
+        let shortened;
+        let mut steps = traced(&whole);
         if self.property.is_liveness() && start < steps.len() {
             let stall::Diagnosis {
                 says,
@@ -112,11 +114,13 @@ impl Schedule {
                     .iter()
                     .position(|traced| matches!(traced.step.cause, Cause::Proposal(..)));
                 let length = length.max(start + proposed.map_or(0, |index| index + 1));
-                (playback, scenario) = self.play(file, program, self.first_steps(length))?;
+                (shortened, scenario) = self.play(file, program, self.first_steps(length))?;
+                steps = traced(&shortened);
             }
         }
-        let steps = traced(&playback);
         let (trace, retries) = steps.split_at(self.length.min(steps.len()));
+        let mut advice = Vec::from_iter(advice(self.property, whole.run.cluster().observer()));
+        advice.extend(likely_typos(&program.ask(r#"["words",false]"#, 1)?.words));
         Ok(Some(Counterexample {
             property: self.property,
             trace: folded(program, trace).collect(),
@@ -125,7 +129,7 @@ impl Schedule {
                 .collect(),
             cause,
             diagnosis,
-            advice: Vec::from_iter(advice(self.property, playback.run.cluster().observer())),
+            advice,
             scenario,
         }))
     }

@@ -52,9 +52,19 @@ fn has_effect(step: &Step) -> bool {
     !step.changes.is_empty() || !step.outcome.is_silent()
 }
 
+fn with_line(name: &str, line: u32) -> String {
+    format!("`{name}` (line {line})")
+}
+
 fn named(step: &Step) -> String {
     let (name, line) = step.handler.clone().unwrap_or_default();
-    format!("`{name}` (line {line})")
+    with_line(&name, line)
+}
+
+/// Says where a step's handler has returned, unless it has run to its end.
+fn exit(step: &Step) -> String {
+    let line = step.outcome.return_line;
+    line.map_or_else(String::new, |line| format!(" It returns at line {line}."))
 }
 
 /// Returns the step that sent a step's message, if it was itself handling one.
@@ -90,9 +100,11 @@ fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
             Reverse((message.payload.handler, *from, traced.process)),
         ))
     };
-    let late = Vec::from_iter(steps[middle..].iter().filter_map(shape));
-    let repeats = |one: &&_| late.iter().filter(|other| other == one).count() >= MIN_REPEATS;
-    let best = late.iter().filter(repeats).max()?;
+    let mut late = Vec::from_iter(steps[middle..].iter().filter_map(shape));
+    late.sort();
+    let best = &late
+        .chunk_by(PartialEq::eq)
+        .rfind(|same| same.len() >= MIN_REPEATS)?[0];
     let settled = (start..middle).rfind(|index| {
         has_effect(steps[*index].step) && is_new(&steps[start..*index], &steps[*index])
     });
@@ -126,9 +138,10 @@ fn describe_exchange(program: &Program, steps: &[Traced], index: usize) -> Strin
         _ => format!("changes {}", list(&changed)),
     };
     format!(
-        "This exchange repeats: {}. There, {} {effect}.",
+        "This exchange repeats: {}. There, {} {effect}.{}",
         Vec::from_iter(sends).join(", and "),
-        named(last.step)
+        named(last.step),
+        exit(last.step)
     )
 }
 
@@ -152,8 +165,9 @@ fn describe_end(program: &Program, steps: &[Traced]) -> Vec<String> {
             .filter(|_| !calls.iter().any(|step| has_effect(step)))?;
         let messages = count(calls.len() as u64, "message", "messages");
         Some(format!(
-            "{} gets {messages}, and does nothing.",
-            named(first)
+            "{} gets {messages}, and does nothing.{}",
+            named(first),
+            exit(calls.last()?)
         ))
     });
     last.into_iter().chain(idle.take(MAX_NAMED)).collect()
@@ -172,9 +186,7 @@ fn never_ran(program: &Program, steps: &[Traced]) -> Option<String> {
         .enumerate()
         .filter(|(_, handler)| handler.name != program.handlers[0].name);
     let unused = unused.filter(|(index, handler)| !handler.is_result && !ran.contains(index));
-    let names = Vec::from_iter(
-        unused.map(|(_, handler)| format!("`{}` (line {})", handler.name, handler.line)),
-    );
+    let names = Vec::from_iter(unused.map(|(_, handler)| with_line(&handler.name, handler.line)));
     let more = names.len().saturating_sub(MAX_NAMED);
     let names = [
         &names[..names.len() - more],

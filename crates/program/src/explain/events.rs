@@ -6,7 +6,7 @@ use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Event, Fact};
 
 use crate::picture::used_variables;
-use crate::protocol::{Message, Programmed, Step};
+use crate::protocol::{Message, Programmed, Step, step_of};
 use crate::words::{MAX_SHOWN, list};
 
 /// The maximum number of variables that one caption lists.
@@ -33,13 +33,6 @@ pub fn describe_variables(
         )
     });
     Some(list(&Vec::from_iter(texts))).filter(|it| !it.is_empty())
-}
-
-pub fn step_of(event: &Event<Programmed>) -> Option<(ProcessId, &Step)> {
-    match &event.fact {
-        Fact::Step { process, step } => Some((*process, step)),
-        _ => None,
-    }
 }
 
 /// Returns the process and the handler call of the run's latest step, if it has one.

@@ -4,11 +4,11 @@
 use paxos_sim::base::{ProcessId, shorten};
 use paxos_sim::simulation::{Cluster, Envelope, Event, Fact};
 
-use super::events::{Played, delivered, describe_variables, last_step, sent_envelope, step_of};
+use super::events::{Played, delivered, describe_variables, last_step, sent_envelope};
 use super::topic::Topic;
 use crate::monitor::describe_key;
 use crate::property::Property;
-use crate::protocol::{Cause, Message, Programmed, Step};
+use crate::protocol::{Cause, Message, Programmed, Step, step_of};
 use crate::words::{MAX_SHOWN, list};
 
 /// If the last step has delivered a stale reply, returns the request that it answers. A reply is stale if `process` has

@@ -37,7 +37,7 @@ use crate::words::MAX_SHOWN;
 pub use message::{Exchange, Message, kind_of, name_message};
 pub use node::{Config, Node, entry_args};
 pub use rows::find_rows;
-pub use step::{Cause, Step, describe_ticks};
+pub use step::{Cause, Step, describe_ticks, step_of};
 
 /// The one simulator timer of each process. It is set to the earliest of the program's timers.
 const EARLIEST: TimerName = TimerName("program");

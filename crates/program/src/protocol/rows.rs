@@ -7,9 +7,9 @@ use std::rc::Rc;
 use paxos_scenario::history::Run;
 use paxos_scenario::scenario::Scenario;
 use paxos_sim::base::{ProcessId, Roles};
-use paxos_sim::simulation::{Command, Event, Fact, Millis, ProcessSpec, Setup};
+use paxos_sim::simulation::{Command, Millis, ProcessSpec, Setup};
 
-use super::{Cause, Programmed, Step, start_run};
+use super::{Cause, Programmed, Step, start_run, step_of};
 use crate::file::VALUES;
 use crate::program::Program;
 
@@ -64,26 +64,19 @@ pub fn find_rows(program: &Rc<Program>) {
     if run.is_waiting() {
         return;
     }
-    program.links.get_or_init(|| links(program, &run));
-    let rows = |it: &ProcessSpec| (it.roles, variables(program, &run, it.roles));
+    let steps = Vec::from_iter(run.events().iter().filter_map(step_of));
+    program.links.get_or_init(|| links(program, &steps));
+    let rows = |it: &ProcessSpec| (it.roles, variables(program, &run, &steps, it.roles));
     program
         .rows
         .get_or_init(|| program.processes.iter().map(rows).collect());
 }
 
-fn steps(run: &Run<Programmed>) -> Vec<(ProcessId, Rc<Step>)> {
-    let step = |event: &Event<Programmed>| match &event.fact {
-        Fact::Step { process, step } => Some((*process, step.clone())),
-        _ => None,
-    };
-    run.events().iter().filter_map(step).collect()
-}
-
 /// Returns the roles of each sender and recipient. The list is empty if the program runs on identical servers, which
 /// are all linked even if the sample ends before they talk.
-fn links(program: &Program, run: &Run<Programmed>) -> Vec<[Roles; 2]> {
+fn links(program: &Program, steps: &[(ProcessId, &Step)]) -> Vec<[Roles; 2]> {
     let mut links = Vec::new();
-    for (from, step) in steps(run).iter().filter(|_| !program.traits.uses_servers) {
+    for (from, step) in steps.iter().filter(|_| !program.traits.uses_servers) {
         for (to, _) in &step.messages {
             let link = [*from, *to].map(|it| program.roles(it));
             if !links.contains(&link) {
@@ -96,15 +89,18 @@ fn links(program: &Program, run: &Run<Programmed>) -> Vec<[Roles; 2]> {
 
 /// Returns the variables that processes with these roles have changed, or that their handlers' code assigns to. The
 /// second kind is included because a bug can keep a variable from changing.
-fn variables(program: &Program, run: &Run<Programmed>, roles: Roles) -> Vec<String> {
+fn variables(
+    program: &Program,
+    run: &Run<Programmed>,
+    steps: &[(ProcessId, &Step)],
+    roles: Roles,
+) -> Vec<String> {
     let peers = run
         .cluster()
         .processes()
         .filter(|(id, _)| program.roles(*id) == roles);
     let peers = Vec::from_iter(peers.map(|(_, it)| &it.node));
-    let steps_of_role = steps(run)
-        .into_iter()
-        .filter(|(id, _)| program.roles(*id) == roles);
+    let steps_of_role = steps.iter().filter(|(id, _)| program.roles(*id) == roles);
     let handlers = steps_of_role.filter_map(|(_, step)| match &step.cause {
         Cause::Proposal(..) => Some(0),
         Cause::Delivery(_, message) => Some(message.payload.handler),

@@ -9,6 +9,7 @@ use paxos_sim::base::{ProcessId, Value, shorten, shorten_name};
 use paxos_sim::protocol::multi::ClientStep;
 use serde_json::json;
 
+use super::Programmed;
 use super::message::Message;
 use crate::error::ProgramError;
 use crate::live::command_id;
@@ -17,6 +18,7 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::reply::{Effects, Response};
 use crate::words::{MAX_SHOWN, command, list};
+use paxos_sim::simulation::{Event, Fact};
 
 /// The cause of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -124,20 +126,21 @@ impl Step {
                 line.unwrap_or_default()
             )
         });
-        Vec::from_iter(self.effects().into_iter().chain(sends)).join("; ")
+        let all = Vec::from_iter(self.effects().into_iter().chain(sends));
+        match self.outcome.return_line.filter(|_| all.is_empty()) {
+            Some(line) => format!("returns at line {line}"),
+            None => all.join("; "),
+        }
     }
 
     /// Describes what the step changed, learned, committed and replied, or why it failed.
     pub fn effects(&self) -> Vec<String> {
-        let learns = self.outcome.learns.iter();
-        let learns = learns.map(|it| format!("learns {}", shorten(&it.text, MAX_SHOWN)));
         let failure = self.outcome.failure.iter().map(|it| match it.property {
             Property::Assertion => format!("the assertion in line {} fails", it.line),
             _ => format!("line {} throws", it.line),
         });
         describe_changes(self.changes.iter().map(|(name, text)| (name, text)))
             .into_iter()
-            .chain(learns)
             .chain(self.decisions())
             .chain(failure)
             .collect()
@@ -145,6 +148,8 @@ impl Step {
 
     /// Describes what the step committed and replied.
     pub fn decisions(&self) -> impl Iterator<Item = String> {
+        let learns = self.outcome.learns.iter();
+        let learns = learns.map(|value| format!("learns {}", shorten(&value.text, MAX_SHOWN)));
         let commits = self.outcome.commits.iter();
         let commits = commits.map(|(key, it)| {
             format!(
@@ -154,7 +159,7 @@ impl Step {
             )
         });
         let replies = self.outcome.replies.iter();
-        commits.chain(replies.map(|reply| {
+        learns.chain(commits).chain(replies.map(|reply| {
             let unchecked = self
                 .outcome
                 .unchecked
@@ -200,4 +205,12 @@ pub fn describe_ticks(program: &Program, ticks: &[(ProcessId, &Step)]) -> String
         Some(format!("{} ticks {times}{changes}", program.name(process)))
     };
     Vec::from_iter(program.ids().filter_map(of_process)).join("; ")
+}
+
+/// Returns the process and the handler call of an event, if it is a step.
+pub fn step_of(event: &Event<Programmed>) -> Option<(ProcessId, &Step)> {
+    match &event.fact {
+        Fact::Step { process, step } => Some((*process, step)),
+        _ => None,
+    }
 }

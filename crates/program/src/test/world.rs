@@ -376,7 +376,7 @@ impl<'a> World<'a> {
             self.monitor.clock,
         );
         let mut reply = self.program.ask(
-            &format!(r#"["wait",false,{slots:?},{clock},{until},{most}]"#),
+            &format!(r#"["wait",false,{slots:?},{clock},{until},{most},{WORK_PER_STEP}]"#),
             1,
         )?;
         let waited = std::mem::take(&mut reply.waited);

@@ -9,8 +9,15 @@ fn case(name: &str) -> String {
     sample(&format!("../debugging/{name}.js"))
 }
 
-fn stalled(name: &str) -> TestReport {
-    test(&case(name), &json!({"steps": 12_000})).unwrap()
+/// Returns an example with one passage replaced.
+fn edited(example: &str, old: &str, new: &str) -> String {
+    let source = sample(&format!("../../../examples/programs/{example}.js"));
+    assert_eq!(source.matches(old).count(), 1, "{old}");
+    source.replace(old, new)
+}
+
+fn stalled(source: &str) -> TestReport {
+    test(source, &json!({"steps": 12_000})).unwrap()
 }
 
 #[track_caller]
@@ -39,25 +46,108 @@ fn a_run_without_faults_fails_before_any_search() {
 #[test]
 fn a_handler_that_ignores_every_message_is_named() {
     assert_mentions(
-        stalled("course5-le").diagnosis.as_deref(),
+        stalled(&case("course5-le")).diagnosis.as_deref(),
         &["`receiveAsk` (line 23) gets 3 messages, and does nothing"],
     );
 }
 
 #[test]
-fn a_repeating_exchange_is_shown_once_and_ends_at_its_handler() {
-    for (name, handler) in [
-        ("my-raft-typo", "`receiveAppResp`"),
-        ("raft-stall-no-backoff", "`receiveAppendEntriesReply`"),
+fn a_handler_that_returns_early_is_shown_with_its_return() {
+    let guard = "  if (n > 0) return\n  if (n >= promised) {";
+    let report = stalled(&edited("paxos", "  if (n >= promised) {", guard));
+    assert_mentions(
+        report.diagnosis.as_deref(),
+        &["`receiveAccept` (line 37) gets 3 messages, and does nothing. It returns at line 38."],
+    );
+    let last = &report.trace.last().unwrap().says;
+    assert!(last.ends_with(": returns at line 38"), "{last}");
+}
+
+#[test]
+fn a_helper_that_returns_is_not_taken_for_its_caller() {
+    let source = "function isOld(n) { return true; }
+        function propose(value) { send(acceptors, 'Ask', 1); }
+        function receiveAsk(n) { if (!isOld(n)) learn(n); }";
+    let diagnosis = stalled(source).diagnosis.unwrap();
+    assert!(diagnosis.ends_with("does nothing."), "{diagnosis}");
+}
+
+/// Returns the advice on a program that is made to fail at once.
+fn advice_on(source: &str) -> Vec<String> {
+    stalled(&format!("setTimeout(() => assert(false), 1); {source}")).advice
+}
+
+#[test]
+fn a_misspelled_name_is_reported_beside_a_violation() {
+    for (old, new, advice) in [
+        (
+            "  disk.votedFor = null;",
+            "  disk.voted = null;",
+            "`voted` (line 20) is set, but nothing reads it, and may be a typo for `votedFor`",
+        ),
+        (
+            "disk.votedFor === sender",
+            "disk.votedfor === sender",
+            "`votedfor` (line 45) is read, but nothing sets it, and may be a typo for `votedFor`",
+        ),
+        (
+            "!== entry.term",
+            "!== entry.epoch",
+            "`epoch` (line 105) is read, but nothing sets it",
+        ),
+        (
+            r#"if (role !== "leader") return;"#,
+            r#"if (role !== "Leader") return;"#,
+            r#"`"Leader"` (line 71) appears only in comparisons, and may be a typo for `"leader"`"#,
+        ),
+        (
+            r#"  role = "leader";"#,
+            r#"  role = "leadr";"#,
+            r#"`"leader"` (line 21) appears only in comparisons, while line 62 has `"leadr"`"#,
+        ),
+        (
+            "  commitIndex = Math.max(commitIndex, index);",
+            "  comitIndex = Math.max(commitIndex, index);",
+            "`comitIndex` (line 125) is not declared, and may be a typo for `commitIndex`",
+        ),
     ] {
-        let report = stalled(name);
+        assert_eq!(advice_on(&edited("raft", old, new)), [advice]);
+    }
+}
+
+#[test]
+fn correct_names_are_not_taken_for_typos() {
+    let examples = ["paxos", "raft", "multi-paxos", "caspaxos"]
+        .map(|name| format!("../../../examples/programs/{name}"));
+    let others = [
+        "answers/ballots",
+        "found-but-silent",
+        "nack-retry",
+        "../styles/tick-fig8",
+    ];
+    for name in examples.iter().map(String::as_str).chain(others) {
+        assert_eq!(advice_on(&sample(&format!("{name}.js"))), [""; 0], "{name}");
+    }
+}
+
+#[test]
+fn a_repeating_exchange_is_shown_once_and_ends_at_its_handler() {
+    let backoff = "nextIndex[sender] = Math.min(nextIndex[sender], index + 1);\n    return replicate(sender);";
+    for (source, handler) in [
+        (case("my-raft-typo"), "`receiveAppResp`"),
+        (
+            edited("raft", backoff, "return;"),
+            "`receiveAppendEntriesReply`",
+        ),
+    ] {
+        let report = stalled(&source);
         assert_mentions(
             report.diagnosis.as_deref(),
             &["This exchange repeats", handler],
         );
         let scenario: serde_json::Value = serde_json::from_str(&report.scenario.unwrap()).unwrap();
         let script = scenario["script"].as_array().unwrap();
-        assert!(script.len() <= 80, "{name}: {}", script.len());
+        assert!(script.len() <= 80, "{handler}: {}", script.len());
         let kind = script[script.len() - 1]["message"]["kind"]
             .as_str()
             .unwrap();
@@ -67,7 +157,7 @@ fn a_repeating_exchange_is_shown_once_and_ends_at_its_handler() {
 
 #[test]
 fn a_stall_has_no_fault_that_it_does_not_need() {
-    let report = stalled("my-raft-typo");
+    let report = stalled(&case("my-raft-typo"));
     assert_eq!((report.property, report.steps), ("progress", Some(0)));
     assert!(!report.diagnosis.unwrap().contains("never ran"));
     assert!(report.retries.len() < 20, "{:?}", report.retries);

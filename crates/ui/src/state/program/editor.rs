@@ -28,7 +28,7 @@ pub struct Marks {
     pub handler: Option<u32>,
     /// The `send` call that produced the selected message, or else the message that the last step received.
     pub cause: Option<u32>,
-    /// The step's own calls of `send` and `learn`.
+    /// The step's own calls of `send` and `learn`, and the `return` that has ended it.
     pub calls: Vec<u32>,
     /// The line that threw an exception or failed an assertion.
     pub failure: Option<u32>,
@@ -184,6 +184,7 @@ impl Page {
                 .iter()
                 .map(|(_, it)| it.line)
                 .chain(learns)
+                .chain([step.outcome.return_line])
                 .flatten()
                 .collect();
             marks.handler = step.handler.as_ref().map(|it| it.1);

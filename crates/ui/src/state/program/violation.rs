@@ -73,8 +73,12 @@ impl Verdict {
             stage.report.is_none() && stage.progress.found.is_none_or(Property::is_liveness);
         let report = stage.without_faults.as_ref().filter(|_| is_worst)?;
         let (headline, cause) = diagnose(stage, report, report.violation()?, program);
+        let advice = report.advice.iter().map(|clause| sentence(clause));
         Some(Self {
-            remark: "The search for a safety violation goes on.".into(),
+            remark: Vec::from_iter(
+                advice.chain(["The search for a safety violation goes on.".into()]),
+            )
+            .join(" "),
             ..Self::new("violated", headline, cause)
         })
     }

@@ -1,0 +1,69 @@
+// @ts-check
+// Lists where a program defines and uses each property, variable and string. src/typos.rs compares them.
+
+import { intrinsics, ownKeys } from './realm.js';
+
+/**
+ * @typedef {object} Word
+ * @property {'property' | 'variable' | 'string'} kind
+ * @property {string} name
+ * @property {number} [used] the first line that reads it, or that compares a value with the string
+ * @property {number} [defined] the first line that sets or declares it, or that has the string outside a comparison
+ * @property {boolean} [isAssigned] whether an assignment sets the property, and not only an object literal
+ */
+
+/** The properties of commands and of the contract's objects, and those that the page reads from `status()`. */
+const CONTRACT_PROPERTIES = 'id op key value expected role term log command stack done cause errors index groups';
+
+export class Words {
+  /** @type {Map<string, Word>} */
+  words = new Map();
+  /** @type {Set<unknown>} The nodes that their parent has already classified. */
+  classified = new Set();
+
+  /** @type {(kind: Word['kind'], name: string, role: 'used' | 'defined', line: number) => Word} */
+  add(kind, name, role, line) {
+    const word = this.words.get(kind + name) ?? { kind, name };
+    word[role] ??= line;
+    this.words.set(kind + name, word);
+    return word;
+  }
+
+  /** Notes a node. Its parent must have been noted before. */
+  note(/** @type {import('./scopes.js').Node} */ node) {
+    const { type, operator, loc } = node,
+      isString = (/** @type {any} */ part) => typeof part?.value === 'string' && part.type === 'Literal',
+      isMember = (/** @type {any} */ part) => part.type === 'MemberExpression' && !part.computed;
+    if (this.classified.has(node)) return;
+    if (type === 'AssignmentExpression' && isMember(node.left) && operator.length !== 2) {
+      this.add('property', node.left.property.name, 'defined', loc.start.line).isAssigned = true;
+      if (operator === '=') this.classified.add(node.left);
+    } else if (isMember(node)) {
+      this.add('property', node.property.name, 'used', node.property.loc.start.line);
+    } else if (/^(ObjectExpression|ObjectPattern|ClassBody)$/.test(type)) {
+      const role = type === 'ObjectPattern' ? 'used' : 'defined';
+      for (const { key, computed } of node.properties ?? node.body)
+        if (key?.name && !computed) this.add('property', key.name, role, key.loc.start.line);
+    } else if (type === 'SwitchCase' || /^[=!]==?$/.test(operator)) {
+      for (const part of [node.test, node.left, node.right].filter(isString)) {
+        this.add('string', part.value, 'used', part.loc.start.line);
+        this.classified.add(part);
+      }
+    } else if (/^(send|call)$/.test(node.callee?.name) && isString(node.arguments[1])) {
+      // The contract compares a message's name with those of the handlers.
+      for (const role of /** @type {const} */ (['used', 'defined']))
+        this.add('string', node.arguments[1].value, role, 0);
+    } else if (isString(node)) {
+      this.add('string', node.value, 'defined', loc.start.line);
+    }
+  }
+
+  /** Returns the words, except properties that the language or the contract provides, or that a string may name. */
+  list() {
+    const provided = new Set([...intrinsics].flatMap(object => ownKeys(Object(object))));
+    for (const name of CONTRACT_PROPERTIES.split(' ')) provided.add(name);
+    const isIndirect = (/** @type {Word} */ { kind, name }) =>
+      kind === 'property' && (provided.has(name) || this.words.has(`string${name}`));
+    return [...this.words.values()].map(word => (isIndirect(word) ? { ...word, used: 0, defined: 0 } : word));
+  }
+}
