@@ -17,7 +17,8 @@ use super::{
 
 /// The behavior of a [`Page`] that differs between the builds. Each build implements it in its module `hooks`.
 ///
-/// A default suits a build that lacks the feature.
+/// A default suits a build that lacks the feature. The constants also let the linker drop the code that a build never
+/// runs.
 pub trait Build {
     /// The state of the code editor.
     type Editor: Clone + Default;

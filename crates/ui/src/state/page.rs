@@ -151,7 +151,6 @@ impl Page {
             time: Time::new(wanted.speed, reduced_motion),
             comparing: Comparing::default(),
             teaching: Teaching {
-                lacks_quiz: !Self::HAS_QUIZ,
                 quiz_choice: wanted.asks,
                 presents: wanted.presents && wanted.embed.is_none(),
                 ..Teaching::default()

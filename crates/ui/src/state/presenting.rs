@@ -29,7 +29,7 @@ impl Page {
         if presents && (self.screen == Screen::Front || !is_own && built_in(&id).is_some()) {
             self.screen = Screen::Lesson;
         }
-        if !self.teaching.is_quiz_on() {
+        if !self.is_quiz_on() {
             self.teaching.asked = None;
         }
     }

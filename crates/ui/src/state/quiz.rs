@@ -24,6 +24,11 @@ pub(super) fn has_reached(run: &Run, stop: Option<u64>) -> bool {
 }
 
 impl Page {
+    /// Returns whether quiz mode is on. It is on by default in presentation mode.
+    pub fn is_quiz_on(&self) -> bool {
+        Self::HAS_QUIZ && self.teaching.quiz_choice.unwrap_or(self.teaching.presents)
+    }
+
     /// Returns whether a question, or the explanation of its answer, is shown in place of a note.
     pub fn shows_question(&self) -> bool {
         let asked = self.teaching.asked.as_ref();
@@ -40,7 +45,7 @@ impl Page {
     /// Computes the run's questions if quiz mode is on, unless they are cached.
     fn find_questions(&mut self) {
         // An embedded page without controls has nowhere to show questions.
-        if !self.teaching.is_quiz_on() || self.embed == Some(Controls::None) {
+        if !self.is_quiz_on() || self.embed == Some(Controls::None) {
             self.teaching.found = None;
             return;
         }
@@ -62,8 +67,7 @@ impl Page {
     /// note has to wait, because playback stops there.
     fn questions(&self, run: &Run, next_note: Option<usize>) -> &[Prediction] {
         let found = self.teaching.found.as_ref();
-        let found =
-            found.filter(|(of, _)| self.teaching.is_quiz_on() && Arc::ptr_eq(of, run.story()));
+        let found = found.filter(|(of, _)| self.is_quiz_on() && Arc::ptr_eq(of, run.story()));
         // A lesson's questions were computed for the unchanged run, so they do not apply after a change. For a
         // narration (notes that were added to a run), they were computed with the user's commands, and do apply.
         let all =

@@ -27,8 +27,6 @@ pub enum TeachAction {
 /// The state of quiz mode and presentation mode. None of it is saved or shared in a link.
 #[derive(Clone, Default)]
 pub struct Teaching {
-    /// Whether the page cannot ask quiz questions.
-    pub(super) lacks_quiz: bool,
     /// Whether quiz mode is on, or `None` if neither the user nor the URL has chosen.
     pub quiz_choice: Option<bool>,
     /// Whether presentation mode is on.
@@ -67,11 +65,6 @@ pub enum QuestionPhase {
 }
 
 impl Teaching {
-    /// Returns whether quiz mode is on. It is on by default in presentation mode.
-    pub fn is_quiz_on(&self) -> bool {
-        self.quiz_choice.unwrap_or(self.presents) && !self.lacks_quiz
-    }
-
     /// Returns whether the future must be hidden, because it would give away the answer.
     pub fn hides_future(&self) -> bool {
         let asked = self.asked.as_ref();

@@ -229,11 +229,11 @@ fn markup_in_a_typed_value_stays_text() {
         page.open("?speed=50").await;
         page.eval::<()>(RECORD_VIOLATIONS).await;
         for payload in typable() {
-            page.click_button("Restart").await;
             page.propose("P", payload).await;
             page.play_until_learned(payload).await;
             open_all_panels(&page).await;
             assert_not_injected(&page, &format!("the value {payload}")).await;
+            page.click_button("Restart").await;
         }
     });
 }

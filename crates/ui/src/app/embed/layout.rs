@@ -123,7 +123,7 @@ fn caption_section(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
 /// Draws the answers to a quiz question. In quiz mode their space is always reserved, so that the layout never jumps.
 fn quiz_answers(page: &Page, dispatch: &Dispatch, full: bool) -> Html {
     // With full controls, `lesson_card` draws the answers instead.
-    if full || !page.teaching.is_quiz_on() {
+    if full || !page.is_quiz_on() {
         return Html::default();
     }
     html! { <div class="guessing">{ answers(page, dispatch) }</div> }

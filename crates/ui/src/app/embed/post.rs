@@ -128,7 +128,7 @@ pub fn HostBridge(props: &HostBridgeProps) -> Html {
             (PARTS.open_files)(input, &page, &host.dispatch);
         }
         // In quiz mode, use a generic title, because a scenario's title would often give away the answer.
-        let title = match page.teaching.is_quiz_on() {
+        let title = match page.is_quiz_on() {
             true => "Paxos Playground".into(),
             false => page.title(),
         };

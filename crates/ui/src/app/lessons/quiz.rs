@@ -80,7 +80,7 @@ pub fn continue_button(page: &Page, dispatch: &Dispatch) -> Option<Html> {
 
 /// Draws the switch for quiz mode.
 pub fn quiz_switch(page: &Page, dispatch: &Dispatch) -> Html {
-    let is_on = page.teaching.is_quiz_on();
+    let is_on = page.is_quiz_on();
     let onclick = press(dispatch, Action::Teach(TeachAction::SetQuiz(!is_on)), None);
     html! {
         <button type="button" aria-pressed={is_on.to_string()}

@@ -47,7 +47,7 @@ pub fn scrubber(page: &Page, dispatch: &Dispatch, painter: &Painter) -> Html {
     let marks = forecast
         .marks
         .iter()
-        .filter(|(_, at)| *at <= now || !page.teaching.is_quiz_on())
+        .filter(|(_, at)| *at <= now || !page.is_quiz_on())
         .filter(|(mark, _)| *mark != Mark::Note || page.shows_notes());
     let mark = |&(mark, at): &(Mark, Millis)| {
         let (class, sign) = match mark {

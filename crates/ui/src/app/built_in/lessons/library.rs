@@ -46,7 +46,7 @@ pub fn shown_title<'s>(page: &Page, run: &'s Run) -> &'s str {
     }
     let is_shown = run.id() == page.session.borrow().run().id();
     let mut lessons = COURSE.iter();
-    let lesson = lessons.find(|lesson| page.teaching.is_quiz_on() && lesson.id == scenario.id);
+    let lesson = lessons.find(|lesson| page.is_quiz_on() && lesson.id == scenario.id);
     match lesson {
         Some(lesson) => lesson.question,
         None if is_shown && page.teaching.hides_future() => "Your guess",
