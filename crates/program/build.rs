@@ -1,5 +1,5 @@
-//! Concatenates the modules of the harness into one scope, so that the engine needs no module loader. Lines of comments
-//! are left out, because the page downloads the result.
+//! Concatenates the modules of the harness into one scope, so that the engine needs no module loader. Comments are left
+//! out, because the page downloads the result.
 
 use std::{env, fs, io, path::Path};
 
@@ -31,29 +31,26 @@ const MODULES: [&str; 24] = [
     "main",
 ];
 
+/// Removes the JSDoc comments. No string in the harness contains their opening.
+fn without_jsdoc(source: &str) -> String {
+    let mut pieces = source.split("/**");
+    let first = pieces.next();
+    let rest = pieces.map(|piece| piece.split_once("*/").expect("a comment is closed").1);
+    first.into_iter().chain(rest).collect()
+}
+
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=harness");
     let mut script = String::new();
     for module in MODULES {
-        // The text that ends the import or the comment in which the line lies.
-        let mut closer = None;
-        for line in fs::read_to_string(format!("harness/{module}.js"))?
-            .lines()
-            .map(str::trim)
-        {
-            if line.starts_with("import ") {
-                closer = Some(";");
-            } else if line.starts_with("/**")
-                && line
-                    .split_once("*/")
-                    .is_none_or(|(_, code)| code.is_empty())
-            {
-                closer = Some("*/");
-            }
-            if closer.is_none() && !line.starts_with("//") {
+        let source = fs::read_to_string(format!("harness/{module}.js"))?;
+        let mut is_import = false;
+        for line in without_jsdoc(&source).lines().map(str::trim) {
+            is_import |= line.starts_with("import ");
+            if !is_import && !line.is_empty() && !line.starts_with("//") {
                 script.extend([line.trim_start_matches("export "), "\n"]);
             }
-            closer.take_if(|closer| line.ends_with(*closer));
+            is_import &= !line.ends_with(';');
         }
     }
     fs::write(

@@ -5,7 +5,7 @@ import { intrinsics, ownKeys } from './realm.js';
 
 /**
  * @typedef {object} Word
- * @property {'property' | 'variable' | 'string'} kind
+ * @property {'property' | 'variable' | 'string' | 'count'} kind
  * @property {string} name
  * @property {number} [used] the first line that reads it, or that compares a value with the string
  * @property {number} [defined] the first line that sets or declares it, or that has the string outside a comparison
@@ -15,11 +15,21 @@ import { intrinsics, ownKeys } from './realm.js';
 /** The properties of commands and of the contract's objects, and those that the page reads from `status()`. */
 const CONTRACT_PROPERTIES = 'id op key value expected role term log command stack done cause errors index groups';
 
+/** @type {(node: import('./scopes.js').Node) => string | undefined} The name of a variable, or the last part of a path. */
+const lastName = node => (node.computed ? undefined : (node.property ?? node).name);
+
+/** @type {(value: import('./scopes.js').Node) => string} The property that counts a value's items, if its code shows. */
+const countOf = ({ type, callee }) =>
+  type === 'ArrayExpression' ? 'length' : type === 'NewExpression' && /^(Set|Map)$/.test(callee.name) ? 'size' : '';
+
 export class Words {
   /** @type {Map<string, Word>} */
   words = new Map();
   /** @type {Set<unknown>} The nodes that their parent has already classified. */
   classified = new Set();
+
+  /** @type {Set<string>} The paths such as `votes.size` that the assigned arrays, sets and maps make valid. */
+  counts = new Set();
 
   /** @type {(kind: Word['kind'], name: string, role: 'used' | 'defined', line: number) => Word} */
   add(kind, name, role, line) {
@@ -35,6 +45,10 @@ export class Words {
       isString = (/** @type {any} */ part) => typeof part?.value === 'string' && part.type === 'Literal',
       isMember = (/** @type {any} */ part) => part.type === 'MemberExpression' && !part.computed;
     if (this.classified.has(node)) return;
+    const [target, value] = [node.id ?? node.key ?? node.left, node.init ?? node.value ?? node.right];
+    if (target && value && countOf(value)) this.counts.add(`${lastName(target)}.${countOf(value)}`);
+    if (isMember(node) && /^(length|size)$/.test(node.property.name) && lastName(node.object))
+      this.add('count', `${lastName(node.object)}.${node.property.name}`, 'used', loc.start.line);
     if (type === 'AssignmentExpression' && isMember(node.left) && operator.length !== 2) {
       this.add('property', node.left.property.name, 'defined', loc.start.line).isAssigned = true;
       if (operator === '=') this.classified.add(node.left);
@@ -64,6 +78,9 @@ export class Words {
     for (const name of CONTRACT_PROPERTIES.split(' ')) provided.add(name);
     const isIndirect = (/** @type {Word} */ { kind, name }) =>
       kind === 'property' && (provided.has(name) || this.words.has(`string${name}`));
-    return [...this.words.values()].map(word => (isIndirect(word) ? { ...word, used: 0, defined: 0 } : word));
+    const isMiscounted = (/** @type {string} */ name) =>
+      !this.counts.has(name) && this.counts.has(name.replace(/\w+$/, count => (count === 'size' ? 'length' : 'size')));
+    const words = [...this.words.values()].filter(({ kind, name }) => kind !== 'count' || isMiscounted(name));
+    return words.map(word => (isIndirect(word) ? { ...word, used: 0, defined: 0 } : word));
   }
 }

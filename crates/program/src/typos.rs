@@ -14,6 +14,8 @@ enum Kind {
     Property,
     Variable,
     String,
+    /// `length` on a `Set` or a `Map`, or `size` on an array.
+    Count,
 }
 
 /// A word of the program, as `harness/spelling.js` lists it. Line 0 stands for the language or the contract.
@@ -49,7 +51,7 @@ impl Word {
                     || self.kind == Kind::String && distance == 1)
         } else {
             longer >= MIN_LENGTH
-                && distance <= 1 + longer / 9
+                && distance <= 1 + longer / 7
                 && mine.chars().next() == theirs.chars().next()
         };
         is_near.then_some(distance)
@@ -57,7 +59,8 @@ impl Word {
 
     fn nearest<'a>(&self, words: impl Iterator<Item = &'a Self>) -> Option<&'a Self> {
         let near = words.filter_map(|word| Some((self.distance(word)?, word)));
-        near.min_by_key(|(distance, _)| *distance)
+        // A word that nothing uses is the likelier counterpart.
+        near.min_by_key(|(distance, word)| (word.used.is_some(), *distance))
             .map(|(_, word)| word)
     }
 
@@ -76,6 +79,9 @@ impl Word {
                 let meant = self.nearest(words.iter().filter(|word| word.defined.is_some()));
                 let fact = match self.kind {
                     Kind::Property => "is read, but nothing sets it",
+                    Kind::Count => {
+                        "is undefined: a `Set` or a `Map` has `size`, and an array has `length`"
+                    }
                     Kind::Variable => meant.and(Some("is not declared"))?,
                     Kind::String => meant.and(Some("appears only in comparisons"))?,
                 };
@@ -87,7 +93,7 @@ impl Word {
                     |word: &&Self| word.used.is_some() && word.defined.is_some_and(|line| line > 0);
                 let fact = match self.kind {
                     Kind::Property => "is set, but nothing reads it",
-                    Kind::Variable => return None,
+                    Kind::Variable | Kind::Count => return None,
                     Kind::String => "is never compared with anything",
                 };
                 (

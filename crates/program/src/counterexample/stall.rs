@@ -100,11 +100,17 @@ fn repeated_delivery(steps: &[Traced], start: usize) -> Option<usize> {
             Reverse((message.payload.handler, *from, traced.process)),
         ))
     };
-    let mut late = Vec::from_iter(steps[middle..].iter().filter_map(shape));
-    late.sort();
-    let best = &late
-        .chunk_by(PartialEq::eq)
-        .rfind(|same| same.len() >= MIN_REPEATS)?[0];
+    let mut counts = Vec::new();
+    for shape in steps[middle..].iter().filter_map(shape) {
+        match counts.iter_mut().find(|(known, _)| *known == shape) {
+            Some((_, count)) => *count += 1,
+            None => counts.push((shape, 1)),
+        }
+    }
+    let (best, _) = counts
+        .iter()
+        .filter(|(_, count)| *count >= MIN_REPEATS)
+        .max()?;
     let settled = (start..middle).rfind(|index| {
         has_effect(steps[*index].step) && is_new(&steps[start..*index], &steps[*index])
     });

@@ -106,6 +106,16 @@ fn a_misspelled_name_is_reported_beside_a_violation() {
             r#"`"leader"` (line 21) appears only in comparisons, while line 62 has `"leadr"`"#,
         ),
         (
+            "isMajority(votes.size)",
+            "isMajority(votes.length)",
+            "`votes.length` (line 61) is undefined: a `Set` or a `Map` has `size`, and an array has `length`",
+        ),
+        (
+            r#"  role = "candidate";"#,
+            r#"  role = "candidaet";"#,
+            r#"`"candidate"` (line 59) appears only in comparisons, while line 33 has `"candidaet"`"#,
+        ),
+        (
             "  commitIndex = Math.max(commitIndex, index);",
             "  comitIndex = Math.max(commitIndex, index);",
             "`comitIndex` (line 125) is not declared, and may be a typo for `commitIndex`",
