@@ -26,6 +26,8 @@ const FIRST_STEPS: [u64; 2] = [1_000, 3_000];
 /// The effort, in steps, after which a search counts as long. From then on, the tests get as much as the search does.
 const LONG_SEARCH: u64 = 100_000;
 const SLICE: u64 = 10_000;
+/// After an incomplete search, the tests of liveness get at least the budget divided by this.
+const LIVENESS_SHARE: u64 = 4;
 /// The further effort that a long search may spend on a shorter counterexample than that of a test.
 const SHORTENING: u64 = 150_000;
 
@@ -161,6 +163,16 @@ impl Check {
         limits
             .properties
             .retain(|it| !it.is_liveness() || !is_decided(*it));
+        // The tests so far have left out liveness, and may have used up the budget.
+        if limits
+            .properties
+            .iter()
+            .any(|property| property.is_liveness())
+        {
+            limits.steps = limits
+                .steps
+                .max(self.test.cost() + limits.steps / LIVENESS_SHARE);
+        }
         self.test.extend(&self.wider.0, limits);
         self.phase = Phase::FurtherTests;
         Ok(())

@@ -29,6 +29,8 @@ pub struct EarlyStall {
     pub cause: String,
     /// Those of them that say where the run stops.
     pub diagnosis: Option<String>,
+    /// Likely causes, as clauses.
+    pub advice: Vec<String>,
     /// The run as a scenario file.
     pub scenario: String,
 }

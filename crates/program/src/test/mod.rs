@@ -206,6 +206,7 @@ impl Test {
                 property,
                 cause,
                 diagnosis,
+                advice,
                 scenario,
                 ..
             } = self.replay(stall, &sizes.usual)?;
@@ -213,6 +214,7 @@ impl Test {
                 property,
                 cause,
                 diagnosis,
+                advice,
                 scenario,
             });
             return Ok(false);
@@ -227,6 +229,11 @@ impl Test {
             }
         }
         Ok(self.is_stopped)
+    }
+
+    /// Returns the cost of the runs so far, in steps.
+    pub(crate) fn cost(&self) -> u64 {
+        self.cost
     }
 
     /// Returns the cost of the runs and of shrinking so far, in steps.

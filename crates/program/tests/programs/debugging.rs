@@ -3,7 +3,7 @@
 use paxos_program::{Bounds, Check, ProgramFile, Property, QuickJs, TestReport};
 use serde_json::json;
 
-use super::{sample, test};
+use super::{check, sample, test};
 
 fn case(name: &str) -> String {
     sample(&format!("../debugging/{name}.js"))
@@ -127,7 +127,7 @@ fn a_misspelled_name_is_reported_beside_a_violation() {
 
 #[test]
 fn correct_names_are_not_taken_for_typos() {
-    let examples = ["paxos", "raft", "multi-paxos", "caspaxos"]
+    let examples = ["paxos", "raft", "multi-paxos", "caspaxos", "fast-paxos"]
         .map(|name| format!("../../../examples/programs/{name}"));
     let others = [
         "answers/ballots",
@@ -216,4 +216,23 @@ fn an_exception_suggests_the_next_step() {
             &[part],
         );
     }
+}
+
+#[test]
+fn liveness_is_tested_after_a_long_search_has_used_up_the_budget() {
+    let (source, bounds) = (
+        sample("nack-retry.js"),
+        json!({"proposals": 2, "steps": 2_000}),
+    );
+    let stuck = check(
+        &source.replace(r#"phase = "prepare""#, r#"phase = "prepair""#),
+        &bounds,
+    )
+    .unwrap();
+    assert_eq!((stuck.verdict, stuck.property), ("violated", "termination"));
+    let correct = check(&source, &bounds).unwrap();
+    assert_eq!(
+        (correct.verdict, correct.tests.passed),
+        ("incomplete", true)
+    );
 }
