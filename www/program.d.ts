@@ -77,7 +77,7 @@ export interface ProgramTestProgress {
   /** How much of its budget a test has used. A check has none. */
   percent?: number;
   /** In the first report only: the run without faults, if it decides nothing. The search goes on. */
-  withoutFaults: { verdict: "violated"; property: ProgramProperty; cause: string; diagnosis: string | null; counterexample: object } | null;
+  withoutFaults: { verdict: "violated"; property: ProgramProperty; cause: string; diagnosis: string | null; advice: string[]; counterexample: object } | null;
   seconds: number;
 }
 

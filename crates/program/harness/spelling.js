@@ -28,7 +28,8 @@ export class Words {
   /** @type {Set<unknown>} The nodes that their parent has already classified. */
   classified = new Set();
 
-  /** @type {Set<string>} The paths such as `votes.size` that the assigned arrays, sets and maps make valid. */
+  /** @type {Set<string>} The paths such as `votes.size` that the assigned arrays, sets and maps make valid. Any
+   * other value adds `votes.`, because either property may suit it. */
   counts = new Set();
 
   /** @type {(kind: Word['kind'], name: string, role: 'used' | 'defined', line: number) => Word} */
@@ -46,7 +47,8 @@ export class Words {
       isMember = (/** @type {any} */ part) => part.type === 'MemberExpression' && !part.computed;
     if (this.classified.has(node)) return;
     const [target, value] = [node.id ?? node.key ?? node.left, node.init ?? node.value ?? node.right];
-    if (target && value && countOf(value)) this.counts.add(`${lastName(target)}.${countOf(value)}`);
+    if (target && value && /^(Var|Prop|Assign)/.test(type) && value.type !== 'Literal')
+      this.counts.add(`${lastName(target)}.${countOf(value)}`);
     if (isMember(node) && /^(length|size)$/.test(node.property.name) && lastName(node.object))
       this.add('count', `${lastName(node.object)}.${node.property.name}`, 'used', loc.start.line);
     if (type === 'AssignmentExpression' && isMember(node.left) && operator.length !== 2) {
@@ -79,7 +81,9 @@ export class Words {
     const isIndirect = (/** @type {Word} */ { kind, name }) =>
       kind === 'property' && (provided.has(name) || this.words.has(`string${name}`));
     const isMiscounted = (/** @type {string} */ name) =>
-      !this.counts.has(name) && this.counts.has(name.replace(/\w+$/, count => (count === 'size' ? 'length' : 'size')));
+      !this.counts.has(name) &&
+      !this.counts.has(name.replace(/\w+$/, '')) &&
+      this.counts.has(name.replace(/\w+$/, count => (count === 'size' ? 'length' : 'size')));
     const words = [...this.words.values()].filter(({ kind, name }) => kind !== 'count' || isMiscounted(name));
     return words.map(word => (isIndirect(word) ? { ...word, used: 0, defined: 0 } : word));
   }

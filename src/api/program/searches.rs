@@ -65,7 +65,7 @@ fn without_faults(stall: Option<EarlyStall>) -> Option<Value> {
     let scenario = serde_json::from_str::<Value>(&stall.scenario).ok();
     Some(
         json!({"verdict": "violated", "property": stall.property, "cause": stall.cause,
-        "diagnosis": stall.diagnosis, "counterexample": scenario}),
+        "diagnosis": stall.diagnosis, "advice": stall.advice, "counterexample": scenario}),
     )
 }
 

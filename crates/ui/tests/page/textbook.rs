@@ -134,3 +134,14 @@ fn the_cluster_and_its_values_travel_to_the_editor() {
     );
     assert_eq!(run.completed().values(), user.run().values());
 }
+
+#[test]
+fn a_lone_proposer_gets_a_rival_in_the_editor() {
+    let url = open(OpenAction::BuiltIn("hello")).page.code_url();
+    let run: Run = Run::from_link(url.strip_prefix("./?code=paxos#").unwrap()).unwrap();
+    let processes = run.scenario().setup.processes.iter();
+    assert_eq!(
+        processes.filter(|process| process.roles.proposer).count(),
+        2
+    );
+}

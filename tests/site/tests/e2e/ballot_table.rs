@@ -169,8 +169,11 @@ fn the_focus_leaves_a_message_that_starts_to_move() {
 #[test]
 fn in_a_column_and_on_a_phone_the_table_takes_turns_with_a_stage_that_never_moves() {
     browser_test(async |page| {
-        const BOXES: &str = "return ['P', 'A', 'L'].map(name => document.querySelector(`[data-process=${name}] .outline`).getBoundingClientRect())
-            .map(box => [box.left, box.top, box.right, box.bottom].map(Math.round))";
+        // Firefox includes the stroke in a bounding rectangle, and a learner's stroke changes.
+        const BOXES: &str = "return ['P', 'A', 'L'].map(name => document.querySelector(`[data-process=${name}] .outline`)).map(shape => {
+            const { x, y, width, height } = shape.getBBox(), { a, d, e, f } = shape.getScreenCTM();
+            return [a * x + e, d * y + f, a * (x + width) + e, d * (y + height) + f].map(Math.round);
+        })";
         for (width, height, axis, least) in [(680, 640, 0, 150), (390, 700, 1, 130)] {
             page.set_viewport(width, height).await;
             open_at_step(&page, "late-proposer", 1).await;

@@ -8,7 +8,6 @@ use crate::state::Page;
 
 /// The time between proposals that have no time of their own, in milliseconds.
 const PROPOSAL_INTERVAL: u64 = 400;
-const LEARNER: &str = "L";
 
 impl Page {
     /// Returns the URL of this protocol's example program, with this run's processes and values.
@@ -39,16 +38,26 @@ impl Page {
             };
             script.insert(script.partition_point(|entry| entry.0 <= at), (at, command));
         }
-        // A program's result is what its learners learn.
+        // A program's result is what its learners learn, and its check needs two proposers that can disagree.
         let mut processes = shown.setup.processes.clone();
-        if processes
+        let learners = processes
             .iter()
-            .all(|process| !process.roles.learner && &*process.name != LEARNER)
-        {
-            processes.push(ProcessSpec {
-                name: LEARNER.into(),
-                roles: Roles::LEARNER,
-            });
+            .filter(|process| process.roles.learner)
+            .count();
+        let proposers = processes
+            .iter()
+            .filter(|process| process.roles.proposer)
+            .count();
+        for (name, roles, is_missing) in [
+            ("L", Roles::LEARNER, learners == 0),
+            ("Q", Roles::PROPOSER, proposers == 1),
+        ] {
+            if is_missing && processes.iter().all(|process| &*process.name != name) {
+                processes.push(ProcessSpec {
+                    name: name.into(),
+                    roles,
+                });
+            }
         }
         let setup = Setup {
             protocol: shown.setup.protocol,

@@ -262,7 +262,7 @@ impl Page {
             drop(session);
             self.feedback.notices.clear();
             self.notify(
-                format!("This code needs other processes, so this is run {number}."),
+                format!("This code needs a different cluster, so it continues in run {number}. Your earlier run is saved."),
                 false,
             );
         }

@@ -135,7 +135,7 @@ impl Verdict {
                     .filter(|_| !property.is_liveness())
                     .filter_map(|early| {
                         Some(format!(
-                            "It also decides nothing without faults. {}",
+                            "Another run, without any faults, gets stuck. {}",
                             early.diagnosis.as_ref()?
                         ))
                     }),
