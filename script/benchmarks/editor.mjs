@@ -145,6 +145,22 @@ const PLANT = `${HELPERS}
     done(reds);
   })();`;
 
+/** Makes an example fail without faults five times, and waits for the run that shows it. */
+const stall = (/** @type {string} */ old, /** @type {string} */ wrong) => `${HELPERS}
+  (async () => {
+    await until(() => find('[data-verdict=holds], [data-verdict=tested]'));
+    const code = String(find('.cm-content').cmTile.root.view.state.doc), times = [];
+    for (let i = 0; i < 5; i += 1) {
+      const start = performance.now();
+      setCode(code.replace('${old}', '${wrong}') + ' '.repeat(i));
+      await until(() => !find('.result .primary'));
+      await until(() => find('.result .primary'));
+      times.push(performance.now() - start);
+      await pause(500);
+    }
+    done(times);
+  })();`;
+
 /** Virtual milliseconds in a minute at normal speed. */
 const MINUTE = 2_400;
 
@@ -198,6 +214,14 @@ try {
     print('longest stall of the page, for each of six programs that misbehave', stalls);
     await ask('POST', `${window}/url`, { url: `${address}?code=raft` });
     print('from planting a bug in Raft to red', await run(window, PLANT));
+    for (const [name, old, wrong] of [
+      ['Paxos', 'n >= promised', 'n > promised'],
+      ['Raft', '[server] >= index', '[server] > index'],
+    ]) {
+      await run(window, 'localStorage.clear(); sessionStorage.clear(); arguments[0](null)');
+      await ask('POST', `${window}/url`, { url: `${address}?code=${name.toLowerCase()}` });
+      print(`from a typo that stalls ${name} to its run without faults`, await run(window, stall(old, wrong)));
+    }
   });
   await inWindow(async (/** @type {string} */ window) => {
     await ask('POST', `${window}/window/rect`, { width: 1280, height: 800 });

@@ -169,7 +169,9 @@ impl Page {
         if text.is_empty() {
             return;
         }
-        let typed = self.field(label).await.send_keys(text).await;
+        // WebKit's driver leaves out a newline.
+        let keys = text.replace('\n', crate::key::ENTER);
+        let typed = self.field(label).await.send_keys(&keys).await;
         typed.expect("a field takes text");
     }
 

@@ -15,7 +15,7 @@ use super::{
     Action, Advice, Dialog, EditorAction, Experiment, HistoryAction, HistoryEntry, OpenAction,
 };
 
-/// The behavior of a [`Page`] that differs between the builds. Each build implements it in its module `hooks`.
+/// The behavior of a `Page` that differs between the builds. Each build implements it in its module `hooks`.
 ///
 /// A default suits a build that lacks the feature. The constants also let the linker drop the code that a build never
 /// runs.

@@ -9,6 +9,31 @@ use crate::state::Page;
 /// The time between proposals that have no time of their own, in milliseconds.
 const PROPOSAL_INTERVAL: u64 = 400;
 
+/// Adds what a program's check needs: a learner, and two proposers that can disagree.
+fn checkable(processes: &[ProcessSpec]) -> Vec<ProcessSpec> {
+    let mut processes = processes.to_vec();
+    let learners = processes
+        .iter()
+        .filter(|process| process.roles.learner)
+        .count();
+    let proposers = processes
+        .iter()
+        .filter(|process| process.roles.proposer)
+        .count();
+    for (name, roles, is_missing) in [
+        ("L", Roles::LEARNER, learners == 0),
+        ("Q", Roles::PROPOSER, proposers == 1),
+    ] {
+        if is_missing && processes.iter().all(|process| &*process.name != name) {
+            processes.push(ProcessSpec {
+                name: name.into(),
+                roles,
+            });
+        }
+    }
+    processes
+}
+
 impl Page {
     /// Returns the URL of this protocol's example program, with this run's processes and values.
     pub fn code_url(&self) -> String {
@@ -38,31 +63,10 @@ impl Page {
             };
             script.insert(script.partition_point(|entry| entry.0 <= at), (at, command));
         }
-        // A program's result is what its learners learn, and its check needs two proposers that can disagree.
-        let mut processes = shown.setup.processes.clone();
-        let learners = processes
-            .iter()
-            .filter(|process| process.roles.learner)
-            .count();
-        let proposers = processes
-            .iter()
-            .filter(|process| process.roles.proposer)
-            .count();
-        for (name, roles, is_missing) in [
-            ("L", Roles::LEARNER, learners == 0),
-            ("Q", Roles::PROPOSER, proposers == 1),
-        ] {
-            if is_missing && processes.iter().all(|process| &*process.name != name) {
-                processes.push(ProcessSpec {
-                    name: name.into(),
-                    roles,
-                });
-            }
-        }
         let setup = Setup {
             protocol: shown.setup.protocol,
             seed: shown.setup.seed,
-            processes,
+            processes: checkable(&shown.setup.processes),
             network: if is_timed {
                 shown.setup.network
             } else {

@@ -74,7 +74,7 @@ async fn play_ahead(remote: &Remote, run: &mut Run, steps: u64) {
     let (last, until) = (run.end().steps + steps, run.scenario().until);
     retry(remote, || {
         while run.end().steps < last
-            && !exceeded_message_limit(run).is_some()
+            && exceeded_message_limit(run).is_none()
             && run.next_due().is_some_and(|due| due <= until)
             && run.step()
         {}
@@ -95,12 +95,12 @@ async fn reach(remote: &Remote, run: &mut Run, at: Position) -> bool {
         // Raise the budget by only one event at a time, so that the message limit is checked in between. Stop once the
         // cursor no longer moves.
         let mut before = None;
-        while !exceeded_message_limit(run).is_some()
+        while exceeded_message_limit(run).is_none()
             && before.replace(run.cursor()) != Some(run.cursor())
         {
             run.reach(at, MAX_WORK.min(run.work() + 1));
         }
-        !exceeded_message_limit(run).is_some()
+        exceeded_message_limit(run).is_none()
     })
     .await
 }
