@@ -15,6 +15,10 @@ import { intrinsics, ownKeys } from './realm.js';
 /** The properties of commands and of the contract's objects, and those that the page reads from `status()`. */
 const CONTRACT_PROPERTIES = 'id op key value expected role term log command stack done cause errors index groups';
 
+/** Every pair of words is compared, so only this many are listed, and only those that look like names. */
+const MAX_WORDS = 2_000;
+const NAME = /^[\w$. -]{1,40}$/;
+
 /** @type {(node: import('./scopes.js').Node) => string | undefined} The name of a variable, or the last part of a path. */
 const lastName = node => (node.computed ? undefined : (node.property ?? node).name);
 
@@ -27,9 +31,11 @@ export class Words {
   words = new Map();
   /** @type {Set<unknown>} The nodes that their parent has already classified. */
   classified = new Set();
-
-  /** @type {Set<string>} The paths such as `votes.size` that the assigned arrays, sets and maps make valid. Any
-   * other value adds `votes.`, because either property may suit it. */
+  /**
+   * The paths such as `votes.size` that the assigned arrays, sets and maps make valid. Any other value adds `votes.`,
+   * because either property may suit it.
+   * @type {Set<string>}
+   */
   counts = new Set();
 
   /** @type {(kind: Word['kind'], name: string, role: 'used' | 'defined', line: number) => Word} */
@@ -84,7 +90,9 @@ export class Words {
       !this.counts.has(name) &&
       !this.counts.has(name.replace(/\w+$/, '')) &&
       this.counts.has(name.replace(/\w+$/, count => (count === 'size' ? 'length' : 'size')));
-    const words = [...this.words.values()].filter(({ kind, name }) => kind !== 'count' || isMiscounted(name));
-    return words.map(word => (isIndirect(word) ? { ...word, used: 0, defined: 0 } : word));
+    const words = [...this.words.values()].filter(
+      ({ kind, name }) => NAME.test(name) && (kind !== 'count' || isMiscounted(name)),
+    );
+    return words.slice(0, MAX_WORDS).map(word => (isIndirect(word) ? { ...word, used: 0, defined: 0 } : word));
   }
 }

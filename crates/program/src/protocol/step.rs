@@ -7,6 +7,7 @@ use hashbrown::DefaultHashBuilder;
 use indexmap::IndexMap;
 use paxos_sim::base::{ProcessId, Value, shorten, shorten_name};
 use paxos_sim::protocol::multi::ClientStep;
+use paxos_sim::simulation::{Event, Fact};
 use serde_json::json;
 
 use super::Programmed;
@@ -18,7 +19,6 @@ use crate::program::Program;
 use crate::property::Property;
 use crate::reply::{Effects, Response};
 use crate::words::{MAX_SHOWN, command, list};
-use paxos_sim::simulation::{Event, Fact};
 
 /// The cause of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -146,7 +146,7 @@ impl Step {
             .collect()
     }
 
-    /// Describes what the step committed and replied.
+    /// Describes what the step learned, committed and replied.
     pub fn decisions(&self) -> impl Iterator<Item = String> {
         let learns = self.outcome.learns.iter();
         let learns = learns.map(|value| format!("learns {}", shorten(&value.text, MAX_SHOWN)));
