@@ -190,3 +190,36 @@ fn a_mutant_that_fails_without_faults_is_never_blamed_on_a_learners_crash() {
     }
     assert!(stalls >= 30, "{stalls}");
 }
+
+#[test]
+fn a_likely_typo_leads_the_verdict() {
+    let (_, text) = with_code(&case("my-raft-typo")).check();
+    let hint = text.find("`matchIndex` (line 58) is read").expect(&text);
+    assert!(hint < text.find("This exchange").expect(&text));
+}
+
+#[test]
+fn playing_a_counterexample_on_five_servers_keeps_its_verdict() {
+    let source = example("raft").page.program().source().replace(
+        "count > servers.length / 2",
+        "count > (servers.length + 1) / 4",
+    );
+    let mut user = with_code(&source);
+    user.check();
+    let (number, background) = user.job().unwrap();
+    user.finish_job(number, &background);
+    let before = user.page.verdict();
+    user.code(CodeAction::Play(before.counterexample.unwrap()));
+    assert_eq!(
+        user.run()
+            .scenario()
+            .setup
+            .processes
+            .iter()
+            .filter(|process| process.roles.acceptor)
+            .count(),
+        5
+    );
+    assert!(user.job().is_none());
+    assert_eq!(user.page.verdict().text, before.text);
+}

@@ -8,7 +8,7 @@ use super::markup::on_code;
 use crate::app::look::Look;
 use crate::app::sandbox::suggestions::{step_line, suggestions};
 use crate::app::state::program::{CodeAction, Request, sentence};
-use crate::app::state::{Build, Dispatch, Page};
+use crate::app::state::{Build, Dispatch, Page, Tab};
 use crate::base::{ProcessId, shorten};
 use crate::history::Run;
 use crate::simulation::{Cluster, Process, Setup};
@@ -91,7 +91,8 @@ pub fn status(page: &Page, dispatch: &Dispatch) -> Html {
     let step = step_line(page, &look).filter(|_| has_caption && page.commentary(run).is_none());
     html! {
         <>
-            { output(run) }
+            // The event list has the output too, and leaves the stage little room.
+            if !page.panels.details || page.panels.tab != Tab::Events { { output(run) } }
             <div class="status" role="status">{ step }<p {class}>{ look.prose(&text) }</p>{ suggestions(page, dispatch, advice.moves) }</div>
             if !has_caption {
                 <p class="last-step" tabindex="0" role="note" aria-label="Last step">{ line }{ look.prose(&just_done(run)) }</p>

@@ -75,8 +75,15 @@ impl Page {
             workload: shown.setup.workload,
             ..Setup::default()
         };
+        // A process that was added could land on top of another, so then all get their default places.
+        let is_same = setup.processes.len() == shown.setup.processes.len();
+        let places = if is_same {
+            shown.places.clone()
+        } else {
+            Scenario::new(setup.clone(), Vec::new()).places
+        };
         let scenario = Scenario {
-            places: shown.places.clone(),
+            places,
             until: shown
                 .until
                 .max(Scenario::new(setup.clone(), Vec::new()).until),

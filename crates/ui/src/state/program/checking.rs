@@ -100,7 +100,10 @@ impl Page {
     pub(super) fn are_checks_stale(&self) -> bool {
         self.editor.exercise().is_none()
             && self.editor.checks.as_ref().is_some_and(|it| {
-                it.processes != self.checked_processes()
+                // A counterexample may have more servers than were checked.
+                let is_own_run = self.shows_counterexample()
+                    && it.stages.iter().any(|stage| stage.violation().is_some());
+                !is_own_run && it.processes != self.checked_processes()
                     || it.is_for_log != self.program().takes_requests()
             })
     }

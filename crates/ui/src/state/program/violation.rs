@@ -63,7 +63,9 @@ fn diagnose(
         }
         _ => sentence(reported),
     };
-    (headline, cause)
+    // A likely typo is the quickest lead, so it comes first.
+    let advice = report.advice.iter().map(|clause| sentence(clause));
+    (headline, Vec::from_iter(advice.chain([cause])).join(" "))
 }
 
 impl Verdict {
@@ -73,12 +75,8 @@ impl Verdict {
             stage.report.is_none() && stage.progress.found.is_none_or(Property::is_liveness);
         let report = stage.without_faults.as_ref().filter(|_| is_worst)?;
         let (headline, cause) = diagnose(stage, report, report.violation()?, program);
-        let advice = report.advice.iter().map(|clause| sentence(clause));
         Some(Self {
-            remark: Vec::from_iter(
-                advice.chain(["The search for a safety violation goes on.".into()]),
-            )
-            .join(" "),
+            remark: "The search for a safety violation goes on.".into(),
             ..Self::new("violated", headline, cause)
         })
     }
@@ -127,7 +125,6 @@ impl Verdict {
                     .varies_size
                     .then(|| format!("This run has {}.", report.about.scope)),
             )
-            .chain(report.advice.iter().map(|clause| sentence(clause)))
             .chain(
                 stage
                     .without_faults
