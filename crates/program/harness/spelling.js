@@ -38,6 +38,9 @@ export class Words {
    */
   counts = new Set();
 
+  /** Where the latest call of `console` ends. What it prints is not part of the algorithm. */
+  logEnd = 0;
+
   /** @type {(kind: Word['kind'], name: string, role: 'used' | 'defined', line: number) => Word} */
   add(kind, name, role, line) {
     const word = this.words.get(kind + name) ?? { kind, name };
@@ -51,7 +54,8 @@ export class Words {
     const { type, operator, loc } = node,
       isString = (/** @type {any} */ part) => typeof part?.value === 'string' && part.type === 'Literal',
       isMember = (/** @type {any} */ part) => part.type === 'MemberExpression' && !part.computed;
-    if (this.classified.has(node)) return;
+    if (node.callee?.object?.name === 'console') this.logEnd = Math.max(this.logEnd, node.end);
+    if (this.classified.has(node) || node.start < this.logEnd) return;
     const [target, value] = [node.id ?? node.key ?? node.left, node.init ?? node.value ?? node.right];
     if (target && value && /^(Var|Prop|Assign)/.test(type) && value.type !== 'Literal')
       this.counts.add(`${lastName(target)}.${countOf(value)}`);

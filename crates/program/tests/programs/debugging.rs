@@ -106,6 +106,11 @@ fn a_misspelled_name_is_reported_beside_a_violation() {
             r#"`"leader"` (line 21) appears only in comparisons, while line 62 has `"leadr"`"#,
         ),
         (
+            "votes.add(sender);\n  if (!isMajority(votes.size))",
+            "votes.add(sender); console.log(votes.length, disk.trem);\n  if (!isMajority(votes.length))",
+            "`votes.length` (line 61) is undefined: a `Set` or a `Map` has `size`, and an array has `length`",
+        ),
+        (
             "isMajority(votes.size)",
             "isMajority(votes.length)",
             "`votes.length` (line 61) is undefined: a `Set` or a `Map` has `size`, and an array has `length`",

@@ -223,3 +223,20 @@ fn playing_a_counterexample_on_five_servers_keeps_its_verdict() {
     assert!(user.job().is_none());
     assert_eq!(user.page.verdict().text, before.text);
 }
+
+#[test]
+fn the_run_without_faults_stays_the_counterexample_to_termination() {
+    let mut user = with_code(&case("does-not-wait"));
+    let early =
+        json!({"verdict": "violated", "property": "termination", "cause": "It stops early."});
+    let (job, _) = user.job().unwrap();
+    user.code(CodeAction::Progress(
+        job,
+        json!({"withoutFaults": early}).to_string(),
+    ));
+    let (_, text) = user.check();
+    assert!(
+        text.contains("It stops early.") && !text.contains("goes on"),
+        "{text}"
+    );
+}

@@ -86,6 +86,19 @@ impl From<Options> for Stage {
 }
 
 impl Stage {
+    /// Records the result. If the run without faults shows the same violation of termination, it stays the
+    /// counterexample, because the user may be watching it.
+    pub(super) fn finish(&mut self, mut report: Report) {
+        if let Some(early) = &self.without_faults
+            && [&report, &**early].map(Report::violation) == [Some(Property::Termination); 2]
+        {
+            report.cause.clone_from(&early.cause);
+            report.diagnosis.clone_from(&early.diagnosis);
+            report.counterexample.clone_from(&early.counterexample);
+        }
+        self.report = Some(report.into());
+    }
+
     /// Returns whether the stage found that a client command needs more than one round trip, which the `steadyState`
     /// option forbids. That is the only progress violation whose report has no retries.
     pub(super) fn is_too_slow(&self) -> bool {

@@ -126,6 +126,7 @@ pub(super) struct Update {
 }
 
 /// The scenario file of a violation.
+#[derive(Clone)]
 pub(super) struct Counterexample(pub ProgramFile);
 
 impl<'de> Deserialize<'de> for Counterexample {

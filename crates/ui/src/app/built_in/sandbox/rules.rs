@@ -30,8 +30,12 @@ fn parts(setup: &Setup) -> Vec<(&'static str, Vec<Line>)> {
 
 /// Renders the link to the code editor. It gets the cluster when clicked, which takes too long for every rendering.
 fn edit_as_code(page: &Page) -> Html {
-    let caveat =
-        (!page.scenario().setup.rules().is_empty()).then_some(" (the code follows every rule)");
+    // The example follows every rule.
+    let label = if page.scenario().setup.rules().is_empty() {
+        "Edit this as code"
+    } else {
+        "Edit the correct protocol as code"
+    };
     let (href, page) = (
         format!("./?code={}", page.scenario().setup.protocol.name()),
         page.clone(),
@@ -39,7 +43,7 @@ fn edit_as_code(page: &Page) -> Html {
     let onclick = move |event: MouseEvent| {
         closest(&event, "a").map(|link| link.set_attribute("href", &page.code_url()));
     };
-    html! { <p><a {href} target="_blank" {onclick}>{ "Edit this as code" }</a>{ caveat }</p> }
+    html! { <p><a {href} target="_blank" {onclick}>{ label }</a></p> }
 }
 
 /// Draws the tab.
