@@ -13,8 +13,11 @@ const measure = (/** @type {number} */ lines) => `
     const field = document.querySelector('.script textarea'), times = [];
     const ballot = 'S1 proposes x\\nS1 prepare -> S1 S2 S3\\nS1 accept -> S2 S3\\n';
     for (let edit = 0; edit < ${EDITS}; edit += 1) {
-      field.value = 'servers S1 S2 S3 S4 S5\\n' + ballot.repeat(${Math.floor(lines / 3)}) + 'note: edit ' + edit;
+      const text = 'servers S1 S2 S3 S4 S5\\n' + ballot.repeat(${Math.floor(lines / 3)}) + 'note: edit ' + edit;
+      field.value = text;
       await painted();
+      // A render during that frame restores the page's own text.
+      if (field.value !== text) field.value = text;
       const start = performance.now();
       field.dispatchEvent(new InputEvent('input', { bubbles: true }));
       do await painted(); while (document.querySelector('.telling .now').textContent !== 'edit ' + edit);
