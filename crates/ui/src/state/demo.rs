@@ -78,8 +78,11 @@ impl Page {
         } else {
             Command::Restart { process }
         });
-        let (_, proposal) = &scenario.script[0];
-        if !is_up && learned.is_none() && run.cluster().check(proposal).is_ok() {
+        if let Some((_, proposal)) = scenario.script.first()
+            && !is_up
+            && learned.is_none()
+            && run.cluster().check(proposal).is_ok()
+        {
             run.apply(proposal.clone());
         }
         drop(run);

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use paxos_ui::state::{Action, Page, StageItem, ViewAction, front_frame};
+use paxos_ui::state::{
+    Action, OpenAction, Page, Screen, ScreenAction, StageItem, ViewAction, front_frame,
+};
 use paxos_view::view::frame::Frame;
 
 use crate::user::User;
@@ -107,4 +109,14 @@ fn the_still_picture_has_every_process_where_the_stage_puts_it() {
             );
         }
     }
+}
+
+#[test]
+fn a_click_crashes_a_process_of_a_scenario_without_a_script() {
+    let mut user = User::open("embed&controls=full");
+    user.act(Action::Open(OpenAction::Servers));
+    user.act(Action::Screen(ScreenAction::Enter(Screen::Front)));
+    assert!(user.page.is_demo() && user.page.scenario().script.is_empty());
+    click(&mut user, "S1");
+    assert!(!user.run().cluster().process(user.id("S1")).unwrap().up);
 }
