@@ -97,7 +97,7 @@ impl Page {
         self.stage.picked.clear();
         // Before anything has happened, a proposal or a cancellation edits the scenario's script instead. Each of these
         // calls returns `true` if it has dealt with the command.
-        let is_manual = self.is_manual();
+        let (is_manual, left) = (self.is_manual(), self.session.borrow().run().id());
         if !is_manual && self.try_replace_scripted_proposal(&command)
             || self.try_remove_from_script(&command)
             || self.is_full()
@@ -108,6 +108,8 @@ impl Page {
         let was_at_rest = self.is_at_rest();
         let had_messages_in_flight = self.has_messages_in_flight();
         self.run_to_command().apply(command);
+        // If the command has needed a new run, one Undo returns to the old one.
+        self.record_switch("pick another round", left);
         // In manual delivery, the user's action stops automatic playback.
         if is_manual {
             self.pause();

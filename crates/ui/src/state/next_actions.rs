@@ -83,7 +83,8 @@ impl Page {
             .unwrap_or_default()
     }
 
-    /// If a command starts a ballot, gives that ballot the typed round. Returns whether the command may go ahead.
+    /// If a command starts a ballot, gives that ballot the typed round, which may need a new run. Returns whether the
+    /// command may go ahead.
     pub(super) fn try_pick_round(&mut self, command: &Command) -> bool {
         if !self.offers_rounds() {
             return true;
@@ -97,10 +98,8 @@ impl Page {
         if run.id() == self.session.borrow().run().id() {
             *self.session.borrow_mut().run_mut() = run;
         } else {
-            self.switch_run("pick another round", |session| {
-                session.add(run);
-                true
-            });
+            self.session.borrow_mut().add(run);
+            self.on_run_switched();
         }
         if matches!(command, Command::Propose { .. } | Command::Timeout { .. }) {
             self.sandbox.round = None;

@@ -2,6 +2,7 @@
 
 use paxos_scenario::history::{Run, Session};
 use paxos_scenario::scenario::text::EXAMPLE;
+use paxos_sim::base::Roles;
 use paxos_sim::protocol::Kind;
 use paxos_ui::state::{Action, ClusterAction, DeliveryAction, OpenAction, TimeAction};
 use paxos_view::view::broadcasts::{Exchange, broadcasts, left_behind};
@@ -144,4 +145,20 @@ fn a_lone_proposer_gets_a_rival_in_the_editor() {
         processes.filter(|process| process.roles.proposer).count(),
         2
     );
+}
+
+#[test]
+fn picking_a_round_after_an_undo_keeps_a_proposer_that_has_joined() {
+    let mut user = open(OpenAction::Servers);
+    start(&mut user, "S1", None);
+    start(&mut user, "S2", None);
+    user.undo();
+    user.act(Action::Cluster(ClusterAction::Add(Roles::PROPOSER, None)));
+    let before = user.run().clone();
+    start(&mut user, "S3", Some("7"));
+    assert_ne!(user.run().id(), before.id());
+    let count = |run: &Run| run.cluster().processes().count();
+    assert_eq!((count(&before), count(&user.run())), (6, 6));
+    user.undo();
+    assert_eq!(user.run().id(), before.id());
 }

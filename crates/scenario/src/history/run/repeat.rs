@@ -122,6 +122,7 @@ impl<P: Protocol + 'static> Run<P> {
             if !is_manual && self.next_due().is_none_or(|due| due > at) {
                 self.run_until(at);
             }
+            let is_join = matches!(command, Command::Join { .. });
             // Match processes by name, because their ids may differ between the clusters.
             let here = |id: ProcessId| {
                 let name = &other
@@ -131,7 +132,7 @@ impl<P: Protocol + 'static> Run<P> {
                     .get(usize::from(id.0))?
                     .name;
                 let here = self.scenario().setup.id_of(name)?;
-                self.cluster().process(here).map(|_| here)
+                (is_join || self.cluster().process(here).is_some()).then_some(here)
             };
             let checked = match command.map_ids(&here) {
                 true => self.cluster().check(&command),
