@@ -2,7 +2,7 @@
 // Records the exception that ends a step, with a hint at its likely cause.
 
 import { lineOf, needLiveState, refuseIfExhausted, usage } from './budget.js';
-import { intrinsics, isUnsupported, ownKeys } from './realm.js';
+import { builtInNamesAnd, isUnsupported } from './realm.js';
 import { show } from './show.js';
 import { step } from './step.js';
 
@@ -36,8 +36,7 @@ function explainCall(/** @type {number | undefined} */ line = 0) {
   }
   const unsupported = suspects.find(({ callee }) => UNSUPPORTED_CALL.test(callee));
   if (unsupported) return `\`${unsupported.method}\` is standard JavaScript, but is not supported here`;
-  const known = new Set([...intrinsics].flatMap(object => ownKeys(Object(object))));
-  for (const { name } of functions) known.add(name);
+  const known = builtInNamesAnd(functions.map(({ name }) => name));
   const unknown = suspects.filter(({ method }) => !known.has(method));
   const names = [...new Set((unknown.length ? unknown : suspects).map(({ callee }) => `\`${callee}\``))];
   return names.length ? `${names.slice(0, MAX_SUSPECTS).join(' or ')} is not a function` : 'not a function';

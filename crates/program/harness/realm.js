@@ -77,6 +77,9 @@ export function whyUnavailable(name) {
 /** @type {Set<unknown>} The frozen built-in objects. */
 export const intrinsics = new Set();
 
+/** @type {(more: string[]) => Set<string | symbol>} The names of all built-in properties, and these. */
+export const builtInNamesAnd = more => new Set([...intrinsics].flatMap(object => ownKeys(Object(object))).concat(more));
+
 /** @type {WeakMap<Function, unknown[]>} The target, receiver and arguments of each bound function. */
 export const boundParts = new WeakMap();
 

@@ -1,7 +1,7 @@
 // @ts-check
 // Lists where a program defines and uses each property, variable and string. src/typos.rs compares them.
 
-import { intrinsics, ownKeys } from './realm.js';
+import { builtInNamesAnd } from './realm.js';
 
 /**
  * @typedef {object} Word
@@ -86,8 +86,7 @@ export class Words {
 
   /** Returns the words, except properties that the language or the contract provides, or that a string may name. */
   list() {
-    const provided = new Set([...intrinsics].flatMap(object => ownKeys(Object(object))));
-    for (const name of CONTRACT_PROPERTIES.split(' ')) provided.add(name);
+    const provided = builtInNamesAnd(CONTRACT_PROPERTIES.split(' '));
     const isIndirect = (/** @type {Word} */ { kind, name }) =>
       kind === 'property' && (provided.has(name) || this.words.has(`string${name}`));
     const isMiscounted = (/** @type {string} */ name) =>

@@ -34,10 +34,13 @@ impl Word {
     /// Returns how many edits turn this word into another, if they are few. Names such as `phase1` and `phase2` differ
     /// on purpose.
     fn distance(&self, other: &Self) -> Option<usize> {
+        if self.kind != other.kind || self.name == other.name {
+            return None;
+        }
         let [mine, theirs] = [self, other].map(|word| word.name.to_lowercase());
         let (shorter, longer) = (mine.len().min(theirs.len()), mine.len().max(theirs.len()));
         let digits = |name: &str| String::from_iter(name.chars().filter(char::is_ascii_digit));
-        if self.kind != other.kind || self.name == other.name || digits(&mine) != digits(&theirs) {
+        if digits(&mine) != digits(&theirs) {
             return None;
         }
         let distance = strsim::osa_distance(&mine, &theirs);

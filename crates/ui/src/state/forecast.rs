@@ -66,11 +66,17 @@ type Key = (
 
 /// Caches a `Forecast` until its `Key` or the run's notes change.
 #[derive(Default)]
-pub(super) struct ForecastCache(pub(super) Cell<Option<Cached>>);
+pub(super) struct ForecastCache(Cell<Option<Cached>>);
 
 type Cached = (Key, Arc<Story>, Rc<Forecast>);
 
 impl ForecastCache {
+    /// Discards the forecast. Only a program's future can change while the key stays the same.
+    #[allow(dead_code)]
+    pub(super) fn clear(&self) {
+        self.0.take();
+    }
+
     /// Returns the run's forecast, from the cache if that is still valid. A run in manual delivery is simulated
     /// ahead only if `includes_manual`.
     pub(super) fn of(&self, run: &Run, includes_manual: bool) -> Rc<Forecast> {

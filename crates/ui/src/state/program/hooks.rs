@@ -4,7 +4,9 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use paxos_program::Program;
-use paxos_program::playground::{differing, empty_run, outcome, start_run, violated_by};
+use paxos_program::playground::{
+    differing, empty_run, outcome, start_run, unmarked_outcome, violated_by,
+};
 
 use super::loading::program_of;
 use super::profile::{CLIENTS, ROLES, SERVERS};
@@ -173,7 +175,7 @@ impl Build for Page {
     }
 
     fn is_decided(run: &Run) -> bool {
-        outcome(run.cluster()).is_some()
+        unmarked_outcome(run.cluster()).is_some()
     }
 
     fn own_narration(&self) -> Option<Narration> {
