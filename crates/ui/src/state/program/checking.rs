@@ -149,7 +149,7 @@ impl Page {
             line: None,
         };
         match result.and_then(|json| serde_json::from_str(&json).map_err(unreadable)) {
-            Ok(report) => stage.finish(report),
+            Ok(report) => stage.report = Some(Rc::new(report)),
             Err(problem) => {
                 checks.problem = Some(problem);
                 return Rc::make_mut(&mut self.editor.document).is_unchecked = false;

@@ -86,17 +86,17 @@ impl From<Options> for Stage {
 }
 
 impl Stage {
-    /// Records the result. If the run without faults shows the same violation of termination, it stays the
-    /// counterexample, because the user may be watching it.
-    pub(super) fn finish(&mut self, mut report: Report) {
-        if let Some(early) = &self.without_faults
-            && [&report, &**early].map(Report::violation) == [Some(Property::Termination); 2]
-        {
-            report.cause.clone_from(&early.cause);
-            report.diagnosis.clone_from(&early.diagnosis);
-            report.counterexample.clone_from(&early.counterexample);
+    /// Returns the report whose counterexample is shown. If the run without faults already violates termination, a
+    /// shorter run that does the same does not replace it, because the user may be watching it.
+    pub(super) fn shown_report(&self) -> Option<&Report> {
+        match (self.without_faults.as_deref(), self.report.as_deref()) {
+            (Some(early), Some(last))
+                if [early, last].map(Report::violation) == [Some(Property::Termination); 2] =>
+            {
+                Some(early)
+            }
+            (early, last) => last.or(early),
         }
-        self.report = Some(report.into());
     }
 
     /// Returns whether the stage found that a client command needs more than one round trip, which the `steadyState`
@@ -136,7 +136,7 @@ impl Stage {
 
     /// Returns the counterexample. A progress violation comes with a note that marks where the run stalls.
     pub(super) fn counterexample(&self) -> Option<(ProgramFile, Option<(Note, Origin)>)> {
-        let report = self.report.as_ref().or(self.without_faults.as_ref())?;
+        let report = self.shown_report()?;
         let found = report.counterexample.as_ref()?;
         let (title, origin) = if self.is_too_slow() {
             ("Too many round trips", Origin::SlowCommand)

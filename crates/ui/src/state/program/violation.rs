@@ -18,14 +18,13 @@ fn diagnose(
     let (bounds, found) = (&stage.options.bounds, report.counterexample.as_ref());
     let first = |is_wanted| found?.first_target(is_wanted);
     let reported = report.cause.as_deref().unwrap_or_default();
+    let learners = stage.report.as_ref().and_then(|last| last.about.learners);
     let mut headline = headline(property, program);
     let cause = match (
         property,
         first(|command| matches!(command, Command::Crash { .. })),
     ) {
-        (Property::Termination, _) if report.about.learners == Some(0) => {
-            "The cluster has no learners.".into()
-        }
+        (Property::Termination, _) if learners == Some(0) => "The cluster has no learners.".into(),
         // The search has removed this crash if the run fails without it too.
         (Property::Termination, Some(down)) => {
             headline = "One learner decides for the others.";
@@ -89,8 +88,9 @@ impl Verdict {
         program: &Program,
         is_exercise: bool,
     ) -> Self {
-        let (bounds, found) = (&stage.options.bounds, report.counterexample.as_ref());
-        let (headline, mut cause) = diagnose(stage, report, property, program);
+        let shown = stage.shown_report().unwrap_or(report);
+        let (bounds, found) = (&stage.options.bounds, shown.counterexample.as_ref());
+        let (headline, mut cause) = diagnose(stage, shown, property, program);
         if let Some(process) = found
             .and_then(|found| {
                 found.first_target(|command| matches!(command, Command::Restart { .. }))
