@@ -62,18 +62,6 @@ const MEASURE = `${HELPERS}
       verdicts.push(performance.now() - start);
       await pause(500);
     }
-    const code = String(find('.cm-content').cmTile.root.view.state.doc), reds = [];
-    for (let i = 0; i < 9; i += 1) {
-      const start = performance.now();
-      setCode(code.replace('promised = n;\\n    accepted', 'accepted') + ' '.repeat(i));
-      await until(() => !find('[data-verdict=violated]'));
-      await until(() => find('[data-verdict=violated]'));
-      reds.push(performance.now() - start);
-      await until(() => find('.result .primary'));
-      await pause(500);
-    }
-    setCode(code);
-    await until(() => find('.stages .passed'));
     find('.result input').click();
     play();
     const frames = [];
@@ -82,7 +70,7 @@ const MEASURE = `${HELPERS}
       await new Promise(frame);
       frames.push(meter.spent);
     }
-    done({ verdicts, reds, frames });
+    done({ verdicts, frames });
   })();`;
 
 const STRAIN = `${HELPERS}
@@ -130,32 +118,31 @@ const BUGS = [
   ['if (!results.has(command.id)) ', ''],
 ];
 
-const PLANT = `${HELPERS}
-  (async () => {
-    await until(() => find('[data-verdict=tested]'));
-    const code = String(find('.cm-content').cmTile.root.view.state.doc), reds = [];
-    for (const [old, wrong] of ${JSON.stringify([...BUGS, ...BUGS])}) {
-      const start = performance.now();
-      setCode(code.replace(old, wrong));
-      await until(() => !find('[data-verdict=violated]'));
-      await until(() => find('[data-verdict=violated]'));
-      reds.push(performance.now() - start);
-      await until(() => find('.result .primary'));
-    }
-    done(reds);
-  })();`;
+const [RED, PLAYABLE] = ['[data-verdict=violated]', '.result .primary'];
 
-/** Makes an example fail without faults five times, and waits for the run that shows it. */
-const stall = (/** @type {string} */ old, /** @type {string} */ wrong) => `${HELPERS}
+/** @type {(times: number, old: string, wrong: string) => string[][]} */
+const repeated = (times, old, wrong) => Array.from({ length: times }, () => [old, wrong]);
+
+/** @type {[what: string, example: string, edits: string[][], awaited: string][]} */
+const MISTAKES = [
+  ['deleting a vote’s `promised = n` to red', 'paxos', repeated(9, 'promised = n;\n    accepted', 'accepted'), RED],
+  ['planting a bug in Raft to red', 'raft', [...BUGS, ...BUGS], RED],
+  ['a typo that stalls Paxos to its run', 'paxos', repeated(5, 'n >= promised', 'n > promised'), PLAYABLE],
+  ['a typo that stalls Raft to its run', 'raft', repeated(5, '[server] >= index', '[server] > index'), PLAYABLE],
+];
+
+/** Makes each edit to the correct code, and measures how long it takes until an element matches a selector. */
+const plant = (/** @type {string[][]} */ edits, /** @type {string} */ awaited) => `${HELPERS}
   (async () => {
     await until(() => find('[data-verdict=holds], [data-verdict=tested]'));
     const code = String(find('.cm-content').cmTile.root.view.state.doc), times = [];
-    for (let i = 0; i < 5; i += 1) {
+    for (const [old, wrong] of ${JSON.stringify(edits)}) {
       const start = performance.now();
-      setCode(code.replace('${old}', '${wrong}') + ' '.repeat(i));
-      await until(() => !find('.result .primary'));
-      await until(() => find('.result .primary'));
+      setCode(code.replace(old, wrong) + ' '.repeat(times.length));
+      await until(() => !find('${awaited}'));
+      await until(() => find('${awaited}'));
       times.push(performance.now() - start);
+      await until(() => find('${PLAYABLE}'));
       await pause(500);
     }
     done(times);
@@ -204,23 +191,17 @@ try {
       params: { source: INSTRUMENT },
     });
     await ask('POST', `${window}/url`, { url: `${address}?code=paxos` });
-    const { verdicts, reds, frames } = await run(window, MEASURE);
+    const { verdicts, frames } = await run(window, MEASURE);
     print('from the last keystroke to the first verdict', verdicts);
-    print('from deleting a vote’s `promised = n` to red', reds);
     print('script time per frame, playing during a check', frames);
     await ask('POST', `${window}/url`, { url: `${address}?code=promises` });
     const { seeks, stalls } = await run(window, STRAIN);
     print('seeking in a run of 10,000 events', seeks);
     print('longest stall of the page, for each of six programs that misbehave', stalls);
-    await ask('POST', `${window}/url`, { url: `${address}?code=raft` });
-    print('from planting a bug in Raft to red', await run(window, PLANT));
-    for (const [name, old, wrong] of [
-      ['Paxos', 'n >= promised', 'n > promised'],
-      ['Raft', '[server] >= index', '[server] > index'],
-    ]) {
+    for (const [what, example, edits, awaited] of MISTAKES) {
       await run(window, 'localStorage.clear(); sessionStorage.clear(); arguments[0](null)');
-      await ask('POST', `${window}/url`, { url: `${address}?code=${name.toLowerCase()}` });
-      print(`from a typo that stalls ${name} to its run without faults`, await run(window, stall(old, wrong)));
+      await ask('POST', `${window}/url`, { url: `${address}?code=${example}` });
+      print(`from ${what}`, await run(window, plant(edits, awaited)));
     }
   });
   await inWindow(async (/** @type {string} */ window) => {
